@@ -24,7 +24,7 @@ struct MadePress {
     switch: Option<FaultSwitch>,
 }
 
-fn opened(system: &str, plan: Option<Plan>) -> Playback {
+pub(super) fn opened(system: &str, plan: Option<Plan>) -> Playback {
     let scenario = built_in(&format!("{system}/play"));
     let start_us = scenario.lesson.start_us;
     let mut lab = Playback::of_lesson(session_of(plan.unwrap_or(scenario.plan.clone())), Lang::En, scenario);
@@ -47,12 +47,12 @@ fn switches(lab: &Playback) -> Vec<FaultSwitch> {
     lab.fault_board(None).expect("a playground has a board").rows.into_iter().flat_map(|row| row.switches).collect()
 }
 
-fn flip(lab: &mut Playback, name: &str) {
+pub(super) fn flip(lab: &mut Playback, name: &str) {
     let switch = switches(lab).into_iter().find(|switch| switch.spoken == name).expect(name);
     lab.act_all(switch.press.actions).expect(name);
 }
 
-fn press(lab: &mut Playback, button: &str) {
+pub(super) fn press(lab: &mut Playback, button: &str) {
     let actions = lab.quick_press(button, None).expect(button).actions;
     lab.act_all(actions).expect(button);
 }

@@ -3,8 +3,10 @@
 mod backlog;
 mod board;
 mod captions;
+mod causes;
 mod clock_cluster;
 mod consequences;
+mod expiries;
 mod given_logs;
 mod hidden_answers;
 mod key_moments;

@@ -20,7 +20,7 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
     let stopped = Vec::from_iter(all.iter().copied().filter(|node| !run.runs(*node)));
     let has_received = |node: NodeId| run.has_noted(node, "clock.receives", 1);
     let is_on = |setting: &str| run.setting(setting) == 1;
-    let has_skew = run.plan.interventions.iter().any(|done| matches!(done.action, netsplit::sim::plan::Action::Clock { .. }));
+    let has_skew = run.has_skew();
     Some(match key.strip_prefix("clock.")? {
         "service.none" | "service.no-events" => running.is_empty(),
         "service.in-touch" => stopped.is_empty() && running.iter().all(|one| running.len() == 1 || run.reached_by(*one) > 1),
@@ -40,6 +40,7 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "meaning.reversed" => is_on("wall") && has_skew && run.number(run.latest_node(), "reversed") > 0,
         "meaning.wall" => is_on("wall") && has_received(me),
         "meaning.vector" => is_on("vector") && has_received(me) && known[me.index()][from.index()] > 0,
+        "meaning.vector.title" => is_on("vector") && has_received(me),
         "meaning.receipt" => !is_on("wall") && has_received(me),
         "cluster.concurrent" => others.iter().all(is_concurrent),
         "cluster.concurrent.vector" | "cluster.merged.vector" => is_on("vector") || is_on("itc"),

@@ -2,12 +2,18 @@
 
 use super::observer::Observer;
 use super::template::Arguments;
-use netsplit::base::NodeId;
+use netsplit::base::random::Sequence;
+use netsplit::base::{NodeId, RunSide};
 use netsplit::contract::inspect::FieldValue;
 use netsplit::contract::system::CheckedWorld;
+use netsplit::lab::playback::{ServiceRow, ServiceState};
+use netsplit::sim::plan::{Action, Cut};
 use netsplit::systems::lock::Locks;
 use netsplit::systems::lock::core::role::Role;
 use netsplit::systems::lock::journal::leases::{Belief, Write};
+use netsplit::systems::raft::core::Command as Logged;
+use netsplit::systems::replicated::locks::command::Command;
+use netsplit::systems::replicated::locks::table::Table;
 
 pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Option<bool> {
     if key.starts_with("raft.") {
@@ -26,6 +32,8 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
     let keys = valid.first().map_or(0, |hold| keys_for(run, locks, hold));
     let storage = NodeId(run.plan.cluster.servers - 1);
     let fences = run.setting("fencing") == 1;
+    let on_raft = run.setting("raft") == 1;
+    let running = run.count_members(|node| run.runs(node));
     let latest = writes.last();
     let is_late = latest.is_some_and(|write| write.accepted && !holds_lock(write.write.token.client));
     let is_rejected = latest.is_some_and(|write| !write.accepted);
@@ -52,9 +60,22 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "service.slow" => run.round_trip_us() > said.duration_us("time") || run.view(client).rate_ppm > 0,
         "service.orphaned-lease" => valid.is_empty() && run.is_down(client),
         "service.orphaned-keys" => valid.is_empty() && keys_of(run, client) > 0,
-        "meaning.expired" => valid.is_empty() || holds.len() > 1,
-        "meaning.lease-expired" => run.setting("raft") == 1 && !holds_lock(client),
-        "meaning.next-holder" => holds_lock(me) && holds.iter().nth_back(1).is_some_and(|previous| previous.client != me),
+        "service.unused-lease" => !holds_lock(client) && holders_in_table(run).contains(&client),
+        "service.delay" => is_delayed(run) && said.duration_us("time") as i64 <= run.setting("lock_delay_us"),
+        "service.raft.none-running" => on_raft && running == 0,
+        "service.raft.few-running" => on_raft && said.number("n") == running && running < run.majority(),
+        "service.raft.none-reached" => on_raft && run.reached_by(client) == 0,
+        "service.raft.minority" => {
+            let lacks_majority = |node: &NodeId| run.reaches(client, *node) && run.reached_by(*node) < run.majority();
+            on_raft && (nodes.len() == run.reached_by(client) || nodes.len() == 3) && nodes.iter().all(lacks_majority)
+        }
+        "meaning.expired" => !on_raft && valid.is_empty() && has_expiry_freed_the_lock(run),
+        "meaning.lease-expired" => has_committed_expiry(run, locks, client),
+        "meaning.next-holder" => {
+            let previous = holds.iter().nth_back(1);
+            holds_lock(me) && previous.is_some_and(|previous| previous.client != me && has_run_out(run, previous))
+        }
+        "meaning.accepted-late.title" | "meaning.unfenced.title" => is_late,
         "meaning.rejected" => fences && is_fenced_off,
         "meaning.accepted-late" => fences && is_late,
         "meaning.unfenced" => !fences && is_late,
@@ -72,6 +93,92 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "cluster.minority" | "cluster.minority.why" => valid.iter().any(|hold| keys_for(run, locks, hold) < run.majority()),
         _ => return None,
     })
+}
+
+/// A card must not use Redlock's words for Raft, and must count a lock delay as an outage.
+pub(super) fn is_complete(run: &Observer<'_>, card: &ServiceRow) -> bool {
+    let has_words_of_redlock = ["key", "get votes", "lock node", "A lock needs"].iter().any(|words| card.text().contains(words));
+    let is_blocked = is_delayed(run) && !run.running_clients().is_empty() && !card.headline.contains("hold the lock");
+    run.setting("raft") == 0 || (!has_words_of_redlock && (!is_blocked || card.harm))
+}
+
+/// Random faults rarely hit the holder, and only those lead to an expiry.
+pub(super) fn fail_the_holder(run: &Observer<'_>, draws: &mut Sequence) -> Option<Action> {
+    let holder = run.running_clients().into_iter().find(|client| run.role(*client) == "holder")?;
+    let faults = [Action::Crash(holder), Action::Pause(holder), Action::Cut(Cut::Islands(vec![vec![holder, NodeId(0)]]))];
+    draws.pick(&faults).cloned().filter(|_| draws.chance(400_000))
+}
+
+/// The index of the event that began the hold or the lease whose expiry a title tells.
+pub(super) fn expired_hold(title: &str, run: &Observer<'_>, subject: NodeId) -> Option<u64> {
+    let beginning = match title {
+        "lock.meaning.expired.title" => run.noted(&["lock.holds"]).next(),
+        "lock.meaning.lease-expired.title" => run.noted(&["lock.queues", "lock.holds"]).find(|row| row.node == Some(subject)),
+        _ => None,
+    };
+    Some(beginning?.n)
+}
+
+/// Whether the latest holder kept its keys for their time, and a client can now get a majority.
+fn has_expiry_freed_the_lock(run: &Observer<'_>) -> bool {
+    let Some(locks) = CheckedWorld::<Locks>::of(run.run) else { return false };
+    let Some(hold) = locks.checks().leases().beliefs().last() else { return false };
+    let is_old = run.now_us >= hold.from_us + run.setting("ttl_us") as u64 / 2 || run.has_skew();
+    let is_free_for = |client: NodeId| {
+        let is_free =
+            |node| run.reaches(client, node) && run.role(node) != "away" && owner(run, node).is_none_or(|it| it == client);
+        run.count_members(is_free) >= run.majority()
+    };
+    let is_down = run.lab.service(RunSide::First).is_some_and(|card| card.state == ServiceState::Down);
+    is_old && !has_released(run, hold) && run.nodes.iter().any(|node| node.client && is_free_for(node.id)) && !is_down
+}
+
+fn owner(run: &Observer<'_>, node: NodeId) -> Option<NodeId> {
+    if let Some(FieldValue::Node(owner)) = run.field(node, "holder") { *owner } else { None }
+}
+
+fn has_run_out(run: &Observer<'_>, hold: &Belief) -> bool {
+    if run.setting("raft") == 0 {
+        return !has_released(run, hold);
+    }
+    run.noted(&["lock.expires"]).next().is_some_and(|row| row.at_us > hold.from_us)
+}
+
+/// Whether a Redlock holder has released its lock, and a node has deleted a key for that.
+fn has_released(run: &Observer<'_>, hold: &Belief) -> bool {
+    let mut releases = run.noted(&["lock.releases"]).take_while(|row| row.at_us >= hold.from_us);
+    let Some(release) = releases.find(|row| row.node == Some(hold.client) && row.at_us <= hold.until_us) else { return false };
+    let mut effects = run.noted(&["lock.removes"]).take_while(|row| row.at_us >= release.at_us);
+    effects.any(|row| row.cause_n == Some(release.n))
+}
+
+/// Whether the server of the latest event has applied the expiry of one of this client's leases among its latest entries.
+/// With right clocks, the client no longer relies on that lease. It may hold a semaphore's permit under a newer one.
+fn has_committed_expiry(run: &Observer<'_>, locks: &CheckedWorld<Locks>, client: NodeId) -> bool {
+    let Role::Replica(replica) = locks.world().core(run.latest_node()) else { return false };
+    let applied = replica.raft().last_applied();
+    (applied.saturating_sub(20)..=applied).filter_map(|index| replica.raft().log().get(index)).any(|entry| {
+        let Logged::Lock { command: Command::Expire { lease, .. }, .. } = entry.command else { return false };
+        let mut holds = locks.checks().leases().beliefs().filter(|hold| hold.client == client && hold.token.op == lease.op);
+        let is_given_up = holds.all(|hold| hold.until_us <= run.now_us) || run.has_skew();
+        lease.client == client && is_given_up && replica.table().is_some_and(|table| table.life(lease).is_none())
+    })
+}
+
+fn table_of_leader<'a>(run: &Observer<'a>) -> Option<&'a Table> {
+    match CheckedWorld::<Locks>::of(run.run)?.world().core(run.leader()?) {
+        Role::Replica(replica) => replica.table(),
+        _ => None,
+    }
+}
+
+fn is_delayed(run: &Observer<'_>) -> bool {
+    table_of_leader(run).is_some_and(|table| table.delayed(0).is_some())
+}
+
+fn holders_in_table(run: &Observer<'_>) -> Vec<NodeId> {
+    let Some(table) = table_of_leader(run) else { return Vec::new() };
+    table.queue(0).iter().take(table.holders(0)).map(|waiter| waiter.lease.client).collect()
 }
 
 /// The number of nodes that have a key of this client, and are not crashed.
@@ -101,7 +208,7 @@ fn is_overwritten(holds: &[Belief], writes: &[Write]) -> bool {
 pub(super) fn is_blocked(run: &Observer<'_>, client: NodeId) -> bool {
     let is_holder = |node: NodeId| !run.is_down(node) && run.role(node) == "holder";
     let has_leftovers = run.nodes.iter().any(|node| node.client && !is_holder(node.id) && keys_of(run, node.id) > 0);
-    let has_crashed_owner = run.setting("raft") == 1 && run.nodes.iter().any(|node| node.client && run.is_down(node.id));
+    let has_absent_owner = holders_in_table(run).into_iter().any(|owner| !is_holder(owner) || !run.runs(owner));
     let is_slow = run.round_trip_us() as i64 > run.setting("node_timeout_us") || run.view(client).rate_ppm > 0;
-    has_leftovers || has_crashed_owner || is_slow || !run.reaches(client, NodeId(run.plan.cluster.servers - 1))
+    has_leftovers || has_absent_owner || is_delayed(run) || is_slow || !run.reaches(client, NodeId(run.plan.cluster.servers - 1))
 }

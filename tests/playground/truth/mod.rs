@@ -1,7 +1,8 @@
-//! No card, panel or callout of the four cores says what is false.
+//! No card, panel, callout or key moment of the four cores says what is false.
 //!
 //! Each core's file states the condition of each text. The test plays with random settings and faults, recognizes the texts on
-//! screen by their templates, and checks their conditions against the run. A text without a condition fails too.
+//! screen by their templates, and checks their conditions against the run. A text without a condition fails too. Then it
+//! does the same with the run's key moments, of which slides and made lessons consist.
 
 mod clock;
 mod lock;
@@ -12,13 +13,15 @@ mod shared;
 mod template;
 
 use super::key_moments::random_press;
-use super::service::plan;
+use super::service::{plan, wait, with};
 use crate::support::cases::case_count;
 use crate::support::lab::{lab_at, lab_of, seek};
 use netsplit::base::random::{Purpose, Sequence};
+use netsplit::base::time::SECOND;
 use netsplit::base::{NodeId, RunSide};
 use netsplit::drawing::layout::ViewOptions;
-use netsplit::lab::playback::{PauseOn, Playback};
+use netsplit::lab::moments::{KeyMoment, MomentKind};
+use netsplit::lab::playback::{PauseOn, Playback, ServiceRow};
 use netsplit::scenario::library;
 use netsplit::scenario::suggestion::{rehearse, suggestions};
 use netsplit::sim::plan::{Action, ClockAct, Cut, Plan};
@@ -40,11 +43,18 @@ struct Core {
     /// The beginnings of the keys of that view's panel or own callouts.
     picture_texts: &'static [&'static str],
     condition: Condition,
+    /// Settings that the playground has no control for. The seeds take them in turn.
+    variants: &'static [&'static [(&'static str, i64)]],
+    /// Whether a card says all that it must.
+    is_complete: fn(&Observer<'_>, &ServiceRow) -> bool,
+    /// An action that the board does not offer.
+    own_action: fn(&Observer<'_>, &mut Sequence) -> Option<Action>,
 }
 
 struct Reader {
     core: Core,
     templates: Vec<Template>,
+    titles: Vec<Template>,
     seen: BTreeSet<String>,
     /// One example for each key.
     faults: BTreeMap<String, String>,
@@ -59,16 +69,19 @@ impl Reader {
         }
         starts.extend(core.picture_texts.iter().map(|start| start.to_string()));
         let mut templates = Vec::new();
+        let mut titles = Vec::new();
         for start in starts {
             for (rest, text) in words::with_prefix(Lang::En, &start) {
                 let key = format!("{start}{rest}");
-                if !key.ends_with(".title") && !key.ends_with(".short") && !key.contains("service.outage") {
+                if key.ends_with(".title") {
+                    titles.push(Template::new(key, text));
+                } else if !key.ends_with(".short") && !key.contains("service.outage") {
                     templates.push(Template::new(key, text));
                 }
             }
         }
         templates.sort_by_key(|template| std::cmp::Reverse(template.literal_length));
-        Reader { core, templates, seen: BTreeSet::new(), faults: BTreeMap::new() }
+        Reader { core, templates, titles, seen: BTreeSet::new(), faults: BTreeMap::new() }
     }
 
     fn watch(&mut self, lab: &mut Playback, frames: u64, until_us: u64) {
@@ -84,9 +97,21 @@ impl Reader {
         }
     }
 
+    /// Covers the time of some frames in a few seeks, which is much cheaper.
+    fn skim(&mut self, lab: &mut Playback, frames: u64) {
+        for _ in 0..4 {
+            wait(lab, (25.0 * frames as f64 * lab.cursor().speed) as u64);
+            self.look(lab, false);
+        }
+    }
+
     fn look(&mut self, lab: &Playback, reads_picture: bool) {
         let observer = Observer::of(lab);
-        self.read(&observer, &lab.service(RunSide::First).expect("the system is built in").text(), true);
+        let card = lab.service(RunSide::First).expect("the system is built in");
+        self.read(&observer, &card.text(), true);
+        if !(self.core.is_complete)(&observer, &card) {
+            self.faults.entry("incomplete card".to_owned()).or_insert_with(|| format!("{card:?} {}", observer.whereabouts()));
+        }
         self.read(&observer, &lab.pacing().callout.unwrap_or_default(), true);
         if reads_picture {
             let scene = lab.bare_scene(self.core.view, &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
@@ -95,6 +120,52 @@ impl Reader {
                 self.read(&observer, &label.unwrap_or_default(), id != "figure");
             }
         }
+    }
+
+    /// Checks the title and the meaning of each key event against its picture, and the card beside every moment.
+    fn read_moments(&mut self, lab: &mut Playback) {
+        let mut expired_holds = BTreeSet::new();
+        for moment in lab.key_moments(&mut |_| false).expect("the run can be played again") {
+            lab.seek_moment(moment.shown);
+            lab.work(&mut |_| false);
+            self.look(lab, false);
+            if !matches!(moment.kind, MomentKind::KeyEvent(_)) {
+                continue;
+            }
+            let observer = Observer::of(lab);
+            self.read(&observer, moment.meaning(), true);
+            let Some(key) = self.read_title(&observer, &moment) else { continue };
+            if lock::expired_hold(&key, &observer, moment.subject()[0]).is_some_and(|hold| !expired_holds.insert(hold)) {
+                self.faults.insert("an expiry is told twice".to_owned(), observer.whereabouts());
+            }
+        }
+    }
+
+    /// Returns the title's key. A title also stands without its meaning, so its condition knows only the moment's subject.
+    fn read_title(&mut self, observer: &Observer<'_>, moment: &KeyMoment) -> Option<String> {
+        let Some((template, (arguments, _))) = self.titles.iter().find_map(|each| Some((each, each.read(moment.title())?)))
+        else {
+            self.faults.insert(moment.title().to_owned(), "has no template".to_owned());
+            return None;
+        };
+        let key = template.key.clone();
+        let arguments = arguments.about(&words::node_name(Lang::En, moment.subject()[0], observer.run.naming()));
+        let verdict = self.verdict(&key, observer, &arguments);
+        self.record(&key, verdict, moment.title(), observer);
+        Some(key)
+    }
+
+    /// A title without a condition of its own has that of its meaning.
+    fn verdict(&self, key: &str, observer: &Observer<'_>, arguments: &Arguments) -> Option<bool> {
+        let own = (self.core.condition)(key, observer, arguments).or_else(|| shared::condition(key, observer, arguments));
+        own.or_else(|| self.verdict(key.strip_suffix(".title")?, observer, arguments))
+    }
+
+    fn record(&mut self, key: &str, verdict: Option<bool>, text: &str, observer: &Observer<'_>) {
+        if verdict != Some(true) {
+            self.faults.entry(key.to_owned()).or_insert_with(|| format!("{verdict:?} for \"{text}\" {}", observer.whereabouts()));
+        }
+        self.seen.insert(key.to_owned());
     }
 
     /// Checks a text sentence by sentence. A panel also has titles and figures, so it need not be known throughout.
@@ -109,15 +180,9 @@ impl Reader {
                 rest = rest.split_once(". ").map_or("", |(_, after)| after);
                 continue;
             };
-            let key = &template.key;
-            let verdict =
-                (self.core.condition)(key, observer, &arguments).or_else(|| shared::condition(key, observer, &arguments));
-            if verdict != Some(true) {
-                self.faults
-                    .entry(key.clone())
-                    .or_insert_with(|| format!("{verdict:?} for \"{text}\" {}", observer.whereabouts()));
-            }
-            self.seen.insert(key.clone());
+            let key = template.key.clone();
+            let verdict = self.verdict(&key, observer, &arguments);
+            self.record(&key, verdict, text, observer);
             rest = after;
         }
     }
@@ -133,9 +198,12 @@ fn paced(plan: Plan) -> Playback {
     lab
 }
 
-/// The playground with another option of about every second control.
-fn random_setup(system: &str, seed: u64, draws: &mut Sequence) -> Plan {
-    let mut plan = Plan { seed, ..plan(&format!("{system}/play")) };
+/// The playground with the seed's variant, and with another option of about every second control.
+fn random_setup(core: &Core, seed: u64, draws: &mut Sequence) -> Plan {
+    let mut plan = Plan { seed, ..plan(&format!("{}/play", core.system)) };
+    for (name, value) in core.variants[seed as usize % core.variants.len()] {
+        plan = with(plan, name, *value);
+    }
     for control in lab_of(plan.clone()).playground().expect("it is a playground").controls {
         let option = draws.range(0, control.options.len() as u64 - 1) as usize;
         let changed = lab_of(plan.clone()).playground_plan_with(control.id, option).expect("the option exists");
@@ -146,39 +214,71 @@ fn random_setup(system: &str, seed: u64, draws: &mut Sequence) -> Plan {
     plan
 }
 
-fn check(core: Core, keys_seen_min: usize) {
+fn act_at_random(core: &Core, lab: &mut Playback, draws: &mut Sequence) {
+    let own = (core.own_action)(&Observer::of(lab), draws);
+    let actions = own.map_or_else(|| random_press(lab, draws).0, |action| vec![action]);
+    // A stop of a slider may ask for what is so already.
+    let _ = lab.act_all(actions);
+}
+
+/// `required` has the ends of keys that the runs must show, because only a variant or a rare fault leads to them.
+fn check(core: Core, keys_seen_min: usize, required: &[&str]) {
     let system = core.system;
     let mut reader = Reader::new(core);
     let playground = library::find(&format!("{system}/play")).expect("it exists");
     for suggestion in suggestions(playground) {
         for film in [false, true].into_iter().filter_map(|remedy| rehearse(playground, suggestion, remedy, Lang::En).ok()) {
-            reader.watch(&mut paced(film.plan), 600, film.end_us);
+            let mut lab = paced(film.plan);
+            reader.watch(&mut lab, 600, film.end_us);
+            reader.read_moments(&mut lab);
         }
     }
-    for seed in 0..case_count(4, 40) {
+    let watched = case_count(4, 40);
+    for seed in 0..watched + case_count(16, 120) {
         let mut draws = Sequence::new(seed, Purpose::Nemesis, 0);
-        let mut lab = paced(random_setup(system, seed, &mut draws));
-        for _ in 0..PRESSES {
-            reader.watch(&mut lab, draws.range(5, FRAMES_MAX), u64::MAX);
-            // A stop of a slider may ask for what is so already.
-            let _ = lab.act_all(random_press(&lab, &mut draws).0);
-            reader.look(&lab, true);
+        let mut lab = paced(random_setup(&reader.core, seed, &mut draws));
+        for press in 0..=PRESSES {
+            let frames = draws.range(5, FRAMES_MAX);
+            if seed < watched {
+                reader.watch(&mut lab, frames, u64::MAX);
+            } else {
+                reader.skim(&mut lab, frames);
+            }
+            if press < PRESSES {
+                act_at_random(&reader.core, &mut lab, &mut draws);
+                reader.look(&lab, true);
+            }
         }
+        reader.read_moments(&mut lab);
     }
     assert!(reader.faults.is_empty(), "{:#?}", reader.faults);
     assert!(reader.seen.len() >= keys_seen_min, "{}: {:?}", reader.seen.len(), reader.seen);
+    for key in required {
+        assert!(reader.seen.iter().any(|seen| seen.ends_with(key)), "{key} is not in {:?}", reader.seen);
+    }
 
     let lab = paced(plan(&format!("{system}/play")));
     let observer = Observer::of(&lab);
-    for Template { key, .. } in &reader.templates {
+    for Template { key, .. } in reader.templates.iter().chain(&reader.titles) {
         let is_foreign = key.starts_with("service.") && !reader.seen.contains(key);
-        let nothing = Arguments::default();
-        let verdict = (reader.core.condition)(key, &observer, &nothing).or_else(|| shared::condition(key, &observer, &nothing));
+        let verdict = reader.verdict(key, &observer, &Arguments::default());
         assert!(is_foreign || verdict.is_some(), "{key} has no condition");
     }
 }
 
-const RAFT: Core = Core { system: "raft", view: "cluster", picture_texts: &[], condition: raft::condition };
+const fn seconds(n: i64) -> i64 {
+    n * SECOND as i64
+}
+
+const RAFT: Core = Core {
+    system: "raft",
+    view: "cluster",
+    picture_texts: &[],
+    condition: raft::condition,
+    variants: &[&[], &[("snapshot_entries", 4)]],
+    is_complete: |_, _| true,
+    own_action: |_, _| None,
+};
 const LOCK: Core = Core {
     system: "lock",
     view: "cluster",
@@ -190,33 +290,60 @@ const LOCK: Core = Core {
         "lock.cluster.minority",
     ],
     condition: lock::condition,
+    variants: &[
+        &[],
+        &[("raft", 1), ("lock_delay_us", seconds(6))],
+        &[("ttl_us", seconds(4))],
+        &[("raft", 1), ("zookeeper", 1), ("ttl_us", seconds(4))],
+        &[("persist", 1)],
+        &[("raft", 1), ("sequencers", 1), ("lock_delay_us", seconds(20))],
+        &[("raft", 1), ("permits", 2), ("fencing", 0)],
+    ],
+    is_complete: lock::is_complete,
+    own_action: lock::fail_the_holder,
 };
 const CLOCK: Core = Core {
     system: "clock",
     view: "cluster",
     picture_texts: &["clock.cluster.concurrent", "clock.cluster.merged", "clock.cluster.reversed"],
     condition: clock::condition,
+    variants: &[&[]],
+    ..RAFT
 };
-const ROUTER: Core = Core { system: "router", view: "map", picture_texts: &["router.headline."], condition: router::condition };
+const ROUTER: Core = Core {
+    system: "router",
+    view: "map",
+    picture_texts: &["router.headline."],
+    condition: router::condition,
+    variants: &[
+        &[],
+        &[("connection_us", seconds(3_600))],
+        &[("late_resolvers", 3), ("least_ttl_us", seconds(600))],
+        &[("connection_us", seconds(40)), ("late_resolvers", 1)],
+        &[("policy", 1), ("default_record", 0)],
+    ],
+    is_complete: router::is_complete,
+    own_action: router::drain,
+};
 
 #[test]
 fn raft() {
-    check(RAFT, 22);
+    check(RAFT, 22, &["meaning.snapshot"]);
 }
 
 #[test]
 fn lock() {
-    check(LOCK, 25);
+    check(LOCK, 25, &["meaning.expired", "meaning.lease-expired", "service.delay", "service.unused-lease", "raft.minority"]);
 }
 
 #[test]
 fn clock() {
-    check(CLOCK, 18);
+    check(CLOCK, 18, &[]);
 }
 
 #[test]
 fn router() {
-    check(ROUTER, 22);
+    check(ROUTER, 22, &["service.cached", "service.cached-late", "service.connected", "service.no-fallback"]);
 }
 
 #[test]
@@ -224,6 +351,10 @@ fn plausible_but_false_sentences_fail() {
     for (core, film, remedy, sentence) in [
         (LOCK, 0, false, "A former holder's write gets through. The storage has seen no higher token."),
         (LOCK, 2, true, "Client 1 is locked out."),
+        (LOCK, 4, false, "The last holder's keys have expired. Only their time limit could free the lock."),
+        (LOCK, 1, false, "The lock delay blocks the lock for another 3 s."),
+        (ROUTER, 0, false, "DNS has dropped Virginia, but some users still have it cached."),
+        (ROUTER, 0, false, "DNS has dropped Virginia, but open connections still keep users there."),
         (ROUTER, 3, true, "DNS removed Virginia."),
         (ROUTER, 1, false, "30 % of all requests fail."),
         (RAFT, 0, false, "S3 gets no vote from S2. An older log could lack committed writes."),

@@ -5,7 +5,8 @@ use netsplit::base::NodeId;
 use netsplit::contract::inspect::{FieldValue, NodeStatus, NodeView, OperationView};
 use netsplit::contract::run::Run;
 use netsplit::lab::playback::Playback;
-use netsplit::sim::plan::Plan;
+use netsplit::sim::plan::{Action, Plan};
+use netsplit::view::rows::EventRow;
 use netsplit::words::{self, Lang};
 use std::cell::OnceCell;
 
@@ -38,7 +39,8 @@ impl<'a> Observer<'a> {
 
     pub(super) fn whereabouts(&self) -> String {
         let actions = Vec::from_iter(self.plan.interventions.iter().map(|done| (done.at.at_us, &done.action)));
-        format!("at {} µs, seed {}, after {actions:?}", self.now_us, self.plan.seed)
+        let settings = Vec::from_iter(self.plan.settings.iter().map(|setting| (&setting.name, setting.value)));
+        format!("at {} µs, seed {}, with {settings:?}, after {actions:?}", self.now_us, self.plan.seed)
     }
 
     /// The nodes that an argument names.
@@ -148,6 +150,16 @@ impl<'a> Observer<'a> {
         let position = self.lab.cursor().event;
         let mut rows = (position.saturating_sub(events)..position).rev().filter_map(|n| self.lab.event(n));
         rows.any(|row| row.node == Some(node) && (row.key == key || row.notes.iter().any(|note| note.key == key)))
+    }
+
+    /// The events that have a note with one of these keys, latest first.
+    pub(super) fn noted(&self, keys: &'static [&'static str]) -> impl Iterator<Item = EventRow> {
+        let rows = (0..self.lab.cursor().event).rev().filter_map(|n| self.lab.event(n));
+        rows.filter(|row| row.notes.iter().any(|note| keys.contains(&note.key)))
+    }
+
+    pub(super) fn has_skew(&self) -> bool {
+        self.plan.interventions.iter().any(|done| matches!(done.action, Action::Clock { .. }))
     }
 
     /// The node at which the latest event happened.

@@ -29,21 +29,36 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "service.has-resent" => is_resent && run.field(client, "asked") == Some(&FieldValue::Node(Some(leader))),
         "meaning.deleted" => all_noted("raft.truncates") && run.run.violation_count() == 0,
         "meaning.leader" => run.role(me) == "leader" && run.count_members(|node| leads_same_term(run, node, me)) == 1,
+        "meaning.deleted.title" => all_noted("raft.truncates"),
+        "meaning.leader.title" => run.role(me) == "leader",
+        "meaning.stale.title" => is_candidate(run, candidate) && log_end(run, candidate) < log_end(run, run.latest_node()),
+        "meaning.loyal.title" => run.has_noted(run.latest_node(), "raft.pre-vote-refused-leader", 1),
+        "meaning.overtaken.title" => run.running_clients().iter().any(|each| run.number(*each, "retries") > 0),
         "meaning.timeout" => all_noted("raft.times-out"),
         "meaning.pre-vote" => all_noted("raft.times-out-pre") && run.setting("pre_vote") == 1,
         "meaning.no-majority" => all_noted("raft.asks-again") && who.iter().all(|node| run.role(*node) != "leader"),
         "meaning.stale" => is_candidate(run, candidate) && who.iter().all(|voter| log_end(run, candidate) < log_end(run, *voter)),
         "meaning.loyal" => is_candidate(run, candidate) && all_noted("raft.pre-vote-refused-leader"),
-        "meaning.deposed" => run.role(me) != "leader" && run.has_noted(me, "raft.steps-down-term", 1),
-        "meaning.no-quorum" => run.role(me) != "leader" && run.setting("check_quorum") == 1,
+        "meaning.deposed" => has_just_led(run, me) && run.has_noted(me, "raft.steps-down-term", 1),
+        "meaning.no-quorum" => has_just_led(run, me) && run.setting("check_quorum") == 1,
         "meaning.overtaken" => retries > 0 && run.role(run.latest_node()) == "leader",
-        "meaning.snapshot" => log_end(run, run.node(said, "follower")).1 < log_end(run, run.latest_node()).1,
+        "meaning.snapshot" => {
+            let follower = run.node(said, "follower");
+            run.reaches(run.latest_node(), follower) && log_end(run, follower).1 < log_end(run, run.latest_node()).1
+        }
         _ => return None,
     })
 }
 
 fn as_request(write: &str) -> String {
     format!("put {}", write.replace(" = ", " "))
+}
+
+/// Whether a server has left its role with the latest event, and its previous change of role made it leader.
+fn has_just_led(run: &Observer<'_>, node: NodeId) -> bool {
+    let changes = &["raft.becomes-leader", "raft.steps-down-term", "raft.steps-down-quorum", "raft.times-out", "raft.asks-again"];
+    let previous = run.noted(changes).filter(|row| row.node == Some(node)).nth(1);
+    run.role(node) != "leader" && previous.is_some_and(|row| row.notes.iter().any(|note| note.key == "raft.becomes-leader"))
 }
 
 fn leads_same_term(run: &Observer<'_>, node: NodeId, other: NodeId) -> bool {

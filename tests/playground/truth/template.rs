@@ -68,6 +68,7 @@ impl Template {
 fn argument_pattern(name: &str) -> String {
     match name {
         "write" => r"\w+ = \d+".to_owned(),
+        "cause" => "DNS caches|open connections|caches and connections".to_owned(),
         "key" => r"\w+".to_owned(),
         _ if NODES.contains(&name) => format!("{NAME}(?:(?:, | and ){NAME})*"),
         _ => NUMBER.to_owned(),
@@ -75,6 +76,14 @@ fn argument_pattern(name: &str) -> String {
 }
 
 impl Arguments {
+    /// Lets the subject of a key moment stand for each node that its title does not name.
+    pub(super) fn about(mut self, subject: &str) -> Arguments {
+        for name in ["me", "who", "client", "candidate", "follower", "region"] {
+            self.0.entry(name.to_owned()).or_insert_with(|| subject.to_owned());
+        }
+        self
+    }
+
     pub(super) fn text(&self, name: &str) -> &str {
         self.0.get(name).map_or("", String::as_str)
     }
