@@ -8,6 +8,8 @@ mod members;
 #[path = "released/f137bcb/api.rs"]
 #[rustfmt::skip]
 mod api_f137bcb;
+#[path = "sessions/panics.rs"]
+mod panics;
 
 use js_sys::{Array, Function, JSON, Promise, Reflect};
 use netsplit::web::lab::Lab;

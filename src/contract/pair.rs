@@ -258,6 +258,10 @@ impl Run for Pair {
         self.runs.iter().map(|run| run.violation_count()).sum()
     }
 
+    fn panic_message(&self) -> Option<&str> {
+        self.runs[0].panic_message().or(self.runs[1].panic_message())
+    }
+
     fn memory_bytes(&self) -> usize {
         self.runs.iter().map(|run| run.memory_bytes()).sum()
     }

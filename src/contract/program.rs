@@ -9,6 +9,7 @@ use std::rc::Rc;
 /// The user's code on one node, from a start to a crash.
 pub trait Program {
     /// Handles one input. Equal lists of inputs must give equal answers, because a fork replays them in a new instance.
+    /// A panic halts the node, like an `error` of the kind `thrown`.
     ///
     /// The input is a JSON object with the clocks `now_us` (monotonic) and `wall_us`, and one of these keys:
     ///

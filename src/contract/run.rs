@@ -183,6 +183,12 @@ pub trait Run {
         None
     }
 
+    /// The message of the first panic in a system of the user's crate.
+    #[doc(hidden)]
+    fn panic_message(&self) -> Option<&str> {
+        None
+    }
+
     // ---- Optional: nodes ----
 
     /// All nodes as painters need them, by number: cheap enough for every frame of a large cluster. Fields and peers may be

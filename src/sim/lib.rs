@@ -23,6 +23,8 @@ pub mod links;
 pub mod naming;
 pub mod nemesis;
 pub mod pair;
+#[doc(hidden)]
+pub mod panics;
 pub mod plan;
 mod released;
 #[doc(hidden)]

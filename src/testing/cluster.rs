@@ -361,7 +361,7 @@ impl<'a> Cluster<'a> {
         self.has_reported.set(true);
         let report = match self.playback.try_borrow() {
             Ok(playback) => self.case.report(&playback, message),
-            // In wasm, a panic inside the simulator leaves the playback borrowed.
+            // In wasm, a panic outside the nodes and checkers, as in `System::portray`, leaves the playback borrowed.
             Err(_) => format!("Seed {}.", self.seed),
         };
         panic!("{message}\n\n{report}\n");

@@ -12,11 +12,11 @@ pub(crate) fn catch(work: &mut dyn FnMut()) -> Result<(), Caught> {
 }
 
 pub(crate) fn message_of(caught: &Caught) -> Option<String> {
-    match caught.downcast_ref::<String>() {
-        Some(message) => Some(message.clone()),
-        None => caught.downcast_ref::<&str>().map(|message| (*message).to_owned()),
-    }
+    netsplit_sim::panics::message_of(&**caught)
 }
+
+/// Unwinding needs no preparation.
+pub(crate) fn catch_panics_of_nodes() {}
 
 /// The test harness would hide the output of `eprintln!` for a test that passes.
 pub(crate) fn warn(text: &str) {

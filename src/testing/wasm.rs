@@ -26,6 +26,15 @@ pub(crate) fn catch(work: &mut dyn FnMut()) -> Result<(), JsValue> {
     call_from_javascript(&mut move || (*work)(), &JsValue::UNDEFINED, &Array::new())
 }
 
+/// Lets the simulator catch a node's panic in the same way.
+pub(crate) fn catch_panics_of_nodes() {
+    netsplit_sim::panics::set_catcher(catch_with_message);
+}
+
+fn catch_with_message(work: &mut dyn FnMut()) -> Result<(), String> {
+    catch(work).map_err(|caught| message_of(&caught).unwrap_or_else(|| "The first panic above has the message.".to_owned()))
+}
+
 /// The message of an exception from JavaScript. A panic's trap has none, because only the panic hook gets that message.
 pub(crate) fn message_of(caught: &JsValue) -> Option<String> {
     if caught.is_instance_of::<WebAssembly::RuntimeError>() { None } else { Some(format!("{caught:?}")) }

@@ -3,9 +3,12 @@
 use super::board::BoardSpec;
 use super::node_kinds::NodeKinds;
 use super::registry::{Hooks, Package};
-use super::{Entry, IDS, entry, live};
+use super::{Entry, IDS, entry};
 use netsplit_base::linked;
-use netsplit_contract::system::System;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::{CheckedWorld, System};
+use netsplit_contract::validate::OpenError;
+use netsplit_sim::plan::Plan;
 use netsplit_words::index::Texts;
 use std::any::type_name;
 use std::sync::{Mutex, PoisonError};
@@ -24,9 +27,16 @@ pub fn add<S: System>(texts: &'static [(&'static str, &'static str)]) -> Result<
         return Err(id);
     }
     let hooks = Hooks { board: |run, _| BoardSpec::usual::<S>(run), node_kinds: &NodeKinds::ANY, ..Hooks::NONE };
-    let entry = Box::leak(Box::new(Entry::new(id, S::info, live::<S>)));
+    let entry = Box::leak(Box::new(Entry::new(id, S::info, open::<S>)));
     linked::add(Package { entry, scenarios: &[], free_play: &[], hooks });
     linked::add(Texts(texts));
     guests.push((id, type_name::<S>()));
     Ok(())
+}
+
+/// Opens a run in which a panic of the user's code is a violation.
+fn open<S: System>(plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
+    let mut run = CheckedWorld::<S>::open(plan)?;
+    run.world_mut().catch_panics();
+    Ok(Box::new(run))
 }

@@ -53,6 +53,8 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("chip.violated", "Violated: {property}"),
     ("chip.violated-many", "{n} {n|check|checks} failed"),
     ("verdict.unchecked", "{property}: unknown, because {events} {events|event was|events were} not checked."),
+    ("panic.in-node", "{node} panics and halts."),
+    ("panic.in-check", "A checker panics."),
     ("fate.delivered", "{message} from {from}, delivered to {to} at {at}."),
     ("fate.lost", "{message} from {from} to {to}, lost at {at}."),
     ("item.message", "the message from {from} to {to}"),
@@ -434,6 +436,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("gap.clocks", "The nodes read their clocks, and the search tries only some of the times at which a message can arrive."),
     ("gap.later-actions", "The search leaves out the recorded actions that come after its start."),
     ("gap.timing", "The search could not retrace the plan's own run. It tries only some times for messages, writes and timers."),
+    ("refused.progress-unchecked", "A systematic search cannot check progress. Use the guided search."),
     ("gap.own-run", "The plan's own run reaches the goal, but the search could not retrace it to that point."),
     // Branches
     ("move.missed", "“{action}” at {at} no longer applies."),

@@ -10,6 +10,7 @@ mod lesson_parts;
 mod lessons;
 mod moves;
 mod pair;
+mod panics;
 mod playback;
 mod random_faults;
 mod requests;

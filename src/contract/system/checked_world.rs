@@ -1,5 +1,6 @@
 //! A running system: a world with its live checkers, behind the object-safe [`Run`].
 
+use super::halt::{CheckedEvent, FirstHalt};
 use super::symmetry::Renamed;
 use super::{NodeDisplay, System, traitors};
 use crate::byzantine::TraitorView;
@@ -26,6 +27,7 @@ use netsplit_sim::fault_counts::FaultCounts;
 use netsplit_sim::history::{self, PENDING};
 use netsplit_sim::kernel::{Flight, Process, timer_item};
 use netsplit_sim::naming::NodeNames;
+use netsplit_sim::panics;
 use netsplit_sim::plan::{Action, Cluster, Cut, Operation, Plan, Refusal};
 use netsplit_sim::trace::{Event, EventKind, Sink};
 use netsplit_sim::traitor::{Lie, TraitorAct};
@@ -38,6 +40,7 @@ pub struct CheckedWorld<S: System> {
     world: World<S>,
     checks: S::Checks,
     consistency: Option<Consistency>,
+    halt: FirstHalt,
     checking: bool,
     /// The number of requests for a data type that the system does not have.
     unsupported: u64,
@@ -58,7 +61,15 @@ impl<S: System> CheckedWorld<S> {
         let checks = world.deployment().checks(world.plan().cluster);
         let promised = world.deployment().promised_models();
         let consistency = promised.map(|models| Consistency::new(world.deployment(), models, world.plan().cluster.servers));
-        CheckedWorld { world, checks, consistency, checking: true, unsupported: 0, user_actions: Vec::new() }
+        CheckedWorld {
+            world,
+            checks,
+            consistency,
+            halt: FirstHalt::default(),
+            checking: true,
+            unsupported: 0,
+            user_actions: Vec::new(),
+        }
     }
 
     /// Downcasts a run; `None` if it belongs to another system.
@@ -95,7 +106,17 @@ impl<S: System> CheckedWorld<S> {
         if S::LIES.is_some() && event.is_traitor_act() && event.sub == TraitorAct::TELL {
             event.node().and_then(|node| traitors::told(&self.world, node)).inspect(|note| sink.note(note));
         }
-        self.check(event);
+        if self.world.catches_panics() { self.check_and_catch(event) } else { self.check(event) }
+    }
+
+    /// Checks an event of a user's system. After a checker's panic its records are incomplete, so checking stops.
+    #[cold]
+    fn check_and_catch(&mut self, event: &Event) {
+        let check_panic = panics::catch(&mut || self.check(event)).err();
+        self.checking &= check_panic.is_none();
+        let has_failed = self.violation_count() > 0;
+        let node_panic = self.world.take_panic();
+        self.halt.record(CheckedEvent { event, reported: self.world.violations().last(), node_panic, check_panic, has_failed });
     }
 
     #[inline]
@@ -621,11 +642,16 @@ impl<S: System> Run for CheckedWorld<S> {
             S::reconcile(&mut verdicts, consistency);
             verdicts.extend(consistency.verdicts());
         }
+        self.halt.add_verdict(&mut verdicts);
         verdicts
     }
 
     fn violation_count(&self) -> u32 {
-        self.checks.violation_count() + self.consistency.as_ref().map_or(0, Consistency::violated)
+        self.checks.violation_count() + self.consistency.as_ref().map_or(0, Consistency::violated) + self.halt.violation_count()
+    }
+
+    fn panic_message(&self) -> Option<&str> {
+        self.halt.panic_message()
     }
 
     fn consistency(&self) -> Option<&Consistency> {

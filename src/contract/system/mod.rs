@@ -1,6 +1,7 @@
 //! The trait that every system implements. [`CheckedWorld`] turns an implementation into a [`Run`](super::run::Run).
 
 mod checked_world;
+mod halt;
 mod symmetry;
 mod traitors;
 

@@ -3,12 +3,13 @@
 use super::{Case, Failure, Tested};
 use crate::playback::Playback;
 use netsplit_base::{Level, RunSide};
+use netsplit_contract::run::Run;
 use netsplit_scenario::predicate::actual::{actual_values, role_hint};
 use netsplit_share::link::{Attachments, Link, NAME_MAX};
 use netsplit_share::link_text;
 use netsplit_sim::plan::Intervention;
 use netsplit_timeline::{Predicate, Session};
-use netsplit_toolkit::IDS;
+use netsplit_toolkit::{IDS, program_facts};
 use netsplit_words::{self as words, Lang};
 
 /// Where `make run` and `netsplit-page serve` offer the lab.
@@ -26,6 +27,9 @@ impl Case {
         let plan = playback.run.session.plan();
         let time = words::time(Lang::En, playback.cursor().at_us);
         let mut lines = vec![format!("Seed {} of {}, at {time}.", plan.seed, self.source.name())];
+        for which in plan.runs() {
+            lines.extend(error_lines(playback.run.session.part(*which)));
+        }
         for service in plan.runs().iter().filter_map(|which| playback.service(*which)) {
             lines.push(format!("Status: {}", service.text()));
         }
@@ -68,6 +72,18 @@ impl Case {
         let page = base.split('#').next().unwrap_or(base);
         Ok(format!("{page}{text}"))
     }
+}
+
+/// The messages of the panics and errors in the user's code. A verdict's sentence cannot hold such a text.
+fn error_lines(run: &dyn Run) -> Vec<String> {
+    let mut lines = Vec::from_iter(run.panic_message().map(|message| format!("Panic: {message}")));
+    if let Some(halt) = program_facts(run).and_then(|facts| facts.halts().first())
+        && !halt.message.is_empty()
+    {
+        let place = halt.line.map(|line| format!(", line {line}")).unwrap_or_default();
+        lines.push(format!("Error in {}{place}: {}", run.naming().name(halt.node), halt.message));
+    }
+    lines
 }
 
 /// The faults, repairs and requests of the test up to the cursor.

@@ -242,6 +242,7 @@ pub struct World<D: Deployment> {
     budgets: Option<Budgets>,
     has_had_system_actions: bool,
     is_closed_loop: bool,
+    catches_panics: bool,
     scratch: Scratch<D::Node>,
 }
 
@@ -254,11 +255,13 @@ struct Scratch<C: Core> {
     launched: Vec<u32>,
     /// The latest item with a typed key or text, and that text, with [`Deployment::KEEPS_TEXTS`].
     typed: Option<(EventId, String)>,
+    /// The message of a node's panic in the latest event.
+    panic: Option<String>,
 }
 
 impl<C: Core> Clone for Scratch<C> {
     fn clone(&self) -> Self {
-        Scratch { effects: Effects::default(), bytes: Encoder::new(), launched: Vec::new(), typed: None }
+        Scratch { effects: Effects::default(), bytes: Encoder::new(), launched: Vec::new(), typed: None, panic: None }
     }
 }
 
@@ -284,7 +287,14 @@ impl<D: Deployment> World<D> {
             budgets: None,
             has_had_system_actions: false,
             is_closed_loop: plan.is_closed_loop(),
-            scratch: Scratch { effects: Effects::default(), bytes: Encoder::new(), launched: Vec::new(), typed: None },
+            catches_panics: false,
+            scratch: Scratch {
+                effects: Effects::default(),
+                bytes: Encoder::new(),
+                launched: Vec::new(),
+                typed: None,
+                panic: None,
+            },
             naming: NodeNames::of(&plan, |node| deployment.node_name(node)).with_aliases(D::ALIASES),
             deployment: Arc::new(deployment),
             plan,
@@ -366,6 +376,23 @@ impl<D: Deployment> World<D> {
     /// Invariant violations reported by cores.
     pub fn violations(&self) -> &[(EventId, Note)] {
         &self.violations
+    }
+
+    /// Makes a core's panic halt its node with a violation. It is meant for a user's cores, because a built-in one must not panic.
+    #[doc(hidden)]
+    pub fn catch_panics(&mut self) {
+        self.catches_panics = true;
+    }
+
+    #[doc(hidden)]
+    pub fn catches_panics(&self) -> bool {
+        self.catches_panics
+    }
+
+    /// Takes the message of the panic that has just halted a node, if any.
+    #[doc(hidden)]
+    pub fn take_panic(&mut self) -> Option<String> {
+        self.scratch.panic.take()
     }
 
     /// Fingerprint of all events executed so far.

@@ -6,12 +6,13 @@
 use super::{Deployment, MessageOf, RecordOf, World};
 use crate::disk::{Disk, Pending};
 use crate::kernel::{self, Envelope, EventPlace, Item, Process};
+use crate::panics::{self, NODE_PANICS};
 use crate::plan::Refusal;
 use crate::trace::{Boot, Event, EventKind, Loss, MissedItem, Sink};
 use crate::traitor::{Behavior, Face};
 use netsplit_base::random::{Purpose, Sequence};
-use netsplit_base::{Encode, EventId, NodeId, Place};
-use netsplit_node::{Core, Effect, Input, Message, TimerName};
+use netsplit_base::{Encode, EventId, LocalTime, NodeId, Note, Place};
+use netsplit_node::{Core, Effect, Effects, Input, Message, TimerName};
 
 impl<D: Deployment> World<D> {
     /// Lets time pass, at most until the next item is due.
@@ -287,7 +288,11 @@ impl<D: Deployment> World<D> {
         let mut effects = std::mem::take(&mut self.scratch.effects);
         let host = &mut self.hosts[node.index()];
         effects.begin(host.disk.next_write());
-        host.core.handle(local, input, &mut effects);
+        if self.catches_panics {
+            self.handle_and_catch(node, local, input, &mut effects);
+        } else {
+            host.core.handle(local, input, &mut effects);
+        }
         for effect in effects.drain() {
             match effect {
                 Effect::Send { to, message, after } => match after {
@@ -315,8 +320,8 @@ impl<D: Deployment> World<D> {
                 Effect::Note(note) => sink.note(&note),
                 Effect::Violation(note) => {
                     sink.note(&note);
-                    // No check judges a traitor.
-                    if !self.is_traitor(node) {
+                    // No check judges a traitor, but its code must not panic.
+                    if !self.is_traitor(node) || self.scratch.panic.is_some() {
                         self.violations.push((event, note));
                     }
                     self.stop(node, Process::Halted);
@@ -330,6 +335,23 @@ impl<D: Deployment> World<D> {
             }
         }
         self.scratch.effects = effects;
+    }
+
+    /// Passes an input to a core. If that panics, a violation replaces the effects so far.
+    #[cold]
+    fn handle_and_catch(&mut self, node: NodeId, now: LocalTime, input: Input<D::Node>, effects: &mut Effects<D::Node>) {
+        let host = &mut self.hosts[node.index()];
+        let mut input = Some(input);
+        let handled = panics::catch(&mut || {
+            if let Some(input) = input.take() {
+                host.core.handle(now, input, effects);
+            }
+        });
+        if let Err(message) = handled {
+            effects.begin(host.disk.next_write());
+            effects.violation(Note::new(&NODE_PANICS, [node.0.into()]));
+            self.scratch.panic = Some(message);
+        }
     }
 
     #[inline]

@@ -9,6 +9,7 @@ use super::core::limits::RECORDING_BYTES;
 use super::core::step::{Step, Steps};
 use netsplit_base::{Encoder, Fingerprint, NodeId};
 use netsplit_contract::program::{Engine, Program};
+use netsplit_sim::panics;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -66,10 +67,20 @@ impl Tree {
 
     fn compute(&self, id: Fingerprint, node: NodeId, parent: Option<&Rc<Step>>, input: &str) -> Step {
         let kept = &mut self.programs.borrow_mut()[node.index()];
-        let mut program = self.program_after(parent, kept);
-        let json = program.answer(input);
-        let answer = StepResult::read(&json, &self.design);
-        if answer.failure.is_none() {
+        let mut json = String::new();
+        let mut survivor = None;
+        let answered = panics::catch(&mut || {
+            let mut program = self.program_after(parent, kept);
+            json = program.answer(input);
+            survivor = Some(program);
+        });
+        let answer = match answered {
+            Ok(()) => StepResult::read(&json, &self.design),
+            Err(message) => StepResult::of_panic(&message),
+        };
+        if let Some(program) = survivor
+            && answer.failure.is_none()
+        {
             kept.insert(0, Idle { after: id, program });
         }
         let outputs = answer.sends.len() + answer.saves.len() + answer.log.len();

@@ -92,6 +92,11 @@ impl StepResult {
         answer
     }
 
+    /// The result of an input at which a program in Rust has panicked.
+    pub fn of_panic(message: &str) -> StepResult {
+        StepResult { failure: Some(Failure::new(&notes::THROWN, None).saying(message)), ..StepResult::default() }
+    }
+
     fn fill(&mut self, json: &str, design: &Design) -> Result<(), Failure> {
         well_formed(serde_json::from_str::<IgnoredAny>(json).ok())?;
         let members = well_formed(Members::of(json))?;
