@@ -2,6 +2,7 @@
 
 mod architecture;
 mod declarations;
+mod examples;
 mod german;
 mod lab_types;
 mod rules;

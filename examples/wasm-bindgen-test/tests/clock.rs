@@ -1,5 +1,6 @@
 //! Three processes with vector clocks. `order` gives the true order of events, and the fields give what the clocks say.
 
+#[cfg(target_arch = "wasm32")]
 mod picture;
 
 use netsplit_testing::{Cluster, Options, simulate};
@@ -17,7 +18,7 @@ fn by_hand() -> Options {
     Options::new().traffic(false)
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn events_without_a_message_between_them_are_concurrent() {
     simulate("clock/play", by_hand(), |cluster| {
         let early = cluster.event("S1");
@@ -28,12 +29,12 @@ fn events_without_a_message_between_them_are_concurrent() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_chain_of_messages_orders_two_events() {
     simulate("clock/play", by_hand(), pass_a_message_on);
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 #[should_panic(expected = "The check `exact-order` failed")]
 fn that_test_fails_if_a_receiver_ignores_the_vector() {
     simulate("clock/play", by_hand().broken("receive_without_merge"), pass_a_message_on);
@@ -48,7 +49,7 @@ fn pass_a_message_on(cluster: &Cluster) {
     assert_eq!(cluster.field::<Vec<String>>("S3", "after"), ["S1", "S2"]);
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_lamport_clock_jumps_past_the_timestamp_that_it_receives() {
     simulate("clock/play", by_hand().setting("lamport", true), |cluster| {
         cluster.event("S1");
@@ -59,7 +60,7 @@ fn a_lamport_clock_jumps_past_the_timestamp_that_it_receives() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_hybrid_clock_follows_a_sender_whose_clock_is_ahead() {
     simulate("clock/play", by_hand().setting("hybrid", true), |cluster| {
         cluster.act("{ clock-jump = { node = 'S1', by = '200 ms' } }");
@@ -69,7 +70,7 @@ fn a_hybrid_clock_follows_a_sender_whose_clock_is_ahead() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_paused_process_receives_its_message_when_it_resumes() {
     simulate("clock/play", by_hand(), |cluster| {
         cluster.pause("S2");
@@ -81,7 +82,7 @@ fn a_paused_process_receives_its_message_when_it_resumes() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_restarted_process_counts_in_a_new_entry() {
     simulate("clock/play", options(), |cluster| {
         cluster.within("10 s", "all servers: entries = 3");
@@ -93,7 +94,7 @@ fn a_restarted_process_counts_in_a_new_entry() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_message_orders_events_only_after_the_partition_heals() {
     simulate("clock/play", by_hand(), |cluster| {
         cluster.partition(&["S3"]);
@@ -109,7 +110,7 @@ fn a_message_orders_events_only_after_the_partition_heals() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn with_every_kind_of_clock_the_status_counts_the_events_that_a_side_has_missed() {
     for kind in ["lamport", "vector", "hybrid", "itc"] {
         simulate("clock/play", by_hand().setting("vector", false).setting(kind, true), |cluster| {
@@ -125,6 +126,7 @@ fn with_every_kind_of_clock_the_status_counts_the_events_that_a_side_has_missed(
     }
 }
 
+#[cfg(target_arch = "wasm32")]
 #[wasm_bindgen_test]
 fn the_canvas_shows_a_crash_and_a_partition() {
     simulate("clock/play", Options::new(), |cluster| {

@@ -1,8 +1,8 @@
-//! The shortest test. It runs in Node, so it needs no browser.
+//! The shortest test. It runs natively and in Node, so it needs no browser.
 
 use netsplit_testing::{Options, simulate};
 
-#[wasm_bindgen_test::wasm_bindgen_test]
+#[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
 fn a_write_survives_its_leader() {
     simulate("raft/play", Options::new().seeds(10), |cluster| {
         cluster.ask("put z 7");

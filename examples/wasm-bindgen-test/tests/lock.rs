@@ -1,5 +1,6 @@
 //! Redlock with five lock servers, leases of 10 s and fencing tokens. Two clients take turns with the lock x.
 
+#[cfg(target_arch = "wasm32")]
 mod picture;
 
 use netsplit_testing::{Cluster, Options, Request, simulate};
@@ -17,7 +18,7 @@ fn by_hand() -> Options {
     options().traffic(false).setting("attempts", 1)
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_second_client_gets_the_lock_only_after_its_release() {
     simulate("lock/play", by_hand(), |cluster| {
         let rival = Request::new("acquire x").client("client 2");
@@ -31,7 +32,7 @@ fn a_second_client_gets_the_lock_only_after_its_release() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_crashed_holders_lock_is_free_when_its_lease_expires() {
     simulate("lock/play", by_hand(), |cluster| {
         let rival = Request::new("acquire x").client("client 2");
@@ -46,7 +47,7 @@ fn a_crashed_holders_lock_is_free_when_its_lease_expires() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_paused_holder_is_no_outage_but_a_crashed_one_is() {
     simulate("lock/play", options(), |cluster| {
         let holder = cluster.one("holder");
@@ -62,7 +63,7 @@ fn a_paused_holder_is_no_outage_but_a_crashed_one_is() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn the_lock_needs_three_of_five_servers() {
     simulate("lock/play", by_hand(), |cluster| {
         cluster.crash("S1");
@@ -73,7 +74,7 @@ fn the_lock_needs_three_of_five_servers() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_restarted_server_waits_until_its_forgotten_leases_are_over() {
     simulate("lock/play", by_hand(), |cluster| {
         cluster.ask("acquire x");
@@ -84,7 +85,7 @@ fn a_restarted_server_waits_until_its_forgotten_leases_are_over() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_client_in_the_minority_gets_the_lock_only_after_the_partition_heals() {
     simulate("lock/play", by_hand(), |cluster| {
         cluster.partition(&["client 1", "S1", "S2"]);
@@ -96,7 +97,7 @@ fn a_client_in_the_minority_gets_the_lock_only_after_the_partition_heals() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn fast_clocks_give_the_lock_to_two_clients() {
     simulate("lock/play", by_hand().allow("exclusion-by-belief").allow("covered-belief"), |cluster| {
         cluster.ask("acquire x");
@@ -117,12 +118,12 @@ fn careless_holder() -> Options {
     options().broken("write_without_recheck").allow("exclusion-by-belief")
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn the_storage_rejects_the_late_write_of_a_paused_holder() {
     simulate("lock/play", careless_holder(), pause_the_holder_past_its_lease);
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 #[should_panic(expected = "The check `exclusion-by-effect` failed")]
 fn that_test_fails_if_the_storage_ignores_fencing_tokens() {
     simulate("lock/play", careless_holder().broken("unfenced"), pause_the_holder_past_its_lease);
@@ -136,6 +137,7 @@ fn pause_the_holder_past_its_lease(cluster: &Cluster) {
     cluster.within("5 s", "Storage.rejected = 1");
 }
 
+#[cfg(target_arch = "wasm32")]
 #[wasm_bindgen_test]
 fn the_canvas_shows_a_crash_and_a_partition() {
     simulate("lock/play", Options::new(), |cluster| {

@@ -1,5 +1,6 @@
 //! Raft with five servers. Two clients keep writing the key x, so the tests use z.
 
+#[cfg(target_arch = "wasm32")]
 mod picture;
 
 use netsplit_testing::{Cluster, Options, Request, simulate};
@@ -11,7 +12,7 @@ fn options() -> Options {
     Options::new().seeds(5)
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_crashed_leader_is_replaced_and_restarts_as_a_follower() {
     simulate("raft/play", options(), |cluster| {
         let old = cluster.one("leader");
@@ -25,7 +26,7 @@ fn a_crashed_leader_is_replaced_and_restarts_as_a_follower() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_write_survives_the_crash_of_all_servers() {
     simulate("raft/play", options().size(3), |cluster| {
         assert_eq!(cluster.ask("put z 7").outcome, "ok");
@@ -37,7 +38,7 @@ fn a_write_survives_the_crash_of_all_servers() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn two_of_five_servers_elect_no_leader() {
     simulate("raft/play", options(), |cluster| {
         let leader = cluster.one("leader");
@@ -51,7 +52,7 @@ fn two_of_five_servers_elect_no_leader() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_paused_leader_steps_down_when_it_resumes() {
     simulate("raft/play", options(), |cluster| {
         let old = cluster.one("leader");
@@ -64,7 +65,7 @@ fn a_paused_leader_steps_down_when_it_resumes() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn only_the_majority_side_of_a_partition_commits() {
     simulate("raft/play", options(), |cluster| {
         cluster.partition(&[cluster.one("leader"), cluster.one("follower"), "client 1"]);
@@ -79,7 +80,7 @@ fn only_the_majority_side_of_a_partition_commits() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_follower_that_was_cut_off_disrupts_the_leader_only_without_pre_vote() {
     for pre_vote in [false, true] {
         simulate("raft/play", options().setting("pre_vote", pre_vote), |cluster| {
@@ -95,7 +96,7 @@ fn a_follower_that_was_cut_off_disrupts_the_leader_only_without_pre_vote() {
     }
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_follower_that_is_far_behind_catches_up_from_a_snapshot() {
     simulate("raft/play", options().setting("snapshot_entries", 5), |cluster| {
         let leader = cluster.one("leader");
@@ -110,12 +111,12 @@ fn a_follower_that_is_far_behind_catches_up_from_a_snapshot() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_deposed_leader_answers_no_read() {
     simulate("raft/play", options().traffic(false), read_from_a_deposed_leader);
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 #[should_panic(expected = "The check `linearizable` failed")]
 fn that_test_fails_if_a_leader_reads_without_a_majority() {
     simulate("raft/play", options().traffic(false).broken("local_leader_read"), read_from_a_deposed_leader);
@@ -129,12 +130,12 @@ fn read_from_a_deposed_leader(cluster: &Cluster) {
     assert_ne!(cluster.ask(Request::new("get z").client("client 2").of(old)).outcome, "ok");
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn raft_survives_random_faults() {
     simulate("raft/play", options(), recover_from_random_faults);
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 #[should_panic(expected = "The check `leader-completeness` failed")]
 fn that_test_fails_if_a_server_votes_for_a_shorter_log() {
     simulate("raft/play", options().broken("no_up_to_date_check"), recover_from_random_faults);
@@ -145,6 +146,7 @@ fn recover_from_random_faults(cluster: &Cluster) {
     cluster.within("5 s", "service = up");
 }
 
+#[cfg(target_arch = "wasm32")]
 #[wasm_bindgen_test]
 fn the_canvas_shows_a_crash_and_a_partition() {
     simulate("raft/play", Options::new(), |cluster| {

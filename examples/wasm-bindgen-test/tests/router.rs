@@ -1,5 +1,6 @@
 //! DNS routing to four regions. Checkers probe each region every 30 s, and users cache an answer for 60 s.
 
+#[cfg(target_arch = "wasm32")]
 mod picture;
 
 use netsplit_testing::{Cluster, Options, Request, simulate};
@@ -12,12 +13,12 @@ fn options() -> Options {
     Options::new().seeds(2)
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_failover_waits_for_the_health_checks_and_then_for_the_caches() {
     simulate("router/play", options(), fail_over_from_virginia);
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 #[should_panic(expected = "The check `cached-for-ttl` failed")]
 fn that_test_fails_if_resolvers_ignore_the_ttl() {
     simulate("router/play", options().broken("ignores_ttl"), fail_over_from_virginia);
@@ -36,7 +37,7 @@ fn fail_over_from_virginia(cluster: &Cluster) {
     assert_eq!(cluster.service().reason, "DNS has dropped Virginia, and sends users elsewhere.");
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn users_leave_a_dead_region_about_one_ttl_after_dns_drops_it() {
     for ttl_s in [10, 40] {
         simulate("router/play", quick().setting("ttl_us", format!("{ttl_s} s")), |cluster| {
@@ -53,7 +54,7 @@ fn quick() -> Options {
     options().setting("check_interval_us", "10 s").setting("ttl_us", "5 s")
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn users_return_to_a_restarted_region() {
     simulate("router/play", quick(), |cluster| {
         cluster.crash("Ireland");
@@ -65,7 +66,7 @@ fn users_return_to_a_restarted_region() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_short_pause_causes_errors_but_no_failover() {
     simulate("router/play", options(), |cluster| {
         cluster.pause("Tokyo");
@@ -77,7 +78,7 @@ fn a_short_pause_causes_errors_but_no_failover() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_region_that_is_cut_off_leaves_dns_until_the_partition_heals() {
     simulate("router/play", quick(), |cluster| {
         cluster.partition(&["Oregon"]);
@@ -89,7 +90,7 @@ fn a_region_that_is_cut_off_leaves_dns_until_the_partition_heals() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn one_checker_that_cannot_reach_a_region_is_outvoted() {
     simulate("router/play", quick(), |cluster| {
         cluster.act("{ cut = { links = ['checker Sydney <-> Ireland'] } }");
@@ -98,7 +99,7 @@ fn one_checker_that_cannot_reach_a_region_is_outvoted() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_drained_region_loses_its_users_without_an_error() {
     simulate("router/play", quick(), |cluster| {
         assert!(cluster.field::<u64>("Ireland", "load") > 100);
@@ -108,7 +109,7 @@ fn a_drained_region_loses_its_users_without_an_error() {
     });
 }
 
-#[wasm_bindgen_test]
+#[wasm_bindgen_test(unsupported = test)]
 fn a_payment_whose_reply_is_lost_is_charged_once() {
     simulate("router/play", options(), |cluster| {
         cluster.act("{ cut = { links = ['Ireland -> users in Paris'] } }");
@@ -118,6 +119,7 @@ fn a_payment_whose_reply_is_lost_is_charged_once() {
     });
 }
 
+#[cfg(target_arch = "wasm32")]
 #[wasm_bindgen_test]
 fn the_canvas_shows_a_crash_and_a_partition() {
     simulate("router/play", Options::new(), |cluster| {

@@ -110,8 +110,3 @@ test("on a phone, the sidebar and the outline open from the header", async (t) =
   await outline.waitFor({ state: "hidden" });
   await outline.locator("[aria-current]", { hasText: "What the model leaves out" }).waitFor({ state: "attached" });
 });
-
-test("the README's Rust test is the example that the wasm tests run", () => {
-  const [, shown] = /```rust\n(.*?)```/s.exec(readFileSync(join(ROOT, "README.md"), "utf8"));
-  assert.ok(readFileSync(join(ROOT, "examples/wasm-bindgen-test/tests/leader_crash.rs"), "utf8").endsWith(shown));
-});
