@@ -7,12 +7,13 @@
 //! `behaviour` is the version that made the run. Opening the file undoes all later corrections, so the run stays the same in every
 //! later version.
 //!
-//! The first release wrote no `behaviour`, so a plan without one gets its system's first released version. This also keeps the
-//! runs of plans that other programs write. A program that always wants the current version writes `"behaviour": "latest"`.
+//! A plan without `behaviour`, or with `"latest"`, gets the current version. The exception is a run that the first release saved,
+//! because that release wrote no version. Such a run has none of the later keys, and it has a reader's actions or a lesson's plan.
 //!
 //! A second run of another system has that system's version in `second.behaviour`. Without one, it has the current version.
 //!
-//! Earlier releases read the key `k03` as `k3`. A run that means `k03` has `"exact_keys": true`, which `"latest"` implies.
+//! Earlier releases read the key `k03` as `k3`. A run that means `k03` has `"exact_keys": true`, unless it gets the current
+//! version without naming its number.
 //!
 //! A new field of [`Plan`] needs a `#[serde(default)]` that gives the behavior from before the field existed.
 
@@ -23,21 +24,16 @@ use serde::de::Error;
 use serde::{Serialize, Serializer};
 use serde_json::Value;
 
-/// The version with which each system was first released.
-const FIRST_RELEASE: [(&str, u32); 12] = [
-    ("raft", 1),
-    ("clock", 2),
-    ("lock", 2),
-    ("rpc", 3),
-    ("router", 1),
-    ("store", 1),
-    ("region", 1),
-    ("paxos", 1),
-    ("commit", 1),
-    ("pbft", 1),
-    ("hotstuff", 1),
-    ("bus", 1),
-];
+/// The systems of the first release, with their versions.
+const FIRST_RELEASE: [(&str, u32); 4] = [("raft", 1), ("clock", 2), ("lock", 2), ("rpc", 3)];
+/// The keys of a plan that the first release did not have.
+const LATER_KEYS: [&str; 5] = ["nodes", "pairs", "second", "design", "exact_keys"];
+
+/// Whether a plan is that of a lesson of the first release. It is a value, so that a small module can leave those plans out.
+#[doc(hidden)]
+pub type FirstLessons = fn(&Plan) -> bool;
+#[doc(hidden)]
+pub const FIRST_LESSONS: FirstLessons = crate::link::old::is_released_lesson;
 
 /// A plan with the version of its system's behavior.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -88,7 +84,20 @@ impl SavedRun {
 
     #[doc(hidden)]
     pub fn from_value(from: &Value) -> Result<SavedRun, DecodeError> {
-        Ok(SavedRun::as_written(from)?.with_keys_of(from))
+        SavedRun::from_value_by(from, Some(FIRST_LESSONS))
+    }
+
+    #[doc(hidden)]
+    pub fn from_value_by(from: &Value, first_lessons: Option<FirstLessons>) -> Result<SavedRun, DecodeError> {
+        let mut run = SavedRun::as_written(from)?;
+        if from.get("behaviour").is_some() {
+            return Ok(run.with_keys_of(from));
+        }
+        if let Some(version) = first_release_version(from, &run.plan, first_lessons) {
+            run.behaviour = version;
+            corrections::respell_keys(&mut run.plan);
+        }
+        Ok(run)
     }
 
     /// The run with the keys that the release which wrote `from` meant.
@@ -102,7 +111,7 @@ impl SavedRun {
     pub(super) fn as_written(from: &Value) -> Result<SavedRun, DecodeError> {
         let plan: Plan = decode(from)?;
         let behaviour = match from.get("behaviour") {
-            None => FIRST_RELEASE.iter().find(|(system, _)| *system == plan.system).map_or(latest(&plan.system), |first| first.1),
+            None => latest(&plan.system),
             Some(Value::String(word)) if word == "latest" => latest(&plan.system),
             Some(number) => decode(number).map_err(|error| error.below("behaviour"))?,
         };
@@ -117,6 +126,16 @@ impl SavedRun {
         }
         Ok(corrections::as_of(self.plan, self.behaviour))
     }
+}
+
+/// The version that made a plan without `behaviour`, if the first release saved it. `None` if someone wrote the plan.
+fn first_release_version(from: &Value, plan: &Plan, first_lessons: Option<FirstLessons>) -> Option<u32> {
+    let (_, version) = FIRST_RELEASE.iter().find(|(system, _)| *system == plan.system)?;
+    if LATER_KEYS.iter().any(|key| from.get(key).is_some()) {
+        return None;
+    }
+    let was_played = !plan.interventions.is_empty() || first_lessons.is_some_and(|is_lesson| is_lesson(plan));
+    was_played.then_some(*version)
 }
 
 /// Refuses a version that is newer than this lab's. An unknown system is reported later, when the plan is opened.

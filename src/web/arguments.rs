@@ -1,6 +1,7 @@
 //! Converts arbitrary JavaScript values to Rust. Nothing here throws, and nothing here touches a lab.
 
 use super::answers::Fallible;
+use super::tools::tools;
 use js_sys::{ArrayBuffer, JSON, Reflect, Uint8Array};
 use netsplit_base::json::{DecodeError, SAFE_INTEGER_MAX, decode, too_deep};
 use netsplit_share::SavedRun;
@@ -147,7 +148,8 @@ impl Arguments {
         let design = self.property(value, "design", place).unwrap_or_default();
         let further = design.dyn_ref().map_or(0, js_sys::JsString::length).min(DESIGN_MAX);
         let json = self.copy(value, place, LENGTH_MAX + further)?;
-        let plan = SavedRun::from_value(&json).and_then(SavedRun::today).map_err(|error| self.bad_data(place, &error))?;
+        let saved = SavedRun::from_value_by(&json, tools().map(|tools| tools.first_lessons));
+        let plan = saved.and_then(SavedRun::today).map_err(|error| self.bad_data(place, &error))?;
         let [lesson, engine] = ["lesson", "engine"].map(|key| json[key].as_str().map(str::to_owned));
         Ok((plan, Attachments { lesson, engine }))
     }

@@ -10,6 +10,7 @@ use netsplit_scenario::verify::with_steps;
 use netsplit_scenario::{Compiled, Diagnostic, file, written_action};
 use netsplit_share::Link;
 use netsplit_share::link::{Attachments, OLD_LINKS, OldLinks};
+use netsplit_share::saved::{FIRST_LESSONS, FirstLessons};
 use netsplit_sim::plan::{Action, Plan};
 use netsplit_timeline::Predicate;
 use netsplit_view::problem::Problem;
@@ -19,6 +20,7 @@ use serde_json::Value;
 #[derive(Debug)]
 pub struct Tools {
     old_links: OldLinks,
+    pub(super) first_lessons: FirstLessons,
     lesson: fn(&str) -> ReadLesson,
     pub(super) with_steps: fn(&Compiled) -> Result<Plan, OpenError>,
     pub(super) apply_overrides: fn(&Overrides, Plan) -> Result<Plan, Diagnostic>,
@@ -34,6 +36,7 @@ pub(super) fn tools() -> Option<&'static Tools> {
     }
     Some(&Tools {
         old_links: OLD_LINKS,
+        first_lessons: FIRST_LESSONS,
         lesson: |text| file::read("lesson", text),
         with_steps,
         apply_overrides: Overrides::apply,

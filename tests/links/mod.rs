@@ -288,6 +288,32 @@ fn a_saved_run_opens_whole() {
 }
 
 #[test]
+fn a_plan_without_a_version_gets_old_rules_only_if_the_first_release_saved_it() {
+    use serde_json::{Value, json};
+    let read = |json: &Value| SavedRun::from_json(&json.to_string()).expect("it reads");
+    let played: Value = serde_json::from_str(include_str!("saved-run.json")).expect("JSON");
+    let mut written = played.clone();
+    let put = json!({"verb": "put", "key": "k03", "args": [1], "target": null});
+    written["workload"] = json!({"operations": [{"at_us": 1_000_000, "client": 5, "operation": put}], "generator": null});
+    let first = read(&written);
+    assert_eq!((first.behaviour, first.plan.workload.operations[0].operation.key.as_str()), (1, "k3"));
+
+    let mut with_later_key = written.clone();
+    with_later_key["nodes"] = json!([]);
+    written["interventions"] = json!([]);
+    for json in [written, with_later_key] {
+        let plan = read(&json).today().expect("it opens");
+        assert_eq!((plan.mutants.len(), plan.workload.operations[0].operation.key.as_str()), (0, "k03"));
+    }
+
+    for line in include_str!("../../src/share/link/released.jsonl").lines().skip(1).step_by(15) {
+        let mut lesson: Value = serde_json::from_str(line).expect("JSON");
+        let version = lesson.as_object_mut().and_then(|keys| keys.remove("behaviour")).expect("a version");
+        assert_eq!(read(&lesson).behaviour, version, "{}", lesson["scenario"]);
+    }
+}
+
+#[test]
 fn a_plan_selects_its_behavior_version() {
     let latest = info("raft").expect("a system").behaviour;
     let read = |behaviour: &str| {
@@ -295,7 +321,7 @@ fn a_plan_selects_its_behavior_version() {
         let json = json.replacen(&format!("\"behaviour\":{latest},"), behaviour, 1);
         SavedRun::from_json(&json)
     };
-    assert_eq!(read("").expect("it reads").behaviour, 1, "those of the first release");
+    assert_eq!(read("").expect("it reads").behaviour, latest, "someone wrote this plan");
     assert_eq!(read("\"behaviour\":\"latest\",").expect("it reads").behaviour, latest);
     assert_eq!(read("\"behaviour\":\"newest\",").expect_err("no such word").place, ".behaviour");
     let newer = read("\"behaviour\":999,").and_then(SavedRun::today).expect_err("a newer lab made it");

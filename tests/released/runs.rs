@@ -175,25 +175,17 @@ fn a_file_with_films_keeps_their_callouts_and_still_passes() {
 }
 
 #[test]
-fn a_saved_run_gives_its_run_with_and_without_its_version() {
+fn a_saved_run_gives_its_run() {
     for (release, count) in [("c7c1986", 2), ("b5056cd", 4), ("1b2b049", 4), ("1ceee99", 4), ("cc01600", 1)] {
         for [file, end_us, fingerprint] in rows(release, "saved-runs.txt", count) {
             let name = format!("{release}/{file}");
             let text = read(release, &file);
-            let mut saved: serde_json::Value = serde_json::from_str(&text).expect("it is JSON");
-            let mut forms = vec![text];
-            // A file without a version has its system's first released one, which is 1 for all of these.
-            if saved.as_object_mut().and_then(|plan| plan.remove("behaviour")).expect("a version") == 1 {
-                forms.push(saved.to_string());
-            }
-            for json in forms {
-                let plain = Json::new(&json).plain(64).expect("it is JSON");
-                let mut lab = playback(SavedRun::read(&plain).and_then(SavedRun::today).expect("it opens"));
-                lab.seek_time(end_us.parse().expect("a time"));
-                lab.work(&mut |_| false);
-                assert_eq!(lab.session().fingerprint().to_string(), fingerprint, "{name}");
-                assert!(!lab.session().plan().interventions.is_empty(), "{name}");
-            }
+            let plain = Json::new(&text).plain(64).expect("it is JSON");
+            let mut lab = playback(SavedRun::read(&plain).and_then(SavedRun::today).expect("it opens"));
+            lab.seek_time(end_us.parse().expect("a time"));
+            lab.work(&mut |_| false);
+            assert_eq!(lab.session().fingerprint().to_string(), fingerprint, "{name}");
+            assert!(!lab.session().plan().interventions.is_empty(), "{name}");
         }
     }
 }

@@ -25,7 +25,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::fmt;
 
-mod old;
+pub(crate) mod old;
 mod phrases;
 
 /// Version of the format that is written.

@@ -127,6 +127,19 @@ fn released(id: &str) -> impl Iterator<Item = Plan> {
     lines.filter_map(|line| Some(SavedRun::from_json(line).ok()?.plan))
 }
 
+/// Whether a plan is a released one, or has the requests and faults of one. A reader may have changed the rest.
+pub(crate) fn is_released_lesson(plan: &Plan) -> bool {
+    let has_script = plan.workload != Workload::default() || !plan.faults.is_empty();
+    for line in RELEASED.lines() {
+        let Ok(SavedRun { plan: lesson, .. }) = SavedRun::from_json(line) else { continue };
+        let has_same_script = lesson.system == plan.system && lesson.workload == plan.workload && lesson.faults == plan.faults;
+        if lesson == *plan || (has_script && has_same_script) {
+            return true;
+        }
+    }
+    false
+}
+
 fn id_in(line: &'static str) -> Option<&'static str> {
     Some(line.strip_prefix(LINE)?.split_once('"')?.0)
 }
