@@ -3,12 +3,14 @@
 use super::problem::Problem;
 use netsplit_pattern::envelopes::{Pair, Refused, Report};
 use netsplit_pattern::sentences::{pattern_decision, pattern_refusal, pattern_remark};
-use netsplit_pattern::{Decision, Place, Reason};
+use netsplit_pattern::{Cause, Decision, Place, Reason};
 use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 
-/// The `reason` of a pair without a result.
+/// The `reason` of a pair whose pattern or event is invalid.
 const REFUSED: &str = "refused";
+/// The `reason` of a valid pair whose result depends on unknown values, or takes too long to find.
+const UNDECIDED: &str = "undecided";
 
 /// Whether an event matches a pattern, and which field decided.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -56,7 +58,7 @@ impl PatternMatch {
             Reason::Rejected { .. } => "rejected",
             Reason::DifferentElements => "different-elements",
             Reason::PresentInElement => "present-in-element",
-            Reason::Undecided => "undecided",
+            Reason::Undecided => UNDECIDED,
         };
         let text = pattern_decision(lang, decision);
         PatternMatch { matches: decision.matches, field: decision.field.clone(), reason, text, ..PatternMatch::default() }
@@ -67,7 +69,13 @@ impl PatternMatch {
     pub fn of_texts(lang: Lang, pattern: &str, event: &str) -> Result<PatternMatch, Problem> {
         let report = Report::of_texts(pattern, event).map_err(|refused| problem(lang, &refused, "", ""))?;
         let result = match &report.pairs[..] {
-            [Pair { outcome: Err(refused), rule, event, .. }] => return Err(problem(lang, refused, rule, event)),
+            [pair @ Pair { outcome: Err(refused), rule, event, .. }] => {
+                let mut problem = problem(lang, refused, rule, event);
+                if is_undecided(problem.code) {
+                    problem.message += &caveats_text(lang, pair);
+                }
+                return Err(problem);
+            }
             [pair] => PatternMatch::of_pair(lang, pair),
             pairs => PatternMatch::of_all(lang, pairs.iter().map(|pair| PatternMatch::of_pair(lang, pair)).collect()),
         };
@@ -75,28 +83,39 @@ impl PatternMatch {
         Ok(PatternMatch { pattern: report.pattern, notices: (notices.len() > 0).then(|| notices.collect()), ..result })
     }
 
+    /// The row for an error of [`PatternMatch::of_texts`], if its code only says that the result is undecided.
+    pub fn undecided(lang: Lang, problem: &Problem) -> Option<PatternMatch> {
+        is_undecided(problem.code).then(|| PatternMatch::without_result(lang, problem.code, &problem.message))
+    }
+
+    fn without_result(lang: Lang, code: &str, why: &str) -> PatternMatch {
+        let (reason, key) = if is_undecided(code) { (UNDECIDED, "pattern.undecided") } else { (REFUSED, "pattern.untested") };
+        PatternMatch { reason, text: format!("{} {why}", words::word(lang, key)), ..PatternMatch::default() }
+    }
+
     fn of_pair(lang: Lang, pair: &Pair) -> PatternMatch {
         let result = match &pair.outcome {
             Ok(decision) => PatternMatch::new(lang, decision),
             Err(Refused::Pattern(refusal) | Refused::Event(refusal)) => {
-                let text = format!("{} {}", words::word(lang, "pattern.untested"), pattern_refusal(lang, refusal));
-                PatternMatch { reason: REFUSED, text, ..PatternMatch::default() }
+                PatternMatch::without_result(lang, refusal.cause.code(), &pattern_refusal(lang, refusal))
             }
         };
-        let mut text = origin(lang, &pair.rule, &pair.event) + &result.text;
-        for caveat in &pair.caveats {
-            text.extend([" ", &pattern_remark(lang, caveat)]);
-        }
+        let text = origin(lang, &pair.rule, &pair.event) + &result.text + &caveats_text(lang, pair);
         let [rule, event] = [&pair.rule, &pair.event].map(|place| (!place.is_empty()).then(|| place.clone()));
         PatternMatch { text, rule, event, ..result }
     }
 
-    /// Takes the field and the reason from the first pair without a result, or else the first match, or else the first pair.
+    /// Takes the field and the reason from the first pair that is refused, or else is undecided, or else matches, or else exists.
     fn of_all(lang: Lang, results: Vec<PatternMatch>) -> PatternMatch {
         let matching = || results.iter().filter(|result| result.matches);
-        let untested = || results.iter().filter(|result| result.reason == REFUSED);
+        let with_reason = |reason: &'static str| results.iter().filter(move |result| result.reason == reason);
+        let untested = || with_reason(REFUSED).chain(with_reason(UNDECIDED));
         let first = untested().chain(matching()).next().unwrap_or(&results[0]);
-        let key = if first.reason == REFUSED { "pattern.summary-untested" } else { "pattern.summary" };
+        let key = match first.reason {
+            REFUSED => "pattern.summary-untested",
+            UNDECIDED => "pattern.summary-undecided",
+            _ => "pattern.summary",
+        };
         let [n, all, untested] = [matching().count(), results.len(), untested().count()].map(|n| n.to_string());
         let mut text = words::format(lang, key, &[("n", &n), ("all", &all), ("untested", &untested)]);
         for result in &results {
@@ -105,6 +124,19 @@ impl PatternMatch {
         let (matches, field, reason) = (matching().next().is_some(), first.field.clone(), first.reason);
         PatternMatch { matches, field, reason, text, results: Some(results), ..PatternMatch::default() }
     }
+}
+
+fn is_undecided(code: &str) -> bool {
+    [Cause::Unresolved, Cause::UnsetField, Cause::TooAmbiguous].iter().any(|cause| cause.code() == code)
+}
+
+/// The sentences of a pair's caveats, each after a space.
+fn caveats_text(lang: Lang, pair: &Pair) -> String {
+    let mut text = String::new();
+    for caveat in &pair.caveats {
+        text.extend([" ", &pattern_remark(lang, caveat)]);
+    }
+    text
 }
 
 /// The sentences that say which parts of envelopes were used, each followed by a space.

@@ -74,11 +74,12 @@ fn yaml_is_read_with_its_tags_and_aliases() {
         Base: &base {a: [y], n: [7]}¶EventPattern: {a: [x], <<: *base} | 0 | each of the 2 fields
         ---¶EventPattern: {a: [y]}¶---¶EventPattern: {a: [x]} | 0 | Matches: 1 of 2.
         - EventPattern: {a: [y]}¶- EventPattern: {a: [z]} | 1 | Matches: 0 of 2.
-        - EventPattern: {a: [y]}¶- EventPattern: {a: [!If [c, x, y]]} | 2 | Without a result: 1.
+        - EventPattern: {a: [y]}¶- EventPattern: {a: [!If [c, x, y]]} | 3 | Undecided: 1.
+        - EventPattern: {a: [!Ref x]}¶- EventPattern: {a: []} | 2 | Without a result: 2.
         a: [y]¶a: [x] | 0 | p.json: notice: The field a is given more than once
         n: ['7', !!str 7] | 1 | needs a string
-        a: [!Ref x] | 0 | assumes that x
-        a: !If [Live, x, y] | 2 | Fn::If
+        a: [!Ref x] | 3 | assumes that x
+        a: !If [Live, x, y] | 3 | Undecided. 
         a: [on] | 2 | Without quotes, on is
         n: [007] | 2 | Without quotes, 007 is
         d:¶~~a: [x] | 2 | p.json:2:1: Here is a no-break space

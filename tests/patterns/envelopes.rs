@@ -133,7 +133,7 @@ fn intrinsic_functions_are_evaluated_or_named() {
         {"detail": {"n": [{"Ref": "One"}]}} | false | needs a string
         {"source": [{"Ref": "Bucket"}, "shop"]} | true | accepts
         {"source": [{"Ref": "Bucket"}], "detail": {"n": [2]}} | false | detail.n
-        {"source": [{"Ref": "Stored"}]} | true | Stored is "shop"
+        {"source": [{"Ref": "Stored"}]} | unresolved | Stored is "shop"
         {"source": [{"anything-but": {"Fn::Sub": "${AWS::Region}"}}]} | unresolved | AWS::Region
         {"source": ["{{resolve:ssm:a}}"]} | unresolved | resolve:ssm
         {"detail": {"Fn::If": ["Live", "a", "b"]}} | unresolved | Fn::If
@@ -182,7 +182,7 @@ fn a_bare_pattern_matches_a_field_that_is_named_like_a_function() {
 }
 
 #[test]
-fn a_match_names_the_values_that_it_assumes_for_placeholders() {
+fn a_match_that_needs_a_guess_is_undecided_and_names_the_guess() {
     let event =
         r#"{"account": "12", "source": "shop", "resources": ["x", "arn:s3:eu:12:logs/a"], "detail": {"to": [{"id": "34"}]}}"#;
     let rule = |pattern| {
@@ -190,28 +190,27 @@ fn a_match_names_the_values_that_it_assumes_for_placeholders() {
     };
     let own = r#"{"account": [{"Ref": "AWS::AccountId"}], "source": ["shop"]}"#;
     for (pattern, expected, says) in [
-        (own, "true", r#"AWS::AccountId is "12""#),
+        (own, "unresolved", r#"AWS::AccountId is "12""#),
         (r#"{"account": [{"Ref": "AWS::AccountId"}], "source": ["bank"]}"#, "false", "source"),
-        (r#"{"account": {"Ref": "Accounts"}}"#, "true", r#"Accounts is "12""#),
-        (r#"{"resources": [{"prefix": {"Fn::Sub": "arn:s3:${Region}:12:${Bucket}/"}}]}"#, "true", r#"Bucket is "logs""#),
-        (r#"{"resources": [{"wildcard": {"Fn::Sub": "arn:*:eu:${Id}:*"}}]}"#, "true", r#"Id is "12""#),
-        (r#"{"$or": [{"a": [1]}, {"detail": {"to": {"id": [{"Fn::GetAtt": "Q.Id"}]}}}]}"#, "true", r#"Q.Id is "34""#),
+        (r#"{"account": {"Ref": "Accounts"}}"#, "unresolved", r#"Accounts is "12""#),
+        (r#"{"resources": [{"prefix": {"Fn::Sub": "arn:s3:${Region}:12:${Bucket}/"}}]}"#, "unresolved", r#"Bucket is "logs""#),
+        (r#"{"resources": [{"wildcard": {"Fn::Sub": "arn:*:eu:${Id}:*"}}]}"#, "unresolved", r#"Id is "12""#),
+        (r#"{"$or": [{"a": [1]}, {"detail": {"to": {"id": [{"Fn::GetAtt": "Q.Id"}]}}}]}"#, "unresolved", r#"Q.Id is "34""#),
         (r#"{"account": [{"Ref": "A"}], "source": [{"Fn::Sub": "${A}"}]}"#, "unresolved", "Ref A"),
         (r#"{"source": [{"Fn::If": ["Live", "a", "b"]}]}"#, "unresolved", "Fn::If"),
     ] {
         expect(&rule(pattern), event, expected, says);
     }
-    assert!(!test(&rule(r#"{"source": [{"Ref": "Needed"}, {"Ref": "Spare"}]}"#), event).text.contains("Spare is"));
-    for (name, value, expected) in [
-        ("Stage", "shop", "true"),
-        ("Stage", "bank", "unresolved"),
-        ("Files", "bank", "unresolved"),
-        ("AWS::AccountId", "", "unresolved"),
-    ] {
+    let message = |pattern: &str| PatternMatch::of_texts(Lang::En, pattern, event).unwrap_err().message;
+    assert!(!message(&rule(r#"{"source": [{"Ref": "Needed"}, {"Ref": "Spare"}]}"#)).contains("Spare is"));
+    for (name, value, could_match) in
+        [("Stage", "shop", true), ("Stage", "bank", false), ("Files", "bank", false), ("AWS::AccountId", "", false)]
+    {
         let files = json!({"Type": "AWS::S3::Bucket", "Properties": {"BucketName": value}});
         let rule = json!({"Type": "AWS::Events::Rule", "Properties": {"EventPattern": {"source": [{"Ref": name}]}}});
         let template = json!({"Parameters": {"Stage": {"AllowedValues": [value]}}, "Resources": {"Files": files, "Rule": rule}});
-        expect(&template.to_string(), event, expected, name);
+        expect(&template.to_string(), event, "unresolved", name);
+        assert_eq!(message(&template.to_string()).contains("could match"), could_match, "{name}");
     }
-    expect(&rule(own), r#"{"Source": "shop", "DetailType": "Sold", "Detail": "{}"}"#, "true", "sets the field account");
+    expect(&rule(own), r#"{"Source": "shop", "DetailType": "Sold", "Detail": "{}"}"#, "unset-field", "sets the field account");
 }

@@ -5,7 +5,7 @@ use super::Value;
 use super::bounds::Bounds;
 use super::events::Event;
 use super::functions::Choices;
-use crate::{CHARACTERS_MAX, Decision, Json, Remark};
+use crate::{CHARACTERS_MAX, Json, Remark};
 use netsplit_base::sorted;
 
 /// The most pairs of a test and a value that are tried.
@@ -33,31 +33,27 @@ struct Placeholder<'a> {
     after: &'a str,
 }
 
-/// Tries to make an event match a template's pattern by assuming values for its placeholders. Returns the matcher's decision and
-/// a remark for each assumption; `None` if the pattern has no placeholders, or the guessed values give no match.
-pub(super) fn for_match(
-    bounds: &Bounds,
-    choices: &Choices,
-    event: &Event,
-    steps_left: &mut usize,
-) -> Option<(Decision, Vec<Remark>)> {
+/// Tries to make an event match a template's pattern by assuming values for its placeholders. Returns a remark for each
+/// assumption; `None` if the pattern has no placeholders, or the guessed values give no match.
+pub(super) fn for_match(bounds: &Bounds, choices: &Choices, event: &Event, steps_left: &mut usize) -> Option<Vec<Remark>> {
     let mut pattern = bounds.template()?.clone();
     let mut remarks = remove_own_fields(&mut pattern, event);
     let mut assumed = guess(&pattern, event.value.as_ref().ok()?, choices);
-    let mut decision = match_assuming(&pattern, &assumed, event, steps_left)?;
+    if !matches_assuming(&pattern, &assumed, event, steps_left) {
+        return None;
+    }
     // Only the assumptions without which the match fails are reported.
     for at in (0..assumed.len().min(CANDIDATES_MAX)).rev() {
         let mut fewer = assumed.clone();
         fewer.remove(at);
-        if let Some(simpler) = match_assuming(&pattern, &fewer, event, steps_left) {
+        if matches_assuming(&pattern, &fewer, event, steps_left) {
             assumed = fewer;
-            decision = simpler;
         }
     }
     for Assumption { name, value } in &assumed {
         remarks.push(Remark::new("caveat.assumed", &[("name", name), ("value", value)]));
     }
-    Some((decision, remarks))
+    Some(remarks)
 }
 
 /// Guesses the values that a pattern's placeholders need for a match, from the event's texts in the same fields. `choices` has
@@ -78,11 +74,10 @@ fn guess(pattern: &Value, event: &Value, choices: &Choices) -> Vec<Assumption> {
     assumed
 }
 
-/// The matcher's decision, if the event matches the pattern with these values filled in.
-fn match_assuming(pattern: &Value, assumed: &[Assumption], event: &Event, steps_left: &mut usize) -> Option<Decision> {
-    let bounds = Bounds::of_template(filled(pattern, assumed, false)).ok()?;
-    let decision = bounds.decide(event, steps_left).ok()?;
-    if decision.matches { Some(decision) } else { None }
+/// Whether the event matches the pattern with these values filled in.
+fn matches_assuming(pattern: &Value, assumed: &[Assumption], event: &Event, steps_left: &mut usize) -> bool {
+    let Ok(bounds) = Bounds::of_template(filled(pattern, assumed, false)) else { return false };
+    bounds.decide(event, steps_left).is_ok_and(|decision| decision.matches)
 }
 
 /// Whether a deployed stack could give the placeholder this value.

@@ -87,12 +87,12 @@ impl Report {
             return Err(Refused::Event(Refusal::new(Cause::TooManyPairs, "")));
         }
         for event in events {
-            let (mut outcome, mut caveats) = (bounds.decide(event, steps_left), rule.caveats.clone());
+            let (outcome, mut caveats) = (bounds.decide(event, steps_left), rule.caveats.clone());
             if let Err(Refused::Pattern(refusal) | Refused::Event(refusal)) = &outcome
                 && matches!(refusal.cause, Cause::Unresolved | Cause::UnsetField)
-                && let Some((decision, assumed)) = assumptions::for_match(bounds, &rule.choices, event, steps_left)
+                && let Some(assumed) = assumptions::for_match(bounds, &rule.choices, event, steps_left)
             {
-                outcome = Ok(decision);
+                caveats.push(Remark::new("caveat.possible", &[]));
                 caveats.extend(assumed);
             }
             let matches = outcome.as_ref().is_ok_and(|decision| decision.matches);

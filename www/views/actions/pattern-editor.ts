@@ -13,7 +13,7 @@ import { RestoreText } from "../../ui/restore-text.ts";
 type SystemAction = Extract<Action, { system: unknown }>;
 
 /** The errors for which neither the pattern nor the event is invalid. */
-const UNDECIDED = ["unresolved", "unset-field", "too-many-pairs"];
+const UNDECIDED = ["unresolved", "unset-field", "too-ambiguous", "too-many-pairs"];
 
 export async function openPatternEditor(app: App, { title, commands, sample_event }: CommandGroup) {
   const usable = commands.filter(({ enabled }) => enabled);
