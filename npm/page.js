@@ -7,6 +7,7 @@ import { createServer } from "node:http";
 import { dirname, extname, join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { recordWritten, wasChanged } from "./written.js";
 
 const USAGE = `Usage:
   netsplit-page serve [--port 8080]   serve the lab to this computer only
@@ -27,8 +28,8 @@ const SLIDES_FLAGS = { base: TEXT, from: TEXT, to: TEXT, view: TEXT, lang: TEXT,
 const PAGE = fileURLToPath(new URL("page/", import.meta.url));
 /** The hashes of the site's files. */
 const LIST = "files.json";
-/** The files that have no hash there. The list is last, so that an interrupted update can be repeated. */
-const UNLISTED = ["netsplit.html", "service-worker.js", LIST];
+/** The files that have no hash there, because they are made from the list. */
+const MADE_FROM_LIST = ["netsplit.html", "service-worker.js"];
 const TYPES = {
   ".css": "text/css",
   ".html": "text/html; charset=utf-8",
@@ -40,7 +41,8 @@ const TYPES = {
 };
 
 const hashes = JSON.parse(readFileSync(join(PAGE, LIST), "utf8"));
-const paths = [...Object.keys(hashes), ...UNLISTED];
+/** The list is last, so that an interrupted update can be repeated. */
+const paths = [...Object.keys(hashes), ...MADE_FROM_LIST, LIST];
 
 function fail(message, status = 1) {
   console.error(`netsplit-page: ${message}`);
@@ -81,10 +83,11 @@ function copy(folder) {
     fail(`${folder} has other files. Give the lab a folder of its own, such as ${join(folder, "netsplit")}.`);
   const isOurs = (path) => {
     if (!lstatSync(join(folder, path)).isFile()) return false;
+    if (MADE_FROM_LIST.includes(path)) return !wasChanged(join(folder, path));
     const hash = createHash("sha256")
       .update(readFileSync(join(folder, path)))
       .digest("base64");
-    return UNLISTED.includes(path) || hash === earlier?.[path] || hash === hashes[path];
+    return path === LIST || hash === earlier?.[path] || hash === hashes[path];
   };
   const present = readdirSync(folder, { recursive: true }).map((path) => path.replaceAll(sep, "/"));
   const changed = present.filter((path) => paths.includes(path) && !isOurs(path));
@@ -95,6 +98,7 @@ function copy(folder) {
   for (const path of paths) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     copyFileSync(join(PAGE, path), join(folder, path));
+    if (MADE_FROM_LIST.includes(path)) recordWritten(join(folder, path));
   }
   console.log(
     `${earlier ? "Updated the lab in" : "Copied the lab to"} ${folder}. For lessons in Markdown, load its fence.js in your pages.`,

@@ -5,6 +5,7 @@ import { closeSync, existsSync, openSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { isMainThread } from "node:worker_threads";
+import { isReplaceable, recordWritten } from "../written.js";
 import { csvOf } from "./csv.js";
 import { openExercise } from "./exercise.js";
 import { causeOf, entriesOf } from "./files.js";
@@ -80,6 +81,8 @@ async function grade(name, folder, settings) {
     throw new Error(`${folder} has no .js, .mjs or .cjs file to grade`);
   }
   const csv = settings.csv ?? unusedName();
+  if (!isReplaceable(csv))
+    throw new Error(`this would overwrite ${printable(csv)}, which netsplit-grade did not write or someone has changed`);
   // A file that cannot be written should not come to light after all the work.
   writing(csv, () => closeSync(openSync(csv, "a")));
 
@@ -91,6 +94,7 @@ async function grade(name, folder, settings) {
 
   console.log(reportOf(exercise, entries, settings));
   writing(csv, () => writeFileSync(csv, csvOf(exercise, entries, settings.separator)));
+  recordWritten(csv);
   console.log(`Wrote ${printable(csv)}.`);
   if (interrupt.signal.aborted) return 130;
   return solutions.every(({ result }) => result === "passed") ? 0 : 1;

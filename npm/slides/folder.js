@@ -1,8 +1,8 @@
 // Writes a deck's files. It replaces or removes only the unchanged files of an earlier deck, and checks that first.
 
-import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { hashOf, recordWritten, wasChanged } from "../written.js";
 
 /** The deck as data, with the hashes of the other files. */
 const INDEX = "slides.json";
@@ -25,13 +25,14 @@ export function writeFolder(folder, files, deck) {
     hashes[name] = hashOf(text);
   }
   writeFileSync(join(folder, INDEX), `${JSON.stringify({ ...deck, hashes }, null, 2)}\n`);
+  recordWritten(join(folder, INDEX));
 }
 
 /** @param {string} folder @returns {string[]} */
 function unchangedFiles(folder) {
   const hashes = earlierHashes(folder);
   if (!hashes) return [];
-  const unchanged = [INDEX];
+  const unchanged = wasChanged(join(folder, INDEX)) ? [] : [INDEX];
   for (const name of readdirSync(folder)) {
     if (!Object.hasOwn(hashes, name)) continue;
     if (hashOf(readFileSync(join(folder, name), "utf8")) === hashes[name]) unchanged.push(name);
@@ -46,9 +47,4 @@ function earlierHashes(folder) {
   } catch {
     return undefined;
   }
-}
-
-/** Git may have changed the line endings. @param {string} text */
-function hashOf(text) {
-  return createHash("sha256").update(text.replaceAll("\r\n", "\n")).digest("base64");
 }

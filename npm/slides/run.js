@@ -11,7 +11,7 @@ export async function openRun(source, lang) {
     const words = readFileSync(new URL(`page/data/words/${lang}.json`, import.meta.url), "utf8");
     unwrap(addLanguage(lang, JSON.parse(words).lab));
   }
-  if (isFile(source)) return unwrap(Lab.open(sourceIn(source), { lang }));
+  if (isFile(source)) return openFile(source, lang);
   if (/\.(toml|json)$/i.test(source)) throw new Error(`${source}: there is no such file`);
 
   const fragment = source.slice(source.indexOf("#") + 1).trim();
@@ -20,6 +20,14 @@ export async function openRun(source, lang) {
   const opened = Lab.open(sourceNamedBy(fragment), { lang });
   if (opened.error?.code === "unknown-scenario") opened.error.hint = suggestionFor(fragment) ?? opened.error.hint;
   return unwrap(opened);
+}
+
+/** An error names the file and the key. @param {string} file @param {string} lang */
+function openFile(file, lang) {
+  const { value: lab, error } = Lab.open(sourceIn(file), { lang });
+  if (!error) return lab;
+  const key = error.place.replace(/^(source\.)?plan\.?/, "");
+  throw new Error(`${file}: ${key && `${key}: `}${error.message}${error.hint && `\n  hint: ${error.hint}`}`);
 }
 
 /** Names the scenarios that share the longest start with an id, which must go beyond its system. @param {string} id */

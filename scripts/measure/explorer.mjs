@@ -26,7 +26,7 @@ const parse = (text) => text.split("\n").flatMap((line) => (line.startsWith("{")
 /** The lines that a command prints with --json. @param {string[]} words */
 function netsplit(...words) {
   const { status, stdout, stderr, error } = spawnSync(NETSPLIT, [...words, "--json"], { encoding: "utf8", maxBuffer: 1 << 28 });
-  if (status !== 0 && status !== 1) fail(`netsplit ${words.join(" ")}: ${error?.message ?? stderr}`);
+  if (![0, 1, 3].includes(status)) fail(`netsplit ${words.join(" ")}: ${error?.message ?? stderr}`);
   return parse(stdout);
 }
 

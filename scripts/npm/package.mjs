@@ -17,7 +17,8 @@ mkdirSync(folder, { recursive: true });
 await writeModule("dist", join(folder, "netsplit.js"), 9);
 await writePage(process.cwd(), "dist", join(folder, "page"));
 for (const name of ["grade", "slides"]) await writeCommand(name, join(folder, `${name}.js`));
-for (const file of ["page.js", "verify.js", "testing.js", "testing.d.ts"]) cpSync(join("npm", file), join(folder, file));
+for (const file of ["page.js", "verify.js", "written.js", "testing.js", "testing.d.ts"])
+  cpSync(join("npm", file), join(folder, file));
 
 const manifest = readFileSync("Cargo.toml", "utf8");
 /** @param {string} key of the crate */
@@ -43,6 +44,7 @@ const about = {
     "page.js",
     "slides.js",
     "verify.js",
+    "written.js",
     "page",
     "LICENSE-*",
   ],

@@ -24,6 +24,8 @@ pub enum Premise {
     Default(&'static str),
     /// All settings have their default values.
     Defaults,
+    /// Messages arrive in the end, which a systematic search does not ensure.
+    Delivery,
 }
 
 /// An operation that must succeed a given time after the last fault, with default settings.

@@ -93,6 +93,7 @@ impl Premise {
             Premise::TrueClocks => clock_acts.count() == 0 && plan.clocks.is_empty(),
             Premise::Default(name) => plan.setting(name).is_none(),
             Premise::Defaults => plan.settings.is_empty(),
+            Premise::Delivery => true,
         }
     }
 }

@@ -171,7 +171,8 @@ fn check_settings(settings: &[Setting], path: &str, of: Scope, info: &SystemInfo
         }
         let Some(known) = info.settings.iter().find(|known| known.name == setting.name) else {
             let names: Vec<&str> = info.settings.iter().map(|known| known.name).collect();
-            return Err(OpenError::new(place, "unknown-setting", "no such setting", format!("known: {}", names.join(", "))));
+            let message = format!("no such setting `{}`", setting.name);
+            return Err(OpenError::new(place, "unknown-setting", message, format!("known: {}", names.join(", "))));
         };
         if of != Scope::All && info.scope(known.name) != of {
             return Err(OpenError::new(place, "bad-value", "this setting cannot be set here", info.scope(known.name).place()));

@@ -3,11 +3,13 @@
 
 use super::breadth::Frontier;
 use super::finding::Finding;
+use super::goal::Goal;
 use super::query::Query;
 use super::searcher::{Done, Job, Report, Subject, Task};
 use super::seeds::SeedQueue;
 use super::systematic::Gap;
 use super::work::{Coordinator, End};
+use netsplit_contract::promises::Premise;
 use netsplit_contract::validate::OpenError;
 use serde::Serialize;
 
@@ -42,6 +44,8 @@ pub struct Progress {
     pub is_shrinking: bool,
     /// Why the search has ended, if it has.
     pub end: Option<End>,
+    /// Whether the search has neither found a run nor covered all that was asked: it was stopped, ran out of memory, or has gaps.
+    pub is_undecided: bool,
 }
 
 /// The coordinator of one query.
@@ -64,6 +68,7 @@ impl Explorer {
     pub fn new(query: &Query) -> Result<Explorer, OpenError> {
         let search = match Subject::new(query)? {
             Subject::Systematic(expander) => {
+                check_reachable(query)?;
                 let model = expander.model();
                 let frontier = Box::new(Frontier::new(model, model.bounds().depth, model.bounds().states));
                 Search::Systematic {
@@ -91,6 +96,7 @@ impl Explorer {
                 is_without_requests: *is_without_requests,
                 gaps: gaps.clone(),
                 is_shrinking: end.is_none() && frontier.path().is_some(),
+                is_undecided: End::is_undecided(end, gaps),
                 end,
                 ..Progress::default()
             },
@@ -101,6 +107,7 @@ impl Explorer {
                 events: queue.total.events,
                 faults: queue.total.faults,
                 is_shrinking: end.is_none() && queue.any_finding().is_some(),
+                is_undecided: End::is_undecided(end, &[]) && queue.any_finding().is_none(),
                 end,
                 ..Progress::default()
             },
@@ -122,6 +129,18 @@ impl Explorer {
             Search::Guided(queue) => (queue.is_used_up() && queue.total.finding.is_none()).then_some(End::Seeds),
         }
     }
+}
+
+/// Refuses a property that no systematic search can violate, because finding nothing would say nothing.
+fn check_reachable(query: &Query) -> Result<(), OpenError> {
+    if let Goal::Violation(property) = &query.goal
+        && let Some(info) = netsplit_toolkit::info(&query.plan.system)
+        && info.promises.assumes(property, Premise::Delivery)
+    {
+        let message = "a systematic search cannot check progress, because its messages may wait forever";
+        return Err(OpenError::new("property", "progress-unchecked", message, "use the guided search"));
+    }
+    Ok(())
 }
 
 impl Coordinator for Explorer {

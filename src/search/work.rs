@@ -30,6 +30,18 @@ pub enum End {
     Seeds,
 }
 
+impl End {
+    /// Whether a search with this end, or without one, leaves its question open.
+    #[doc(hidden)]
+    pub fn is_undecided(end: Option<End>, gaps: &[crate::Gap]) -> bool {
+        match end {
+            None | Some(End::Memory) => true,
+            Some(End::Found) => false,
+            Some(End::Exhausted | End::Depth | End::Seeds) => !gaps.is_empty(),
+        }
+    }
+}
+
 /// The part of a search that hands out tasks and merges their reports. Its result does not depend on the order of the reports.
 pub trait Coordinator {
     /// A piece of work for one worker.

@@ -769,6 +769,8 @@ export interface Explored {
   is_shrinking: boolean;
   /** Why the search has ended, if it has. */
   end: SearchEnd | null;
+  /** Whether the search has neither found a run nor covered all that was asked: it was stopped, ran out of memory, or has gaps. */
+  is_undecided: boolean;
 }
 
 /** The line of the code that is closest to a failed check. */

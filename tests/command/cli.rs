@@ -349,7 +349,8 @@ fn a_raft_log_passes_only_if_its_leaders_were_read() {
 
 #[test]
 fn a_thumbnail_shows_the_end_of_a_lesson_and_a_teaser_only_its_question() {
-    let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("thumbnails");
+    let temporary = tempfile::tempdir().unwrap();
+    let folder = temporary.path();
     let challenge = library::all().iter().find(|scenario| scenario.challenge.is_some() && scenario.system == "raft").unwrap();
     assert!(
         netsplit(&["pictures", folder.to_str().unwrap(), "rpc/reply-lost", "rpc/silence-is-failure", &challenge.id])

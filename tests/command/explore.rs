@@ -2,18 +2,23 @@
 
 use crate::support::command::netsplit_command;
 use serde_json::Value;
+use std::path::PathBuf;
+use std::sync::LazyLock;
 
 const TWO_LEADERS: &str = "explore --system raft --mutant even_majority --property election-safety";
+
+/// The folder of the saved files. It starts empty, because no command would replace an edited file of an earlier test run.
+static FOLDER: LazyLock<PathBuf> = LazyLock::new(|| {
+    let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("explore");
+    let _ = std::fs::remove_dir_all(&folder);
+    std::fs::create_dir_all(&folder).expect("a writable folder");
+    folder
+});
 
 /// Runs the program with the words of `line` and then `more`, checks its exit status, and returns both of its outputs.
 #[track_caller]
 fn netsplit(line: &str, more: &[&str], status: i32) -> (String, String) {
-    let output = netsplit_command()
-        .args(line.split(' '))
-        .args(more)
-        .current_dir(env!("CARGO_TARGET_TMPDIR"))
-        .output()
-        .expect("the binary");
+    let output = netsplit_command().args(line.split(' ')).args(more).current_dir(&*FOLDER).output().expect("the binary");
     let [out, errors] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).expect("UTF-8"));
     assert_eq!(output.status.code(), Some(status), "{line} {more:?}: {out}{errors}");
     (out, errors)
@@ -33,8 +38,17 @@ fn rows(line: &str, more: &[&str], status: i32) -> Vec<Value> {
 #[track_caller]
 fn summary(line: &str) -> Value {
     let [summary] = rows(line, &[], 0).try_into().expect("one line");
-    assert_eq!(summary["type"], "summary");
+    assert!(summary["type"] == "summary" && summary["is_undecided"] == false, "{summary}");
     summary
+}
+
+/// The only line of an undecided search, and its output as text.
+#[track_caller]
+fn undecided(line: &str) -> (Value, String) {
+    let [summary] = rows(line, &[], 3).try_into().expect("one line");
+    let (out, _) = netsplit(line, &[], 3);
+    assert!(summary["is_undecided"] == true && out.starts_with("Undecided: "), "{summary} {out}");
+    (summary, out)
 }
 
 fn count(row: &Value, key: &str) -> u64 {
@@ -68,12 +82,11 @@ fn a_systematic_search_names_its_depth_and_bounds() {
 fn a_search_at_its_memory_limit_claims_only_whole_levels() {
     for search in ["explore --model two-phase-commit --size 5", "explore --system raft --systematic"] {
         let line = format!("{search} --memory 8kB");
-        let stopped = summary(&line);
+        let (stopped, out) = undecided(&line);
         assert_eq!((count(&stopped, "states"), &stopped["end"]), (200, &"memory".into()));
         let depth = count(&stopped, "complete_depth");
         let states = |depth| count(&summary(&format!("{search} --depth {depth}")), "states");
         assert!(states(depth) <= 200 && states(depth + 1) > 200);
-        let (out, _) = netsplit(&line, &[], 0);
         assert!(out.contains(&format!("Complete up to depth {depth}")) && out.contains("memory limit"), "{out}");
     }
 }
@@ -81,10 +94,10 @@ fn a_search_at_its_memory_limit_claims_only_whole_levels() {
 #[test]
 fn a_search_at_its_time_limit_says_how_to_continue() {
     let line = "explore --system commit --seeds 10..1000000000 --shard 2/3 --budget 0.3";
-    let stopped = summary(line);
+    let (stopped, out) = undecided(line);
     assert_eq!((count(&stopped, "next_seed"), &stopped["end"]), (10 + 3 * count(&stopped, "seeds"), &"budget".into()));
-    let (out, _) = netsplit(line, &[], 0);
     assert!(out.contains("time limit") && out.contains("Continue with --seeds ") && out.contains("..1000000000"), "{out}");
+    undecided("explore --system raft --servers 4 --systematic --depth 30 --budget 0.3");
 }
 
 #[test]
@@ -116,12 +129,11 @@ fn a_saved_finding_demands_only_its_goal_and_any_other_file_demands_more() {
     let leader = ["--until", "1 server with role = leader", "--save", "explore only goal.toml"];
     netsplit("explore --system raft --mutant even_majority", &leader, 1);
     netsplit("verify", &["explore only goal.toml"], 0);
-    let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR"));
-    let saved = std::fs::read_to_string(folder.join("explore only goal.toml")).expect("the saved file");
+    let saved = std::fs::read_to_string(FOLDER.join("explore only goal.toml")).expect("the saved file");
     let edits =
         [(saved.replace("finding/", "mine/"), "election-safety"), (saved.replace("1 server with", "3 servers with"), "never")];
     for (text, complaint) in edits {
-        std::fs::write(folder.join("explore-edited.toml"), text).expect("a writable folder");
+        std::fs::write(FOLDER.join("explore-edited.toml"), text).expect("a writable folder");
         let (out, _) = netsplit("verify explore-edited.toml", &[], 1);
         assert!(out.contains(complaint), "{out}");
     }
@@ -130,7 +142,7 @@ fn a_saved_finding_demands_only_its_goal_and_any_other_file_demands_more() {
 #[test]
 fn a_search_with_a_gap_names_it_and_claims_neither_completeness_nor_a_shortest_run() {
     let (found, unfound) = ("explore clock/hybrid-without-time --systematic", "explore --system rpc --systematic --depth 3");
-    for (search, status) in [(found, 1), (unfound, 0)] {
+    for (search, status) in [(found, 1), (unfound, 3)] {
         let (out, _) = netsplit(search, &[], status);
         assert!(
             out.contains("- The nodes read their clocks") && !out.contains("omplete") && !out.contains("No run with"),
@@ -138,7 +150,7 @@ fn a_search_with_a_gap_names_it_and_claims_neither_completeness_nor_a_shortest_r
         );
         assert_eq!(rows(search, &[], status).last().expect("a summary")["gaps"], serde_json::json!(["clocks"]));
     }
-    assert!(netsplit(unfound, &["--lang", "de"], 0).0.contains("- Die Knoten lesen ihre Uhren"));
+    assert!(netsplit(unfound, &["--lang", "de"], 3).0.contains("- Die Knoten lesen ihre Uhren"));
     assert_eq!(summary("explore --system raft --systematic --depth 3")["gaps"], serde_json::json!([]));
 }
 
@@ -147,7 +159,7 @@ fn a_guided_search_keeps_a_given_size_and_settings() {
     let search = "explore --system raft --set pre_vote=0 --save explore-kept.toml";
     let saved = |size: &str| {
         netsplit(&format!("{search}{size}"), &["--until", "1 server with role = leader"], 1);
-        std::fs::read_to_string(concat!(env!("CARGO_TARGET_TMPDIR"), "/explore-kept.toml")).expect("the saved file")
+        std::fs::read_to_string(FOLDER.join("explore-kept.toml")).expect("the saved file")
     };
     assert!(saved("").contains("pre_vote = 0"));
     assert!(saved(" --servers 9").contains("servers = 9"));
@@ -215,6 +227,7 @@ fn bad_arguments_get_a_hint_and_status_2() {
         (" --system raft --shard 0/4", "from 1/4 to 4/4"),
         (" --system raft --shard 5/4", "from 1/4 to 4/4"),
         (" --system raft --seeds 5..5", "no seeds"),
+        (" --system commit --systematic --property doubt-ends", "guided search"),
         (" --system raft --depth 5", "add --systematic"),
         (" --system raft --systematic --shard 1/2", "cannot be used with"),
         (" --system raft --only second", "cannot be used with"),

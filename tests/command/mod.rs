@@ -2,6 +2,7 @@
 
 mod cli;
 mod explore;
+mod files;
 mod own_questions;
 mod shell;
 mod status;

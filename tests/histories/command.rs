@@ -84,16 +84,6 @@ fn sentences_and_hints_fit_the_history() {
     }
 }
 
-#[test]
-fn a_picture_replaces_only_a_picture() {
-    let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/history-picture");
-    for (content, status) in [("{:process 0}", 2), ("<svg/>", 1)] {
-        std::fs::write(file, content).unwrap();
-        let output = netsplit_command().args(["check", "--svg", file, "examples/histories/stale-read.edn"]).output().unwrap();
-        assert_eq!((output.status.code(), std::fs::read_to_string(file).unwrap() == content), (Some(status), status == 2));
-    }
-}
-
 /// An operation of client 0 as its two records.
 fn edn(function: &str, call: &str, outcome: &str, answer: &str) -> String {
     format!(

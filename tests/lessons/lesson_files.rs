@@ -172,7 +172,8 @@ fn last_line(arguments: &[&str]) -> String {
 
 #[test]
 fn the_command_line_turns_a_file_into_a_link_and_a_run_into_a_file() {
-    let [path, saved] = ["drill", "drill-saved"].map(|name| format!("{}/{name}.toml", env!("CARGO_TARGET_TMPDIR")));
+    let folder = tempfile::tempdir().unwrap();
+    let [path, saved] = ["drill", "drill-saved"].map(|name| format!("{}/{name}.toml", folder.path().display()));
     std::fs::write(&path, LESSON).unwrap();
     let link = last_line(&["link", &path, "--base", "https://course.example/lab/#raft"]);
     assert!(link.starts_with("https://course.example/lab/#v1."), "{link}");
@@ -182,7 +183,7 @@ fn the_command_line_turns_a_file_into_a_link_and_a_run_into_a_file() {
 
     let plain = last_line(&["run", &path]);
     assert_eq!(last_line(&["run", "--link", &link, "--save", &saved]), plain);
-    assert_eq!(std::fs::read_to_string(&saved).unwrap(), lesson);
+    assert_eq!(std::fs::read_to_string(&saved).unwrap().rsplit_once("# `netsplit run`").unwrap().0, lesson);
     let acted = last_line(&["run", &path, "--steps", "--save", &saved]);
     assert_ne!(acted, plain);
     assert_eq!(last_line(&["run", &saved]), acted);

@@ -123,7 +123,7 @@ fn saving_replaces_only_the_files_of_an_earlier_test() {
     let (file, test) =
         (|name| out.path().join(name), |flaw| start(&format!("{ECHO} --save {{}} {BROKEN} {flaw}"), &[out.path()]));
     fs::write(file("run.json"), "mine").unwrap();
-    ends(test("none"), 2, &["no earlier test wrote it"]);
+    ends(test("none"), 2, &["would overwrite", "run.json"]);
     fs::rename(file("run.json"), file("notes.json")).unwrap();
     let mut unheard = test("shape");
     unheard.stdout = None;
@@ -133,6 +133,9 @@ fn saving_replaces_only_the_files_of_an_earlier_test() {
     assert!(!file("violation.svg").exists() && fs::read(file("notes.json")).unwrap() == b"mine");
     let log = fs::read_to_string(file("n0.log")).unwrap();
     assert!(log.starts_with("starting") && log.ends_with("the end\n") && log.len() < 33 << 20);
+    fs::write(file("history.jsonl"), "edited").unwrap();
+    ends(test("none"), 2, &["would overwrite", "history.jsonl"]);
+    assert_eq!(fs::read(file("history.jsonl")).unwrap(), b"edited");
 }
 
 #[test]

@@ -253,7 +253,8 @@ fn the_systematic_search_finds_a_repeated_id_and_does_not_claim_to_be_complete()
 #[test]
 fn the_command_line_skips_or_refuses_code_and_says_what_to_use() {
     let netsplit = |words: &[&str]| netsplit_command().args(words).output().unwrap();
-    let (template, folder) = ("src/systems/own/template.toml", concat!(env!("CARGO_TARGET_TMPDIR"), "/exercise-pictures"));
+    let temporary = tempfile::tempdir().unwrap();
+    let (template, folder) = ("src/systems/own/template.toml", temporary.path().to_str().unwrap());
     let link = String::from_utf8(netsplit(&["link", template]).stdout).unwrap();
     for (words, status) in [
         (&["verify", "own/broadcast", template][..], 0),

@@ -1,8 +1,10 @@
 //! `netsplit check`: judges a history from a file.
 
+use super::files::SingleFile;
 use super::input::{self, Kind, is_dash};
 use super::output::{one_line, warn};
 use super::test::replies::{self, Workload};
+use super::test::tested_levels;
 use super::{Done, Failure, Language, json_line};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_svg;
@@ -14,8 +16,7 @@ use netsplit::scenario::{Diagnostic, Location};
 use netsplit::view::findings;
 use netsplit::view::history::{Judged, Report};
 use netsplit::view::trace_report::FindingRow;
-use std::fs;
-use std::io::{self, Read, Write};
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 const PICTURE_WIDTH: f64 = 960.0;
@@ -73,8 +74,8 @@ enum Model {
 
 /// The content of a file.
 enum Content {
-    /// With the indexes of its final reads.
-    History(Box<Loaded>, Vec<u32>),
+    /// With the indexes of its final reads, and the isolation levels of the test that saved it.
+    History(Box<Loaded>, Vec<u32>, Option<Isolation>),
     Replies(Workload, Vec<u8>),
 }
 
@@ -108,7 +109,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     }
     arguments.check_outputs()?;
     let (judged, summary) = match arguments.read()? {
-        Content::History(loaded, final_reads) => arguments.judge(*loaded, &final_reads),
+        Content::History(loaded, final_reads, levels) => arguments.judge(*loaded, &final_reads, levels),
         Content::Replies(workload, bytes) => return arguments.judge_replies(workload, &bytes, out),
     };
     summary.notices.iter().for_each(|notice| warn(format_args!("notice: {notice}")));
@@ -120,8 +121,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let lang = arguments.lang.lang;
     let picture = || to_svg(&judged.picture(PICTURE_WIDTH, lang), Theme::Light.palette());
     if let Some(file) = arguments.picture().filter(|file| !is_dash(file)) {
-        fs::write(file, picture())
-            .map_err(|error| Diagnostic::at(input::name(file), error.to_string(), "check that the folder is writable"))?;
+        SingleFile::picture("check", file).write(&picture())?;
     }
     let printed = match arguments.picture() {
         Some(file) if is_dash(file) => out.write_all(picture().as_bytes()),
@@ -155,15 +155,14 @@ impl Arguments {
     }
 
     fn check_outputs(&self) -> Result<(), Diagnostic> {
-        let is_input =
-            |file| fs::canonicalize(file).is_ok_and(|path| fs::canonicalize(self.file()).is_ok_and(|input| input == path));
-        let message = match self.picture() {
-            Some(file) if is_dash(file) && self.json => "the picture and --json cannot share standard output",
-            Some(file) if is_input(file) => "the picture would overwrite the history",
-            Some(file) if !is_dash(file) && holds_other_data(file) => "the picture would overwrite a file that is not SVG",
-            _ => return Ok(()),
-        };
-        Err(Diagnostic::at("--svg", message, "give it a file of its own: --svg history.svg"))
+        match self.picture() {
+            Some(file) if !is_dash(file) => SingleFile::picture("check", file).check(),
+            Some(_) if self.json => {
+                let message = "the picture and --json cannot share standard output";
+                Err(Diagnostic::at("--svg", message, "give it a file of its own: --svg history.svg"))
+            }
+            _ => Ok(()),
+        }
     }
 
     fn judge_replies(&self, workload: Workload, bytes: &[u8], out: &mut impl Write) -> Done {
@@ -176,11 +175,11 @@ impl Arguments {
         replies::run(workload, &file, &String::from_utf8_lossy(bytes), self.json, self.lang.lang, out)
     }
 
-    fn judge(&self, loaded: Loaded, final_reads: &[u32]) -> (Judged, Summary) {
+    fn judge(&self, loaded: Loaded, final_reads: &[u32], tested_levels: Option<Isolation>) -> (Judged, Summary) {
         let data_type = loaded.type_name();
         let Loaded { history, labels, notices, .. } = loaded;
         let (clients, keys, budget) = (labels.clients.len(), labels.keys.len().max(1), Budget { steps: self.budget });
-        let judged = match self.consistency_models.map(Model::Isolation).or(self.model) {
+        let judged = match self.consistency_models.map(Model::Isolation).or(self.model).or(tested_levels.map(Model::Isolation)) {
             Some(Model::History(question)) => Judged::by_model(history, labels, final_reads, question.model, budget),
             Some(Model::Eventual(_)) => Judged::eventual(history, labels, final_reads, budget),
             Some(Model::Isolation(levels)) => Judged::isolated(history, labels, levels, budget),
@@ -203,7 +202,9 @@ impl Arguments {
         let mut reader = Reader::new(options);
         // The first piece decides which reader gets the file.
         let (mut workload, mut replies) = (None, Vec::new());
+        let mut levels = None;
         input::stream(self.file(), Kind::History, |piece| {
+            levels.get_or_insert_with(|| tested_levels(piece));
             if workload.get_or_insert_with(|| Workload::of(piece)).is_none() {
                 return reader.push(piece).map_err(|finding| self.diagnostic(&finding));
             }
@@ -214,7 +215,7 @@ impl Arguments {
             return Ok(Content::Replies(workload, replies));
         }
         let (loaded, final_reads) = reader.finish_with_final_reads().map_err(|finding| self.diagnostic(&finding))?;
-        Ok(Content::History(Box::new(loaded), final_reads))
+        Ok(Content::History(Box::new(loaded), final_reads, levels.flatten()))
     }
 
     fn diagnostic(&self, finding: &Finding) -> Diagnostic {
@@ -240,16 +241,6 @@ impl Arguments {
         lines.extend(report.exhausted.then(|| text("exhausted", &[("steps", &self.budget.to_string())])));
         lines.iter().try_for_each(|line| writeln!(out, "{}", one_line(line)))
     }
-}
-
-/// Whether a picture would replace something other than a picture.
-fn holds_other_data(file: &Path) -> bool {
-    if !fs::metadata(file).is_ok_and(|found| found.is_file() && found.len() > 0) {
-        return false;
-    }
-    let mut start = Vec::new();
-    let read = fs::File::open(file).and_then(|file| file.take(1024).read_to_end(&mut start));
-    !(read.is_ok() && start.trim_ascii_start().starts_with(b"<") && start.windows(4).any(|tag| tag == b"<svg"))
 }
 
 fn question(name: &str) -> Result<Model, String> {

@@ -10,6 +10,7 @@ mod completions;
 mod convert;
 mod diff;
 mod explore;
+mod files;
 mod input;
 mod link;
 mod match_event;
@@ -24,6 +25,7 @@ mod pictures;
 mod programs;
 mod run;
 mod runs;
+mod saved_run;
 mod scenarios;
 mod selection;
 mod svg;
@@ -53,8 +55,8 @@ Examples:
   netsplit check history.edn                Judge the history of a real system
 
 The npm package has two more programs:
-  npx --no netsplit-page serve              Serve the lab and its manual
-  npx --no netsplit-grade EXERCISE FOLDER   Grade a class
+  npx --no -- netsplit-page serve              Serve the lab and its manual
+  npx --no -- netsplit-grade EXERCISE FOLDER   Grade a class
 
 The manual is in docs/, in the source and on the served site. Start with its page reference/command-line.";
 
@@ -103,7 +105,7 @@ enum Command {
 /// Arguments that select a run.
 #[derive(Args)]
 struct Source {
-    /// A built-in scenario (`raft/leader-crash`), a TOML file, a recording of `netsplit test`, or - for standard input
+    /// A built-in scenario (`raft/leader-crash`), a TOML file, a saved run in JSON, a recording of `netsplit test`, or - for standard input
     #[arg(required_unless_present = "link")]
     scenario: Option<PathBuf>,
     /// Random seed (default: the scenario's)
@@ -259,7 +261,7 @@ fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Resu
         print_notices(&Origin::Other, without_effect(&compiled));
         return Ok((compiled, Origin::Other));
     }
-    let is_file = name.ends_with(".toml") || input::is_dash(path) || path.exists();
+    let is_file = name.ends_with(".toml") || name.ends_with(".json") || input::is_dash(path) || path.exists();
     if !is_file && link::is_link(name) {
         let hint = "replay it with `netsplit run --link LINK`, or draw it with `netsplit svg --link LINK`";
         return Err(Diagnostic::at("", "this is a link, not a scenario", hint).into());
@@ -275,6 +277,12 @@ fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Resu
         return Err(test::recording::refusal(path).into());
     }
     let text = input::text(path, input::Kind::Scenario)?;
+    if saved_run::is_json(&text) {
+        let text = saved_run::scenario_text(name, &text)?;
+        let (_, compiled) = scenario::file::read_changed(name, &text, change).map_err(Failure::Unusable)?;
+        print_notices(&Origin::Other, without_effect(&compiled));
+        return Ok((compiled, Origin::Other));
+    }
     let (written, compiled) = scenario::file::read_changed(name, &text, change).map_err(Failure::Unusable)?;
     let origin = Origin::File { name: name.to_owned(), text, written: Box::new(written) };
     print_notices(&origin, origin.without_effect(&compiled));

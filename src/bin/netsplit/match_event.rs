@@ -1,7 +1,7 @@
 //! `netsplit match`: tests an event against an event pattern.
 
 use super::input::{self, Kind};
-use super::output::warn;
+use super::output::{after_printing, warn};
 use super::{Done, Failure, Language, json_line, yaml};
 use netsplit::import::text::Decoder;
 use netsplit::pattern::{BYTES_MAX, Cause};
@@ -16,8 +16,8 @@ use std::path::{Path, PathBuf};
 const FILE_BYTES_MAX: usize = 4 * BYTES_MAX;
 
 #[derive(clap::Args)]
-#[command(after_help = "Exit status: 0 match, 1 no match, 2 refused pattern or unusable file.\n\
-    With several rules or events: 2 if a pair has no result, or else 0 if any pair matches.")]
+#[command(after_help = "Exit status: 0 match, 1 no match, 2 refused pattern or unusable file, 3 undecided.\n\
+    With several rules or events: 2 if a pair is refused, or else 3 if a pair is undecided, or else 0 if any pair matches.")]
 pub(super) struct Arguments {
     /// Print the result as one JSON object
     #[arg(long)]
@@ -33,20 +33,18 @@ pub(super) struct Arguments {
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let lang = arguments.lang.lang;
     let result = test(arguments, lang)?;
-    if arguments.json {
-        json_line(out, "match", &result)?;
-    } else {
-        writeln!(out, "{}", result.text)?;
-        for notice in result.notices.iter().flatten() {
-            let message = words::format(lang, "pattern.notice", &[("what", notice)]);
-            warn(Diagnostic::at(input::name(&arguments.pattern), message, ""));
-        }
+    let printed = if arguments.json { json_line(out, "match", &result) } else { writeln!(out, "{}", result.text) };
+    for notice in result.notices.iter().flatten().filter(|_| !arguments.json) {
+        let message = words::format(lang, "pattern.notice", &[("what", notice)]);
+        warn(Diagnostic::at(input::name(&arguments.pattern), message, ""));
     }
-    match result.reason {
+    let status = match result.reason {
         "refused" => Err(Failure::Unusable(Vec::new())),
+        "undecided" => Err(Failure::Undecided),
         _ if result.matches => Ok(()),
         _ => Err(Failure::Failed),
-    }
+    };
+    after_printing(printed, status)
 }
 
 fn test(arguments: &Arguments, lang: Lang) -> Result<PatternMatch, Diagnostic> {
@@ -61,9 +59,9 @@ fn test(arguments: &Arguments, lang: Lang) -> Result<PatternMatch, Diagnostic> {
         })?;
         result = PatternMatch::of_texts(lang, &json, &event);
     }
-    result.map_err(|problem| {
+    result.or_else(|problem| {
         let path = if problem.place.starts_with("event") { &arguments.event } else { &arguments.pattern };
-        Diagnostic::at(input::name(path), problem.message, "")
+        PatternMatch::undecided(lang, &problem).ok_or_else(|| Diagnostic::at(input::name(path), problem.message, ""))
     })
 }
 

@@ -1,5 +1,6 @@
 //! Everything that the commands print passes through here, so that no text from a file can control the terminal.
 
+use super::Done;
 use serde::Serialize;
 use std::fmt::Display;
 use std::io::{self, Write};
@@ -33,6 +34,14 @@ impl<W: Write> Write for Escaping<W> {
 /// Prints an error or a notice to standard error. A closed pipe there does not end the command.
 pub(super) fn warn(message: impl Display) {
     let _ = Escaping(io::stderr().lock()).write_all(format!("netsplit: {message}\n").as_bytes());
+}
+
+/// The exit status of a command that has printed its result. A closed pipe must not turn that result into a success.
+pub(super) fn after_printing(printed: io::Result<()>, result: Done) -> Done {
+    match printed {
+        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => Err(error.into()),
+        _ => result,
+    }
 }
 
 /// `1 event` or `2 events`.

@@ -1,6 +1,7 @@
 //! `netsplit pictures`: draws each scenario's illustration (for cards), its opening moment (for embeds before Play) and a
 //! thumbnail of its key moment, and writes the captions.
 
+use super::files::Folder;
 use super::{Done, Failure, compile, programs};
 use netsplit::drawing::palette::Theme;
 use netsplit::drawing::svg::to_browser_svg;
@@ -11,8 +12,7 @@ use netsplit::scenario::{Compiled, Diagnostic, library};
 use netsplit::view::rows::ScenarioText;
 use netsplit::words::Lang;
 use serde_json::json;
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 #[derive(clap::Args)]
 pub(super) struct Arguments {
@@ -36,18 +36,18 @@ pub(super) fn run(arguments: &Arguments) -> Done {
         [] => library::all().iter().collect(),
         ids => ids.iter().map(|id| find(id)).collect::<Result<Vec<_>, _>>()?,
     };
-    fs::create_dir_all(&arguments.folder)?;
+    let folder = &mut Folder::open("pictures", "", &arguments.folder)?;
     let size = (arguments.width, arguments.height);
     let mut unplayed = Vec::new();
     for scenario in scenarios {
         let compiled = compile(scenario).map_err(Failure::Unusable)?;
-        let name = arguments.folder.join(scenario.id.replace('/', "-"));
+        let name = scenario.id.replace('/', "-");
         let mut opening = Still::opening(&compiled)?;
-        fs::write(name.with_added_extension("json"), words(&compiled, &mut opening))?;
-        draw(&name.with_added_extension("opening"), &compiled, Kind::Opening, size)?;
-        draw(&name, &compiled, Kind::Thumbnail, size)?;
+        folder.write(&format!("{name}.json"), |out| out.write_all(words(&compiled, &mut opening).as_bytes()))?;
+        draw(folder, &format!("{name}.opening"), &compiled, Kind::Opening, size)?;
+        draw(folder, &name, &compiled, Kind::Thumbnail, size)?;
         if scenario.challenge.is_none() {
-            draw(&name.with_added_extension("teaser"), &compiled, Kind::Teaser, size)?;
+            draw(folder, &format!("{name}.teaser"), &compiled, Kind::Teaser, size)?;
         }
         unplayed.extend(programs::needs_engine(&compiled.plan).then_some(compiled.lesson.id));
     }
@@ -61,7 +61,7 @@ fn find(id: &str) -> Result<&'static Scenario, Diagnostic> {
 }
 
 /// Draws a picture in every language and theme, into files whose names start with `name`.
-fn draw(name: &Path, scenario: &Compiled, kind: Kind, size: (u32, u32)) -> Done {
+fn draw(folder: &mut Folder<'_>, name: &str, scenario: &Compiled, kind: Kind, size: (u32, u32)) -> Done {
     let view = &scenario.lesson.view;
     let mut still = Still::of(scenario, kind)?;
     for lang in Lang::ALL {
@@ -72,7 +72,8 @@ fn draw(name: &Path, scenario: &Compiled, kind: Kind, size: (u32, u32)) -> Done 
         let scene = still.scene(kind, lang, size).ok_or_else(unknown)?;
         for (shade, theme) in [("light", Theme::Light), ("dark", Theme::Dark)] {
             let ending = if lang == Lang::En { shade.to_owned() } else { format!("{}.{shade}", lang.code()) };
-            fs::write(name.with_added_extension(format!("{ending}.svg")), to_browser_svg(&scene, theme.palette()))?;
+            let svg = to_browser_svg(&scene, theme.palette());
+            folder.write(&format!("{name}.{ending}.svg"), |out| out.write_all(svg.as_bytes()))?;
         }
     }
     Ok(())

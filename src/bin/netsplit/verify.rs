@@ -42,6 +42,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         names = library::all().iter().map(|scenario| PathBuf::from(&scenario.id)).collect();
     }
     let (mut passed, mut skipped) = (true, Vec::new());
+    let mut is_undecided = false;
     for name in names {
         let (scenario, origin) = load_changed(&name, |_| ())?;
         if arguments.mutants && scenario.plan.all_mutants().is_empty() {
@@ -51,6 +52,11 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
             let errors = early_ends(&scenario);
             if !errors.is_empty() {
                 return Err(Failure::Unusable(errors));
+            }
+            // The form is all that an exercise has to verify.
+            if scenario.lesson.exercise.is_none() && !arguments.scenarios.is_empty() {
+                is_undecided = true;
+                tell_undecided(&scenario.lesson.id, arguments, out)?;
             }
             skipped.push(scenario.lesson.id);
             continue;
@@ -68,7 +74,18 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         print_notices(&origin, notices);
     }
     programs::notice("checked the form and skipped the runs of", &skipped);
-    if passed { Ok(()) } else { Err(Failure::Failed) }
+    match (passed, is_undecided) {
+        (false, _) => Err(Failure::Failed),
+        (true, true) => Err(Failure::Undecided),
+        (true, false) => Ok(()),
+    }
+}
+
+fn tell_undecided(id: &str, arguments: &Arguments, out: &mut impl Write) -> io::Result<()> {
+    if arguments.json {
+        return json_line(out, "verification", &serde_json::json!({ "scenario": id, "passed": false, "skipped": "code" }));
+    }
+    writeln!(out, "Undecided: {id} runs your code, so verify it with `netsplit-page verify`")
 }
 
 fn tell(

@@ -23,7 +23,7 @@ use netsplit_base::NodeId;
 use netsplit_base::random::Sequence;
 use netsplit_base::time::SECOND;
 use netsplit_contract::inspect::{Field, Mutant, Scope, SystemInfo};
-use netsplit_contract::promises::{Promises, Recovery};
+use netsplit_contract::promises::{Premise, Promises, Recovery};
 use netsplit_contract::requirements::{Condition, Requirement, Subject, all_nodes};
 use netsplit_contract::settings::{self, HOUR_US, SettingOf, setting};
 use netsplit_contract::stored::Stored;
@@ -203,7 +203,11 @@ fn info() -> &'static SystemInfo {
         scopes: &[("doubt_timeout_us", Scope::Node)],
         verbs: requests::VERBS,
         views: &["votes", "cluster", "space-time"],
-        promises: Promises { recovery: Some(Recovery { verb: "put", args: &[1], after_us: 3 * SECOND }), ..Promises::default() },
+        promises: Promises {
+            premises: &[("doubt-ends", Premise::Delivery)],
+            recovery: Some(Recovery { verb: "put", args: &[1], after_us: 3 * SECOND }),
+            ..Promises::default()
+        },
         notes: core::notes::ALL,
         roles: show::ROLES,
         fields: show::FIELDS,

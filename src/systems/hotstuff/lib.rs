@@ -17,7 +17,7 @@ use self::core::rules::{MUTANTS, Rules};
 use netsplit_base::NodeId;
 use netsplit_contract::corrections::Correction;
 use netsplit_contract::inspect::{Detail, FieldKind, FieldValue, Fill, Mutant, RoleView, SystemInfo, field, int};
-use netsplit_contract::promises::Promises;
+use netsplit_contract::promises::{Premise, Promises};
 use netsplit_contract::settings::{self, HOUR_US, SettingOf, setting};
 use netsplit_contract::system::NodeDisplay;
 use netsplit_contract::validate::OpenError;
@@ -135,7 +135,11 @@ impl ProtocolAdapter for Replica {
             choices: &[],
             verbs: requests::VERBS,
             views: &["blocks", "cluster", "space-time", "history"],
-            promises: Promises { survives_damaged_disks: true, ..Promises::default() },
+            promises: Promises {
+                premises: &[("bft-progress", Premise::Delivery)],
+                survives_damaged_disks: true,
+                ..Promises::default()
+            },
             notes: Vec::leak([core::notes::ALL, shared_notes::ALL].concat()),
             roles: &[LEADER, FOLLOWER, TIMED_OUT, show::RETIRED, raft::show::CLIENT],
             fields: Vec::leak([FIELDS, show::FIELDS].concat()),

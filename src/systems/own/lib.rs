@@ -56,6 +56,7 @@ use self::core::tape::Playhead;
 use self::core::workload::{Request, Response};
 use self::observer::Observer;
 use self::recording::Recording;
+use self::recording::overload::Overload;
 use self::tree::Tree;
 use netsplit_base::random::Sequence;
 use netsplit_base::{NodeId, Note};
@@ -163,6 +164,10 @@ impl Own {
     /// Whether the servers are external programs, running or replayed.
     fn is_recorded(&self) -> bool {
         self.recording.is_some()
+    }
+
+    fn overload(&self) -> Option<Overload> {
+        self.recording.as_ref()?.overload.get()
     }
 
     fn server(&self, node: NodeId) -> Server {

@@ -2,6 +2,7 @@
 
 use super::core::design::{Design, ServiceKind, Topology, Workload};
 use super::core::policy::Policy;
+use super::recording::overload;
 use super::{checks, driver, options};
 use netsplit_contract::program::{RECORDING, TEST, TestTerms, design_of, is_recording};
 use netsplit_contract::validate::OpenError;
@@ -32,6 +33,9 @@ pub(super) fn read(plan: &Plan) -> Result<(Design, Isolation, String), OpenError
     let mut json = design_of(plan).unwrap_or_default();
     if let Some(table) = json.as_object_mut().filter(|_| is_recording(plan)) {
         table.remove(RECORDING);
+        for key in overload::KEYS {
+            table.remove(key);
+        }
     }
     if let Some(key) = json.as_object().and_then(|table| table.keys().find(|key| !KEYS.contains(&key.as_str()))) {
         return Err(error(key, "unknown key", &format!("one of {}", KEYS.join(", "))));

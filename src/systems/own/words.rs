@@ -186,6 +186,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("own.halted.answer", "{node} halts. The lab cannot read the output of its code."),
     ("own.halted.await", "{node} halts. Is an await missing? The code repeats without waiting, and exceeds a limit."),
     // Checks, clients and services.
+    ("own.overload.runner", "A value or a reply is missing. That proves nothing, because the test lagged by up to {lag}."),
+    ("own.overload.node", "A value or a reply is missing. That proves nothing, because a node lagged {lag} behind its input."),
     ("own.code-runs.holds", "The code has run without an error{~ so far}."),
     ("own.reply-shape.holds", "Every reply{~ so far} had the expected type and fields."),
     (

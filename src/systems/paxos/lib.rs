@@ -29,7 +29,7 @@ use netsplit_base::random::Sequence;
 use netsplit_base::{NodeId, Note, OpId};
 use netsplit_contract::consistency::Meaning;
 use netsplit_contract::inspect::{Detail, EntryView, Field, Mutant, SystemInfo};
-use netsplit_contract::promises::Promises;
+use netsplit_contract::promises::{Premise, Promises};
 use netsplit_contract::requirements::Requirement;
 use netsplit_contract::stored::Stored;
 use netsplit_contract::system::{Description, NodeDisplay, System};
@@ -269,7 +269,11 @@ fn info() -> &'static SystemInfo {
         choices: setup::CHOICES,
         verbs: Vec::leak(requests::all_verbs()),
         views: &["ballots", "lanes", "cluster", "log", "slots", "space-time", "history"],
-        promises: Promises { survives_damaged_disks: true, ..Promises::default() },
+        promises: Promises {
+            premises: &[("paxos-progress", Premise::Delivery)],
+            survives_damaged_disks: true,
+            ..Promises::default()
+        },
         notes: Vec::leak([core::notes::ALL, core::client::NOTES, labels::ALL].concat()),
         roles: show::ROLES,
         fields: Vec::leak([show::FIELDS, raft::show::CLIENT_AND_STORE_FIELDS].concat()),

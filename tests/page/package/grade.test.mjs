@@ -136,6 +136,10 @@ test("a student with only an archive is in the table and fails the command, unli
   const { status, stdout } = grade(project, "echo.toml", "zipped", "--csv", "zipped.csv");
   assert.equal(status, 1);
   assert.match(stdout, /^Bob\/ +not graded\nCy\.tar\.gz +not graded$/m);
+
+  writeFileSync(join(project, "zipped.csv"), "my notes");
+  assert.match(grade(project, "echo.toml", "zipped", "--csv", "zipped.csv").stderr, /would overwrite zipped\.csv/);
+  assert.equal(readFileSync(join(project, "zipped.csv"), "utf8"), "my notes");
 });
 
 test("a flat export lists a student with only a misnamed file, says a syntax error once, and names a test's own nodes", async () => {

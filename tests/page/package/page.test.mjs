@@ -52,7 +52,10 @@ test("copy writes the files of the worker's list, and an update touches only the
   const list = readFileSync(inCopy("files.json"));
   const hashes = JSON.parse(list);
   const copied = readdirSync(inCopy(""), { recursive: true }).filter((path) => statSync(inCopy(path)).isFile());
-  assert.deepEqual(copied.sort(), [...Object.keys(hashes), "files.json", "netsplit.html", "service-worker.js"].sort());
+  assert.deepEqual(
+    copied.sort(),
+    [...Object.keys(hashes), ".netsplit", "files.json", "netsplit.html", "service-worker.js"].sort(),
+  );
   for (const [path, hash] of Object.entries(hashes)) assert.equal(hashOf(readFileSync(inCopy(path))), hash, path);
   assert.ok(readFileSync(inCopy("service-worker.js"), "utf8").includes(hashOf(list)));
   assert.ok(!copied.some((path) => path.endsWith(".map")));
@@ -75,6 +78,9 @@ test("copy writes the files of the worker's list, and an update touches only the
   cpSync(join(project, "node_modules/netsplit/page/embed.html"), inCopy("embed.html"));
   assert.match(command(project, "copy", "public/lab").stdout, /^Updated/);
   assert.deepEqual(kept(), ["lab/edited.js", "../outside.txt", "notes.txt"]);
+
+  writeFileSync(inCopy("netsplit.html"), "mine");
+  assert.match(command(project, "copy", "public/lab").stderr, /nothing was copied.*\n {2}netsplit\.html\n$/);
 
   mkdirSync(join(project, "notes"));
   writeFileSync(join(project, "notes/index.html"), "mine");

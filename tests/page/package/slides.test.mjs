@@ -54,18 +54,26 @@ test("a new deck replaces an earlier one, and never an edited file", async () =>
   writeFileSync(join(project, "deck/notes.txt"), "mine");
   const short = deckOf(project, "lesson.toml", "deck");
   assert.ok(short.slides.length < long.slides.length);
-  const expected = [...short.slides.map(({ file }) => file), "notes.txt", "slides.json", "slides.md", "slides.tex"];
+  const expected = [".netsplit", ...short.slides.map(({ file }) => file), "notes.txt", "slides.json", "slides.md", "slides.tex"];
   assert.deepEqual(readdirSync(join(project, "deck")).sort(), expected);
 
   writeFileSync(join(project, "deck/slides.tex"), "mine");
   assert.match(slides(project, "raft/step-by-step", "deck").stderr, /nothing was written.*\n {2}slides\.tex\n$/);
+  const index = join(project, "deck/slides.json");
+  writeFileSync(index, readFileSync(index, "utf8").replace('"title": "', '"title": "Week 3: '));
+  assert.match(slides(project, "raft/step-by-step", "deck").stderr, /nothing was written.*\n {2}slides\.json\n/);
   assert.deepEqual(readdirSync(join(project, "deck")).sort(), expected);
 });
 
 test("bad input names its cause, and writes nothing", async () => {
   const project = await installedPackage();
+  const saved = JSON.parse(readFileSync(join(ROOT, "tests/links/saved-run.json"), "utf8"));
+  writeFileSync(join(project, "null.json"), JSON.stringify({ ...saved, cluster: { servers: null, clients: 1 } }));
+  writeFileSync(join(project, "typo.json"), JSON.stringify({ ...saved, settings: [{ name: "hartbeat_us", value: 1 }] }));
   const cases = [
     [["missing.toml"], /no such file/],
+    [["null.json"], /null\.json: cluster\.servers: /],
+    [["typo.json"], /typo\.json: settings\.hartbeat_us: no such setting/],
     [["raft/step-by-stpe"], /raft\/step-by-step/],
     [["https://course.example/lab/"], /names no run/],
     [["raft/play", "--view", "logs"], /--view logs: .* log,/],

@@ -524,7 +524,6 @@ mod native {
         systems::own::maelstrom::Causes [] {faults errors lost_values stale_answer} (of)
         systems::own::maelstrom::ErrorCount [] {code text count} ()
         systems::own::maelstrom::FaultSpan [] {kind nodes start_us end_us} ()
-        systems::own::maelstrom::Summary [] {} (doubt)
         testing::Cluster [] {} (one crash restart pause resume partition heal event send all service order link lab)
     }
 }

@@ -1,8 +1,10 @@
 //! What a search has covered and why it ended: the progress line, the closing sentences, and the last line of JSON.
 
+use super::Arguments;
 use super::monitor::{Outcome, Stop};
 use super::values::NO_END;
-use crate::json_line;
+use crate::output::after_printing;
+use crate::{Done, Failure, json_line};
 use netsplit::search::{Bounds, End, Gap, Method, Progress, Seeds};
 use netsplit::words::Lang;
 use serde::Serialize;
@@ -122,10 +124,32 @@ pub(super) struct Summary<'a> {
     pub(super) coverage: Coverage,
     /// `None` if the search was stopped.
     pub(super) end: Option<End>,
+    pub(super) is_undecided: bool,
     pub(super) outcome: Outcome,
 }
 
 impl Summary<'_> {
+    /// Prints the result of a search without a finding, and returns its exit status. `nothing_found` names the goal.
+    pub(super) fn conclude(&self, nothing_found: &str, arguments: &Arguments, out: &mut impl Write) -> Done {
+        let headline = match self.open_reason() {
+            _ if arguments.json => Ok(()),
+            Some(reason) => writeln!(out, "Undecided: {reason}."),
+            None => writeln!(out, "{nothing_found}"),
+        };
+        let printed = headline.and_then(|()| self.write(arguments.json, arguments.lang.lang, out));
+        after_printing(printed, if self.is_undecided { Err(Failure::Undecided) } else { Ok(()) })
+    }
+
+    /// The reason why the search is undecided, if it is.
+    fn open_reason(&self) -> Option<&'static str> {
+        match (self.end, self.outcome.stop) {
+            _ if !self.is_undecided => None,
+            (None, Some(Stop::Budget)) => Some("the search ran out of time before it found a run"),
+            (None | Some(End::Memory), _) => Some("the search ran out of memory before it found a run"),
+            _ => Some("the search found no run, but it has gaps and may have missed one"),
+        }
+    }
+
     pub(super) fn write(&self, json: bool, lang: Lang, out: &mut impl Write) -> io::Result<()> {
         if json {
             return self.write_json(out);
@@ -154,6 +178,7 @@ impl Summary<'_> {
         struct Row<'a> {
             subject: &'a str,
             end: serde_json::Value,
+            is_undecided: bool,
             #[serde(flatten)]
             coverage: &'a Coverage,
             elapsed_ms: u64,
@@ -164,7 +189,11 @@ impl Summary<'_> {
             (end, _) => serde_json::to_value(end)?,
         };
         let elapsed_ms = self.outcome.elapsed.as_millis() as u64;
-        json_line(out, "summary", &Row { subject: self.subject, end, coverage: &self.coverage, elapsed_ms })
+        json_line(
+            out,
+            "summary",
+            &Row { subject: self.subject, end, is_undecided: self.is_undecided, coverage: &self.coverage, elapsed_ms },
+        )
     }
 }
 

@@ -1,7 +1,8 @@
 //! The run that a search has found: as numbered sentences, as a link, and as a scenario file.
 
 use super::Arguments;
-use crate::{Done, Failure, input, json_line, link, seconds};
+use crate::files::SingleFile;
+use crate::{Done, Failure, json_line, link, seconds};
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::verify::FINDING_PREFIX;
 use netsplit::scenario::{Diagnostic, write};
@@ -11,7 +12,6 @@ use netsplit::view::sentences::{FindingRow, finding_rows};
 use netsplit::words::Lang;
 use serde::Serialize;
 use std::io::{self, Write};
-use std::path::Path;
 
 #[derive(Serialize)]
 struct Row {
@@ -49,18 +49,7 @@ fn link_to(finding: &Finding, base: Option<&str>) -> Result<String, Failure> {
 /// Refuses a file for `--save` before the search, so that no finding is lost to a typing error.
 pub(super) fn check_destination(arguments: &Arguments) -> Result<(), Diagnostic> {
     let Some(path) = &arguments.save else { return Ok(()) };
-    let source = arguments.scenario.as_ref().and_then(|source| source.canonicalize().ok());
-    if source.is_some() && source == path.canonicalize().ok() {
-        Err(Diagnostic::at("--save", "this would overwrite the scenario and its comments", "name another file"))
-    } else if input::is_dash(path) {
-        Err(unwritable(path, "the finding's sentences go to standard output"))
-    } else if path.is_dir() {
-        Err(unwritable(path, "this is a folder"))
-    } else if path.parent().is_some_and(|folder| !Path::new(".").join(folder).is_dir()) {
-        Err(unwritable(path, "its folder does not exist"))
-    } else {
-        Ok(())
-    }
+    SingleFile::scenario("explore", path).check()
 }
 
 /// Writes the file that `--save` names, if any. The file expects the goal, so `netsplit verify` checks only that it is reached.
@@ -71,9 +60,5 @@ pub(super) fn save(finding: &Finding, arguments: &Arguments) -> Done {
     let id = serde_json::Value::from(format!("{FINDING_PREFIX}{}", path.file_stem().unwrap_or_default().to_string_lossy()));
     let run = write::run(&finding.plan, None, finding.moment.at_us)?;
     let text = format!("id = {id}\n{run}\n[[expect]]\nwhen = {goal}\nthat = {goal}\n");
-    Ok(std::fs::write(path, text).map_err(|error| unwritable(path, &error.to_string()))?)
-}
-
-fn unwritable(path: &Path, why: &str) -> Diagnostic {
-    Diagnostic::at("--save", format!("{}: {why}", path.display()), "name a file in a writable folder")
+    Ok(SingleFile::scenario("explore", path).write(&text)?)
 }

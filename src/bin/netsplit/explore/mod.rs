@@ -7,6 +7,7 @@ mod monitor;
 mod query;
 mod values;
 
+use super::output::after_printing;
 use super::overrides::setting;
 use super::run::which;
 use super::{Done, Failure, Language, memory};
@@ -25,7 +26,8 @@ const STATE_BYTES: u64 = 40;
 
 #[derive(clap::Args)]
 #[command(group(clap::ArgGroup::new("start").required(true).args(["scenario", "link", "system", "model"])))]
-#[command(after_help = "Exit status: 0 if nothing was found, 1 if a run was found, 2 for unusable arguments.")]
+#[command(after_help = "Exit status: 0 if a complete search found nothing, 1 if a run was found, 2 for unusable arguments, \
+    3 if time or memory ran out or the search has gaps.")]
 pub(super) struct Arguments {
     /// Search from a built-in scenario (`raft/leader-crash`), a TOML file, a link, or - for standard input
     scenario: Option<PathBuf>,
@@ -152,19 +154,18 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         progress => monitor.goes_on(&Coverage::new(&query.method, progress)),
     });
     let progress = explorer.progress();
-    let (end, coverage) = (progress.end, Coverage::new(&query.method, progress));
-    let summary = Summary { subject: &query.plan.system, coverage, end, outcome: monitor.finish() };
+    let (end, is_undecided) = (progress.end, progress.is_undecided);
+    let coverage = Coverage::new(&query.method, progress);
+    let summary = Summary { subject: &query.plan.system, coverage, end, is_undecided, outcome: monitor.finish() };
     let Some(found) = explorer.finding() else {
-        if !arguments.json {
-            writeln!(out, "{}", nothing_found(&query.goal))?;
-        }
-        return Ok(summary.write(arguments.json, arguments.lang.lang, out)?);
+        return summary.conclude(&nothing_found(&query.goal), arguments, out);
     };
     // The file comes first, because a reader such as `head` may close the pipe.
     let saved = finding::save(found, arguments);
-    finding::write(found, end.and(summary.coverage.last_seed()), arguments, out)?;
-    summary.write(arguments.json, arguments.lang.lang, out)?;
-    saved.and(Err(Failure::Failed))
+    let printed = finding::write(found, end.and(summary.coverage.last_seed()), arguments, out)
+        .and_then(|()| summary.write(arguments.json, arguments.lang.lang, out));
+    saved?;
+    after_printing(printed, Err(Failure::Failed))
 }
 
 fn nothing_found(goal: &Goal) -> String {

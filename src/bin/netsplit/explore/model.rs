@@ -3,11 +3,12 @@
 use super::Arguments;
 use super::coverage::{Coverage, Levels, Summary};
 use super::monitor::Monitor;
+use crate::output::after_printing;
 use crate::{Done, Failure, json_line};
 use netsplit::scenario::Diagnostic;
 use netsplit::search::breadth::{Expander, Frontier, Model, replay};
 use netsplit::search::models::{Paxos, TwoPhaseCommit};
-use netsplit::search::on_threads;
+use netsplit::search::{End, on_threads};
 use serde_json::json;
 use std::fmt::Display;
 use std::io::{self, Write};
@@ -47,15 +48,14 @@ fn search(subject: &str, model: impl Model<Step: Display> + Copy + Sync, argumen
     let mut frontier = Frontier::new(&model, arguments.depth.unwrap_or(u32::MAX), arguments.states_max());
     let mut monitor = Monitor::new(arguments.budget());
     on_threads(&mut frontier, arguments.threads(), || Expander::new(model), |frontier| monitor.goes_on(&coverage(frontier)));
-    let summary = Summary { subject, coverage: coverage(&frontier), end: frontier.end(), outcome: monitor.finish() };
-    let steps = frontier.path().and_then(|path| replay(&model, path));
-    match &steps {
-        Some(steps) => write_steps(steps, arguments.json, out)?,
-        None if arguments.json => {}
-        None => writeln!(out, "No violation found.")?,
-    }
-    summary.write(arguments.json, arguments.lang.lang, out)?;
-    if steps.is_some() { Err(Failure::Failed) } else { Ok(()) }
+    let end = frontier.end();
+    let is_undecided = End::is_undecided(end, &[]);
+    let summary = Summary { subject, coverage: coverage(&frontier), end, is_undecided, outcome: monitor.finish() };
+    let Some(steps) = frontier.path().and_then(|path| replay(&model, path)) else {
+        return summary.conclude("No violation found.", arguments, out);
+    };
+    let printed = write_steps(&steps, arguments.json, out).and_then(|()| summary.write(arguments.json, arguments.lang.lang, out));
+    after_printing(printed, Err(Failure::Failed))
 }
 
 fn write_steps(steps: &[impl Display], json: bool, out: &mut impl Write) -> io::Result<()> {

@@ -9,6 +9,7 @@ mod teller;
 use self::narrator::Narrator;
 use self::teller::Teller;
 use super::convert::To;
+use super::files::SingleFile;
 use super::memory::{self, Gauge};
 use super::notices::{Origin, at_fix, mention_steps, print_notices};
 use super::output::counted;
@@ -147,19 +148,8 @@ impl Arguments {
     /// Writes the file that `--save` names, if any.
     fn save(&self, plan: &Plan, story: Option<&Scenario>, end_us: u64) -> Done {
         let Some(path) = &self.save else { return Ok(()) };
-        let unwritable =
-            |why: &str| Diagnostic::at("--save", format!("{}: {why}", path.display()), "name a file in a writable folder");
-        if super::input::is_dash(path) {
-            return Err(unwritable("the run's events go to standard output").into());
-        }
-        let source = self.source.scenario.as_ref().and_then(|source| source.canonicalize().ok());
-        if source.is_some() && source == path.canonicalize().ok() {
-            return Err(
-                Diagnostic::at("--save", "this would overwrite the scenario and its comments", "name another file").into()
-            );
-        }
         let text = write::run(plan, story, self.until.unwrap_or(end_us))?;
-        Ok(std::fs::write(path, text).map_err(|error| unwritable(&error.to_string()))?)
+        Ok(SingleFile::scenario("run", path).write(&text)?)
     }
 
     /// The scenario as written, if it is a lesson. Overrides change the run, but not what the lesson says.

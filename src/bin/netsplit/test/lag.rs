@@ -1,6 +1,6 @@
 //! How far the runner and the nodes fell behind, and what that means for a result.
 
-use crate::seconds;
+use netsplit::systems::own::driver::Overload;
 
 /// The least lag that a result mentions.
 const NOTABLE_US: u64 = 100_000;
@@ -30,16 +30,15 @@ impl Lag {
             .then(|| format!("The runner fell behind the clock by up to {} ms, so {consequence}.", self.runner_us / 1_000))
     }
 
-    /// The reason why something that is missing may only be late.
-    pub(super) fn doubt(self, recovery_us: u64) -> Option<String> {
+    /// The lag with which something that is missing may only be late.
+    pub(super) fn overload(self, recovery_us: u64) -> Option<Overload> {
         let least_us = recovery_us.clamp(OVERLOAD_US / 2, OVERLOAD_US);
-        let cause = if self.late_us >= least_us || self.runner_us >= TIMEOUT_US {
-            format!("this machine was overloaded, and the runner lagged by up to {}", seconds(self.runner_us))
+        if self.late_us >= least_us || self.runner_us >= TIMEOUT_US {
+            Some(Overload::Runner(self.runner_us))
         } else if self.input_us >= least_us {
-            format!("a node still lagged {} behind its input", seconds(self.input_us))
+            Some(Overload::Node(self.input_us))
         } else {
-            return None;
-        };
-        Some(format!("That proves nothing: {cause}. Lower --rate or --node-count."))
+            None
+        }
     }
 }

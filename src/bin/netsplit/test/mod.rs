@@ -7,7 +7,6 @@ mod arguments;
 mod clock;
 mod diagnosis;
 mod flood;
-mod folder;
 mod lag;
 mod live;
 mod log;
@@ -28,16 +27,17 @@ mod save;
 mod simulated;
 
 pub(super) use arguments::Arguments;
+pub(super) use save::tested_levels;
 
+use super::output::after_printing;
 use super::{Done, Failure, json_line, warn};
-use folder::Folder;
 use netsplit::contract::verdict::Status;
 use netsplit::scenario::Diagnostic;
 use netsplit::systems::own::driver::Driver;
 use os::Interrupt;
 use serde_json::json;
 use std::hash::{BuildHasher, RandomState};
-use std::io::{self, Write};
+use std::io::Write;
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let arguments = &arguments.clone().normalized()?;
@@ -52,8 +52,9 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
 fn test(arguments: &Arguments, seed: u64, interrupt: &Interrupt, out: &mut impl Write) -> Done {
     let mut driver = Driver::open(&plan::plan(arguments, seed)?)?;
     driver.set_init_timeout(arguments.init_timeout_us);
-    let folder = arguments.save.as_deref().map(Folder::prepare).transpose()?;
+    let folder = arguments.save.as_deref().map(save::prepare).transpose()?;
     let ending = live::run(arguments, &mut driver, interrupt)?;
+    driver.set_overload(ending.lag.overload(arguments.recovery_us));
     // The result comes first, because saving takes time.
     let done = match &ending.failure {
         Some(failure) => print_failure(arguments, seed, failure, out),
@@ -61,7 +62,7 @@ fn test(arguments: &Arguments, seed: u64, interrupt: &Interrupt, out: &mut impl 
     };
     // A program that never started leaves the previous test's files alone.
     if let Some(folder) = folder.filter(|_| ending.nodes.iter().any(|node| !node.last_input.is_empty())) {
-        save::save(arguments, &folder, driver, ending.nodes)?;
+        save::save(arguments, folder, driver, ending.nodes)?;
     }
     done
 }
@@ -78,29 +79,24 @@ fn print_failure(arguments: &Arguments, seed: u64, failure: &Diagnostic, out: &m
 fn print_verdict(arguments: &Arguments, seed: u64, driver: &Driver, ending: &live::Ending, out: &mut impl Write) -> Done {
     let live::Ending { lag, stopped, .. } = *ending;
     let notices = &notices(arguments, driver, lag);
-    let context = report::Context {
-        seed,
-        notices,
-        saved: arguments.save.as_deref(),
-        json: arguments.json,
-        lag_us: lag.runner_us,
-        doubt: lag.doubt(arguments.recovery_us),
-        stopped,
-    };
+    let context =
+        report::Context { seed, notices, saved: arguments.save.as_deref(), json: arguments.json, lag_us: lag.runner_us, stopped };
     let mut text = Vec::new();
     let status = report::print(driver.run(), &context, &mut text)?;
-    match (out.write_all(&text).and_then(|()| out.flush()), status) {
-        // A closed pipe must not turn a violation into a success.
-        (Err(error), _) if error.kind() != io::ErrorKind::BrokenPipe => Err(error.into()),
-        (_, Status::Holds) => Ok(()),
-        (_, Status::Violated) => Err(Failure::Failed),
-        (_, Status::Unknown) => Err(Failure::Undecided),
-    }
+    let result = match status {
+        Status::Holds => Ok(()),
+        Status::Violated => Err(Failure::Failed),
+        Status::Unknown => Err(Failure::Undecided),
+    };
+    after_printing(out.write_all(&text).and_then(|()| out.flush()), result)
 }
 
 /// The ways in which the test differed from what the flags asked for.
 fn notices(arguments: &Arguments, driver: &Driver, lag: lag::Lag) -> Vec<String> {
     let mut notices = Vec::from_iter(lag.notice("latencies may be too high"));
+    if lag.overload(arguments.recovery_us).is_some() {
+        notices.push("The test was overloaded. Lower --rate or --node-count.".to_owned());
+    }
     let (sent, planned) = (driver.run().operation_count(), (arguments.rate * arguments.time_limit_us as f64 / 1e6) as usize);
     if planned >= 100 && sent < planned * 3 / 4 && driver.run().now_us() >= arguments.time_limit_us {
         notices

@@ -1,12 +1,11 @@
 //! Reads the runs that `netsplit test --save` has recorded.
 
-use crate::{Failure, compile, input, programs, run};
+use crate::{Failure, compile, input, programs, run, saved_run};
 use netsplit::contract::program::unchangeable;
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::lab::recorder::Recorder;
 use netsplit::scenario::schema::Scenario;
 use netsplit::scenario::{Compiled, Diagnostic, library};
-use netsplit::share::SavedRun;
 use netsplit::systems::own;
 use netsplit::timeline::Session;
 use netsplit::words::Lang;
@@ -37,9 +36,7 @@ pub(crate) fn load(path: &Path, change: impl FnOnce(&mut Scenario)) -> Result<Co
     if changed != *blank {
         return Err(unchangeable().into());
     }
-    let hint = "save it again with `netsplit test --save`";
-    let unreadable = |error| Diagnostic::at(input::name(path), format!("cannot read this recording: {error}"), hint);
-    let plan = SavedRun::from_json(&input::text(path, input::Kind::Json)?).and_then(SavedRun::today).map_err(unreadable)?;
+    let plan = saved_run::plan(&input::name(path), &input::text(path, input::Kind::Json)?)?;
     let run = netsplit::systems::open(&plan)?;
     let end_us = run.program().and_then(|program| program.recorded_until_us).ok_or_else(programs::refusal)?;
     let mut scenario = compile(blank).map_err(Failure::Unusable)?;

@@ -28,18 +28,12 @@ pub(super) struct Context<'a> {
     pub(super) json: bool,
     /// The longest time by which the command fell behind the clock.
     pub(super) lag_us: u64,
-    /// The reason why something that is missing may only be late.
-    pub(super) doubt: Option<String>,
     /// The instant of the run's present.
     pub(super) stopped: Instant,
 }
 
 pub(super) fn print(run: &dyn Run, context: &Context<'_>, out: &mut impl Write) -> io::Result<Status> {
-    let (mut summary, causes) =
-        Summary::of(run).zip(Causes::of(run)).ok_or_else(|| io::Error::other("the run has no programs"))?;
-    if let Some(reason) = &context.doubt {
-        summary.doubt(run, reason);
-    }
+    let (summary, causes) = Summary::of(run).zip(Causes::of(run)).ok_or_else(|| io::Error::other("the run has no programs"))?;
     if context.json {
         let mut row = json!(summary);
         row["causes"] = json!(causes);
@@ -81,7 +75,8 @@ fn screen(summary: &Summary, causes: &Causes, context: &Context<'_>) -> Vec<Stri
 fn heading(summary: &Summary, seed: u64) -> String {
     let levels = summary.consistency_models.as_ref().map(|levels| format!(" ({levels})")).unwrap_or_default();
     let (nodes, clients) = (counted(summary.nodes, "node"), counted(summary.clients, "client"));
-    cut(&format!("{}{levels} on {nodes} with {clients}, seed {seed}", summary.workload))
+    let undecided = if summary.status == Status::Unknown { "Undecided: " } else { "" };
+    cut(&format!("{undecided}{}{levels} on {nodes} with {clients}, seed {seed}", summary.workload))
 }
 
 fn verdict(check: &Check) -> Vec<String> {

@@ -1,8 +1,8 @@
 //! The files of `--save`.
 
 use super::Arguments;
-use super::folder::{Folder, HISTORY, PICTURE, RUN};
 use super::nodes::Node;
+use crate::files::Folder;
 use crate::{Done, warn};
 use netsplit::contract::verdict::ViolationEvidence;
 use netsplit::drawing::layout::ViewOptions;
@@ -12,6 +12,7 @@ use netsplit::drawing::svg::to_svg;
 use netsplit::import::histories::{Loaded, Options, Reader};
 use netsplit::judge::{Budget, Isolation};
 use netsplit::lab::playback::{Goals, Playback};
+use netsplit::scenario::Diagnostic;
 use netsplit::share::saved::SavedRun;
 use netsplit::sim::plan::Plan;
 use netsplit::systems::own::driver::Driver;
@@ -19,13 +20,34 @@ use netsplit::systems::own::maelstrom::write_history;
 use netsplit::timeline::Session;
 use netsplit::view::history::Judged;
 use netsplit::words::Lang;
+use std::path::Path;
 
+const RUN: &str = "run.json";
+const HISTORY: &str = "history.jsonl";
+const PICTURE: &str = "violation.svg";
 const WIDTH: f64 = 1200.0;
 const HEIGHT: f64 = 750.0;
 
+/// Opens the folder before the test, and refuses it if the test could not replace the files of an earlier one.
+pub(super) fn prepare(path: &Path) -> Result<Folder<'_>, Diagnostic> {
+    let folder = Folder::open("test", "--save", path)?;
+    for name in folder.names().iter().filter(|name| is_reserved(name)) {
+        folder.check(name)?;
+    }
+    Ok(folder)
+}
+
+/// Whether a test may write a file of this name.
+fn is_reserved(name: &str) -> bool {
+    let node = name.strip_prefix('n').and_then(|rest| rest.strip_suffix(".log"));
+    [RUN, HISTORY, PICTURE].contains(&name) || node.is_some_and(|number| number.parse::<u16>().is_ok())
+}
+
 /// Each part is dropped once it is written, because the picture needs a replay of the run.
-pub(super) fn save(arguments: &Arguments, folder: &Folder<'_>, driver: Driver, nodes: Vec<Node>) -> Done {
-    folder.clear();
+pub(super) fn save(arguments: &Arguments, mut folder: Folder<'_>, driver: Driver, nodes: Vec<Node>) -> Done {
+    for name in folder.names().iter().filter(|name| is_reserved(name)) {
+        folder.remove(name)?;
+    }
     for node in nodes {
         folder.write(&format!("{}.log", node.name), |out| node.log.write(out))?;
     }
@@ -44,6 +66,17 @@ pub(super) fn save(arguments: &Arguments, folder: &Folder<'_>, driver: Driver, n
     }
     let Some(scene) = scene else { return Ok(()) };
     Ok(folder.write(PICTURE, |out| out.write_all(to_svg(&scene, Theme::Light.palette()).as_bytes()))?)
+}
+
+/// The isolation levels that the start of a saved history names. They are in its first operation, which only faults precede.
+pub(crate) fn tested_levels(start: &[u8]) -> Option<Isolation> {
+    for line in start.split(|byte| *byte == b'\n') {
+        let record: serde_json::Value = serde_json::from_slice(line).ok()?;
+        if record["process"] != "nemesis" {
+            return Isolation::parse(record["consistency-models"].as_str()?).ok();
+        }
+    }
+    None
 }
 
 /// An anomaly among transactions or in Kafka's logs, as `netsplit check` draws it.

@@ -84,6 +84,10 @@ const OPTIONAL: [PropertyId; 6] = [
     PropertyId::RefusalsHold,
 ];
 
+/// The violations that only say that something had not arrived in the end.
+const TOO_LATE: [&str; 4] =
+    ["own.values-spread.violated", "own.counter-total.violated", "own.final.differ", "judge.kafka.lost-at-end"];
+
 /// The ids of [`OPTIONAL`].
 pub(super) fn optional() -> [&'static str; OPTIONAL.len()] {
     OPTIONAL.map(|property| PROPERTIES[property as usize])
@@ -197,6 +201,8 @@ fn is_between_servers(event: &Event, world: &World<Own>) -> bool {
 pub(crate) struct Checks {
     events_seen: EventsSeen,
     violations: Violations,
+    /// The number of those violations that an overloaded machine explains.
+    excused: u32,
     /// The number of returns read from the history.
     returns: usize,
     /// The messages between servers or services that have arrived or were lost, without the network's duplicates.
@@ -223,7 +229,7 @@ pub(crate) struct Checks {
 impl Checks {
     /// The acknowledged value whose absence from final reads is the violation.
     pub(crate) fn missing(&self) -> Option<Missing> {
-        self.convergence.missing.clone()
+        self.convergence.missing.clone().filter(|_| self.excused == 0)
     }
 
     /// Whether the check of a set or a counter has failed.
@@ -262,6 +268,17 @@ impl Checks {
         let operations = world.history().operations().len().max(1) as u64;
         let totals = [self.server_messages, self.server_messages / operations, world.history().count("ok") as u64];
         FIELDS.iter().zip(totals).filter(|_| node == NodeId(0)).map(|((key, _), total)| field(key, int(total))).collect()
+    }
+
+    /// The reason why a property's violation proves nothing: the test fell behind, and a late message can cause it.
+    fn excuse(&self, property: PropertyId, world: &World<Own>) -> Option<Note> {
+        let overload = world.deployment().overload()?;
+        let (note, _) = self.violations.of(property).get()?;
+        let may_be_late = match property {
+            PropertyId::EnoughSucceed => world.history().count("unknown") > 0,
+            _ => TOO_LATE.contains(&note.kind.key),
+        };
+        may_be_late.then(|| overload.note())
     }
 
     /// The reason why a property that is not violated does not pass yet.
@@ -340,11 +357,17 @@ impl Checker<Own> for Checks {
         if let Some(terms) = test.filter(|_| event.is_test_end() && self.violations.count() == 0) {
             self.end_test(event, world, terms);
         }
+        if world.deployment().overload().is_some() {
+            self.excused = properties_of(world).filter(|property| self.excuse(*property, world).is_some()).count() as u32;
+        }
     }
 
     fn verdicts(&self, world: &World<Own>) -> Vec<Verdict> {
         let verdict = |property: PropertyId| {
             let verdict = TABLE[property as usize].verdict(self.violations.of(property), self.events_seen.unchecked(world));
+            if let Some(note) = self.excuse(property, world) {
+                return Verdict { status: Status::Unknown, note, witness: None, ..verdict };
+            }
             if matches!(property, PropertyId::KafkaLogs | PropertyId::TxnIsolation) && verdict.status == Status::Holds {
                 let (note, passes) = self.history.assessment(world);
                 return Verdict { note, status: if passes { Status::Holds } else { Status::Unknown }, ..verdict };
@@ -358,7 +381,7 @@ impl Checker<Own> for Checks {
     }
 
     fn violation_count(&self) -> u32 {
-        self.violations.count()
+        self.violations.count() - self.excused
     }
 
     /// Programs read their clocks, so states at different times differ anyway, and absolute times do no harm.

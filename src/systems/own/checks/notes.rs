@@ -8,6 +8,10 @@ pub(super) use netsplit_raft::checks::notes::{
 netsplit_base::note_kinds! {
     /// The code has not been run.
     WAITS = "own.waits", [];
+    /// Something is missing at the end of a test whose runner fell behind the clock.
+    RUNNER_LAGS = "own.overload.runner", ["lag": DurationUs];
+    /// Something is missing at the end of a test in which a node fell behind its input.
+    NODE_LAGS = "own.overload.node", ["lag": DurationUs];
     /// No server has halted.
     CODE_RUNS_HOLDS = "own.code-runs.holds", [];
     /// Clients could read every reply.

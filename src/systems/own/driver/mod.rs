@@ -9,6 +9,7 @@
 mod problem;
 mod protocol;
 
+pub use super::recording::overload::Overload;
 pub use problem::{Problem, ProblemKind, TooLarge};
 
 use self::protocol::{Envelope, Protocol};
@@ -138,6 +139,11 @@ impl Driver {
     /// The run so far, with its history and verdicts. Only its replay has message bodies and logs.
     pub fn run(&self) -> &dyn Run {
         &self.run
+    }
+
+    /// Records that the test fell behind. A value or a reply that is missing at the end then proves nothing, also in a replay.
+    pub fn set_overload(&mut self, overload: Option<Overload>) {
+        self.recording.overload.set(overload);
     }
 
     /// A plan that replays the run so far without the programs.

@@ -1,20 +1,26 @@
 //! A run's history as Jepsen's records, one JSON object per line, which `netsplit check` reads.
 
-use super::{FaultSpan, Own, causes, faults, final_reads};
+use super::{FaultSpan, FinalRead, Own, causes, faults, final_reads};
 use crate::checks::{Operation, calls};
+use crate::core::client::final_read;
 use crate::core::workload::{Op, Response, key_json};
 use crate::core::{kafka, txn};
+use netsplit_base::NodeId;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
+use netsplit_contract::verdict::Status;
 use netsplit_node::Outcome;
 use serde_json::{Value, json};
 use std::io::{self, Write};
 
 /// Writes all requests, outcomes and faults in the order of time, then the final reads.
+///
+/// Final reads and polls that have decided nothing for the test get no result here, so that they decide nothing for a checker.
 pub fn write_history(run: &dyn Run, out: &mut dyn Write) -> io::Result<()> {
     let Some(run) = CheckedWorld::<Own>::of(run) else { return Ok(()) };
     let (history, design) = (run.world().history(), &run.world().deployment().design);
     let (errors, mut nemesis) = (causes::errors(run), nemesis_records(faults::of(run.world())).into_iter().peekable());
+    let is_undecided = is_end_undecided(run);
     for (place, is_outcome) in calls::moments(history) {
         let operation = &history.operations()[place];
         let (at_us, kind, response) = match operation.returned.as_ref().filter(|_| is_outcome) {
@@ -29,25 +35,49 @@ pub fn write_history(run: &dyn Run, out: &mut dyn Write) -> io::Result<()> {
         if !is_outcome {
             write_assignment(operation, out)?;
         }
+        if is_undecided && matches!(operation.request.op, Op::Poll { is_final: true, .. }) {
+            continue;
+        }
         let mut head = head(process(operation), kind, at_us);
         head["node"] = operation.request.target.map(|server| design.address(server)).into();
         if let Some((code, text)) = operation.returned.as_ref().filter(|_| is_outcome).and_then(|(_, event, _)| errors.get(event))
         {
             (head["error-code"], head["error-text"]) = (json!(code), json!(text));
         }
+        if place == 0 && !is_outcome && design.workload.has_transactions() {
+            head["consistency-models"] = run.world().deployment().levels.to_string().into();
+        }
         write_record(head, &operation.request.op, response, out)?;
     }
     nemesis.try_for_each(|(_, record)| writeln!(out, "{record}"))?;
     let mut finals = final_reads(run);
+    if finals.is_empty() {
+        finals = missed_final_reads(run);
+    }
+    let outcome = if is_undecided { "info" } else { "ok" };
     finals.sort_by_key(|read| read.result.map(|(at_us, ..)| at_us));
     let calls = finals.iter().map(|read| (read, "invoke", read.invoked_us, None));
-    let results = finals.iter().filter_map(|read| read.result.map(|(at_us, _, response)| (read, "ok", at_us, Some(response))));
+    let results = finals.iter().filter_map(|read| read.result.map(|(at_us, _, response)| (read, outcome, at_us, Some(response))));
     for (read, kind, at_us, response) in calls.chain(results) {
         let mut head = head(design.address(read.server).into(), kind, at_us);
         head["final?"] = true.into();
         write_record(head, &read.op, response, out)?;
     }
     Ok(())
+}
+
+/// Whether the check that relies on the final reads or polls is unknown.
+fn is_end_undecided(run: &CheckedWorld<Own>) -> bool {
+    let properties = ["values-spread", "counter-total", "kafka-logs"];
+    run.verdicts().iter().any(|verdict| verdict.status == Status::Unknown && properties.contains(&verdict.property))
+}
+
+/// The final reads of a test that ended before them. Without any, a checker would demand more than convergence.
+fn missed_final_reads(run: &CheckedWorld<Own>) -> Vec<FinalRead<'_>> {
+    let design = &run.world().deployment().design;
+    let Some(op) = final_read(design.workload) else { return Vec::new() };
+    let missed = |server| FinalRead { op: op.clone(), server: NodeId(server), invoked_us: run.now_us(), result: None };
+    (0..design.servers).map(missed).collect()
 }
 
 /// The start and the end of each fault, with their times.

@@ -8,10 +8,6 @@ use netsplit_node::Outcome;
 use netsplit_words::{Lang, Names, final_verdict_sentence, property_name};
 use serde::{Serialize, Serializer};
 
-/// The violations that only say that something had not arrived in the end.
-const TOO_LATE: [&str; 4] =
-    ["own.values-spread.violated", "own.counter-total.violated", "own.final.differ", "judge.kafka.lost-at-end"];
-
 /// The result of a test.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Summary {
@@ -113,19 +109,6 @@ impl Summary {
             stable_latency: latency::stable(run),
             ended_us: spans.iter().map(|(.., end_us)| *end_us).max().unwrap_or(0),
         })
-    }
-
-    /// Makes the violations unknown that a late message can cause, and adds the reason to their sentences.
-    pub fn doubt(&mut self, run: &dyn Run, reason: &str) {
-        let is_doubtful = |check: &Check| match check.property {
-            "enough-succeed" => self.operations.unknown > 0,
-            property => run.verdicts().iter().any(|it| it.property == property && TOO_LATE.contains(&it.note.kind.key)),
-        };
-        for check in self.checks.iter_mut().filter(|check| check.status == Status::Violated && is_doubtful(check)) {
-            (check.status, check.sentence) = (Status::Unknown, format!("{} {reason}", check.sentence));
-        }
-        self.checks.sort_by_key(|check| check.status != Status::Violated);
-        self.status = self.checks[0].status;
     }
 }
 

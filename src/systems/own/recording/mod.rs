@@ -6,7 +6,9 @@
 
 pub(super) mod causes;
 pub(super) mod log;
+pub(super) mod overload;
 
+use self::overload::Overload;
 use super::core::design::Design;
 use super::core::tape::{Output, Tape};
 use base64::prelude::{BASE64_STANDARD_NO_PAD as BASE64, Engine as _};
@@ -19,7 +21,7 @@ use netsplit_sim::plan::{Action, KEPT_BEHAVIOUR, Plan};
 use netsplit_toolkit::programs::Printed;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 /// The greatest [`size`] of all messages together.
@@ -52,12 +54,20 @@ pub(super) struct Recording {
     pub(super) unused: Vec<NodeId>,
     /// `None` while the programs run.
     pub(super) end_us: Option<u64>,
+    /// While the programs run, it is not known yet.
+    pub(super) overload: Cell<Option<Overload>>,
 }
 
 impl Recording {
     /// The empty recording of programs that are about to run.
     pub(super) fn live(servers: u16) -> Recording {
-        Recording { tapes: (0..servers).map(|_| Rc::default()).collect(), log: Vec::new(), unused: Vec::new(), end_us: None }
+        Recording {
+            tapes: (0..servers).map(|_| Rc::default()).collect(),
+            log: Vec::new(),
+            unused: Vec::new(),
+            end_us: None,
+            overload: Cell::new(None),
+        }
     }
 
     pub(super) fn log_until(&self, at_us: u64) -> &[Printed] {
@@ -66,6 +76,11 @@ impl Recording {
 
     /// The plan with these tapes and a log of packed [`Logged`] lines.
     pub(super) fn write(&self, plan: &Plan, log: &[u8], end_us: u64) -> Plan {
+        let mut design = design_of(plan).unwrap_or_default();
+        if let Some(overload) = self.overload.get() {
+            overload.write(&mut design);
+        }
+        let plan = &Plan { design: Some(design.to_string()), ..plan.clone() };
         let mut text = end_us.to_string();
         let mut append = |bytes: &[u8]| {
             text.push('.');
@@ -86,17 +101,17 @@ impl Recording {
             return Err(unchangeable());
         }
         check_plan(plan)?;
-        Recording::unpack(content, design).ok_or_else(damaged)
+        Recording::unpack(content, design, Overload::read(&json)).ok_or_else(damaged)
     }
 
-    fn unpack(content: &str, design: &Design) -> Option<Recording> {
+    fn unpack(content: &str, design: &Design, overload: Option<Overload>) -> Option<Recording> {
         let mut parts = content.split('.');
         let end_us = parts.next()?.parse().ok()?;
         let log = read_log(parts.next()?, design, end_us)?;
         let (mut room, mut unused) = (TAPE_BYTES_MAX, (design.servers..design.first_client()).map(NodeId).collect());
         let tape = |_| Some(Rc::new(RefCell::new(read_tape(parts.next()?, design, &mut room, &mut unused)?)));
         let tapes = (0..design.servers).map(tape).collect::<Option<_>>()?;
-        parts.next().is_none().then_some(Recording { tapes, log, unused, end_us: Some(end_us) })
+        parts.next().is_none().then_some(Recording { tapes, log, unused, end_us: Some(end_us), overload: Cell::new(overload) })
     }
 }
 

@@ -3,14 +3,16 @@
 mod programs;
 mod store;
 
-use super::{Arguments, plan};
+use super::lag::Lag;
+use super::{Arguments, plan, recording, save};
+use crate::{Cli, Command as Subcommand, Failure};
 use clap::Parser;
 use netsplit::base::NodeId;
 use netsplit::base::time::MS;
 use netsplit::contract::verdict::Status;
 use netsplit::sim::plan::{Action, Cut};
 use netsplit::sim::trace::{Event, NoTrace};
-use netsplit::systems::own::driver::{Command, Driver};
+use netsplit::systems::own::driver::{Command, Driver, Overload};
 use netsplit::systems::own::maelstrom::{Causes, Summary, is_over};
 use programs::{Design, Design::*, Program};
 use std::collections::BTreeMap;
@@ -34,11 +36,15 @@ fn arguments(flags: &str) -> Arguments {
 
 /// Runs a test to its end. Duplicate ids end it early, to save time.
 fn test(flags: &str, seed: u64, design: Design) -> Driver {
+    test_until(flags, seed, design, u64::MAX)
+}
+
+fn test_until(flags: &str, seed: u64, design: Design, until_us: u64) -> Driver {
     let mut driver = Driver::open(&plan::plan(&arguments(flags), seed).unwrap()).unwrap();
     let (mut programs, mut printed) = (BTreeMap::<NodeId, (Program, u64)>::new(), BTreeMap::new());
     let (mut now_us, mut tick_us) = (0, TICK_US);
     while driver.ready_us().is_none()
-        || !((design == UsesTheClock && driver.run().violation_count() > 0) || is_over(driver.run()))
+        || !((design == UsesTheClock && driver.run().violation_count() > 0) || is_over(driver.run()) || now_us > until_us)
     {
         for command in driver.advance(now_us).unwrap() {
             match command {
@@ -201,13 +207,75 @@ fn the_evidence_of_a_wrong_total_has_no_reply_of_another_server() {
 }
 
 #[test]
-fn lag_makes_a_missing_value_unknown_but_not_a_wrong_answer() {
-    let doubt = |late_us, input_us| super::lag::Lag { runner_us: 1_200 * MS, late_us, input_us }.doubt(10_000 * MS);
-    assert!(doubt(300 * MS, 300 * MS).is_none() && doubt(0, 2_000 * MS).is_some());
-    for (flags, status) in [(CHALLENGE_3C, Status::Unknown), ("-w lin-kv", Status::Violated)] {
-        let driver = test(flags, 1, if status == Status::Unknown { SendsOnce } else { Alone });
-        let mut summary = Summary::of(driver.run()).unwrap();
-        summary.doubt(driver.run(), &doubt(1_200 * MS, 0).unwrap());
-        assert_eq!((summary.status, summary.checks[0].sentence.contains("1.200 s")), (status, status == Status::Unknown));
+fn only_a_late_or_long_lag_is_an_overload() {
+    let overload = |late_us, input_us| Lag { runner_us: 1_200 * MS, late_us, input_us }.overload(10_000 * MS);
+    assert_eq!(overload(300 * MS, 300 * MS), None);
+    assert_eq!(overload(1_200 * MS, 0), Some(Overload::Runner(1_200 * MS)));
+    assert_eq!(overload(0, 2_000 * MS), Some(Overload::Node(2_000 * MS)));
+}
+
+#[test]
+fn an_overload_makes_a_missing_value_unknown_but_not_a_wrong_answer_also_in_the_saved_files() {
+    let counter = "-w g-counter --node-count 3 --time-limit 5 --rate 20 --nemesis partition";
+    let kafka = "-w kafka --node-count 1 --time-limit 2 --rate 50";
+    let overload = Some(Overload::Node(1_200 * MS));
+    for (flags, design, overload, status) in [
+        (CHALLENGE_3C, SendsOnce, overload, Status::Unknown),
+        (CHALLENGE_3C, SendsOnce, None, Status::Violated),
+        (counter, SendsOnce, overload, Status::Unknown),
+        (counter, Gossips, overload, Status::Holds),
+        (kafka, HidesTheNewestMessage, overload, Status::Unknown),
+        (kafka, HidesTheNewestMessage, None, Status::Violated),
+        ("-w lin-kv", Alone, overload, Status::Violated),
+    ] {
+        let mut driver = test(flags, 1, design);
+        driver.set_overload(overload);
+        let summary = Summary::of(driver.run()).unwrap();
+        assert_eq!(summary.status, status, "{flags}");
+        assert_eq!(summary.checks[0].sentence.contains("That proves nothing"), status == Status::Unknown);
+        assert_saved_files_say(status, flags, driver);
     }
+}
+
+#[test]
+fn the_saved_files_of_a_test_that_ended_early_accuse_nobody() {
+    let driver = test_until(CHALLENGE_3C, 1, Gossips, 12_000 * MS);
+    assert_saved_files_say(Status::Unknown, CHALLENGE_3C, driver);
+}
+
+#[test]
+fn a_saved_history_is_checked_at_the_isolation_level_of_its_test() {
+    let flags = "-w txn-rw-register --node-count 2 --concurrency 2n --time-limit 2 --rate 200 --nemesis partition";
+    for (level, status) in [("read-uncommitted", Status::Holds), ("strict-serializable", Status::Violated)] {
+        let flags = format!("{flags} --consistency-models {level}");
+        assert_saved_files_say(status, &flags, test(&flags, 1, CopiesWrites));
+    }
+}
+
+/// Saves a test, and judges its files as `netsplit run` and `netsplit check` do.
+#[track_caller]
+fn assert_saved_files_say(status: Status, flags: &str, driver: Driver) {
+    let folder = tempfile::tempdir().unwrap();
+    let file = |name: &str| folder.path().join(name);
+    assert!(save::save(&arguments(flags), save::prepare(folder.path()).unwrap(), driver, Vec::new()).is_ok());
+    assert_eq!(file("violation.svg").exists(), status == Status::Violated, "{flags}");
+
+    let Ok(recording) = recording::load(&file("run.json"), |_| ()) else { panic!("the recording does not open") };
+    let mut replay = netsplit::systems::open(&recording.plan).unwrap();
+    while replay.step(&mut NoTrace).is_some() {}
+    assert_eq!(Summary::of(&*replay).unwrap().status, status, "{flags}");
+    assert_eq!(replay.violation_count() > 0, status == Status::Violated, "{flags}");
+
+    let history = file("history.jsonl");
+    let Subcommand::Check(check) = Cli::parse_from(["netsplit", "check", history.to_str().unwrap()]).command else {
+        unreachable!()
+    };
+    let mut printed = Vec::new();
+    let checked = match crate::check::run(&check, &mut printed) {
+        Ok(()) => Status::Holds,
+        Err(Failure::Failed) => Status::Violated,
+        Err(Failure::Undecided) => Status::Unknown,
+        Err(_) => panic!("the history of {flags} is refused"),
+    };
+    assert_eq!(checked, status, "{flags}: {}", String::from_utf8_lossy(&printed));
 }
