@@ -3,11 +3,11 @@
 use super::findings::{counted, of_trace};
 use super::trace_report::TraceEventRow;
 use netsplit_base::sorted;
-use netsplit_import::traces::Trace;
 use netsplit_import::traces::raft_log::check::{ELECTION_SAFETY, Outcome, Verdict, check};
 use netsplit_import::traces::raft_log::wording::Reading;
 pub use netsplit_import::traces::raft_log::wording::{Meaning, Wording};
-use netsplit_import::traces::raft_log::{LIBRARY, has_facts, unread};
+use netsplit_import::traces::raft_log::{LIBRARY, has_facts};
+use netsplit_import::traces::{Finding, Trace};
 use netsplit_words::Lang;
 use serde::Serialize;
 
@@ -57,33 +57,35 @@ pub fn checks(lang: Lang, trace: &Trace) -> Vec<TraceCheckRow> {
 
 /// Checks any trace as a Raft log. The patterns take precedence over the known phrases.
 pub fn verdict(lang: Lang, trace: &Trace, wordings: &[Wording]) -> TraceVerdict {
-    let mut verdicts = check(&Reading::new(trace, wordings));
+    let reading = Reading::new(trace, wordings);
+    let mut verdicts = check(&reading);
     let no_leader = verdicts.iter().any(|(property, verdict)| *property == ELECTION_SAFETY && verdict.lines == 0);
     let count = |outcome| verdicts.iter().filter(|(_, verdict)| verdict.outcome == outcome).count();
     let in_doubt = count(Outcome::Unread) + count(Outcome::Incomplete) + count(Outcome::Unclear) + count(Outcome::Suspect) > 0;
     let (status, reason, n) = match count(Outcome::Violated) {
         0 if no_leader => ("unknown", "no-leader", 0),
         0 if in_doubt => ("unknown", "in-doubt", 0),
-        0 if trace.partial() => ("unknown", "partial", 0),
+        0 if count(Outcome::GuessedBorder) > 0 => ("unknown", "guessed-border", 0),
+        0 if trace.may_lack_events() => ("unknown", "partial", 0),
         0 => ("passes", "passes", count(Outcome::Passes)),
         n => ("violated", "violated", n),
     };
     let needs_wording = no_leader || count(Outcome::Unclear) > 0;
     let text = counted(lang, &format!("log-check.result.{reason}"), n as u64, &[]);
     sorted::sort_by_key(&mut verdicts, |(_, verdict)| (verdict.evidence.is_empty(), std::cmp::Reverse(verdict.outcome)));
-    let rows = verdicts.iter().map(|(property, verdict)| row(lang, trace, property, verdict)).collect();
+    let rows = verdicts.iter().map(|(property, verdict)| row(lang, trace, reading.unread.as_ref(), property, verdict)).collect();
     TraceVerdict { status, text, leaderless: reason == "no-leader" && !in_doubt, needs_wording, rows }
 }
 
 /// Quotes the first skipped line that looks relevant. It is no event, so it cannot be evidence.
-fn unread_line(lang: Lang, trace: &Trace) -> String {
-    unread::finding(trace).map_or_else(String::new, |found| {
+fn unread_line(lang: Lang, unread: Option<&Finding>) -> String {
+    unread.map_or_else(String::new, |found| {
         let line = found.file().map_or(found.line.to_string(), |file| format!("{} in {file}", found.line));
         of_trace(lang, "log-check.unread", &[("line", &line), ("text", &found.excerpt)])
     })
 }
 
-fn row(lang: Lang, trace: &Trace, property: &'static str, verdict: &Verdict) -> TraceCheckRow {
+fn row(lang: Lang, trace: &Trace, unread: Option<&Finding>, property: &'static str, verdict: &Verdict) -> TraceCheckRow {
     let say = |key: &str| counted(lang, &format!("log-check.{key}"), verdict.lines, &[]);
     let own = |part: &str| say(&format!("{property}.{part}"));
     let is_of_library = trace.fields.iter().any(|name| name == LIBRARY);
@@ -91,9 +93,10 @@ fn row(lang: Lang, trace: &Trace, property: &'static str, verdict: &Verdict) -> 
         Outcome::Untold if is_of_library && ABOUT_ENTRIES.contains(&property) => ("unknown", say("no-entries")),
         Outcome::Untold if verdict.evidence.is_empty() => ("unknown", own("needs")),
         Outcome::Untold => ("unknown", format!("{} {}", own("needs"), say("mentions"))),
-        Outcome::Unread => ("unknown", unread_line(lang, trace)),
+        Outcome::Unread => ("unknown", unread_line(lang, unread)),
         Outcome::Incomplete => ("unknown", format!("{} {}", own("needs"), say("incomplete"))),
         Outcome::Unclear => ("unknown", own("unclear")),
+        Outcome::GuessedBorder => ("unknown", say("guessed-border")),
         Outcome::Passes => ("passes", say("passes")),
         Outcome::Suspect => ("unknown", format!("{} {}", own("conflict"), say("suspect"))),
         Outcome::Violated => ("violated", own("conflict")),

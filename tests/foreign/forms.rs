@@ -248,3 +248,40 @@ fn the_example_in_a_hint_is_complete() {
     let log = open(r#"{"event":"asks"}"#);
     assert!(log.all_findings().any(|finding| findings::finding(Lang::En, finding).1.ends_with("\"}.")));
 }
+
+#[test]
+fn a_clock_may_be_a_list_of_pairs() {
+    for (first, second) in [
+        ("[{a,1}]", "[{b,1},{a,1}]"),
+        ("[{'a', 1}]", "[{<<\"b\">>, 1}, {\"a\", 1}]"),
+        ("[('a', 1)]", "[('a', 1), ('b', 1)]"),
+        ("(('a', 1),)", "(('a', 1), ('b', 1))"),
+        (r#"[["a",1],["b",0]]"#, r#"[["a",1],["b",1]]"#),
+        ("[[:a 1]]", r#"([:a 1] ["b" 1])"#),
+    ] {
+        let parser = r"log: (?<clock>.*) at (?<host>\w+) (?<event>.*)";
+        check(&open(&format!("{parser}\n\nlog: {first} at a asks\nlog: {second} at b hears\n")), BOTH, &[]);
+        check(&open(&format!("a {first} asks\nb {second} hears\n")), BOTH, &["text-same-line"]);
+    }
+    let events = r#"{"host":"a","clock":[["a",0]]}
+        {"host":"a","clock":[["a",1]],"event":"asks"}
+        {"host":"b","clock":"[{a,1},{b,1}]","event":"hears"}"#;
+    check(&open(events), BOTH, &["clock-zero"]);
+    for wrong in ["[{a,x}]", "[{a,1,2}]", "[{a,1}", "[{a,-1}]", "[{a,1},{'',1}]"] {
+        check(&open(&format!("(?<host>\\w) (?<clock>\\S+) (?<event>.*)\n\na {wrong} asks\n")), "", &["clock-json"]);
+    }
+}
+
+#[test]
+fn an_empty_name_is_no_host() {
+    let hosts = |log: &str| Vec::from_iter(open(log).traces[0].hosts.iter().map(|host| host.name.clone())).join(" ");
+    for empty in ["[]", "[  ]", "()", "<>", "{}", "\"\"", "[]:"] {
+        assert_eq!(hosts(&format!("09:00:00 {empty} INFO db-1 - starts\n09:00:01 {empty} INFO db-2 - starts")), "db-1 db-2");
+        assert_eq!(hosts(&format!("09:00:00 {empty} starts now\n09:00:01 {empty} starts again")), "log");
+        assert_eq!(hosts(&format!("09:00:00 [web] asks\n09:00:01 {empty} is idle\n09:00:02 [db] hears")), "web log db");
+    }
+    assert_eq!(hosts(r#"{"host":"","node":"a","event":"asks"}"#), "a");
+    check(&open(r#"{"host":" ","event":"asks"}"#), "", &["no-lines", "json-missing"]);
+    check(&open(r#"{"host":"a","clock":{"a":1,"":1}}"#), "", &["no-lines", "json"]);
+    check(&open("(?<time_s>\\d) <(?<host>.*)> (?<event>.*)\n\n1 <> asks\n2 <a> hears"), "a1 hears", &["no-host"]);
+}

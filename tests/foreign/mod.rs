@@ -8,6 +8,7 @@ mod lines;
 mod logs;
 mod own_runs;
 mod patterns;
+mod raft_borders;
 mod raft_lines;
 mod raft_logs;
 mod raft_rs;

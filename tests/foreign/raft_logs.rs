@@ -45,7 +45,7 @@ fn the_example_has_its_messages_and_two_leaders() {
 fn files_of_servers_are_merged_and_files_of_runs_are_not() {
     let of = |host| Vec::from_iter(EXAMPLE.lines().filter(|line| line.get(12..14) == Some(host))).join("\n");
     assert_eq!(arrows(&open(&[&of("S2"), &of("S1"), &of("S0")])[0]).len(), 7);
-    assert_eq!(open(&["000100 TIMR S0 idle", "000200 TIMR S0 idle"]).len(), 2);
+    assert_eq!(open(&[EXAMPLE, EXAMPLE]).len(), 2);
 }
 
 #[test]

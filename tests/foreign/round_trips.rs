@@ -142,6 +142,7 @@ fn text() -> impl Strategy<Value = String> {
 
 fn host() -> impl Strategy<Value = String> {
     prop_oneof![Just("a b".to_owned()), Just("a-b".to_owned()), Just("12".to_owned()), text()]
+        .prop_filter("an empty name is no host", |name| !name.trim().is_empty())
 }
 
 fn field() -> impl Strategy<Value = String> {

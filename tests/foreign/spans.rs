@@ -237,7 +237,7 @@ fn stored((id, parent, service, _, name, start, duration): Row) -> Value {
 }
 
 fn base64(id: u8) -> String {
-    format!("AAAAAAAAAA{}=", ['A', 'E', 'I', 'M'][usize::from(id)])
+    format!("AAAAAAAAAA{}=", ['A', 'E', 'I', 'M', 'Q'][usize::from(id)])
 }
 
 fn grpc((id, parent, service, _, name, start, duration): Row) -> Value {
@@ -331,4 +331,62 @@ fn a_span_that_would_lose_its_arrow_time_or_service_is_refused() {
     }
     let unnamed = open(&lines(&CALL.map(|row| with(flat(row), json!({ "serviceName": null })))));
     assert_eq!(crate::foreign::found(&unnamed), [("spans", 0, 0), ("span-no-service", 0, 0)]);
+}
+
+/// Whether the start of one span happened before that of another.
+fn precedes(imported: &Imported, earlier: &str, later: &str) -> bool {
+    let trace = &imported.traces[0];
+    let start = |name: &str| trace.events.iter().find(|event| trace.message(event) == format!("start {name}")).unwrap();
+    trace.happened_before(start(earlier), start(later))
+}
+
+fn with_links(row: Row, ids: &[u8]) -> Value {
+    let mut resource = otlp(row);
+    resource["scopeSpans"][0]["spans"][0]["links"] =
+        ids.iter().map(|id| json!({ "traceId": TRACE, "spanId": hex(*id) })).collect();
+    resource
+}
+
+#[test]
+fn what_a_service_does_after_it_has_sent_a_message_is_no_cause_of_the_receipt() {
+    let dialects: [fn(Row) -> Value; 7] = [stored, grpc, zipkin, flat, otlp, python, go];
+    // The consumer starts after the producer, as it ends, and by a slow clock before it.
+    for start in [1_200, 1_050, 3] {
+        let rows = [
+            (1, 0, "shop", "SERVER", "checkout", 1_000, 600),
+            (2, 1, "shop", "PRODUCER", "publish", 1_010, 40),
+            (4, 1, "shop", "CLIENT", "commit", 1_050, 50),
+            (3, 2, "billing", "CONSUMER", "process", start, 100),
+        ];
+        for dialect in dialects {
+            let form = lines(&rows.map(dialect));
+            let imported = open(&form);
+            assert!(precedes(&imported, "publish", "process") && !precedes(&imported, "commit", "process"), "{form}");
+        }
+    }
+}
+
+#[test]
+fn each_arrow_leaves_within_its_own_span() {
+    let sent = |id, name, start| otlp((id, 0, "a", "INTERNAL", name, start, 5));
+    let batch = with_links((4, 1, "b", "INTERNAL", "batch", 90, 5), &[1, 2]);
+    let events = "a1 start one; a2 call batch; a3 end one; a4 start two; a5 call batch; a6 end two; a7 start idle; a8 end idle; \
+                  b1 start batch <a5; b2 end batch";
+    check(&open(&lines(&[sent(1, "one", 10), sent(2, "two", 20), sent(3, "idle", 30), batch])), events, &["spans"]);
+
+    let taken = |id, name, start| (id, 1, "b", "CONSUMER", name, start, 5);
+    let imported = open_zipkin(&[(1, 0, "a", "PRODUCER", "send", 1, 99), taken(2, "late", 50), taken(3, "early", 20)]);
+    let events = "a1 start send; a2 call early; a3 call late; b1 start early <a2; b2 end early; b3 start late <a3; b4 end late; \
+                  a4 end send";
+    check(&imported, events, &["spans"]);
+    assert_eq!(times(&imported)[..3], [1, 1, 1]);
+}
+
+#[test]
+fn a_slow_clock_reverses_no_link() {
+    let send = with_links((1, 0, "a", "PRODUCER", "send", 100, 5), &[2]);
+    let linked = open(&lines(&[send.clone(), with_links((2, 0, "b", "CONSUMER", "take", 10, 5), &[1])]));
+    assert!(!precedes(&linked, "take", "send"));
+    let child = open(&lines(&[send, otlp((2, 1, "b", "SERVER", "take", 10, 5))]));
+    assert!(precedes(&child, "send", "take") && !child.partial());
 }

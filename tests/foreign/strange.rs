@@ -72,7 +72,7 @@ fn contradictory_vector_clocks_are_reported() {
 #[test]
 fn unusual_host_names_are_read_or_reported() {
     log("__proto__ {\"__proto__\":1}\nx\nconstructor {\"constructor\":1}\ny\n", &[], 2);
-    log(&format!(" {{\"\":1}}\nx\n{WHOLE}"), &[], 3);
+    log(&format!(" {{\"\":1}}\nx\n{WHOLE}"), &[("no-host", 3, 1)], 2);
     log(&format!("a\0b {{\"a\0b\":1}}\nx\n{WHOLE}"), &[("clock-json", 3, 8)], 2);
     log("a {\"a\":1}\nx\nb {\"\\ud800\":1}\ny\n", &[("json-surrogate", 5, 5), ("clock-own", 5, 3)], 1);
 }

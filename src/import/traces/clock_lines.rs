@@ -6,12 +6,13 @@
 
 use super::format::{FormatReader, Lines, Skipped};
 use super::trace::{EXECUTIONS_MAX, Entry, Executions};
-use super::{clock, shiviz};
+use super::{clock, clock_pairs, shiviz};
 use crate::finding::Finding;
 use crate::regex::{Outcome, Program, Search};
 use crate::text::{File, Text};
 use crate::time::{self, Unit};
 use std::collections::HashMap;
+use std::ops::Range;
 
 /// The parts of a clock line.
 #[derive(Clone, Copy)]
@@ -29,17 +30,12 @@ const WORDS_MAX: usize = 8;
 
 impl<'a> ClockLine<'a> {
     pub(super) fn of(line: &'a str) -> Option<ClockLine<'a>> {
-        let (before, rest) = line.split_at(line.find('{')?);
-        let (clock, after) = rest.split_at(rest.find('}')? + 1);
-        let key = |entry: &'a str| {
-            let key = entry.rsplit_once(':')?.0.trim();
-            key.ends_with(['"', '\'']).then(|| key.trim_matches(['"', '\'', '\\']))
-        };
-        let keys = || clock[1..].split(',').filter_map(key).filter(|key| !key.is_empty());
+        let (place, keys) = find_clock(line)?;
+        let (before, clock, after) = (&line[..place.start], &line[place.clone()], &line[place.end..]);
         let ends_word = |sign: char| is_separator(sign) || matches!(sign, '[' | ']' | '"' | '/' | '=');
         let host_until = |end: usize| {
             let words = before[..end].trim_end_matches(ends_word);
-            let prefixes = keys().filter_map(|key| words.strip_suffix(key));
+            let prefixes = keys.iter().filter_map(|key| words.strip_suffix(*key));
             let prefix =
                 prefixes.filter(|prefix| prefix.is_empty() || prefix.ends_with(ends_word)).min_by_key(|prefix| prefix.len())?;
             let has_text = |part: &&str| !part.trim_matches(ends_word).is_empty();
@@ -63,6 +59,29 @@ impl<'a> ClockLine<'a> {
     pub(super) fn is_plain(&self) -> bool {
         self.message.is_empty() && (self.prefix.is_empty() || self.at_us().or(Unit::NS.read(self.prefix)).is_some())
     }
+}
+
+/// The place of what may be a line's clock, and the hosts that it names.
+fn find_clock(line: &str) -> Option<(Range<usize>, Vec<&str>)> {
+    let mut hosts = Vec::new();
+    if let Some((place, pairs)) = clock_pairs::find(line)
+        && !line[..place.start].contains('{')
+    {
+        for (host, _) in pairs {
+            hosts.push(host.strip_prefix(':').unwrap_or(host));
+        }
+        return Some((place, hosts));
+    }
+    let start = line.find('{')?;
+    let end = start + line[start..].find('}')? + 1;
+    for entry in line[start + 1..end].split(',') {
+        let key = entry.rsplit_once(':').unwrap_or_default().0.trim();
+        let host = key.trim_matches(['"', '\'', '\\']);
+        if key.ends_with(['"', '\'']) && !host.is_empty() {
+            hosts.push(host);
+        }
+    }
+    Some((start..end, hosts))
 }
 
 pub(super) fn is_separator(sign: char) -> bool {

@@ -81,7 +81,8 @@ impl Skipped {
 
 /// The name of a host that has a file of its own.
 pub(super) fn host_of_file(path: &str) -> &str {
-    [".log", ".txt", ".json", ".jsonl"].iter().fold(path, |path, ending| path.trim_end_matches(ending))
+    let name = [".log", ".txt", ".json", ".jsonl"].iter().fold(path, |path, ending| path.trim_end_matches(ending));
+    if name.is_empty() { "log" } else { name }
 }
 
 /// Reads the files of a text one after the other, in slices.

@@ -2,7 +2,7 @@
 
 use super::format::Reading;
 use super::trace::{Build, Draft, Executions, Texts, Trace};
-use crate::finding::{Finding, Findings};
+use crate::finding::{Finding, Findings, Weight};
 use crate::text::{BYTES_MAX, Decoder, Text};
 use netsplit_base::sorted;
 use std::sync::Arc;
@@ -238,6 +238,13 @@ impl Importer {
         empty.into_iter().flat_map(|trace| trace.findings.listed).for_each(|finding| self.imported.findings.add(finding));
         if full.is_empty() && self.imported.findings.errors == 0 {
             self.imported.findings.add(Finding::error("no-lines", &[]));
+        }
+        // A damaged character costs no event, but any other error about a file may.
+        let loses_events = |finding: &Finding| finding.weight == Weight::Error && !finding.code.starts_with("not-utf-8");
+        if self.imported.findings.listed.iter().any(loses_events) {
+            for trace in &mut full {
+                trace.may_lack_events = true;
+            }
         }
         sorted::sort_by_key(&mut full, |trace| std::cmp::Reverse(trace.events.len()));
         self.imported.traces = full;

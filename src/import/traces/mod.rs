@@ -16,6 +16,7 @@
 
 mod clock;
 mod clock_lines;
+mod clock_pairs;
 pub mod compare;
 mod detect;
 mod format;

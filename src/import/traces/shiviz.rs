@@ -411,6 +411,9 @@ impl Reader {
         {
             self.into.drafts[draft].find_at(text, message.0, Finding::notice("text-is-clock", &[]));
         }
+        if let Some(draft) = self.draft {
+            self.into.drafts[draft].skipped.push((from, to));
+        }
         let mut at = from;
         for line in between.split_inclusive('\n') {
             if !line.trim().is_empty() {
@@ -444,6 +447,9 @@ impl Reader {
         let clock = parser.clock.and_then(span).unwrap_or(nothing);
         if clock::skip_initial(draft, text, clock) {
             return;
+        }
+        if host.trim().is_empty() {
+            return draft.leave_out(text, found.start as u32, Finding::error("no-host", &[]));
         }
         draft.begin(host);
         for group in &parser.others {

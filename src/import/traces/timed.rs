@@ -38,6 +38,8 @@ struct Line<'a> {
     level: Option<&'a str>,
     /// The source location, such as `main.go:12`.
     source: Option<&'a str>,
+    /// True if the line has empty brackets or quotes, where other lines may have their host.
+    has_empty_name: bool,
     /// Everything after the time, the level and the source.
     rest: &'a str,
 }
@@ -47,7 +49,7 @@ impl<'a> Line<'a> {
     /// does not begin with a time, or has no text after these parts.
     fn of(line: &'a str, letters: bool) -> Option<Line<'a>> {
         let (at_us, length) = time::leading(line)?;
-        let mut line = Line { at_us, level: None, source: None, rest: trim(&line[length..]) };
+        let mut line = Line { at_us, level: None, source: None, has_empty_name: false, rest: trim(&line[length..]) };
         while let Some(rest) = line.read_level_or_source(letters) {
             line.rest = rest;
         }
@@ -55,9 +57,14 @@ impl<'a> Line<'a> {
     }
 
     /// Stores the next word in `self` if it is a log level or the first source location, and returns the text after it. A second
-    /// level is skipped. With `letters`, a level may be one letter.
+    /// level and an empty name are skipped. With `letters`, a level may be one letter.
     fn read_level_or_source(&mut self, letters: bool) -> Option<&'a str> {
         let (word, after) = split(self.rest);
+        let is_blank = name(word).trim_matches(['{', '}', '\'', '\t']).is_empty();
+        if is_blank && !word.is_empty() {
+            self.has_empty_name = true;
+            return Some(after);
+        }
         let word = name(word);
         // Python writes INFO:logger:text.
         if self.level.is_none()
@@ -92,6 +99,9 @@ impl<'a> Line<'a> {
             return None;
         }
         let (first, after_first) = split(self.rest);
+        if self.has_empty_name && !is_set_apart(first) && !has_digit(first) {
+            return None;
+        }
         if layout.syslog || !names_component(first) {
             return Some((name(first), after_first));
         }
@@ -199,7 +209,8 @@ fn host_source<'a>(lines: &[Line<'a>], layout: Layout, path: Option<&str>) -> Op
     let distinct = sorted::set_of(words.iter()).len();
 
     // If many lines begin with a known component such as [main], other names without a number are components too.
-    let a_third_are_components = words.len() * 3 <= lines.len() * 2;
+    let nameless = lines.iter().filter(|line| line.has_empty_name && line.host(layout).is_none()).count();
+    let a_third_are_components = words.len() * 3 <= (lines.len() - nameless) * 2;
     let has_numbered_host = are_marked && words.iter().any(|word| has_digit(word));
     if a_third_are_components && !has_numbered_host {
         return Some(HostSource::File);
@@ -244,8 +255,11 @@ impl Reader {
     }
 
     fn event(&mut self, text: &Text, into: &mut Executions, line: u32) {
-        let Some(read) = Line::of(text.line(line), self.layout.letters) else { return self.skipped.add(line) };
-        let Line { at_us, level, source, rest } = read;
+        let Some(read) = Line::of(text.line(line), self.layout.letters) else {
+            into.draft("").skipped.push(text.span(text.line(line)));
+            return self.skipped.add(line);
+        };
+        let Line { at_us, level, source, rest, .. } = read;
         let (host, message) = read.host(self.layout).unwrap_or((&self.file_host, rest));
         let at_us = Some(into.days.place(at_us));
         let clock_at = text.line_start(line);

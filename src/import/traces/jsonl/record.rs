@@ -103,8 +103,12 @@ impl Member<'_> {
         matches!(self.first, b'"' | b'-' | b'0'..=b'9')
     }
 
+    fn is_blank(&self) -> bool {
+        self.value.trim().is_empty()
+    }
+
     fn is_clock(&self) -> bool {
-        self.value.starts_with(['{', '['])
+        self.value.starts_with(['{', '[', '('])
     }
 
     /// The value as a name, if it is a string or a number. The numbers `1.0` and `1` are the same name.
@@ -189,8 +193,10 @@ impl<'a> Record<'a> {
 
     /// Removes and returns the members that have a meaning in the trace format. The remaining ones become fields of the event.
     fn take_known(&mut self) -> Known<'a> {
+        // An empty name is no host, so another key may stand in.
+        self.members.retain(|member| member.key != "host" || !member.is_blank());
         Known {
-            host: self.take(HOST, Member::is_name),
+            host: self.take(HOST, |member| member.is_name() && !member.is_blank()),
             event: self.take(EVENT, Member::is_name),
             lamport: self.take_lamport(),
             vector: self.take(CLOCK, Member::is_clock),
@@ -301,7 +307,7 @@ impl<'a> Record<'a> {
         }
         let Some(host) = host else { return Err(Invalid { code: "json-missing", at: self.start, what: "host" }) };
         if let Some(clock) = known.clock() {
-            let surrogate = clock::entries(draft, &clock.value).map_err(|error| Invalid::syntax(clock.at, error))?;
+            let surrogate = clock::entries(draft, &clock.value, host).map_err(|error| Invalid::syntax(clock.at, error))?;
             if let Some(offset) = surrogate {
                 self.replaced_at.get_or_insert(clock.at + offset as u32);
             }

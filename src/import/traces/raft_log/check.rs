@@ -5,7 +5,7 @@ use super::wording::{Reading, SUBJECT};
 use super::{
     APPENDED, APPLIED, COMMAND, COMMIT, LAST_INDEX, LEADER, LIBRARY, MAYBE_LEADER, MAYBE_VOTE, RESTART, ROLE, TERM, VOTE, VOTER,
 };
-use super::{order, unread};
+use super::{GUESSED_BORDER, has_facts, order};
 use crate::traces::Trace;
 use std::collections::BTreeMap;
 
@@ -22,6 +22,8 @@ pub enum Outcome {
     #[default]
     Untold,
     Passes,
+    /// The lines have no conflict, but the run may go on in another execution.
+    GuessedBorder,
     /// Some lines look relevant, but they were skipped because their server is not known.
     Unread,
     /// Some lines lack a fact that the property needs, such as the term.
@@ -152,8 +154,12 @@ struct Checker<'a> {
     old_terms: bool,
     /// True if the log may come from several Raft groups that share server names.
     sharded: bool,
-    /// The highest index committed by a leader, that leader's term, and the source event.
-    committed: Option<(u64, u64, Source)>,
+    /// For each term, the highest index that its leader committed.
+    committed: BTreeMap<u64, (u64, Source)>,
+    /// The term and the last index of each new leader that logs both.
+    last_indexes: Vec<(u64, u64, Source)>,
+    /// Two lines in which one name wins the same term, and which two servers may have written.
+    namesakes: Option<[u32; 2]>,
     /// The leader of each term.
     leaders: Unique<'a, u64>,
     /// The candidate of each term and voter.
@@ -187,8 +193,8 @@ pub fn check(reading: &Reading<'_>) -> [(&'static str, Verdict); 7] {
     for n in order::of(trace) {
         if reading.field(n, LIBRARY).is_some() { checker.read_exact(reading, n) } else { checker.read(reading, n) }
     }
-    checker.finish(trace);
-    [
+    checker.finish(reading);
+    let mut verdicts = [
         (ELECTION_SAFETY, checker.leaders.verdict),
         ("one-vote", checker.votes.verdict),
         ("log-matching", checker.appended.verdict),
@@ -196,7 +202,15 @@ pub fn check(reading: &Reading<'_>) -> [(&'static str, Verdict); 7] {
         ("state-machine-safety", checker.applied.verdict),
         ("terms-rise", checker.terms.verdict),
         ("commits-rise", checker.commits.verdict),
-    ]
+    ];
+    if trace.fields.iter().any(|name| name == GUESSED_BORDER) {
+        for (_, verdict) in &mut verdicts {
+            if verdict.outcome == Outcome::Passes {
+                verdict.outcome = Outcome::GuessedBorder;
+            }
+        }
+    }
+    verdicts
 }
 
 impl<'a> Checker<'a> {
@@ -230,14 +244,15 @@ impl<'a> Checker<'a> {
             self.terms.claim(host, term, source);
         }
         if let Some(role) = role {
+            if role == "leader" {
+                self.look_for_namesake(trace, term, n);
+            }
             self.take_role(host, role, term, source);
         }
         if role == Some("leader") {
             self.elected_us.get_or_insert(at_us);
-            if let (Some(term), Some(last), Some((index, earlier, commit))) = (term, number(LAST_INDEX), self.committed)
-                && earlier < term
-            {
-                self.completeness.compare((last < index).then_some(commit), source);
+            if let (Some(term), Some(last)) = (term, number(LAST_INDEX)) {
+                self.last_indexes.push((term, last, source));
             }
         }
         if let Some(vote) = vote {
@@ -262,9 +277,9 @@ impl<'a> Checker<'a> {
             self.commits.claim(host, index, source);
             let leads = |term: &u64| self.leaders.seen.get(term).is_some_and(|(leader, _)| *leader == host);
             if let Some(term) = term.filter(leads)
-                && self.committed.is_none_or(|(highest, _, first)| highest < index || first.cluster != self.cluster)
+                && self.committed.get(&term).is_none_or(|(highest, first)| *highest < index || first.cluster != self.cluster)
             {
-                self.committed = Some((index, term, source));
+                self.committed.insert(term, (index, source));
             }
         }
     }
@@ -320,9 +335,42 @@ impl<'a> Checker<'a> {
         self.supporters.extend(term.filter(|_| candidate != voter).map(|term| (voter, term)));
     }
 
+    /// Notes a second victory of one name in a term, if that name may be a port, a thread or a file that several servers share.
+    fn look_for_namesake(&mut self, trace: &Trace, term: Option<u64>, n: u32) {
+        let Some((leader, first)) = term.and_then(|term| self.leaders.seen.get(&term)) else { return };
+        let (earlier, event) = (&trace.events[first.event as usize], &trace.events[n as usize]);
+        let is_name_in_doubt = trace.source(earlier).0 != trace.source(event).0 || (trace.hosts.len() == 1 && !has_facts(trace));
+        if *leader == trace.host(event) && is_name_in_doubt {
+            self.namesakes.get_or_insert([first.event, n]);
+        }
+    }
+
+    /// Compares each new leader's log with the commits of earlier terms. The order of the lines plays no part, because the
+    /// servers' clocks may differ.
+    fn check_completeness(&mut self) {
+        let mut highest: Option<(u64, Source)> = None;
+        for commit in self.committed.values_mut() {
+            if let Some(earlier) = highest.filter(|(index, source)| *index > commit.0 && source.cluster == commit.1.cluster) {
+                *commit = earlier;
+            }
+            highest = Some(*commit);
+        }
+        for &(term, last, source) in &self.last_indexes {
+            if let Some((_, &(index, commit))) = self.committed.range(..term).next_back() {
+                self.completeness.compare((last < index).then_some(commit), source);
+            }
+        }
+    }
+
     /// Cites the lines that could not be judged. An unclear line is harmless if an understood line states the same.
-    fn finish(&mut self, trace: &Trace) {
-        if unread::finding(trace).is_some() {
+    fn finish(&mut self, reading: &Reading<'_>) {
+        let trace = reading.trace;
+        self.check_completeness();
+        // If other servers take roles too, the names do tell servers apart.
+        if let Some(lines) = self.namesakes.filter(|_| self.campaigns.len() == 1) {
+            self.leaders.verdict.record(Outcome::Suspect, &lines);
+        }
+        if reading.unread.is_some() {
             for verdict in [&mut self.leaders.verdict, &mut self.votes.verdict] {
                 verdict.outcome = verdict.outcome.max(Outcome::Unread);
             }

@@ -8,22 +8,24 @@ mod messages;
 mod order;
 mod phrases;
 mod prefix;
+mod sections;
 mod test_output;
 mod tokens;
 mod unclear;
-pub mod unread;
+mod unread;
 pub mod wording;
 
 use super::format::{FormatReader, Skipped};
-use super::trace::{Entry, Executions};
+use super::trace::{Entry, Executions, Span};
 use super::{Event, Finding, Trace};
 use crate::text::Text;
 use messages::{End, Pending};
 use netsplit_base::sorted;
 use phrases::Facts;
 use prefix::{Line, is_topic};
+use sections::{KeptLine, Relation, Section, TestId};
 use std::collections::{BTreeMap, VecDeque};
-use test_output::{heading, is_result, without_colors};
+use test_output::{heading, is_result, may_name_phase, without_colors};
 
 pub const TERM: &str = "raft_term";
 pub const ROLE: &str = "raft_role";
@@ -46,13 +48,13 @@ const VOTER: &str = "raft_voter";
 const LEADER: &str = "raft_leader";
 /// Marks a term that was loaded from disk at a start.
 const RESTART: &str = "raft_restart";
+/// Marks the first event of an execution whose run may go on in another one. As a field, it survives an export.
+const GUESSED_BORDER: &str = "raft_guessed_border";
 
 /// The number of lines at the start that decide whether a text is a Raft log.
 const HEAD: u32 = 500;
 /// The number of lines read between checks of the time budget.
 const SLICE: usize = 32;
-/// The most by which goroutines print out of order, in microseconds. A larger step back in time starts a new run.
-const DISORDER_US: u64 = 50_000;
 /// The distance between two lines without times, in microseconds. It serves to order and match them and is never shown.
 const LINE_US: u64 = 1_000;
 
@@ -99,49 +101,38 @@ fn has_times(text: &Text, first: u32) -> bool {
     timed.iter().filter(|timed| **timed).count() * 2 >= timed.len()
 }
 
-/// The lines of one test, which become one execution.
-#[derive(Debug, Default)]
-struct Test {
-    name: String,
-    /// The number of headings with this name in the test's file, up to its own; 0 without a heading.
-    occurrence: u32,
-    /// True if `=== RUN` named the test, so its own heading may still follow.
-    awaits_title: bool,
-    /// The time in microseconds and the number of each line.
-    lines: Vec<(u64, u32)>,
-    /// The latest time and line of each host.
-    latest: BTreeMap<(char, u64), (u64, u32)>,
-    spans_files: bool,
-}
-
-/// The state of converting one test's lines into events.
+/// The state of converting one run's lines into events.
 #[derive(Debug, Default)]
 struct Replay {
     name: String,
-    /// The remaining times and line numbers, latest first.
-    lines: Vec<(u64, u32)>,
+    /// The remaining lines, latest first.
+    lines: Vec<KeptLine>,
+    skipped: Vec<Span>,
     counts: BTreeMap<(char, u64), u32>,
     pending: Pending,
     /// True if the lines are from several files without times, so no receipt is known to follow a send.
     unordered: bool,
+    has_guessed_border: bool,
 }
 
-/// Collects the lines of all tests, then adds them in the order of their times, because each server may have its own file.
+/// Collects the lines of all runs, then adds them in the order of their times, because each server may have its own file.
 #[derive(Debug, Default)]
 pub(super) struct Reader {
     /// The number of lines scanned so far.
     line: u32,
-    test: Test,
-    /// The tests that have ended and are not replayed yet.
-    ended: VecDeque<Test>,
-    /// The index in `ended` of the latest test with each name and occurrence.
-    places: BTreeMap<(String, u32), usize>,
-    /// The number of headings with each name in the current file.
+    section: Section,
+    /// True if `=== RUN` named the current test, so its own title may still follow.
+    awaits_title: bool,
+    /// The runs that are not replayed yet.
+    runs: VecDeque<Section>,
+    /// The index in `runs` of each test's latest run.
+    places: BTreeMap<TestId, usize>,
+    /// The number of tests with each name in the current file.
     headings: BTreeMap<String, u32>,
     /// The number of lines that are collected and not replayed yet.
     waiting: u32,
     replay: Replay,
-    /// The number of tests seen with each name.
+    /// The number of runs seen with each name.
     names: BTreeMap<String, u32>,
     skipped: Skipped,
     /// The skipped lines that seem to report a leader or a vote.
@@ -157,16 +148,17 @@ impl FormatReader for Reader {
     fn read(&mut self, text: &Text, into: &mut Executions, spent: &mut dyn FnMut() -> bool) -> bool {
         loop {
             for _ in 0..SLICE {
-                if let Some((order_us, number)) = self.replay.lines.pop() {
+                if let Some(kept) = self.replay.lines.pop() {
                     self.waiting -= 1;
-                    self.replay.add(text, number, order_us, into);
+                    self.replay.add(text, kept, into);
                 } else if self.line < text.lines() {
                     self.line += 1;
                     self.collect(text, into);
-                } else if !self.test.lines.is_empty() {
-                    self.end_test();
-                } else if let Some(test) = self.ended.pop_front() {
-                    self.begin_replay(test);
+                    if self.line == text.lines() {
+                        self.end_log(text, into);
+                    }
+                } else if let Some(run) = self.runs.pop_front() {
+                    self.begin_replay(run);
                 } else {
                     self.report(text, into);
                     return true;
@@ -187,104 +179,138 @@ impl Reader {
     fn collect(&mut self, text: &Text, into: &mut Executions) {
         let written = without_colors(text.line(self.line));
         if text.source(self.line).1 == 1 {
-            self.begin_file(text);
+            self.begin_file(text, into);
         }
         if let Some(name) = heading(&written) {
-            self.begin_test(name, written.contains("=== RUN"));
+            self.begin_test(name, written.contains("=== RUN"), text, into);
         } else if is_result(&written) {
-            self.end_test();
+            self.section.is_marked = true;
+            self.end_section(text, into);
+            self.awaits_title = false;
+            self.section.test = self.next_test("");
         } else if let Some(line) = Line::parse(&written)
-            && let Some(at_us) = self.place(text, &line)
+            && !is_candidate_not_client(&line)
+            && let Some(kept) = self.place(text, &line, into)
         {
-            self.keep(text, &line, at_us, into);
+            if self.section.is_after(kept.order_us) {
+                self.end_section(text, into);
+            }
+            self.section.add(&line, kept);
+            self.ticks |= line.ticks;
+            self.waiting += 1;
         } else if !written.trim().is_empty() {
             self.skipped.add(self.line);
+            self.section.skipped.push(text.span(text.line(self.line)));
             self.unread.extend(unread::looks_relevant(&written).then_some(self.line));
         }
     }
 
-    fn begin_file(&mut self, text: &Text) {
+    fn begin_file(&mut self, text: &Text, into: &mut Executions) {
+        self.end_section(text, into);
         self.timed = None;
+        self.awaits_title = false;
         self.headings.clear();
+        let is_plain = !lines_from(text, self.line).any(|line| heading(&without_colors(line)).is_some());
+        (self.section.file, self.section.is_from_plain_file) = (self.line, is_plain);
         // A file without headings continues the previous file's test.
-        if !self.test.name.is_empty() && lines_from(text, self.line).any(|line| heading(&without_colors(line)).is_some()) {
-            self.end_test();
+        if !is_plain || self.section.test.name.is_empty() {
+            self.section.test = self.next_test("");
         }
     }
 
-    /// The time by which a line is ordered. Among lines with times, one without is usually the rest of a longer text: it is kept
-    /// only if it reports a leader or a vote.
-    fn place(&mut self, text: &Text, line: &Line<'_>) -> Option<u64> {
-        if !*self.timed.get_or_insert_with(|| has_times(text, self.line)) {
+    /// Gives the current line the time by which it is ordered. Among lines with times, one without is usually the rest of a longer
+    /// text: it is kept only if a check may need it.
+    fn place(&mut self, text: &Text, line: &Line<'_>, into: &mut Executions) -> Option<KeptLine> {
+        let number = self.line;
+        let at_us = line.at_us.map(|at_us| if line.is_elapsed { at_us } else { into.days.place(at_us) });
+        if !*self.timed.get_or_insert_with(|| has_times(text, number)) {
             self.untimed = true;
-            return Some(u64::from(self.line) * LINE_US);
+            return Some(KeptLine { order_us: u64::from(number) * LINE_US, number, at_us });
         }
-        let reports =
-            || unread::looks_relevant(line.text) || Facts::read(line).fields.iter().any(|(name, _)| [ROLE, VOTE].contains(name));
-        line.at_us.or_else(|| reports().then(|| self.test.lines.last().map_or(0, |(at_us, _)| *at_us)))
+        if at_us.is_none() && !unread::looks_relevant(line.text) {
+            let facts = Facts::read(line);
+            facts.get(ROLE).or(facts.get(VOTE)).or(facts.get(COMMAND))?;
+        }
+        let previous_us = self.section.lines.last().map_or(0, |previous| previous.order_us);
+        Some(KeptLine { order_us: at_us.unwrap_or(previous_us), number, at_us })
     }
 
-    fn keep(&mut self, text: &Text, line: &Line<'_>, at_us: u64, into: &mut Executions) {
-        let file_start = self.line + 1 - text.source(self.line).1;
-        let again = |&(earlier_us, number): &(u64, u32)| earlier_us.saturating_sub(at_us) > DISORDER_US || number < file_start;
-        // In a file that servers share, the first line of a new run may come from any of them.
-        let shared =
-            self.test.lines.last().filter(|(_, number)| *number >= file_start && self.test.latest.contains_key(&line.host));
-        if self.test.latest.get(&line.host).into_iter().chain(shared).any(again) {
-            self.end_test();
-            into.findings.push(text.locate(Finding::notice("raft-again", &[]), text.line_start(self.line)));
-        }
-        self.ticks |= line.ticks;
-        self.test.spans_files |= self.test.lines.first().is_some_and(|(_, number)| *number < file_start);
-        self.test.latest.insert(line.host, (at_us, self.line));
-        self.test.lines.push((at_us, self.line));
-        self.waiting += 1;
-    }
-
-    fn begin_test(&mut self, name: &str, run: bool) {
-        if std::mem::take(&mut self.test.awaits_title) && !run {
+    fn begin_test(&mut self, name: &str, is_run: bool, text: &Text, into: &mut Executions) {
+        if std::mem::replace(&mut self.awaits_title, is_run) && !is_run {
             return;
         }
+        let interrupts = !self.section.lines.is_empty();
         // A test starts its servers just before it prints its title.
-        let ends = self.test.lines.first().zip(self.test.lines.last());
-        if run || !self.test.name.is_empty() || ends.is_some_and(|(first, last)| first.0.abs_diff(last.0) > DISORDER_US) {
-            self.end_test();
+        if is_run || !self.section.test.name.is_empty() || !self.section.is_brief() {
+            self.end_section(text, into);
+            self.section.may_be_phase = interrupts && may_name_phase(name);
         }
+        self.section.test = self.next_test(name);
+        self.section.is_marked = true;
+    }
+
+    /// The id of the current file's next test with this name.
+    fn next_test(&mut self, name: &str) -> TestId {
         let count = self.headings.entry(name.to_owned()).or_default();
         *count += 1;
-        (self.test.name, self.test.occurrence, self.test.awaits_title) = (name.to_owned(), *count, run);
+        let is_between_tests = name.is_empty() && !self.section.is_from_plain_file;
+        TestId { name: name.to_owned(), occurrence: *count, only_in_file: if is_between_tests { self.section.file } else { 0 } }
     }
 
-    /// Ends the current test. It joins the same test of an earlier file if that has only other servers.
-    fn end_test(&mut self) {
-        let test = std::mem::take(&mut self.test);
-        if test.lines.is_empty() {
+    /// Adds the current section to its run, or makes it a run of its own. The next section belongs to the same test.
+    fn end_section(&mut self, text: &Text, into: &mut Executions) {
+        let next = Section::new(self.section.test.clone(), self.section.file, self.section.is_from_plain_file);
+        let mut section = std::mem::replace(&mut self.section, next);
+        let Some(first) = section.lines.first() else {
+            // A whole file may be in another layout. Its lines must still count against some run.
+            self.runs.back_mut().unwrap_or(&mut self.section).skipped.extend(section.skipped);
             return;
+        };
+        let start = text.line_start(first.number);
+        if let Some(earlier) = self.places.get(&section.test).and_then(|place| self.runs.get_mut(*place)) {
+            match section.relation_to(earlier) {
+                Relation::SameRun => return earlier.join(section),
+                Relation::Continuation => {
+                    section.move_behind(earlier);
+                    return earlier.join(section);
+                }
+                Relation::AnotherRun => {}
+                Relation::Guess => (earlier.has_guessed_border, section.has_guessed_border) = (true, true),
+            }
+        } else if let Some(previous) = self.runs.back_mut()
+            && section.may_be_phase
+            && section.takes_up_term_of(previous)
+        {
+            (previous.has_guessed_border, section.has_guessed_border) = (true, true);
         }
-        let place = self.places.entry((test.name.clone(), test.occurrence)).or_insert(self.ended.len());
-        let shares_server = |earlier: &Test| test.latest.keys().any(|host| host.0 == 'S' && earlier.latest.contains_key(host));
-        if let Some(earlier) = self.ended.get_mut(*place).filter(|earlier| test.occurrence > 0 && !shares_server(earlier)) {
-            earlier.lines.extend(test.lines);
-            earlier.latest.extend(test.latest);
-            earlier.spans_files = true;
-        } else {
-            *place = self.ended.len();
-            self.ended.push_back(test);
+        if section.has_guessed_border {
+            into.findings.push(text.locate(Finding::notice("raft-again", &[]), start));
+        }
+        self.places.insert(section.test.clone(), self.runs.len());
+        self.runs.push_back(section);
+    }
+
+    fn end_log(&mut self, text: &Text, into: &mut Executions) {
+        self.end_section(text, into);
+        // The elections in a file without headings may belong to any test of another file.
+        let is_loose = |run: &Section| run.is_from_plain_file && run.test.name.is_empty() && run.has_reports();
+        let Some(loose_file) = self.runs.iter().find(|run| is_loose(run)).map(|run| run.file) else { return };
+        if self.runs.iter().any(|run| !run.test.name.is_empty() && run.file != loose_file) {
+            for run in &mut self.runs {
+                run.has_guessed_border = true;
+            }
         }
     }
 
-    fn begin_replay(&mut self, Test { name, mut lines, latest, spans_files, .. }: Test) {
+    fn begin_replay(&mut self, run: Section) {
+        let counts = sorted::map_of(run.hosts().map(|host| (host, 0)));
+        let Section { test: TestId { name, .. }, mut lines, skipped, spans_files, has_guessed_border, .. } = run;
         let count = self.names.entry(name.clone()).or_default();
         *count += 1;
         let name = if *count == 1 { name } else { format!("{name} #{count}").trim_start().to_owned() };
-        sorted::sort_by(&mut lines, |a, b| b.cmp(a));
-        self.replay = Replay {
-            name,
-            lines,
-            counts: sorted::map_of(latest.into_keys().map(|host| (host, 0))),
-            pending: Pending::default(),
-            unordered: spans_files && self.untimed,
-        };
+        sorted::sort_by(&mut lines, |a, b| (b.order_us, b.number).cmp(&(a.order_us, a.number)));
+        let unordered = spans_files && self.untimed;
+        self.replay = Replay { name, lines, skipped, counts, pending: Pending::default(), unordered, has_guessed_border };
     }
 
     /// Reports the assumptions and the skipped lines.
@@ -299,17 +325,30 @@ impl Reader {
     }
 }
 
+/// Whether the `C2` of a line takes a role or votes, which no client does.
+fn is_candidate_not_client(line: &Line<'_>) -> bool {
+    if line.host.0 != 'C' {
+        return false;
+    }
+    let facts = Facts::read(line);
+    facts.get(ROLE) == Some("leader") || facts.get(VOTE).is_some()
+}
+
 impl Replay {
-    fn add(&mut self, text: &Text, number: u32, order_us: u64, into: &mut Executions) {
+    fn add(&mut self, text: &Text, KeptLine { order_us, number, at_us }: KeptLine, into: &mut Executions) {
         let written = without_colors(text.line(number));
-        let Some(line @ Line { at_us, topic, host: (letter, id), text: said, .. }) = Line::parse(&written) else { return };
+        let Some(line @ Line { topic, host: (letter, id), text: said, .. }) = Line::parse(&written) else { return };
         let facts = if letter == 'S' { Facts::read(&line) } else { Facts::default() };
         let values = [(TOPIC, topic)].into_iter().chain(facts.fields.iter().map(|(name, value)| (*name, value.as_str())));
-        let fields: Vec<_> =
+        let mut fields: Vec<_> =
             values.filter(|(_, value)| !value.is_empty()).map(|(name, value)| (name, into.texts.make(value))).collect();
+        if std::mem::take(&mut self.has_guessed_border) {
+            fields.push((GUESSED_BORDER, into.texts.make("true")));
+        }
         let (message, host, start) = (into.texts.make(said.trim_end()), format!("{letter}{id}"), text.line_start(number));
         let draft = into.draft(&self.name);
         if draft.is_empty() {
+            draft.skipped.append(&mut self.skipped);
             self.counts.keys().for_each(|(letter, id)| draft.host(&format!("{letter}{id}")));
         }
         let count = self.counts.entry((letter, id)).or_default();

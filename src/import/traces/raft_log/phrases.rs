@@ -60,6 +60,10 @@ impl Facts {
         Facts::of(line.host.1, line.topic, line.term, line.text)
     }
 
+    pub(super) fn get(&self, name: &str) -> Option<&str> {
+        self.fields.iter().find(|(field, _)| *field == name).map(|(_, value)| value.as_str())
+    }
+
     /// The facts in a server's text. The topic and the term are those of the line's prefix.
     pub(super) fn of(server: u64, topic: &str, prefix_term: Option<u64>, text: &str) -> Facts {
         let lower = lower_start(text);

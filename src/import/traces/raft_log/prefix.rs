@@ -48,8 +48,12 @@ pub(super) struct Line<'a> {
     pub(super) at_us: Option<u64>,
     /// True if the time was a bare count, read as ticks of [`TICK_US`].
     pub(super) ticks: bool,
+    /// True if the time counts from the program's start.
+    pub(super) is_elapsed: bool,
     pub(super) topic: &'a str,
     pub(super) host: Host,
+    /// The word before the host's number, such as `S` or `peer`. It may be empty.
+    pub(super) noun: &'a str,
     /// The Raft term, if the prefix gives one.
     pub(super) term: Option<u64>,
     /// The rest of the line.
@@ -61,8 +65,10 @@ pub(super) struct Line<'a> {
 struct Prefix<'a> {
     at_us: Option<u64>,
     ticks: bool,
+    is_elapsed: bool,
     topic: &'a str,
     host: Option<Host>,
+    noun: &'a str,
     /// A number that is the server only if the line names none, such as a port or syslog's machine, and the text after it.
     fallback: Option<(Host, &'a str)>,
     term: Option<u64>,
@@ -84,8 +90,8 @@ impl Line<'_> {
             Some(host) => (host, prefix.read_after_host(rest)),
             None => prefix.fallback?,
         };
-        let Prefix { at_us, ticks, topic, term, .. } = prefix;
-        Some(Line { at_us, ticks, topic, host, term, text })
+        let Prefix { at_us, ticks, is_elapsed, topic, noun, term, .. } = prefix;
+        Some(Line { at_us, ticks, is_elapsed, topic, host, noun, term, text })
     }
 }
 
@@ -131,6 +137,7 @@ impl<'a> Prefix<'a> {
         let (at_us, length) = time::leading(text)?;
         self.at_us = Some(at_us);
         self.ticks = false;
+        self.is_elapsed = false;
         text.get(length..)
     }
 
@@ -158,6 +165,7 @@ impl<'a> Prefix<'a> {
         let elapsed = elapsed(word)?;
         self.at_us = Some(elapsed.us);
         self.ticks = elapsed.is_in_ticks;
+        self.is_elapsed = true;
         Some(rest)
     }
 
@@ -167,6 +175,7 @@ impl<'a> Prefix<'a> {
         }
         let (host, rest) = host(text)?;
         self.host = Some(host);
+        self.noun = text.split(|sign: char| !sign.is_alphabetic()).next().unwrap_or_default();
         Some(rest)
     }
 

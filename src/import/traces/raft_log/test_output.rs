@@ -10,9 +10,16 @@ pub(super) fn heading(line: &str) -> Option<&str> {
     Some(name.trim_matches([' ', '\t', '.']))
 }
 
-/// Whether this line of `go test` reports a result.
+/// Whether a heading may name a phase of a test that keeps its cluster: a subtest, or a title without the number of a lab.
+pub(super) fn may_name_phase(heading: &str) -> bool {
+    heading.starts_with("Test: ") || (heading.contains('/') && !heading.contains(' '))
+}
+
+/// Whether this line of `go test` reports a result. A line such as `FAILED to dial` or `ok 200` does not.
 pub(super) fn is_result(line: &str) -> bool {
-    ["... Passed", "--- PASS", "--- FAIL", "PASS", "FAIL", "ok "].iter().any(|start| line.trim_start().starts_with(start))
+    let line = line.trim();
+    let starts = ["... Passed", "--- PASS", "--- FAIL", "FAIL\t", "ok  "];
+    matches!(line, "PASS" | "FAIL") || starts.iter().any(|start| line.starts_with(start))
 }
 
 /// Removes the ANSI color codes from a line, such as `ESC[1;31m`.

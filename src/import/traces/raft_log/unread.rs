@@ -1,7 +1,9 @@
 //! Reports lines that seem to state a leader or a vote but have no known server. Such a line keeps a check from passing.
 
 use super::phrases::Facts;
+use super::test_output::without_colors;
 use super::unclear::UNNAMED;
+use super::wording::Wording;
 use super::{MAYBE_LEADER, MAYBE_VOTE, ROLE, TERM, VOTE};
 use crate::text::Text;
 use crate::traces::prefix_words::is_among;
@@ -36,7 +38,17 @@ pub(super) fn report(lines: &[u32], text: &Text, drafts: &mut [Draft]) {
     }
 }
 
-/// The notice about a trace's unread lines, if it has any.
-pub fn finding(trace: &Trace) -> Option<&Finding> {
-    trace.findings.listed.iter().find(|finding| finding.code == CODE)
+/// The notice about a trace's unread lines, or else one about the first skipped line that looks relevant or matches a pattern.
+pub(super) fn finding(trace: &Trace, wordings: &[Wording]) -> Option<Finding> {
+    if let Some(notice) = trace.findings.listed.iter().find(|finding| finding.code == CODE) {
+        return Some(notice.clone());
+    }
+    let text = trace.file();
+    for line in trace.skipped.iter().flat_map(|span| text.slice(*span).lines()) {
+        let written = without_colors(line);
+        if looks_relevant(&written) || wordings.iter().any(|wording| wording.matches(&written)) {
+            return Some(text.locate(Finding::notice(CODE, &[("n", "1")]), text.span(line).0));
+        }
+    }
+    None
 }

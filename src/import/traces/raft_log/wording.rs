@@ -4,7 +4,7 @@ use super::libraries::slog;
 use super::phrases::{Facts, Phrase, lower_start};
 use super::prefix::SERVER;
 use super::tokens::{in_english, tokens};
-use super::{MAYBE_LEADER, MAYBE_VOTE, ROLE, TERM, VOTE, field, has_facts, unclear};
+use super::{MAYBE_LEADER, MAYBE_VOTE, ROLE, TERM, VOTE, field, has_facts, unclear, unread};
 use crate::regex::{Outcome, Program, Search};
 use crate::traces::{Event, Finding, Trace};
 use netsplit_base::sorted;
@@ -53,6 +53,10 @@ impl Wording {
     /// Whether the pattern matches any line of a trace.
     pub fn occurs_in(&self, trace: &Trace) -> bool {
         trace.events.iter().any(|event| self.find(trace, event).is_some())
+    }
+
+    pub(super) fn matches(&self, line: &str) -> bool {
+        self.groups(line).is_some()
     }
 
     /// The groups of a match in an event's text, or else in its whole line.
@@ -176,6 +180,8 @@ pub struct Reading<'a> {
     added: BTreeMap<u32, Fields>,
     /// The first host with each number.
     numbered: BTreeMap<u64, &'a str>,
+    /// A line that is no event, but seems to report a leader or a vote.
+    pub unread: Option<Finding>,
 }
 
 impl<'a> Reading<'a> {
@@ -202,7 +208,7 @@ impl<'a> Reading<'a> {
                 numbered.entry(number).or_insert(host.name.as_str());
             }
         }
-        Reading { trace, added, numbered }
+        Reading { trace, added, numbered, unread: unread::finding(trace, wordings) }
     }
 
     /// A field of the `n`-th event. An added field hides the event's own, and an empty one counts as absent.

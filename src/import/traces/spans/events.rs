@@ -2,6 +2,9 @@
 //!
 //! A cause in another service adds a call event on that service, with an arrow to the start event. Without it, a span's second
 //! call to a service would not advance the callee's clock and get no arrow. Spans record no replies, so none are drawn.
+//!
+//! A call event lies within the span that causes it. It has the time of the callee's start only if the caller was waiting then.
+//! A message may wait in a queue, so its call follows the cause's start: nothing later is known to have happened before it.
 
 use super::family::Family;
 use super::fields::significant;
@@ -76,6 +79,8 @@ struct Node {
     causes: Vec<usize>,
     effects: Vec<usize>,
     causes_started: usize,
+    /// The call events that have been added for this span: each one's cause, and its position on the cause's service.
+    calls: Vec<(usize, u32)>,
     /// How far the clock of the span's service is behind, at least: no span starts before its cause.
     behind_us: u64,
 }
@@ -111,12 +116,18 @@ impl Execution {
             return true;
         }
         self.name_service(number);
-        self.add_calls(text, texts, number, now_us);
+        self.receive_calls(text, texts, number, now_us);
         self.add(text, texts, number, edge);
         if let Some(duration_us) = self.family.spans[number].duration_us {
             self.ready.push(Reverse((now_us.saturating_add(duration_us), Edge::End, number)));
         }
-        for effect in std::mem::take(&mut self.nodes[number].effects) {
+        let mut effects = std::mem::take(&mut self.nodes[number].effects);
+        // A call that overtook an earlier one would advance no clock, and get no arrow.
+        sorted::sort_by_key(&mut effects, |effect| self.family.spans[*effect].start_us);
+        for effect in effects {
+            if self.is_remote(effect, number) && !self.waits_for(number, effect, now_us) {
+                self.add_call(text, texts, effect, number, self.family.spans[number].start_us);
+            }
             self.offer(effect, number, now_us);
         }
         true
@@ -129,8 +140,13 @@ impl Execution {
         if causes.is_empty() {
             self.ready.push(Reverse((span.start_us.unwrap_or(0), Edge::Start, number)));
         }
-        causes.iter().for_each(|cause| self.nodes[*cause].effects.push(number));
-        self.nodes[number].causes = causes;
+        for cause in causes {
+            // A span may also link to its parent.
+            if self.nodes[cause].effects.last() != Some(&number) {
+                self.nodes[cause].effects.push(number);
+                self.nodes[number].causes.push(cause);
+            }
+        }
     }
 
     /// Notes that a span's cause has started, and queues its start after the last one, even if their clocks are skewed.
@@ -156,20 +172,44 @@ impl Execution {
         }
     }
 
-    /// Adds a call event on each other service that caused a span. The next event gets their arrows.
-    fn add_calls(&mut self, text: &Text, texts: &mut Texts, number: usize, now_us: u64) {
-        let Execution { family: Family { spans, .. }, nodes, draft, .. } = self;
-        let span = &spans[number];
-        let callers = nodes[number].causes.iter().map(|cause| (spans[*cause].service.as_str(), *cause));
-        let mut callers: Vec<_> = callers.filter(|(host, _)| *host != span.service).collect();
-        sorted::sort_by(&mut callers, |a, b| a.0.cmp(b.0));
-        callers.dedup_by_key(|(host, _)| *host);
-        for &(host, cause) in &callers {
-            let at_us = span.start_us.map(|_| now_us.saturating_sub(nodes[cause].behind_us));
-            draft.begin(host);
-            draft.event_after(Entry { host, ..span.entry(text, texts, "call", at_us) });
+    /// Whether a span runs in another service than one of its causes.
+    fn is_remote(&self, number: usize, cause: usize) -> bool {
+        let spans = &self.family.spans;
+        let named_by = if spans[number].service.is_empty() { self.nodes[number].causes[0] } else { number };
+        spans[named_by].service != spans[cause].service
+    }
+
+    /// Whether a cause that starts now is still waiting when its effect starts, as a client waits for its server.
+    fn waits_for(&self, cause: usize, effect: usize, now_us: u64) -> bool {
+        let (caller, callee) = (&self.family.spans[cause], &self.family.spans[effect]);
+        let is_message = caller.kind == "producer" || callee.kind == "consumer";
+        let delay_us = callee.start_us.unwrap_or(0).saturating_sub(now_us);
+        let is_open = caller.duration_us.is_none_or(|duration_us| delay_us < duration_us);
+        // With several causes, the effect's start may be put off until the last of them.
+        !is_message && is_open && self.nodes[effect].causes.len() == 1
+    }
+
+    fn add_call(&mut self, text: &Text, texts: &mut Texts, number: usize, cause: usize, at_us: Option<u64>) {
+        let host = &self.family.spans[cause].service;
+        self.draft.begin(host);
+        self.draft.event_after(Entry { host, ..self.family.spans[number].entry(text, texts, "call", at_us) });
+        self.nodes[number].calls.push((cause, self.draft.count_of(host)));
+    }
+
+    /// Gives the next event, which starts a span, the arrows of its calls. A caller that has been waiting gets its call now.
+    fn receive_calls(&mut self, text: &Text, texts: &mut Texts, number: usize, now_us: u64) {
+        if let [cause] = self.nodes[number].causes[..]
+            && self.nodes[number].calls.is_empty()
+            && self.is_remote(number, cause)
+        {
+            let at_us = self.family.spans[number].start_us.map(|_| now_us.saturating_sub(self.nodes[cause].behind_us));
+            self.add_call(text, texts, number, cause, at_us);
         }
-        callers.iter().for_each(|(host, _)| draft.hear_latest(host));
+        for &(cause, n) in &self.nodes[number].calls {
+            if self.is_remote(number, cause) {
+                self.draft.clock(&self.family.spans[cause].service, n);
+            }
+        }
     }
 
     fn add(&mut self, text: &Text, texts: &mut Texts, number: usize, edge: Edge) {

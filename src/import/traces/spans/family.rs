@@ -21,6 +21,14 @@ impl Span {
         matches!(self.kind.as_str(), "server" | "consumer")
     }
 
+    /// Whether a span that this one links to is its cause. A link has no direction, so only a span that began earlier counts. With
+    /// a slow clock, a child or the consumer of this span's message may seem to.
+    fn follows_linked(&self, other: &Span) -> bool {
+        let is_child = other.parents.first().is_some_and(|parent| significant(parent) == significant(&self.id));
+        let is_consumer = self.kind == "producer" && other.kind == "consumer" && other.service != self.service;
+        other.start_us < self.start_us && !is_child && !is_consumer
+    }
+
     /// Whether a record with this span's id is a part or a copy of it.
     fn is_same(&self, other: &Span) -> bool {
         let fits = |a: &str, b: &str| a == b || a.is_empty() || b.is_empty();
@@ -68,10 +76,9 @@ impl Family {
                 None => missing(id),
             }
         }
-        // A link has no direction, so only a span that began earlier counts as a cause.
         let links = span.links.iter().filter(|[trace, _]| significant(trace) == significant(&span.trace));
         let linked = links.filter_map(|[_, id]| self.meant_by(span, id));
-        causes.extend(linked.filter(|other| self.spans[*other].start_us < span.start_us));
+        causes.extend(linked.filter(|other| span.follows_linked(&self.spans[*other])));
         causes
     }
 

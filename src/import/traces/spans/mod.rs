@@ -216,7 +216,7 @@ impl Reader {
     fn finish(&self, text: &Text, into: &mut Executions) {
         let first = into.spans.len() - self.count;
         let spans = &mut into.spans[first..];
-        for span in spans.iter_mut().filter(|span| span.service.is_empty()) {
+        for span in spans.iter_mut().filter(|span| span.service.trim().is_empty()) {
             // A file that is cut off has its error already, and shows the ids of its processes.
             span.service = span.tags.get("service.name").unwrap_or(if self.broken { &span.process } else { "" }).to_owned();
         }

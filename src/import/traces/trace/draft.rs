@@ -58,6 +58,10 @@ pub struct Draft {
     latest_at: Vec<u32>,
     pub(super) findings: Findings,
     pub(super) left_out: u64,
+    /// The text that belongs to no event.
+    pub(in crate::traces) skipped: Vec<Span>,
+    /// True if something that could not be read may belong to this execution.
+    pub(in crate::traces) may_lack_events: bool,
     /// The clock of the event that is being read.
     pending: Vec<(u32, u32)>,
     /// The index in `details` of the current event's first field.
@@ -129,10 +133,10 @@ impl Draft {
         self.pending.push((host, count));
     }
 
-    /// Makes the current event depend on the latest event of this host.
-    pub(crate) fn hear_latest(&mut self, host: &str) {
+    /// The number of events that a host has begun.
+    pub(crate) fn count_of(&mut self, host: &str) -> u32 {
         let host = self.number(host);
-        self.pending.push((host, self.begun[host as usize]));
+        self.begun[host as usize]
     }
 
     /// Clears the current event's clock.

@@ -107,6 +107,9 @@ pub struct Trace {
     pub findings: Findings,
     /// The number of events that were dropped.
     pub left_out: u64,
+    /// The text that belongs to no event.
+    pub(super) skipped: Vec<Span>,
+    pub(super) may_lack_events: bool,
     texts: Arc<Texts>,
     clocks: Vec<(u32, u32)>,
     details: Vec<(u32, Span)>,
@@ -117,6 +120,17 @@ impl Trace {
     /// True if part of the file was unusable or inconsistent.
     pub fn partial(&self) -> bool {
         self.findings.errors > 0
+    }
+
+    /// True if the trace is partial, or if a file or a line that could not be read may belong to it.
+    #[doc(hidden)]
+    pub fn may_lack_events(&self) -> bool {
+        self.partial() || self.may_lack_events
+    }
+
+    /// The text of all imported files.
+    pub(super) fn file(&self) -> &Text {
+        &self.texts.file
     }
 
     /// An event's text.

@@ -162,7 +162,7 @@ impl Reader {
         let (written, (path, own_line)) = (cleaned(text.line(line)), text.source(line));
         let opened = Envelope::open(&written);
         let (is_logged, envelope) = (opened.is_some(), opened.unwrap_or_else(|| Envelope::bare(&written)));
-        let statement = match self.library {
+        let mut statement = match self.library {
             Library::Etcd => etcd::read(&envelope),
             Library::Hashicorp => hashicorp::read(&envelope),
             Library::RaftRs => {
@@ -170,6 +170,7 @@ impl Reader {
                 raft_rs::read(&whole, &envelope)
             }
         };
+        statement.server.take_if(|name| name.is_empty());
         let is_skipped = !is_logged && statement.server.is_none();
         if (is_skipped || !statement.has_facts()) && self.library.has_fact_in(&written) {
             self.unread.insert(line, None);
@@ -248,7 +249,13 @@ impl Reader {
         for (cluster, lines) in clusters {
             match cluster {
                 Some(name) => unread::report(&lines, text, std::slice::from_mut(into.draft(name))),
-                None => unread::report(&lines, text, &mut into.drafts),
+                None => {
+                    unread::report(&lines, text, &mut into.drafts);
+                    // These lines may belong to any cluster.
+                    for draft in &mut into.drafts {
+                        draft.may_lack_events = true;
+                    }
+                }
             }
         }
     }

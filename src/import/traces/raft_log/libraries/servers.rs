@@ -24,8 +24,9 @@ pub(super) fn attribute(records: &mut [Record], streams: &[Stream]) -> Vec<u32> 
         candidates.complete(&mut record.statement, record.at_us);
         candidates.update(&record.statement, record.at_us);
     }
-    assign_clusters(records);
-    doubtful_lines(records)
+    let mut lines = assign_clusters(records);
+    lines.extend(doubtful_lines(records));
+    lines
 }
 
 /// The servers of one stream that are running an election, by name.
@@ -72,8 +73,9 @@ impl Candidates {
     }
 }
 
-/// Gives all records of a server the first cluster that it names, or none if the log has only one cluster.
-fn assign_clusters(records: &mut [Record]) {
+/// Gives all records of a server the first cluster that it names, or none if the log has only one cluster. Among several
+/// clusters, returns the lines that report a leader or a vote in none of them.
+fn assign_clusters(records: &mut [Record]) -> Vec<u32> {
     let mut clusters = BTreeMap::new();
     for Record { statement, .. } in records.iter_mut() {
         if let (Some(cluster), Some(server)) = (statement.cluster.take(), &statement.server) {
@@ -81,11 +83,16 @@ fn assign_clusters(records: &mut [Record]) {
         }
     }
     let has_several = clusters.values().min() != clusters.values().max();
+    let mut unplaced = Vec::new();
     if has_several {
-        for Record { statement, .. } in records {
+        for Record { statement, line, .. } in records {
             statement.cluster = statement.server.as_ref().and_then(|server| clusters.get(server)).cloned();
+            if statement.cluster.is_none() && (statement.role == Some("leader") || statement.vote.is_some()) {
+                unplaced.push(*line);
+            }
         }
     }
+    unplaced
 }
 
 /// For each stream of lines, the server that wrote all of it. The stream's own name stands in if its lines name no server. `None`

@@ -140,9 +140,23 @@ impl Build {
     pub fn finish_into(self) -> Trace {
         let timed = self.times.order();
         let Build { draft, texts, events, parents, .. } = self;
-        let Draft { name, hosts, own, clocks, details, fields, findings, left_out, .. } = draft;
+        let Draft { name, hosts, own, clocks, details, fields, findings, left_out, skipped, may_lack_events, .. } = draft;
         let hosts = hosts.into_iter().zip(own).map(|(name, events)| Host { name, events }).collect();
-        Trace { name, hosts, events, timed, fields, findings, left_out, texts, clocks, details, parents }
+        Trace {
+            name,
+            hosts,
+            events,
+            timed,
+            fields,
+            findings,
+            left_out,
+            skipped,
+            may_lack_events,
+            texts,
+            clocks,
+            details,
+            parents,
+        }
     }
 
     fn to(&mut self, stage: Stage) {
