@@ -1,4 +1,4 @@
-// The earlier way to call `npx netsplit-grade`. It writes no CSV, and a failed solution is no error.
+// The earlier way to call `npx --no -- netsplit-grade`. It writes no CSV, and a failed solution is no error.
 import { devNull } from "node:os";
 
 process.argv.splice(2, 0, "--csv", devNull);

@@ -9,12 +9,13 @@ const CELL_MAX = 32_767;
 const CONVERTED =
   /^((true|false|wahr|falsch)\s*$|(jan|feb|m[aä]r|mrz|apr|ma[iy]|ju[nl]|aug|sep|o[ck]t|nov|de[cz])\p{L}*[\s.,:/-]*\d[\s\d.,:/-]*$)/iu;
 
-export function csvOf(exercise, entries, separator) {
+export function csvOf(exercise, entries, { separator, firstSeed }) {
   const heading = ["Student", "File", "Result", "Points", "Out of", "Reason"];
   for (const { name, seeds } of exercise.tests)
     heading.push(`${name}: runs passed of ${seeds}`, `${name}: reason`, `${name}: link`);
-  const rows = [heading, ...entries.map((entry) => rowOf(entry, exercise.baseline))];
-  const lines = rows.map((row) => heading.map((_, n) => cellOf(row[n])).join(separator));
+  const lineOf = (row, last) => [...heading.map((_, n) => row[n]), last].map((cell) => cellOf(cell)).join(separator);
+  const lines = [lineOf(heading, "First seed")];
+  for (const entry of entries) lines.push(lineOf(rowOf(entry, exercise.baseline), firstSeed));
   // Without the byte order mark, Excel does not read UTF-8.
   return `\ufeff${lines.join("\r\n")}\r\n`;
 }

@@ -1,7 +1,7 @@
 // Finds and reads the solutions in a folder. Every other file, and every folder without a solution, gets an entry with the reason.
 
 import { readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
-import { sep } from "node:path";
+import { isAbsolute, relative, sep } from "node:path";
 import { getSystemErrorMap } from "node:util";
 import { partsOf } from "../../www/app/engine/program-file.ts";
 
@@ -15,6 +15,8 @@ const ARCHIVE = /\.(zip|tar|tar\.gz|t?gz|7z|rar)$/i;
 const MISNAMED = /(?<=.)\.[mc]?js\.\w+$/i;
 /** The part of a name in Moodle's export that follows the student's name and number. */
 const SUBMISSION = /_assignsubmission_.*/s;
+
+const LEADS_OUT = "It is a symbolic link that leads out of the submission.";
 
 const UNSEARCHED = new Map([
   ["node_modules", "Installed packages are not searched."],
@@ -47,21 +49,34 @@ function textOf(bytes, encoding = "utf-8") {
  */
 export function entriesOf(folder) {
   try {
-    return withMissingWork(withStudents(entriesIn(Buffer.from(folder), "", realpathSync(folder))));
+    const entries = withStudents(entriesIn(Buffer.from(folder), "", realPathOf(folder)));
+    return withMissingWork(entries.map(withoutForeignLink));
   } catch (error) {
     throw new Error(`cannot read the folder ${folder}: ${causeOf(error)}`);
   }
 }
 
-/** A student's name is the first part of the path, after the folders that an archive has put around all solutions. */
+/**
+ * A student's `submission` is the path up to its first part after the folders that an archive has put around all solutions. That
+ * part is the student's name.
+ */
 function withStudents(entries) {
   const files = entries.flatMap(({ file, result }) => (result === "skipped" ? [] : file));
   let common = files.length > 1 ? files[0].replace(/[^/]*$/, "") : "";
   while (!files.every((file) => file.startsWith(common))) common = common.replace(/[^/]*\/$/, "");
   return entries.map((entry) => {
-    const [first, ...others] = entry.file.slice(entry.file.startsWith(common) ? common.length : 0).split("/");
-    return { ...entry, student: others.length > 0 ? first : first.replace(/(?<=.)(\.[mc]?js)?\.\w+$/i, "") };
+    const around = entry.file.startsWith(common) ? common : "";
+    const [first, ...others] = entry.file.slice(around.length).split("/");
+    const student = others.length > 0 ? first : first.replace(/(?<=.)(\.[mc]?js)?\.\w+$/i, "");
+    return { ...entry, student, submission: around + first };
   });
+}
+
+/** A symbolic link could earn points for the model solution, or for another student's. */
+function withoutForeignLink(entry) {
+  const { file, student, submission, target } = entry;
+  if (target === undefined || `${target}/`.startsWith(`${submission}/`)) return entry;
+  return { ...notGraded(file, LEADS_OUT), student };
 }
 
 /** Among others with solutions, a student with only a folder, an archive or a file of the wrong type counts as not graded. */
@@ -95,7 +110,8 @@ function entriesIn(path, prefix, root) {
   return children.flatMap((child) => {
     const file = prefix + child.name;
     try {
-      return child.isFolder ? entriesOfFolder(child, `${file}/`, root) : entryOfFile(child, file, root);
+      if (child.isFolder) return entriesOfFolder(child, `${file}/`, root);
+      return child.isLink ? entryOfLink(child, file, root) : entryOfFile(child, file);
     } catch (error) {
       const mayHaveCode = child.isFolder || isScript(child.name);
       return (mayHaveCode ? notGraded : skipped)(child.isFolder ? `${file}/` : file, `It cannot be read: ${causeOf(error)}.`);
@@ -114,12 +130,23 @@ function entriesOfFolder({ path, name }, file, root) {
 const isHidden = (file) => /(^|\/)\./.test(file);
 const isScript = (name) => /\.[mc]?js$/i.test(name);
 
-function entryOfFile({ path, name, isLink }, file, root) {
+/** One character for each byte, so that no name is damaged. */
+const realPathOf = (path) => realpathSync.native(path, "latin1");
+
+/** A link that may stand for a solution gets its `target`, as a path like `file`. Nothing outside the folder is read. */
+function entryOfLink(link, file, root) {
+  if (UNSEARCHED.has(link.name)) return skipped(file, UNSEARCHED.get(link.name));
+  const isFolder = statSync(link.path).isDirectory();
+  if (!isFolder && !isScript(link.name)) return entryOfFile(link, file);
+  const path = relative(root, realPathOf(link.path));
+  const parts = path.split(sep).map((part) => textOf(Buffer.from(part, "latin1")));
+  if (parts[0] === ".." || isAbsolute(path)) return notGraded(file, LEADS_OUT);
+  const entry = isFolder ? skipped(file, "It links to a folder that is searched anyway.") : entryOfFile(link, file);
+  return { ...entry, target: parts.join("/") };
+}
+
+function entryOfFile({ path, name }, file) {
   const stats = statSync(path);
-  if (isLink && stats.isDirectory()) {
-    const isInside = `${realpathSync.native(path)}${sep}`.startsWith(root + sep);
-    return skipped(file, `It links to a folder ${isInside ? "that is searched anyway" : "elsewhere, which is not searched"}.`);
-  }
   if (name.startsWith("._")) return skipped(file, "It holds metadata of macOS.");
   if (ARCHIVE.test(name)) return { ...skipped(file, "It is an archive. Unpack it, and grade again."), mayBeWork: true };
   if (!isScript(name)) {

@@ -1,19 +1,19 @@
 #!/usr/bin/env node
 // The command `netsplit-grade`. scripts/npm/package.mjs bundles this folder into `grade.js`, which is also the script of its workers.
 
-import { closeSync, existsSync, openSync, writeFileSync } from "node:fs";
+import { randomInt } from "node:crypto";
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { isMainThread } from "node:worker_threads";
-import { isReplaceable, recordWritten } from "../written.js";
 import { csvOf } from "./csv.js";
+import { reserve, save } from "./csv-file.js";
 import { openExercise } from "./exercise.js";
-import { causeOf, entriesOf } from "./files.js";
+import { entriesOf } from "./files.js";
 import { gradeAll, measureBaseline } from "./pool.js";
 import { printable, reportOf } from "./report.js";
 import { serve } from "./worker.js";
 
-const USAGE = "Usage: netsplit-grade EXERCISE FOLDER [OPTIONS]";
+const USAGE = "Usage: npx --no -- netsplit-grade EXERCISE FOLDER [OPTIONS]";
 const HELP = `${USAGE}
 
 Runs an exercise's tests on every .js, .mjs and .cjs file in FOLDER and its subfolders.
@@ -21,8 +21,9 @@ EXERCISE is a built-in id, such as own/broadcast, or a scenario file.
 A test gives one point if all its runs pass. The points of the starting code are
 subtracted, also from the maximum.
 
-  --first-seed N   the first seed of each test (default: 1, as in the page)
-  --csv FILE       write or replace this file (default: a new grades.csv, grades-2.csv, ...)
+  --first-seed N   the first seed of each test (default: a random one, which is printed)
+  --csv FILE       write this file, unless it holds anything but an unchanged earlier table
+                   (default: a new grades.csv, grades-2.csv, ...)
   --separator S    between the CSV's cells: "," (default) or ";"
   --base URL       the lab that the links open (default: that of netsplit-page serve)
   --timeout S      the seconds after which one solution's tests are stopped (default: 120)
@@ -32,8 +33,11 @@ Exit status: 0 if all solutions pass, 1 if one fails or is not graded or a stude
 folder or archive has none, 2 if the command cannot do its work or finds no solution,
 130 after Ctrl+C.`;
 
+/** The range of a random first seed. It lies far above the seeds of the page, which students can tune their code to. */
+const SEEDS = [1_000_000, 1_000_000_000];
+
 const OPTIONS = {
-  "first-seed": { type: "string", default: "1" },
+  "first-seed": { type: "string", default: String(randomInt(...SEEDS)) },
   csv: { type: "string" },
   separator: { type: "string", default: "," },
   base: { type: "string", default: "http://127.0.0.1:8080/" },
@@ -80,11 +84,7 @@ async function grade(name, folder, settings) {
     console.log(reportOf(exercise, entries, settings));
     throw new Error(`${folder} has no .js, .mjs or .cjs file to grade`);
   }
-  const csv = settings.csv ?? unusedName();
-  if (!isReplaceable(csv))
-    throw new Error(`this would overwrite ${printable(csv)}, which netsplit-grade did not write or someone has changed`);
-  // A file that cannot be written should not come to light after all the work.
-  writing(csv, () => closeSync(openSync(csv, "a")));
+  const reserved = reserve(settings.csv);
 
   const interrupt = new AbortController();
   process.once("SIGINT", () => interrupt.abort());
@@ -93,27 +93,10 @@ async function grade(name, folder, settings) {
   await gradeAll(exercise.source, solutions, job);
 
   console.log(reportOf(exercise, entries, settings));
-  writing(csv, () => writeFileSync(csv, csvOf(exercise, entries, settings.separator)));
-  recordWritten(csv);
-  console.log(`Wrote ${printable(csv)}.`);
+  const csv = save(reserved, csvOf(exercise, entries, settings), { isComplete: !interrupt.signal.aborted });
+  console.log(`Wrote ${printable(csv)}. To repeat this grading, pass --first-seed ${settings.firstSeed}.`);
   if (interrupt.signal.aborted) return 130;
   return solutions.every(({ result }) => result === "passed") ? 0 : 1;
-}
-
-/** An earlier table may hold a lecturer's notes. */
-function unusedName() {
-  for (let n = 1; ; n++) {
-    const name = n === 1 ? "grades.csv" : `grades-${n}.csv`;
-    if (!existsSync(name)) return name;
-  }
-}
-
-function writing(file, write) {
-  try {
-    write();
-  } catch (error) {
-    throw new Error(`cannot write ${file}: ${causeOf(error)}`);
-  }
 }
 
 function progress(total) {

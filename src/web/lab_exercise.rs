@@ -70,8 +70,8 @@ impl Lab {
         })
     }
 
-    /// Shrinks the failing run of the test with this index and the seed that its report names, within a few seconds. Open the
-    /// plan with the same scenario.
+    /// Shrinks the failing run of the test with this index and the seed that its report names, within a few seconds. The plan
+    /// holds only that run, so that its link reveals no other test.
     #[cfg(feature = "code")]
     #[wasm_bindgen(js_name = shortestFailure, unchecked_return_type = "Promise<Result<FailingRun>>")]
     pub fn shortest_failure(
@@ -85,13 +85,12 @@ impl Lab {
             let (scenario, context) = exercise_of(opened)?;
             let (code, test, seed) = (read.text(&code, "code")?, read.whole(&test, "test", 1_000)?, read.seed(&seed, "seed")?);
             let mut shortener = Shortener::new(scenario, &code, test as usize, seed).map_err(|why| problem(read, why))?;
-            let mut lesson = opened.own_text().map(str::to_owned);
             Ok(Box::new(move |spent| {
                 let Some(FailingRun { plan, event, at_us, flaw, blame, .. }) = shortener.work(spent)? else { return Ok(None) };
                 // A test may have more servers than its exercise.
                 let names = Names::of(&*systems::open(&plan).map_err(Untestable::Plan)?);
                 let reason = RowContext { names, ..context }.flaw(&flaw, &blame);
-                let plan = RunWithLesson { engine: None, run: SavedRun::new(plan), lesson: lesson.take() };
+                let plan = RunWithLesson { engine: None, run: SavedRun::new(plan), lesson: None };
                 Ok(Some(row(&FailingRunRow { plan, event, at_us, reason, line: blame.line, error: blame.error })))
             }))
         })

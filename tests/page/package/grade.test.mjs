@@ -90,7 +90,7 @@ test("every file and folder gets a row, every failure its reason and link, and e
     ...Object.fromEntries(Object.entries(others).map(([file, [content]]) => [file, content])),
     ...Object.fromEntries(risky.map((name) => [`${name}/a.js`, RIGHT])),
   });
-  symlinkSync("..", join(project, "class/Bob/up"));
+  symlinkSync(".", join(project, "class/Bob/up"));
   symlinkSync("loop.js", join(project, "class/loop.js"));
   // macOS refuses a file name that is not UTF-8.
   const name = Buffer.from("José.js", process.platform === "darwin" ? "utf8" : "latin1");
@@ -158,6 +158,65 @@ test("a flat export lists a student with only a misnamed file, says a syntax err
   assert.match(stdout, /^Ann\.js\.txt +not graded$/m);
   assert.equal(stdout.match(/SyntaxError/g).length, 1);
   assert.match(stdout, /Two servers: .*n1 halts/);
+});
+
+test("a symbolic link that leads out of a submission is not graded", async () => {
+  const files = { "model/a.js": RIGHT, "in/all/Ann/a.js": RIGHT, "in/all/Anna/a.js": RIGHT, "in/all/Flo/a.txt": RIGHT };
+  const project = await projectWith("links", files);
+  const foreign = {
+    "Bob/a.js": "../../../model/a.js",
+    "Cy/a.js": "../Ann/a.js",
+    "Ann/b.js": "../Anna/a.js",
+    "Di/src": "../../../model",
+    "Ed/src": "../Ann",
+    "Ed/a.js": "src/a.js",
+    "Gus.js": "Ann/a.js",
+    Hal: "Ann",
+  };
+  for (const [file, target] of Object.entries({ ...foreign, "Flo/a.js": "a.txt" })) {
+    const path = join(project, "links/in/all", file);
+    mkdirSync(dirname(path), { recursive: true });
+    symlinkSync(target, path);
+  }
+  assert.equal(grade(project, "echo.toml", "links/in", "--csv", "links.csv").status, 1);
+  const rows = rowsOf(project, "links.csv");
+  for (const file of Object.keys(foreign)) {
+    assert.equal(rows[`all/${file}`].result, "not graded", file);
+    assert.match(rows[`all/${file}`].reason, /symbolic link that leads out/);
+  }
+  for (const student of ["Ann", "Anna", "Flo"]) assert.equal(rows[`all/${student}/a.js`].result, "passed");
+});
+
+test("a failure's link opens at that failure and holds no other test, and the printed seed repeats the grading", async () => {
+  const project = await projectWith("secret", { "a.js": 'node.on("echo", () => ({ echo: "wrong" }));' });
+  writeFileSync(join(project, "secret.toml"), EXERCISE.replace("[plan]", '[[exercise.tests]]\nname = "Hidden"\n[plan]'));
+  const report = (...more) => grade(project, "secret.toml", "secret", "--csv", "secret.csv", ...more).stdout;
+  const seedOf = (text) => /--first-seed (\d+)/.exec(text)[1];
+  const first = report();
+  assert.notEqual(seedOf(report()), seedOf(first));
+  assert.equal(report("--first-seed", seedOf(first)), first);
+
+  const { loadEngine, openLink } = await import(join(project, "node_modules/netsplit/netsplit.js"));
+  await loadEngine();
+  const { value: lab } = await openLink(rowsOf(project, "secret.csv")["a.js"].link);
+  assert.equal(lab.exercise(), null);
+  assert.doesNotMatch(JSON.stringify(lab.plan()), /Hidden/);
+  assert.equal(String(lab.plan().seed), seedOf(first));
+  assert.ok(lab.verdicts().some(({ status }) => status === "violated"));
+});
+
+test("--csv replaces only an unchanged table of its own", async () => {
+  const project = await projectWith("kept", { "a.js": RIGHT });
+  const gradeInto = (file) => grade(project, "echo.toml", "kept", "--csv", file, "--separator", ";");
+  const read = (file) => readFileSync(join(project, file), "utf8");
+  assert.deepEqual([gradeInto("kept.csv").status, gradeInto("kept.csv").status], [0, 0]);
+  writeFileSync(join(project, "kept.csv"), read("kept.csv").replace('"passed";1', '"passed";0'));
+  for (const file of ["kept.csv", "kept/a.js", "echo.toml"]) {
+    const before = read(file);
+    const { status, stderr } = gradeInto(file);
+    assert.deepEqual([status, read(file)], [2, before]);
+    assert.match(stderr, /would overwrite/);
+  }
 });
 
 test("only the gain over the starting code gives points", async () => {

@@ -31,7 +31,9 @@ export async function runCode(app: App, code: string, workload: string): Promise
 
 export async function openFailure(app: App, { plan, event, at_us, reason }: FailingRun) {
   const saves = app.run.need().branches().length > 1 || app.actions.doneUntil(Infinity).length > 0;
-  if (!open(app, sourceOf(app, plan), saves)) return;
+  // The failing run comes without its exercise, in which the reader goes on working.
+  const { lesson } = app.run.need().plan();
+  if (!open(app, sourceOf(app, { ...plan, lesson }), saves)) return;
   const { lab } = app;
   const view = app.run.views.find((each) => each === app.run.scenario?.view);
   if (view && !app.look.viewFixed) app.look.setView(view);

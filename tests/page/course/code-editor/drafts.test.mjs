@@ -185,3 +185,17 @@ test("a stage has an undo history of its own, and offers the previous stage's ne
   await press(page, "Continue my code");
   await shows(page, "// finished");
 });
+
+test("an exercise from a file stays open in the run of a failed test", async (t) => {
+  const { page } = await lab.visit(t, { path: "#own/echo", calm: true });
+  await settled(page);
+  await dropText(page, EXERCISE);
+  await page.waitForFunction(() => document.querySelector("netsplit-lab").app.lab.plan().lesson);
+  await showCode(page);
+  await press(page, "Run the tests");
+  await page.locator(".code-tests .failed button").last().click();
+  await settled(page);
+  const plan = await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.plan());
+  assert.ok(JSON.parse(plan.design).test, "the test's run is open");
+  assert.match(plan.lesson, /Pass both tests/);
+});
