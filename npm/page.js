@@ -9,11 +9,12 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { recordWritten, wasChanged } from "./written.js";
 
-const USAGE = `Usage:
-  netsplit-page serve [--port 8080]   serve the lab to this computer only
-  netsplit-page copy FOLDER           copy the lab into a folder of your site, or update it there
-  netsplit-page verify FILE...        play the steps of lesson files, and check their expectations
-  netsplit-page slides SCENARIO DIR   write numbered SVGs and their sentences, for Markdown and Beamer
+const USAGE = `Usage: npx --no -- netsplit-page COMMAND
+
+  serve [--port 8080]   serve the lab to this computer only
+  copy FOLDER           copy the lab into a folder of your site, or update it there
+  verify FILE...        play the steps of lesson files, and check their expectations
+  slides SCENARIO DIR   write numbered SVGs and their sentences, for Markdown and Beamer
 
 SCENARIO is an id such as raft/step-by-step, a lesson file, a saved run, or a link. Options of slides:
   --base URL              link each slide to its moment in the lab at this address

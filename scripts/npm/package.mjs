@@ -62,11 +62,11 @@ ${about.description}
 In a folder where this package is installed:
 
 \`\`\`sh
-npx --no netsplit-page serve                # the lab and its manual, at http://127.0.0.1:8080/
-npx --no netsplit-page copy docs/netsplit   # the same, as a folder of your site
-npx --no netsplit-page verify lesson.toml   # play a lesson's steps, and check its expectations
-npx --no netsplit-page slides raft/step-by-step deck   # a picture and its sentences for each stop
-npx --no netsplit-grade own/echo handed-in  # grade a folder of solutions: a table, and grades.csv
+npx --no -- netsplit-page serve                # the lab and its manual, at http://127.0.0.1:8080/
+npx --no -- netsplit-page copy docs/netsplit   # the same, as a folder of your site
+npx --no -- netsplit-page verify lesson.toml   # play a lesson's steps, and check its expectations
+npx --no -- netsplit-page slides raft/step-by-step deck   # a picture and its sentences for each stop
+npx --no -- netsplit-grade own/echo handed-in  # grade a folder of solutions: a table, and grades.csv
 \`\`\`
 
 To make a lesson, play in the lab and choose Share > Make a lesson (\`page/docs/first-lesson.html\`).

@@ -11,7 +11,7 @@ import { installedPackage } from "../support/package.mjs";
 /** Blocks that need a long build, other tools, or the reader's own program. `scripts/testing/copied-example` runs those with Cargo. */
 const NOT_RUN = /\b(make|cargo|parallel|pdflatex) |--bin \.\/node/;
 /** The examples of these commands find the failure that they are meant to show, so they exit with 1. */
-const FINDS_A_FAILURE = /^(netsplit explore(?!.*--systematic)|netsplit test|npx --no netsplit-grade) /;
+const FINDS_A_FAILURE = /^(netsplit explore(?!.*--systematic)|netsplit test|npx --no -- netsplit-grade) /;
 
 const read = (path) => readFileSync(join(ROOT, path), "utf8");
 const pagesIn = (folder) => readdirSync(join(ROOT, folder)).flatMap((name) => (name.endsWith(".md") ? `${folder}/${name}` : []));

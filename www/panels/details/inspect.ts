@@ -226,9 +226,7 @@ class Inspect extends TabPart {
     this.#drawActions(["message", message.id, message.lost], messageActions(this.app, message));
     const fields = [
       { label: t("Sent"), value: time(message.sent_us) },
-      ...(message.due_us === null
-        ? []
-        : [{ label: message.lost ? t("Will be lost") : t("Due"), value: time(message.due_us) }]),
+      ...(message.due_us === null ? [] : [{ label: message.lost ? t("Will be lost") : t("Due"), value: time(message.due_us) }]),
       ...message.fields,
     ];
     this.#last = { id: message.id, fields };

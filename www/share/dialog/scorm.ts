@@ -45,7 +45,7 @@ async function verifyAndSave(app: App, said: HTMLElement) {
 export function whyNoPackage() {
   if (IS_ONE_FILE)
     return t(
-      "The offline copy cannot save a SCORM package. Use the lab on a website, or install its npm package and run “npx --no netsplit-page serve”.",
+      "The offline copy cannot save a SCORM package. Use the lab on a website, or install its npm package and run “npx --no -- netsplit-page serve”.",
     );
   if (isPublished()) return null;
   return t(

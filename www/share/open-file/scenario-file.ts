@@ -40,7 +40,7 @@ export function conditionNotices(verified: Verification | null) {
 /** Says how to verify a lesson that the page has not played. An exercise has its tests instead. */
 export function unverified({ lab }: App, file: string) {
   if (lab?.exercise()) return [];
-  const command = `npx --no netsplit-page verify ${file}`;
+  const command = `npx --no -- netsplit-page verify ${file}`;
   return [t("The page does not verify files with code, a search or a very long run. Use: {command}", { command })];
 }
 
