@@ -68,7 +68,7 @@ impl Finding {
 const ARGUMENT_MAX: usize = 40;
 
 /// An argument without control characters, shortened to fit into a sentence.
-fn shown(value: &str) -> String {
+pub(crate) fn shown(value: &str) -> String {
     let plain = |letter: char| if letter.is_control() { ' ' } else { letter };
     let mut text: String = value.chars().take(ARGUMENT_MAX).map(plain).collect();
     if value.chars().nth(ARGUMENT_MAX).is_some() {

@@ -6,6 +6,7 @@
 // The unit tests need crates that are only built natively.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
+pub mod binary;
 pub mod finding;
 pub mod histories;
 pub mod regex;

@@ -6,6 +6,7 @@
 //! `\r\n` becomes `\n`, so that patterns with `\n` also match files from Windows. A lone `\r` becomes `\n` only in a text without
 //! any `\n`, as old Macs wrote them.
 
+use super::binary::{SAMPLE, check_text};
 use super::finding::Finding;
 
 /// The maximum size of a file, in bytes.
@@ -163,6 +164,8 @@ enum Encoding {
 #[derive(Debug, Default)]
 pub struct Decoder {
     encoding: Option<Encoding>,
+    /// The first bytes, which show whether the file is text.
+    sample: Vec<u8>,
     /// Bytes that cannot be decoded until more arrive.
     rest: Vec<u8>,
     text: String,
@@ -193,6 +196,7 @@ impl Decoder {
 
     /// Decodes the next chunk of the file.
     pub fn push(&mut self, bytes: &[u8]) {
+        self.sample.extend_from_slice(&bytes[..bytes.len().min(SAMPLE - self.sample.len())]);
         if self.encoding.is_none() {
             self.rest.extend_from_slice(bytes);
             if self.rest.len() < 4 {
@@ -203,6 +207,16 @@ impl Decoder {
             return;
         }
         self.decode(bytes);
+    }
+
+    /// Whether more bytes cannot change the result of [`Decoder::check_text`].
+    pub(crate) fn has_sample(&self) -> bool {
+        self.sample.len() == SAMPLE
+    }
+
+    /// The error for a compressed or binary file.
+    pub(crate) fn check_text(&self) -> Result<(), Finding> {
+        check_text(&self.sample)
     }
 
     /// Removes and returns the text decoded so far, for a streaming reader.
@@ -217,8 +231,11 @@ impl Decoder {
         self.text.reserve(bytes.min(BYTES_MAX));
     }
 
-    /// Ends the input. Returns the text and the findings about its encoding.
+    /// Ends the input. Returns the text and the findings about its encoding. A binary file has no text.
     pub fn finish(mut self) -> (Text, Vec<Finding>) {
+        if let Err(finding) = self.check_text() {
+            return (Text { lines: vec![0], ..Text::default() }, vec![finding]);
+        }
         if self.encoding.is_none() {
             let begin = std::mem::take(&mut self.rest);
             self.begin(&begin);

@@ -1,11 +1,12 @@
 //! Eventual consistency: the final reads of each key agree, and hold every acknowledged update.
 //!
-//! The model says nothing about earlier reads, so it needs no order of the history. It is no [`Model`](super::Model), because its
-//! input also names the final reads.
+//! An earlier read may miss any update, but must not invent a value. The model needs no order of the history. It is no
+//! [`Model`](super::Model), because its input also names the final reads.
 
 use super::content::{sorted, sum};
 use super::entry::{Entry, by_key, of_another_type};
-use super::fuel::{Exhausted, Fuel, check_memory};
+use super::fuel::{Exhausted, Fuel};
+use super::origins::{Totals, invented_read};
 use super::{Budget, Call, DataType, Evidence, History, Judgment, Model, Operation, Reason, Value, evidence};
 use rustc_hash::FxHashMap;
 
@@ -19,13 +20,15 @@ pub struct Convergence {
     pub reads: usize,
     /// True if the judgment is unknown because the key of its operation has no final read.
     pub lacks_read: bool,
+    /// True if the violation is an invented value, and not a wrong final read.
+    pub invents: bool,
 }
 
 /// Judges a history. `marked` lists its final reads in rising order; if it is empty, each client's last call on a key counts.
 #[doc(hidden)]
 pub fn converges(history: &History, marked: &[u32], budget: Budget) -> Convergence {
     let History { operations, initial } = history;
-    let unknown = |reason, lacks_read| Convergence { judgment: Judgment::Unknown(reason), reads: 0, lacks_read };
+    let unknown = |reason, lacks_read| Convergence { judgment: Judgment::Unknown(reason), reads: 0, lacks_read, invents: false };
     if let Some(index) = operations.iter().position(|operation| !is_covered(&operation.call)) {
         return unknown(Reason::NotReadOrWrite(index as u32), false);
     }
@@ -39,12 +42,21 @@ pub fn converges(history: &History, marked: &[u32], budget: Budget) -> Convergen
         }
         let key = Key::new(&entries, initial, &is_final);
         reads += key.finals.len();
-        match key.contradiction(&mut fuel) {
+        let mut found = key.contradiction(&mut fuel);
+        let mut invents = false;
+        if !matches!(found, Ok(Some(_))) {
+            match invented_read(&entries, initial, &mut fuel) {
+                Ok(Some(read)) => (found, invents) = (Ok(Some(vec![read])), true),
+                Ok(None) => {}
+                Err(Exhausted) => found = Err(Exhausted),
+            }
+        }
+        match found {
             Ok(Some(found)) => {
                 let violated = Judgment::Violated(Evidence { operations: found, sources: Vec::new(), minimal: true });
                 let judgment =
                     evidence::with_sources(violated, Model::Linearizable, initial, operations.len(), |at| &operations[at]);
-                return Convergence { judgment, reads, lacks_read: false };
+                return Convergence { judgment, reads, lacks_read: false, invents };
             }
             Ok(None) => undecided = undecided.or(key.unread().map(|update| unknown(Reason::NotReadOrWrite(update), true))),
             Err(Exhausted) => undecided = Some(unknown(Reason::TooManyOrders { stuck_at: None }, false)),
@@ -56,7 +68,7 @@ pub fn converges(history: &History, marked: &[u32], budget: Budget) -> Convergen
             let update = operations.iter().rposition(|operation| !operation.call.is_read());
             unknown(Reason::NotReadOrWrite(update.unwrap_or(operations.len() - 1) as u32), true)
         }
-        None => Convergence { judgment: Judgment::Passes { order: Vec::new() }, reads, lacks_read: false },
+        None => Convergence { judgment: Judgment::Passes { order: Vec::new() }, reads, lacks_read: false, invents: false },
     }
 }
 
@@ -124,22 +136,15 @@ impl<'a> Key<'a> {
 
     /// Whether the acknowledged additions and some of the others give a count.
     fn can_total(&self, count: i64, fuel: &mut Fuel) -> Result<bool, Exhausted> {
-        let amounts = |required: bool| {
-            let updates = self.updates.iter().filter(move |update| update.required == required);
-            updates.filter_map(|update| if let Call::Add(amount) = update.call() { Some(i128::from(*amount)) } else { None })
-        };
-        let rest = i128::from(count) - sum(self.initial) - amounts(true).sum::<i128>();
-        let all: i128 = amounts(false).sum();
-        if rest == 0 || rest == all {
-            return Ok(true);
-        }
-        let mut ranges = vec![(0, 0)];
-        for amount in amounts(false) {
-            fuel.spend(ranges.len())?;
-            check_memory(3 * size_of_val(&ranges[..]), self.updates.len())?;
-            ranges = with_shifted(&ranges, amount);
-        }
-        Ok(ranges.iter().any(|(low, high)| (*low..=*high).contains(&rest)))
+        let acknowledged = self.amounts(true).map(i128::from).sum::<i128>();
+        let mut totals = Totals::new(sum(self.initial) + acknowledged);
+        self.amounts(false).for_each(|amount| totals.allow(amount));
+        totals.contains(count.into(), fuel)
+    }
+
+    fn amounts(&self, required: bool) -> impl Iterator<Item = i64> {
+        let updates = self.updates.iter().filter(move |update| update.required == required);
+        updates.filter_map(|update| if let Call::Add(amount) = update.call() { Some(*amount) } else { None })
     }
 
     /// If a register cannot end with this content: the update that it misses, or none if no update gives the content.
@@ -183,19 +188,4 @@ fn content_of(read: &Entry<'_>) -> Vec<Value> {
     let mut content = super::content::after(read.operation).unwrap_or_default();
     content.dedup();
     content
-}
-
-/// The union of sorted ranges with a copy that is shifted by `amount`.
-fn with_shifted(ranges: &[(i128, i128)], amount: i128) -> Vec<(i128, i128)> {
-    let mut shifted = ranges.iter().map(|(low, high)| (low + amount, high + amount)).peekable();
-    let mut own = ranges.iter().copied().peekable();
-    let mut union: Vec<(i128, i128)> = Vec::new();
-    while let Some((low, high)) = own.next_if(|range| shifted.peek().is_none_or(|other| range < other)).or_else(|| shifted.next())
-    {
-        match union.last_mut() {
-            Some(last) if low <= last.1 + 1 => last.1 = last.1.max(high),
-            _ => union.push((low, high)),
-        }
-    }
-    union
 }

@@ -321,8 +321,44 @@ pub struct Labels {
     pub keys: Vec<String>,
     /// See [`Value::text`].
     pub texts: Vec<String>,
-    /// By moment, never decreasing; empty in a history without times.
+    /// By moment, as recorded; empty in a history without times.
     pub times_ns: Vec<u64>,
     /// By moment, the line in the file; empty for a live run.
     pub lines: Vec<u32>,
+    /// The faults that the test injected, in the order of their starts.
+    pub faults: Vec<Fault>,
+    /// The updates that are recorded as failed with an error that leaves their outcome open, such as a timeout: the moment of
+    /// each answer in rising order, and the error.
+    pub indefinite_errors: Vec<(u32, String)>,
+}
+
+/// A fault that the test injected.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Fault {
+    /// Its kind in the file's words, such as `partition` or `kill`.
+    pub name: String,
+    /// The nodes or the selection that its records name, such as `n1` or `majority`.
+    pub targets: Vec<String>,
+    /// Its first record.
+    pub start: FaultRecord,
+    /// Its last record; `None` if it is never repaired.
+    pub end: Option<FaultRecord>,
+}
+
+impl Fault {
+    /// Whether it is active at some point between two moments.
+    pub fn overlaps(&self, first: u32, last: u32) -> bool {
+        self.start.next_moment <= last && self.end.is_none_or(|end| first < end.next_moment)
+    }
+}
+
+/// The place of a fault's record in its history.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FaultRecord {
+    /// The number of moments that precede it.
+    pub next_moment: u32,
+    /// Its line in the file.
+    pub line: u32,
+    /// On the scale of [`Labels::times_ns`].
+    pub time_ns: Option<u64>,
 }

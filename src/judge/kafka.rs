@@ -31,8 +31,7 @@ pub fn kafka(history: &History) -> Assessment {
         }
         polled += log.polled.len();
         unpolled += log.unpolled().count();
-        let seems_lost = lacks_answers && log.check_losses().is_err();
-        unseen += log.unpolled().filter(|(send, _)| seems_lost || Some(send.operation.returned) < last_final_poll).count();
+        unseen += log.unpolled().filter(|(send, _)| lacks_answers || Some(send.operation.returned) < last_final_poll).count();
     }
     match (polled, unpolled) {
         (0, _) => Assessment::unknown(MODEL, &notes::NOTHING_POLLED),

@@ -29,6 +29,7 @@ mod machine;
 mod monitor;
 #[doc(hidden)]
 pub mod notes;
+mod origins;
 mod transactions;
 mod weak;
 
@@ -36,7 +37,7 @@ mod weak;
 pub use assessment::{Assessment, Statement, obstacle};
 #[doc(hidden)]
 pub use eventual::{Convergence, converges};
-pub use history::{Batch, Call, DataType, History, Labels, Operation, Outcome, Value};
+pub use history::{Batch, Call, DataType, Fault, FaultRecord, History, Labels, Operation, Outcome, Value};
 pub use isolation::Isolation;
 #[doc(hidden)]
 pub use isolation::{by_weak_level, isolated};

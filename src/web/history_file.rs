@@ -9,12 +9,12 @@ use super::panic;
 use netsplit_base::json::SAFE_INTEGER_MAX;
 use netsplit_drawing::layout::Naming;
 use netsplit_drawing::svg::to_svg;
-use netsplit_import::histories::{Limits, Options, Reader, looks_like_history};
+use netsplit_import::histories::{Annotations, Limits, Options, Reader, looks_like_history};
 use netsplit_import::traces::Finding;
 use netsplit_judge::{Budget, DataType, History, Isolation, Labels, Model};
 use netsplit_lab::call_rows::HistoryContents;
 use netsplit_toolkit::given::Answers;
-use netsplit_view::history::{HistoryView, Judged};
+use netsplit_view::history::{Check, HistoryView, Judged};
 use netsplit_view::problem::Problem;
 use netsplit_view::trace_report::FindingRow;
 use netsplit_words::Lang;
@@ -34,29 +34,18 @@ pub struct HistoryFile {
 enum State {
     Reading(Box<Reader>),
     Unusable(Finding),
-    /// The numbers are the indexes of the final reads.
-    Read(History, Labels, Vec<u32>),
-    Judged(Box<Judged>, Vec<u32>),
+    Read(History, Box<Labels>, Annotations),
+    Judged(Box<Judged>, Annotations),
     #[default]
     Freed,
 }
 
-/// The check that a model's name selects.
-#[derive(Clone, Copy)]
-enum Check {
-    Model(Model),
-    Eventual,
-    Isolation(Isolation),
-    Kafka,
-}
-
-impl Check {
-    fn by_name() -> Vec<(&'static str, Check)> {
-        let models = Model::ALL.map(|model| (model.name(), Check::Model(model)));
-        let levels = Isolation::names().filter(|name| models.iter().all(|(model, _)| model != name));
-        let levels = levels.filter_map(|name| Some((name, Check::Isolation(Isolation::parse(name).ok()?))));
-        models.into_iter().chain([("eventual", Check::Eventual), ("kafka", Check::Kafka)]).chain(levels).collect()
-    }
+/// The check that each model's name selects.
+fn checks() -> Vec<(&'static str, Check)> {
+    let models = Model::ALL.map(|model| (model.name(), Check::Model(model)));
+    let levels = Isolation::names().filter(|name| models.iter().all(|(model, _)| model != name));
+    let levels = levels.filter_map(|name| Some((name, Check::Isolation(Isolation::parse(name).ok()?))));
+    models.into_iter().chain([("eventual", Check::Eventual), ("kafka", Check::Kafka)]).chain(levels).collect()
 }
 
 /// The error for a call at the wrong step.
@@ -99,7 +88,7 @@ impl HistoryFile {
     pub fn finish(&self) -> JsValue {
         answer(self.with(|state, read| {
             let loaded = match std::mem::take(state) {
-                State::Reading(reader) => reader.finish_with_final_reads(),
+                State::Reading(reader) => reader.finish(),
                 State::Unusable(finding) => Err(finding),
                 other => {
                     *state = other;
@@ -107,9 +96,9 @@ impl HistoryFile {
                 }
             };
             let (data_type, findings) = match loaded {
-                Ok((loaded, final_reads)) => {
+                Ok(loaded) => {
                     let data_type = loaded.type_name();
-                    *state = State::Read(loaded.history, loaded.labels, final_reads);
+                    *state = State::Read(loaded.history, Box::new(loaded.labels), loaded.annotations);
                     (Some(data_type), loaded.notices)
                 }
                 Err(finding) => {
@@ -132,27 +121,20 @@ impl HistoryFile {
     ) -> JsValue {
         answer(self.with(|state, read| {
             let name = read.property(&options, "model", "options")?;
-            let check = if is_absent(&name) { None } else { Some(read.choice(&name, "options.model", &Check::by_name())?) };
+            let check = if is_absent(&name) { Check::Promised } else { read.choice(&name, "options.model", &checks())? };
             let steps = read.property(&options, "steps", "options")?;
             let steps = read.whole_or(&steps, "options.steps", SAFE_INTEGER_MAX, Budget::default().steps)?;
-            let ((history, labels), final_reads) = match std::mem::take(state) {
-                State::Read(history, labels, final_reads) => ((history, labels), final_reads),
-                State::Judged(judged, final_reads) => (judged.into_parts(), final_reads),
+            let ((history, labels), annotations) = match std::mem::take(state) {
+                State::Read(history, labels, annotations) => ((history, *labels), annotations),
+                State::Judged(judged, annotations) => (judged.into_parts(), annotations),
                 other => {
                     *state = other;
                     return Err(out_of_turn(read));
                 }
             };
-            let budget = Budget { steps };
-            let judged = match check {
-                Some(Check::Model(model)) => Judged::by_model(history, labels, &final_reads, model, budget),
-                Some(Check::Eventual) => Judged::eventual(history, labels, &final_reads, budget),
-                Some(Check::Isolation(levels)) => Judged::isolated(history, labels, levels, budget),
-                Some(Check::Kafka) => Judged::kafka(history, labels),
-                None => Judged::by_default(history, labels, &final_reads, budget),
-            };
+            let judged = Judged::of(history, labels, &annotations, check, Budget { steps });
             let report = row(&judged.report(read.lang));
-            *state = State::Judged(Box::new(judged), final_reads);
+            *state = State::Judged(Box::new(judged), annotations);
             Ok(report)
         }))
     }

@@ -1006,6 +1006,18 @@ export interface HistoryContents {
   findings: Array<FindingRow>;
 }
 
+/** A fault that a history's nemesis injected. */
+export interface HistoryFault {
+  /** Its kind in the file's words, such as `partition`. */
+  name: string;
+  /** The line of its start. */
+  line: number;
+  /** The line of its end, unless it is never repaired. */
+  end_line: number | null;
+  /** Kind, targets, times and lines, on one line. */
+  text: string;
+}
+
 /** An operation of a history. */
 export interface HistoryOperation {
   /** Its place in the order of calls, from 0. */
@@ -1032,6 +1044,8 @@ export interface HistoryPage {
   shown: Array<HistoryOperation>;
   /** Left, top, width and height of each one's bar. */
   boxes: Array<[number, number, number, number]>;
+  /** The visible faults of a file; at most 20 of each kind. */
+  faults: Array<HistoryFault>;
   /** While the answers are hidden: `Is this history linearizable?` */
   question: string | null;
 }
@@ -1060,6 +1074,8 @@ export interface HistoryReport {
   exhausted: boolean;
   /** Likely causes of a violation that lie in the test or its record. */
   causes: Array<FindingRow>;
+  /** The faults of a file that overlap the evidence and its sources; at most the last 20. */
+  faults: Array<HistoryFault>;
 }
 
 /** An event, a message in flight or an armed item: (place, n). Ordered by place, then n: the order in which simultaneous items run. As text it names nodes by number: `n0#12` (at a node), `n0>n1#3` (on a link), `n0.timer#1`, `n3.work.1#0` (the other part of a client's workload), `plan#0`. Formats for people (JSON, the page) write that text; packed ones write the 64 bits. */

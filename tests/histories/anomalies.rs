@@ -24,7 +24,8 @@ fn each_level_forbids_its_own_anomalies() {
     for (history, statuses, says) in [
         ("a txn [[:w x 1]] | b txn [[:r x nil] [:r x 1] [:r x nil]]", neither, "No transaction"),
         ("a txn [[:r x nil] [:w x 1]] | b txn [[:r x nil] [:w x 2]]", neither, "No transaction"),
-        ("a txn [[:w x 1]] ? | b txn [[:r x 1] [:r y 0]]", neither, "No transaction"),
+        ("a txn [[:w x 1]] ? | b txn [[:r x 1] [:r y nil]]", neither, "No transaction"),
+        ("a txn [[:w x 1]] ? | b txn [[:r x 1] [:r y 0]]", both, "no client wrote"),
         ("a txn [[:w x 1]] ! | b txn [[:r x 1]]", committed, "B read 1 in key x from a transaction that failed"),
         ("a txn [[:w x 1] [:w x 2]] | b txn [[:r x 1]]", committed, "went on to write 2"),
         ("a txn [[:w x 1] [:r y 1]] | b txn [[:w y 1] [:r x 1]]", committed, "G1c"),

@@ -31,6 +31,8 @@ fn the_exit_status_is_the_verdict() {
         ("--consistency-models read-committed,strict-serializable write-skew.edn", "", 1, "not strictly serializable"),
         ("--consistency-models read-comitted write-skew.edn", "", 2, "did you mean `read-committed`?"),
         ("--model causal --consistency-models serializable write-skew.edn", "", 2, "already chooses"),
+        ("partition.edn", "", 1, "  fault: partition (majority), 1.500 s to 4.200 s, lines 4 to 13"),
+        ("--json partition.edn", "", 1, r#""faults":[{"name":"partition","line":4,"end_line":13,"#),
         ("lost-message.edn", "", 1, "poll orders: [1@10 3@14]"),
         ("--model linearizable lost-message.edn", "", 3, "Only the model kafka"),
         ("--model kafka write-skew.edn", "", 3, "only sends and polls"),
@@ -98,8 +100,9 @@ fn only_a_recorded_end_of_a_log_proves_a_loss() {
     let rewind = edn("assign", "[7] :seek-to-beginning? true", "ok", "[7] :seek-to-beginning? true");
     let start = [send(0), send(1), send(2), poll("{7 [[0 0]]}"), rewind].concat();
     for (polls, status, says) in [
-        (vec![poll("")], 0, "history.txt"),
-        (vec![poll("{}"), poll("nil")], 0, "history.txt"),
+        (vec![poll("")], 3, "history.txt"),
+        (vec![poll("{}"), poll("nil")], 3, "history.txt"),
+        (vec![poll("{7 [[0 0] [1 1] [2 2]]}"), poll("")], 0, "history.txt"),
         (vec![edn("assign", "[7] :seek-to-beginning? true", "info", "[7]")], 3, "No poll returned 2 of"),
         (vec![poll("{}")], 1, "Message 1 is lost"),
         (vec![poll("{}"), poll("{7 [[0 0] [1 1] [2 2]]}")], 0, "Each offset"),

@@ -52,7 +52,7 @@ fn an_endless_file_is_refused_while_it_streams() {
         ("", log("write 1"), "history-operations"),
         ("", log(&format!("read nil > [{}]", "1 ".repeat(10_000))), "history-values"),
         ("", "x".repeat(1 << 16), "history-long"),
-        ("{:value ", "[".into(), "history-deep"),
+        ("{:value ", "[[".into(), "history-deep"),
         ("{:value ", "#_".into(), "history-deep"),
         ("{:value ", "#tag ".into(), "history-deep"),
     ] {

@@ -19,7 +19,7 @@ fn a_broadcast_is_an_addition_to_a_set() {
 }
 
 #[test]
-fn only_the_final_reads_count() {
+fn only_the_final_reads_must_be_complete() {
     for (operations, status, says) in [
         ("0 add 2 | 1 add 5 | 0 read nil > 2 | 0 read nil > 7 . | 1 read nil > 7 .", "passes", "The 2 final reads agree"),
         ("0 add 2 | 1 add 5 | 0 read nil > 7 . | 1 read nil > 5 .", "violated", "read 5, although 2 additions that total 7"),

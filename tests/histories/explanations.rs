@@ -110,7 +110,8 @@ fn a_likely_cause_is_named_and_no_other() {
 fn client_names_that_differ_only_in_spelling_are_pointed_out() {
     let notices = |one: &str, other: &str| {
         let history = script("A write 1 | B read nil").replace('A', one).replace('B', other);
-        read(history).unwrap().notices.iter().map(|notice| (notice.code, notice.line)).collect::<Vec<_>>()
+        let guesses = read(history).unwrap().annotations.guesses;
+        guesses.iter().map(|guess| (guess.finding.code, guess.finding.line)).collect::<Vec<_>>()
     };
     for (one, other) in [(r#""ann""#, r#""Ann""#), (r#""ann""#, r#""ann ""#), (r#""c 1""#, "c1"), ("1", r#""1""#)] {
         assert_eq!(notices(one, other), [("history-clients-alike", 3)], "{one} {other}");

@@ -12,7 +12,9 @@ fn passes(options: Options, text: &str) -> bool {
 }
 
 fn notices(text: &str) -> Vec<(&'static str, u32)> {
-    read(text).unwrap().notices.iter().map(|notice| (notice.code, notice.line)).collect()
+    let loaded = read(text).unwrap();
+    let guesses = loaded.annotations.guesses.iter().map(|guess| &guess.finding);
+    loaded.notices.iter().chain(guesses).map(|notice| (notice.code, notice.line)).collect()
 }
 
 #[test]

@@ -5,15 +5,20 @@ mod command;
 mod errors;
 mod eventual;
 mod explanations;
+mod failures;
+mod faults;
 mod formats;
+mod guesses;
+mod inventions;
 mod meaning;
+mod packed;
 mod transactions;
 
 use netsplit::import::histories::{Loaded, Options, Reader};
 use netsplit::import::traces::Finding;
 use netsplit::judge::{Budget, Model};
 use netsplit::view::findings;
-use netsplit::view::history::{Judged, Report};
+use netsplit::view::history::{Check, Judged, Report};
 use netsplit::words::Lang;
 
 /// Reads a file at once and byte by byte, and checks what every result must satisfy.
@@ -23,7 +28,8 @@ fn read_with(options: Options, bytes: impl AsRef<[u8]>) -> Result<Loaded, Findin
     let whole = Reader::read(options, bytes);
     let pieces = bytes.chunks(1).try_for_each(|piece| reader.push(piece)).and_then(|()| reader.finish());
     assert_eq!(pieces, whole, "{}", String::from_utf8_lossy(bytes));
-    for finding in whole.as_ref().map_or_else(std::slice::from_ref, |loaded| &loaded.notices) {
+    let guesses = whole.iter().flat_map(|loaded| &loaded.annotations.guesses).map(|guess| &guess.finding);
+    for finding in whole.as_ref().map_or_else(std::slice::from_ref, |loaded| &loaded.notices).iter().chain(guesses) {
         let (message, hint) = findings::finding(Lang::En, finding);
         assert!(!message.is_empty() && !hint.is_empty() && !message.contains(char::is_control), "{finding:?}");
     }
@@ -52,14 +58,13 @@ fn script(operations: &str) -> String {
 
 /// The report on a history under a model, or without one under eventual consistency.
 fn report(history: &str, model: Option<Model>) -> Report {
-    let mut reader = Reader::new(Options::default());
-    reader.push(history.as_bytes()).unwrap();
-    let (Loaded { history, labels, .. }, finals) = reader.finish_with_final_reads().unwrap();
-    let judged = match model {
-        Some(model) => Judged::by_model(history, labels, &finals, model, Budget::default()),
-        None => Judged::eventual(history, labels, &finals, Budget::default()),
-    };
-    judged.report(Lang::En)
+    judged(history, model.map_or(Check::Eventual, Check::Model)).report(Lang::En)
+}
+
+#[track_caller]
+fn judged(text: &str, check: Check) -> Judged {
+    let Loaded { history, labels, annotations, .. } = Reader::read(Options::default(), text.as_bytes()).expect(text);
+    Judged::of(history, labels, &annotations, check, Budget::default())
 }
 
 /// The log of one client, from `write 1 | read nil > 1`. Without `>`, the answer repeats the call's value.

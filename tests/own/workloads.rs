@@ -241,6 +241,35 @@ fn a_counter_counts_each_request_once() {
 }
 
 #[test]
+fn an_early_read_must_not_invent_what_the_final_reads_lack() {
+    let add_then_read = |workload| {
+        let mut plan = plan(workload, 1, 1);
+        for (at_us, verb, args) in [(SECOND, "add", vec![5]), (1_050 * MS, "add", vec![7]), (1_100 * MS, "read", vec![])] {
+            let operation = Operation { verb: verb.into(), key: "x".into(), args, target: None };
+            plan.workload.operations.push(PlannedOperation { at_us, client: NodeId(1), operation });
+        }
+        plan
+    };
+    // The first read after both additions gets `early`, and later ones get `last`.
+    let answer = |early: Value, last: Value| {
+        serve(move |(adds, reads): &mut (u8, u8), body, _| {
+            if body["type"] != "read" {
+                *adds += 1;
+                return if body["element"] == 7 { error(11) } else { json!({}) };
+            }
+            *reads += u8::from(*adds == 2);
+            json!({"value": match *reads { 0 if last.is_array() => json!([]), 0 => json!(0), 1 => early.clone(), _ => last.clone() }})
+        });
+    };
+    answer(json!(7), json!(12));
+    passes(&add_then_read("g-counter"));
+    answer(json!(6), json!(12));
+    fails(&add_then_read("g-counter"), "It returned 6, which no combination");
+    answer(json!([5, 7]), json!([5]));
+    fails(&add_then_read("g-set"), "refused value 7");
+}
+
+#[test]
 fn a_register_must_be_linearizable() {
     serve(|value: &mut Value, body, _| {
         if body["type"] == "cas" && body["from"] != *value {

@@ -14,7 +14,7 @@ use netsplit::judge::{Budget, DataType, Isolation};
 use netsplit::scenario::diagnostic::did_you_mean;
 use netsplit::scenario::{Diagnostic, Location};
 use netsplit::view::findings;
-use netsplit::view::history::{Judged, Report};
+use netsplit::view::history::{Check, Judged, Report};
 use netsplit::view::trace_report::FindingRow;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -40,7 +40,7 @@ pub(super) struct Arguments {
     /// Read written pairs as a key and a value, with any model
     #[arg(long)]
     keyed: bool,
-    /// Order calls and answers by their times instead of their lines
+    /// Order calls and answers by their times. Otherwise the verdict is unknown if lines and times give different ones
     #[arg(long)]
     by_time: bool,
     /// Steps of search after which the verdict is unknown; accepts k, M and G, as in 20G
@@ -56,7 +56,7 @@ pub(super) struct Arguments {
     lang: Language,
     #[command(flatten)]
     raft: super::check_raft::Patterns,
-    /// History as Jepsen's EDN, Jepsen's log or JSON Lines, or - for standard input
+    /// History as Jepsen's EDN, Jepsen's log or JSON Lines, plain or in gzip, or - for standard input
     #[arg(required_unless_present = "svg")]
     file: Option<PathBuf>,
     /// Further logs, with --model raft
@@ -74,8 +74,8 @@ enum Model {
 
 /// The content of a file.
 enum Content {
-    /// With the indexes of its final reads, and the isolation levels of the test that saved it.
-    History(Box<Loaded>, Vec<u32>, Option<Isolation>),
+    /// With the isolation levels of the test that saved it.
+    History(Box<Loaded>, Option<Isolation>),
     Replies(Workload, Vec<u8>),
 }
 
@@ -109,7 +109,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     }
     arguments.check_outputs()?;
     let (judged, summary) = match arguments.read()? {
-        Content::History(loaded, final_reads, levels) => arguments.judge(*loaded, &final_reads, levels),
+        Content::History(loaded, levels) => arguments.judge(*loaded, levels),
         Content::Replies(workload, bytes) => return arguments.judge_replies(workload, &bytes, out),
     };
     summary.notices.iter().for_each(|notice| warn(format_args!("notice: {notice}")));
@@ -175,17 +175,18 @@ impl Arguments {
         replies::run(workload, &file, &String::from_utf8_lossy(bytes), self.json, self.lang.lang, out)
     }
 
-    fn judge(&self, loaded: Loaded, final_reads: &[u32], tested_levels: Option<Isolation>) -> (Judged, Summary) {
+    fn judge(&self, loaded: Loaded, tested_levels: Option<Isolation>) -> (Judged, Summary) {
         let data_type = loaded.type_name();
-        let Loaded { history, labels, notices, .. } = loaded;
+        let Loaded { history, labels, notices, annotations, .. } = loaded;
         let (clients, keys, budget) = (labels.clients.len(), labels.keys.len().max(1), Budget { steps: self.budget });
-        let judged = match self.consistency_models.map(Model::Isolation).or(self.model).or(tested_levels.map(Model::Isolation)) {
-            Some(Model::History(question)) => Judged::by_model(history, labels, final_reads, question.model, budget),
-            Some(Model::Eventual(_)) => Judged::eventual(history, labels, final_reads, budget),
-            Some(Model::Isolation(levels)) => Judged::isolated(history, labels, levels, budget),
-            Some(Model::Kafka) => Judged::kafka(history, labels),
-            _ => Judged::by_default(history, labels, final_reads, budget),
+        let check = match self.consistency_models.map(Model::Isolation).or(self.model).or(tested_levels.map(Model::Isolation)) {
+            Some(Model::History(question)) => Check::Model(question.model),
+            Some(Model::Eventual(_)) => Check::Eventual,
+            Some(Model::Isolation(levels)) => Check::Isolation(levels),
+            Some(Model::Kafka) => Check::Kafka,
+            _ => Check::Promised,
         };
+        let judged = Judged::of(history, labels, &annotations, check, budget);
         let report = judged.report(self.lang.lang);
         let causes = report.causes.iter().map(|cause| self.located(cause.clone()));
         let notices = notices.iter().map(|notice| self.diagnostic(notice)).chain(causes).collect();
@@ -214,8 +215,8 @@ impl Arguments {
         if let Some(workload) = workload.flatten() {
             return Ok(Content::Replies(workload, replies));
         }
-        let (loaded, final_reads) = reader.finish_with_final_reads().map_err(|finding| self.diagnostic(&finding))?;
-        Ok(Content::History(Box::new(loaded), final_reads, levels.flatten()))
+        let loaded = reader.finish().map_err(|finding| self.diagnostic(&finding))?;
+        Ok(Content::History(Box::new(loaded), levels.flatten()))
     }
 
     fn diagnostic(&self, finding: &Finding) -> Diagnostic {
@@ -237,6 +238,7 @@ impl Arguments {
         lines.push(report.sentence.clone());
         lines.extend(report.sources.iter().chain(&report.evidence).map(|row| format!("  {}", row.text)));
         lines.extend((report.unlisted > 0).then(|| count("unlisted", report.unlisted)));
+        lines.extend(report.faults.iter().map(|fault| format!("  {}", fault.text)));
         lines.extend((!report.minimal).then(|| text("not-minimal", &[])));
         lines.extend(report.exhausted.then(|| text("exhausted", &[("steps", &self.budget.to_string())])));
         lines.iter().try_for_each(|line| writeln!(out, "{}", one_line(line)))

@@ -1,9 +1,13 @@
-//! Reads files and standard input (`-`), and refuses those that would not fit in memory.
+//! Reads files and standard input (`-`), unpacks gzip, and refuses what is no text or would not fit in memory.
 
 use super::memory::{self, Gauge, size};
 use super::output::one_line;
+use flate2::read::MultiGzDecoder;
+use netsplit::import::binary::{GZIP, check_text};
 use netsplit::import::text::{BYTES_MAX, Decoder};
 use netsplit::scenario::Diagnostic;
+use netsplit::view::findings;
+use netsplit::words::Lang;
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
@@ -93,11 +97,19 @@ pub(super) fn stream(path: &Path, kind: Kind, mut take: impl FnMut(&[u8]) -> Res
     if is_dash(path) && STDIN_READ.swap(true, Relaxed) {
         return Err(Diagnostic::at(name, "standard input can be read only once", "give the other input as a file"));
     }
-    let unreadable = |error: io::Error| Diagnostic::at(&name, error.to_string(), "check that the file exists and is readable");
-    let (mut source, length) = open(path).map_err(unreadable)?;
+    let failure = |error: io::Error| Diagnostic::at(&name, error.to_string(), "check that the file exists and is readable");
+    let Source { mut bytes, length, is_gzip } = open(path).map_err(failure)?;
+    let damaged = |error| Diagnostic::at(&name, format!("the gzip file is damaged or cut off: {error}"), "copy the file again");
+    let unreadable = |error| if is_gzip { damaged(error) } else { failure(error) };
     let (room, mut gauge) = (UNCLAIMED.load(Relaxed), Gauge::new());
     let (mut piece, mut seen, mut cost) = (Vec::new(), 0, 0);
-    while source.by_ref().take(PIECE).read_to_end(&mut piece).map_err(unreadable)? > 0 {
+    while bytes.by_ref().take(PIECE).read_to_end(&mut piece).map_err(unreadable)? > 0 {
+        if seen == 0
+            && let Err(finding) = check_text(&piece)
+        {
+            let (message, hint) = findings::finding(Lang::En, &finding);
+            return Err(Diagnostic::at(&name, message, hint));
+        }
         let earlier = seen;
         seen += piece.len() as u64;
         cost += kind.cost(&piece);
@@ -117,14 +129,28 @@ pub(super) fn stream(path: &Path, kind: Kind, mut take: impl FnMut(&[u8]) -> Res
     Ok(())
 }
 
-/// The source and its length in bytes, which is 0 for a pipe.
-fn open(path: &Path) -> io::Result<(Box<dyn Read>, u64)> {
-    if is_dash(path) {
-        return Ok((Box::new(io::stdin().lock()), 0));
-    }
-    let file = File::open(path)?;
-    let length = file.metadata()?.len();
-    Ok((Box::new(file), length))
+/// The content of a file, unpacked.
+pub(super) struct Source {
+    pub(super) bytes: Box<dyn Read>,
+    /// The length of the file in bytes, which is 0 for a pipe.
+    length: u64,
+    is_gzip: bool,
+}
+
+pub(super) fn open(path: &Path) -> io::Result<Source> {
+    let (mut raw, length): (Box<dyn Read>, u64) = if is_dash(path) {
+        (Box::new(io::stdin().lock()), 0)
+    } else {
+        let file = File::open(path)?;
+        let length = file.metadata()?.len();
+        (Box::new(file), length)
+    };
+    let mut start = Vec::new();
+    raw.by_ref().take(GZIP.len() as u64).read_to_end(&mut start)?;
+    let is_gzip = start == GZIP;
+    let whole = io::Cursor::new(start).chain(raw);
+    let bytes: Box<dyn Read> = if is_gzip { Box::new(MultiGzDecoder::new(whole)) } else { Box::new(whole) };
+    Ok(Source { bytes, length, is_gzip })
 }
 
 /// Does work that may outgrow the estimate for its input. The work must stop when its argument returns true.

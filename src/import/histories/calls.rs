@@ -5,7 +5,7 @@ use super::moments::Moments;
 use super::number::whole_number;
 use super::pairing::{Draft, Entry, Names};
 use super::terms::{Term, Terms};
-use super::{Finding, Loaded, Notices, Options, shape, syntax, transactions};
+use super::{Alternative, Annotations, Finding, Loaded, Notices, Options, shape, syntax, transactions};
 use netsplit_judge::DataType::{self, Counter, Lock, Queue, Register, Set};
 use netsplit_judge::{Call, History, Labels, Operation, Outcome, Value};
 use std::sync::Arc;
@@ -34,8 +34,7 @@ impl Content {
     }
 }
 
-/// The history, and the indexes of the reads that are marked as final.
-pub(super) fn translate(mut draft: Draft, options: &Options) -> Result<(Loaded, Vec<u32>), Finding> {
+pub(super) fn translate(mut draft: Draft, options: &Options) -> Result<Loaded, Finding> {
     shape::skip_extensions(&mut draft);
     let has_transactions = transactions::split(&mut draft)?;
     let keyed = shape::find_keys(&mut draft, options)?;
@@ -69,10 +68,12 @@ pub(super) fn translate(mut draft: Draft, options: &Options) -> Result<(Loaded, 
     if translator.operations.len() > count {
         translator.separate_dequeues();
     }
-    let Translator { terms, moments: Moments { lines, times_ns, .. }, notices, operations, .. } = translator;
+    let Translator { terms, moments, mut notices, operations, .. } = translator;
     let operations = if has_transactions { transactions::join(operations, &mut final_reads) } else { operations };
-    let labels = Labels { clients: clients.labels, keys: keys.labels, texts: terms.into_labels(), times_ns, lines };
-    Ok((Loaded { history: History { operations, initial }, labels, data_type, notices: notices.0 }, final_reads))
+    let labels =
+        Labels { clients: clients.labels, keys: keys.labels, texts: terms.into_labels(), ..moments.finish(&mut notices.guesses) };
+    let annotations = Annotations { final_reads, guesses: notices.guesses };
+    Ok(Loaded { history: History { operations, initial }, labels, data_type, notices: notices.remarks, annotations })
 }
 
 struct Translator {
@@ -102,7 +103,7 @@ impl Translator {
         } else if function == Drain {
             let taken = self.elements(entry.answer)?;
             if !taken.is_empty() && returned != invoked + 1 {
-                self.notices.add("history-drain-overlaps", self.moments.line(returned));
+                self.notices.guess("history-drain-overlaps", self.moments.line(returned), Alternative::Drains);
             }
             self.operations.extend(taken.iter().map(|value| operation(Call::Dequeue(*value))));
         }
@@ -120,7 +121,21 @@ impl Translator {
             (Acquire | Release | Enqueue, Some("false")) => entry.outcome = Outcome::Fail,
             // The client chose the value after the call was logged.
             (Write | Append | Add | Broadcast | Enqueue | Cas, _) if entry.argument == Term::NIL => entry.argument = entry.answer,
+            _ if self.reveals_content(entry) => {
+                self.notices.guess("history-answer-unchecked", self.moments.line(entry.returned), Alternative::Unchecked);
+            }
             _ => self.notices.add("history-answer-ignored", self.moments.line(entry.returned)),
+        }
+    }
+
+    /// Whether an update's response says something about the content, as a counter's new value does. A token or a version does not.
+    fn reveals_content(&self, entry: &Entry) -> bool {
+        match entry.function {
+            _ if self.terms.boolean(entry.answer) == Some(false) => true,
+            Add | Increment | Decrement if self.data_type == Counter => entry.answer.number().is_some(),
+            Append if self.content == Content::String => self.terms.text(entry.answer).is_some(),
+            Append | Add | Broadcast | Remove => self.terms.elements(entry.answer).is_some(),
+            _ => false,
         }
     }
 
@@ -175,7 +190,6 @@ impl Translator {
             [(u64::from(*invoked), invoked), (u64::from(end), returned)]
         });
         self.moments.renumber(ranked.collect());
-        self.moments.make_monotonic();
     }
 
     fn initial(&mut self, text: &str) -> Result<Vec<Value>, Finding> {

@@ -5,7 +5,7 @@
 use super::function::Function::{self, Assign, Bookkeeping, Crash, Dequeue, Send, Subscribe, Transaction};
 use super::pairing::{Draft, Entry};
 use super::terms::{ENTRY_BYTES, Term, Terms};
-use super::{Finding, Loaded, Options};
+use super::{Annotations, Finding, Loaded, Options};
 use netsplit_judge::{Batch, Call, DataType, History, Labels, Operation, Outcome, Value};
 use rustc_hash::FxHashMap;
 use std::sync::Arc;
@@ -49,8 +49,10 @@ pub(super) fn translate(
         }
     }
     let (keys, texts) = (translator.keys, translator.terms.into_labels());
-    let labels = Labels { clients: clients.labels, keys, texts, times_ns: moments.times_ns, lines: moments.lines };
-    Ok(Loaded { history: History { operations, initial: Vec::new() }, labels, data_type: DataType::Queue, notices: notices.0 })
+    let labels = Labels { clients: clients.labels, keys, texts, ..moments.finish(&mut notices.guesses) };
+    let (history, annotations) =
+        (History { operations, initial: Vec::new() }, Annotations { final_reads: Vec::new(), guesses: notices.guesses });
+    Ok(Loaded { history, labels, data_type: DataType::Queue, notices: notices.remarks, annotations })
 }
 
 /// For each entry, whether its client polls no more before its keys change.

@@ -3,12 +3,15 @@
 //! `scan` finds the records in the stream, with `syntax` and `record`. `pairing` joins calls and answers, and keeps their values
 //! in `terms`. At the end, `shape` infers the data type and the keys, and `calls` translates each operation for the judge.
 //! `transactions` lets the steps of a transaction pass through those two as single operations. `kafka` replaces all three
-//! for sends and polls.
+//! for sends and polls. `faults` reads the records of the nemesis.
 //!
-//! A verdict on part of a file would mislead, so reading stops at the first error. Each assumption becomes a notice.
+//! A verdict on part of a file would mislead, so reading stops at the first error. An assumption that could decide a verdict
+//! becomes a [`Guess`], and any other a notice.
 
 mod calls;
+mod faults;
 mod function;
+mod guess;
 mod kafka;
 mod moments;
 mod number;
@@ -21,6 +24,7 @@ mod syntax;
 mod terms;
 mod transactions;
 
+pub use guess::{Alternative, Guess};
 pub use question::Question;
 
 use super::text::Decoder;
@@ -87,6 +91,17 @@ pub struct Loaded {
     pub data_type: DataType,
     /// Notices about assumptions and skipped input; only the first of each code.
     pub notices: Vec<Finding>,
+    /// What a verdict must consider beside the operations.
+    pub annotations: Annotations,
+}
+
+/// What a file says, or leaves open, beside its operations.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Annotations {
+    /// The indexes of the reads that it marks as final, in rising order.
+    pub final_reads: Vec<u32>,
+    /// Only the first of each code.
+    pub guesses: Vec<Guess>,
 }
 
 impl Loaded {
@@ -133,25 +148,21 @@ impl Reader {
         for piece in bytes.chunks(PIECE) {
             self.status.clone()?;
             self.decoder.push(piece);
-            self.status = self.scanner.push(&self.decoder.take(), false, &mut self.pairing);
+            if self.decoder.has_sample() {
+                self.status =
+                    self.decoder.check_text().and_then(|()| self.scanner.push(&self.decoder.take(), false, &mut self.pairing));
+            }
         }
         self.status.clone()
     }
 
     /// Ends the input and returns the history.
-    pub fn finish(self) -> Result<Loaded, Finding> {
-        self.finish_with_final_reads().map(|(loaded, _)| loaded)
-    }
-
-    /// Like [`Reader::finish`], with the indexes of the reads that the file marks as final, in rising order.
-    pub fn finish_with_final_reads(mut self) -> Result<(Loaded, Vec<u32>), Finding> {
+    pub fn finish(mut self) -> Result<Loaded, Finding> {
         self.status?;
+        self.decoder.check_text()?;
         self.scanner.push(self.decoder.finish().0.as_str(), true, &mut self.pairing)?;
         let draft = self.pairing.finish()?;
-        if kafka::is_kafka(&draft) {
-            return Ok((kafka::translate(draft, &self.options)?, Vec::new()));
-        }
-        calls::translate(draft, &self.options)
+        if kafka::is_kafka(&draft) { kafka::translate(draft, &self.options) } else { calls::translate(draft, &self.options) }
     }
 }
 
@@ -164,14 +175,23 @@ pub fn looks_like_history(start: &[u8]) -> bool {
     scan::looks_like_history(&text) && text.find('{').and_then(|at| spans::Layout::of(&text[at..])).is_none()
 }
 
-/// The first notice of each code.
+/// The first notice and the first guess of each code.
 #[derive(Debug, Default)]
-struct Notices(Vec<Finding>);
+struct Notices {
+    remarks: Vec<Finding>,
+    guesses: Vec<Guess>,
+}
 
 impl Notices {
     fn add(&mut self, code: &'static str, line: u32) {
-        if self.0.iter().all(|notice| notice.code != code) {
-            self.0.push(Finding::notice(code, &[]).at(line, 0));
+        if self.remarks.iter().all(|notice| notice.code != code) {
+            self.remarks.push(Finding::notice(code, &[]).at(line, 0));
+        }
+    }
+
+    fn guess(&mut self, code: &'static str, line: u32, alternative: Alternative) {
+        if self.guesses.iter().all(|guess| guess.finding.code != code) {
+            self.guesses.push(Guess { finding: Finding::notice(code, &[]).at(line, 0), alternative });
         }
     }
 }

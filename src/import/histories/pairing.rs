@@ -1,12 +1,15 @@
 //! Pairs each invocation with its response.
 
+use super::faults::NemesisRecord;
 use super::function::Function;
+use super::guess::{Alternative, Guess};
 use super::moments::Moments;
 use super::number::whole_number;
 use super::record::{Field, Mistake, Phase, Record, wrong};
 use super::syntax::Form;
 use super::terms::{ENTRY_BYTES, Term, Terms};
 use super::{Finding, Limits, Notices, Options};
+use crate::finding::shown;
 use netsplit_base::sorted;
 use netsplit_judge::{Operation, Outcome, Value};
 use rustc_hash::FxHashMap;
@@ -53,11 +56,11 @@ impl Names {
         Ok(number)
     }
 
-    /// The numbers of the first two names that differ only in case, spaces or quotes.
-    fn alike(&self) -> Option<[usize; 2]> {
+    /// For each name, the number of the first one that differs from it at most in case, spaces or quotes. Empty if all are numbers.
+    fn first_alike(&self) -> Vec<u32> {
         let mut seen = FxHashMap::default();
-        let mut names = self.labels.iter().enumerate().take_while(|_| self.has_text);
-        names.find_map(|(number, name)| Some([seen.insert(plain(name), number)?, number]))
+        let names = self.labels.iter().zip(0..).take_while(|_| self.has_text);
+        names.map(|(name, number)| *seen.entry(plain(name)).or_insert(number)).collect()
     }
 }
 
@@ -96,14 +99,18 @@ impl Pairing {
         self.draft.notices.add(code, line);
     }
 
+    pub(super) fn unchecked(&mut self, code: &'static str, line: u32) {
+        self.draft.notices.guess(code, line, Alternative::Unchecked);
+    }
+
     pub(super) fn add(&mut self, record: &mut Record<'_>, line: u32) -> Result<(), Mistake> {
         if record.is_metadata() {
             self.skip(line);
             return Ok(());
         }
         let process = record.require(Field::Process, "process")?;
-        if process.name().trim_start_matches(':').eq_ignore_ascii_case("nemesis") {
-            return Ok(());
+        if record.is_nemesis() {
+            return self.add_nemesis(record, line);
         }
         let phase = record.phase()?;
         if self.draft.entries.is_empty() && phase != Some(Phase::Invoke) && record.get(Field::Start).is_some() {
@@ -121,7 +128,7 @@ impl Pairing {
                 if record.shift_key() {
                     self.notice("history-key-column", line);
                 }
-                let moment = self.moment(record, Field::Time, "time", line)?;
+                let moment = self.moment(record, &[Field::Time, Field::Start], "time", line)?;
                 self.open[client as usize] = Some(self.invoke(record, client, moment)?);
                 Ok(())
             }
@@ -134,7 +141,7 @@ impl Pairing {
                 } else if record.get(Field::Extra).is_some() {
                     self.notice("history-extra-column", line);
                 }
-                let moment = self.moment(record, Field::Time, "time", line)?;
+                let moment = self.moment(record, &[Field::Time, Field::End], "time", line)?;
                 self.complete(record, index, outcome, moment)
             }
             // A remark of the test, such as a nemesis with another name.
@@ -146,8 +153,18 @@ impl Pairing {
         }
     }
 
+    fn add_nemesis(&mut self, record: &Record<'_>, line: u32) -> Result<(), Mistake> {
+        let Some(function) = record.given(Field::Function) else { return Ok(()) };
+        let has_failed = matches!(record.phase(), Ok(Some(Phase::Complete(Outcome::Fail))));
+        let place = self.draft.moments.place(line, record.stamp(&[Field::Time, Field::Start]).time);
+        let added = NemesisRecord::new(function.name().trim_start_matches(':'), record.value_text(), has_failed, place);
+        self.draft.terms.charge(added.bytes()).map_err(|finding| (record.start, finding))?;
+        self.draft.moments.nemesis.push(added);
+        Ok(())
+    }
+
     fn add_whole(&mut self, record: &mut Record<'_>, client: u32, phase: Option<Phase>, line: u32) -> Result<(), Mistake> {
-        let moment = self.moment(record, Field::Start, "call", line)?;
+        let moment = self.moment(record, &[Field::Start], "call", line)?;
         let index = self.invoke(record, client, moment)?;
         let has_end = record.given(Field::End).is_some_and(|end| whole_number(end.name()) != Some(-1));
         let outcome = match phase {
@@ -158,7 +175,7 @@ impl Pairing {
         if outcome == Outcome::Unknown && !has_end {
             return Ok(());
         }
-        let moment = self.moment(record, Field::End, "return", line)?;
+        let moment = self.moment(record, &[Field::End], "return", line)?;
         self.complete(record, index, outcome, moment)
     }
 
@@ -195,9 +212,16 @@ impl Pairing {
         if other_function || (key != Term::NIL && key != entry.key) {
             return Err(self.conflict("history-mismatch", record, index));
         }
-        let times = &self.draft.moments.times_ns;
-        if self.by_time && times[returned as usize] < times[entry.invoked as usize] {
+        if self.by_time && self.draft.moments.time_ns(returned) < self.draft.moments.time_ns(entry.invoked) {
             return Err(self.conflict("history-early-answer", record, index));
+        }
+        if outcome == Outcome::Fail
+            && !matches!(entry.function, Function::Read | Function::Contains)
+            && let Some(error) = record.indefinite_error()
+        {
+            let error = shown(error);
+            self.draft.terms.charge(error.len() + ENTRY_BYTES).map_err(|finding| (record.start, finding))?;
+            self.draft.moments.errors.push((returned, error));
         }
         if outcome == Outcome::Ok && !(entry.function.fetches() && record.found_nothing()) {
             let answer = record.answer(self.whole);
@@ -210,10 +234,10 @@ impl Pairing {
         Ok(())
     }
 
-    fn moment(&mut self, record: &Record<'_>, field: Field, name: &str, line: u32) -> Result<u32, Mistake> {
-        let moment = self.draft.moments.push(line, record.get(field).map(Form::name));
+    fn moment(&mut self, record: &Record<'_>, fields: &[Field], name: &str, line: u32) -> Result<u32, Mistake> {
+        let moment = self.draft.moments.push(line, record.stamp(fields));
         if self.by_time && !self.draft.moments.are_timed() {
-            return Err(wrong("history-time", record.require(field, name)?));
+            return Err(wrong("history-time", record.require(fields[0], name)?));
         }
         Ok(moment)
     }
@@ -240,10 +264,12 @@ impl Pairing {
 
     pub(super) fn finish(mut self) -> Result<Draft, Finding> {
         let Draft { entries, moments, notices, clients, .. } = &mut self.draft;
-        if let Some([one, other]) = clients.alike() {
+        let first_alike = clients.first_alike();
+        if let Some(other) = first_alike.iter().zip(0..).position(|(first, number)| *first != number) {
             let line = entries.iter().find(|entry| entry.client as usize == other).map_or(0, |entry| moments.line(entry.invoked));
-            let names = [("one", clients.labels[one].as_str()), ("other", &clients.labels[other])];
-            notices.0.push(Finding::notice("history-clients-alike", &names).at(line, 0));
+            let names = [("one", clients.labels[first_alike[other] as usize].as_str()), ("other", &clients.labels[other])];
+            let finding = Finding::notice("history-clients-alike", &names).at(line, 0);
+            notices.guesses.push(Guess { finding, alternative: Alternative::Clients(first_alike) });
         }
         let first = entries.first().ok_or_else(|| Finding::error("history-empty", &[]).at(1, 1))?;
         if self.whole && entries.iter().all(|entry| entry.returned == Operation::OPEN) {
@@ -255,9 +281,9 @@ impl Pairing {
             notices.add("history-unanswered", moments.line(open.invoked));
         }
         if self.by_time {
-            order_by_time(entries, moments, notices);
-        } else if let Some(line) = moments.make_monotonic() {
-            notices.add("history-time-back", line);
+            order_by_time(entries, moments);
+        } else {
+            moments.compare_with_stamps(&mut entries.iter().map(|entry| (entry.invoked, entry.returned)));
         }
         Ok(self.draft)
     }
@@ -265,30 +291,43 @@ impl Pairing {
 
 /// Orders the moments by timestamp. Operations whose ends and starts share a timestamp overlap, unless one client issued both.
 /// Only one client per timestamp keeps its order: a second would also order different clients, which could invent a violation.
-fn order_by_time(entries: &mut [Entry], moments: &mut Moments, notices: &mut Notices) {
-    let time = |moment: u32| moments.times_ns.get(moment as usize).copied().unwrap_or(u64::MAX);
+/// The order in which all clients keep theirs remains as an alternative.
+fn order_by_time(entries: &mut [Entry], moments: &mut Moments) {
+    let time = |moment: u32| moments.time_ns(moment);
     sorted::sort_by_key(entries, |entry| (time(entry.invoked), time(entry.returned), entry.invoked));
     // At equal times: calls (0), then one client's answers and calls in turn (1), then answers (2).
     let mut ties = vec![[0u8, 2]; entries.len()];
-    let (mut latest, mut kept) = (FxHashMap::default(), None);
+    let mut strict_ties = ties.clone();
+    let (mut latest, mut kept, mut first_lost) = (FxHashMap::default(), None, None);
     for (index, entry) in entries.iter().enumerate() {
         let now = time(entry.invoked);
         let Some(before) = latest.insert(entry.client, index).filter(|before| time(entries[*before].returned) == now) else {
             continue;
         };
+        (strict_ties[before][1], strict_ties[index][0]) = (1, 1);
         if kept.is_some_and(|(at, client)| at == now && client != entry.client) {
-            notices.add("history-same-time", moments.line(entry.invoked));
+            first_lost.get_or_insert(moments.line(entry.invoked));
         } else {
             (ties[before][1], ties[index][0], kept) = (1, 1, Some((now, entry.client)));
         }
     }
-    let ranked = entries
-        .iter_mut()
-        .zip(ties)
-        .flat_map(|(entry, [call, answer])| {
-            [((time(entry.invoked), call), &mut entry.invoked), ((time(entry.returned), answer), &mut entry.returned)]
-        })
-        .collect();
+    if let Some(line) = first_lost {
+        let mut strict = ranked(entries, &strict_ties, moments);
+        sorted::sort_by_key(&mut strict, |(rank, _)| *rank);
+        let order: Vec<u32> = strict.iter().map(|(_, moment)| **moment).filter(|moment| *moment != Operation::OPEN).collect();
+        moments.allow_ties(line, &order);
+    }
+    let ranked = ranked(entries, &ties, moments);
     moments.renumber(ranked);
     sorted::sort_by_key(entries, |entry| entry.invoked);
+}
+
+/// Each call and answer with its time and its class among equal times.
+fn ranked<'a>(entries: &'a mut [Entry], ties: &[[u8; 2]], moments: &Moments) -> Vec<((u64, u8), &'a mut u32)> {
+    let mut ranked = Vec::with_capacity(2 * entries.len());
+    for (Entry { invoked, returned, .. }, [call, answer]) in entries.iter_mut().zip(ties) {
+        ranked.push(((moments.time_ns(*invoked), *call), invoked));
+        ranked.push(((moments.time_ns(*returned), *answer), returned));
+    }
+    ranked
 }

@@ -1,6 +1,7 @@
 //! The fields of one record, from a map or a log line.
 
 use super::function::Function;
+use super::moments::{Stamp, time_in_prefix};
 use super::syntax::{self, Form, Kind, Node, Stop};
 use super::{Finding, lookup};
 use netsplit_judge::Outcome;
@@ -35,7 +36,13 @@ pub(super) enum Field {
     Time,
     Start,
     End,
+    /// The record's number in the history.
+    Index,
     Error,
+    /// An error in a field that does not change the outcome.
+    ErrorText,
+    /// Maelstrom's number for an error.
+    ErrorCode,
     /// Whether a read found its key.
     Found,
     /// True if the outcome is unknown.
@@ -61,7 +68,7 @@ impl Field {
     /// The field that a key names, and the key's rank. If a record has several keys for one field, the lowest rank wins.
     pub(super) fn from_name(name: &str) -> Option<(Field, u8)> {
         lookup(name, |name| {
-            Some(Some(match name {
+            Some(match name {
                 b"process" => (Field::Process, 0),
                 b"client" | b"clientid" | b"processid" => (Field::Process, 1),
                 b"thread" => (Field::Process, 2),
@@ -97,11 +104,13 @@ impl Field {
                 b"from" => (Field::From, 0),
                 b"to" => (Field::To, 0),
                 b"history" | b"operations" | b"ops" => (Field::History, 0),
-                // Jepsen writes it on every line, so it is worth sparing the second look.
-                b"index" => return Some(None),
+                b"index" => (Field::Index, 0),
+                b"errortext" => (Field::ErrorText, 0),
+                b"exception" => (Field::ErrorText, 1),
+                b"errorcode" => (Field::ErrorCode, 0),
                 _ => return None,
-            }))
-        })?
+            })
+        })
     }
 }
 
@@ -129,6 +138,10 @@ const FIELDS: usize = Field::History as usize + 1;
 pub(super) struct Record<'a> {
     pub(super) start: usize,
     fields: [Option<Form<'a>>; FIELDS],
+    /// The text of a log line before its columns.
+    prefix: &'a str,
+    /// The text of a log line after its operation, if that can be any text.
+    remark: &'a str,
 }
 
 impl<'a> Record<'a> {
@@ -145,7 +158,7 @@ impl<'a> Record<'a> {
                 (fields[field as usize], ranks[field as usize]) = (Some(value), rank);
             }
         }
-        let mut record = Record { start: map.start(), fields };
+        let mut record = Record { start: map.start(), fields, prefix: "", remark: "" };
         let named = |(field, rank): (Field, u8)| ranks[field as usize] == rank;
         if named(INPUT) {
             record.unpack_input();
@@ -238,6 +251,33 @@ impl<'a> Record<'a> {
         error.is_some_and(|error| ["timeout", "timedout", "deadline"].iter().any(|word| error.contains(word)))
     }
 
+    /// The record's error as written, if it leaves open whether the operation took effect.
+    pub(super) fn indefinite_error(&self) -> Option<&'a str> {
+        // In a log, the error follows the value or replaces it.
+        let after_value = syntax::parse(self.remark, 0, &mut Vec::new()).map_or("", |value| &self.remark[value.end()..]);
+        let source = |field| self.given(field).map_or("", Form::source);
+        let texts = [source(Field::Error), source(Field::ErrorText), after_value, self.remark];
+        // Maelstrom's codes for a timeout and a crash.
+        let code = Some(source(Field::ErrorCode)).filter(|code| matches!(*code, "0" | "13"));
+        let value = Some(source(Field::Value)).filter(|value| value.starts_with(':') && is_indefinite(value));
+        texts.into_iter().map(str::trim).find(|text| is_indefinite(text)).or(code).or(value)
+    }
+
+    /// The text of the record's value.
+    pub(super) fn value_text(&self) -> &'a str {
+        self.get(Field::Value).map_or(self.remark.trim(), Form::source)
+    }
+
+    /// The time in the first of some fields that has one, or else in the prefix of a log line.
+    pub(super) fn stamp(&self, fields: &[Field]) -> Stamp<'a> {
+        let time = fields.iter().find_map(|field| self.given(*field)).map(Form::name);
+        Stamp { time: time.or_else(|| time_in_prefix(self.prefix)), index: self.get(Field::Index).map(Form::name) }
+    }
+
+    pub(super) fn is_nemesis(&self) -> bool {
+        self.get(Field::Process).is_some_and(|process| process.name().trim_start_matches(':').eq_ignore_ascii_case("nemesis"))
+    }
+
     /// Reads the last two columns of a five-column log line as key and value. Returns false if there is no fifth column.
     pub(super) fn shift_key(&mut self) -> bool {
         let Some(value) = self.fields[Field::Extra as usize].take() else { return false };
@@ -246,14 +286,19 @@ impl<'a> Record<'a> {
     }
 
     /// Reads the columns `process :type :f value` from byte offset `start`. `text` must end at the end of that line.
-    pub(super) fn from_columns(text: &'a str, start: usize, nodes: &'a mut [Vec<Node>; 5]) -> Result<Record<'a>, Stop> {
-        let (mut record, mut at) = (Record { start, fields: [None; FIELDS] }, start);
+    pub(super) fn from_columns(
+        text: &'a str,
+        prefix: &'a str,
+        start: usize,
+        nodes: &'a mut [Vec<Node>; 5],
+    ) -> Result<Record<'a>, Stop> {
+        let (mut record, mut at) = (Record { start, fields: [None; FIELDS], prefix, remark: "" }, start);
         let [nodes @ .., extra] = nodes;
         for (field, nodes) in [Field::Process, Field::Type, Field::Function, Field::Value].into_iter().zip(nodes) {
             // After a failure, the last column can be any text.
             let failed = || record.get(Field::Type).is_some_and(|form| matches!(form.name(), "fail" | "info"));
-            if field == Field::Value && (failed() || text[at..].trim_ascii().is_empty()) {
-                return Ok(record);
+            if field == Field::Value && (failed() || record.is_nemesis() || text[at..].trim_ascii().is_empty()) {
+                return Ok(Record { remark: &text[at..], ..record });
             }
             let form = syntax::parse(text, at, nodes)?;
             (record.fields[field as usize], at) = (Some(form), form.end());
@@ -323,6 +368,22 @@ impl<'a> Record<'a> {
         let form = self.require(Field::Function, "f")?;
         Function::from_name(form.name()).ok_or_else(|| wrong("history-function", form))
     }
+}
+
+/// Whether an error says that the client does not know the outcome.
+fn is_indefinite(error: &str) -> bool {
+    const PHRASES: &str = "timeout timedout deadline indeterminate indefinite ambiguous uncertain crash interrupted noresponse \
+        noreply brokenpipe connectionreset connectionclosed connectionlost connreset connclosed socketclosed unexpectedeof \
+        outcomeunknown resultunknown statusunknown unknownoutcome unknownresult unknowncommit unknowntransaction";
+    let plain: String = error.chars().filter(char::is_ascii_alphabetic).map(|letter| letter.to_ascii_lowercase()).collect();
+    matches!(plain.as_str(), "unknown" | "eof") || PHRASES.split(' ').any(|phrase| plain.contains(phrase))
+}
+
+/// The byte offset of `:nemesis :type :f` in a log line.
+pub(super) fn find_nemesis(line: &str) -> Option<usize> {
+    let start = line.find(":nemesis")?;
+    let mut columns = line[start..].split_ascii_whitespace().skip(1);
+    (Phase::from_name(columns.next()?).is_some() && columns.next()?.starts_with(':')).then_some(start)
 }
 
 /// The byte offset of `process :type :f` in a log line, after any prefix. Also finds truncated or misspelled columns, so that

@@ -2,7 +2,7 @@
 
 use super::Finding;
 use super::pairing::Pairing;
-use super::record::{Field, Mistake, Record, find_columns, malformed};
+use super::record::{Field, Mistake, Record, find_columns, find_nemesis, malformed};
 use super::syntax::{self, Kind, Node, Stop};
 
 /// The maximum size of a record or log line, in MB. A list of records on one line may be longer.
@@ -153,16 +153,18 @@ impl Scanner {
             return Ok(Some(end));
         }
         let stray = || Err((at, Finding::error("history-not-record", &[("what", line)])));
-        match (self.format, find_columns(line)) {
+        match (self.format, find_columns(line).or_else(|| find_nemesis(line))) {
             (Format::Maps, _) => return stray(),
             (_, Some(start)) => {
                 self.format = Format::Log;
-                let record = Record::from_columns(text, at + start, &mut self.nodes);
+                let record = Record::from_columns(text, &line[..start], at + start, &mut self.nodes);
                 pairing.add(&mut record.map_err(|stop| malformed(stop, text, number))?, number)?;
                 if unfinished {
                     pairing.notice("history-last-line", number);
                 }
             }
+            // Jepsen's log indents the operations that its analysis quotes, so this one seems to come from another file.
+            (Format::Log, None) if self.cursor.column == 1 && is_invocation(line) => pairing.unchecked("history-mixed", number),
             (Format::Log, None) => {}
             // Such a log also prints maps that are not part of the history: the test's options and its analysis.
             _ if is_jepsen_log(line) => self.format = Format::Log,
@@ -183,6 +185,11 @@ fn is_blank(letter: char) -> bool {
 fn is_comment(line: &str) -> bool {
     let is_tag = |text: &str| text.starts_with('_') || text.split(' ').next().is_some_and(|word| word.contains(['.', '/']));
     [";", "//", "```"].iter().any(|mark| line.starts_with(mark)) || line.strip_prefix('#').is_some_and(|text| !is_tag(text))
+}
+
+/// Whether a line is the call of an operation in EDN or JSON.
+fn is_invocation(line: &str) -> bool {
+    starts_map(line) && line.contains("invoke") && line.contains("process")
 }
 
 fn is_jepsen_log(line: &str) -> bool {

@@ -3,7 +3,7 @@
 use super::function::Function::{self, *};
 use super::pairing::{Draft, Entry};
 use super::terms::{Term, Terms};
-use super::{Finding, Options};
+use super::{Alternative, Finding, Options};
 use netsplit_judge::{DataType, Outcome};
 
 /// Moves the keys out of `[key value]` tuples, if the file has those. Returns whether the history has keys.
@@ -56,9 +56,19 @@ fn has_tuples(draft: &mut Draft, options: &Options) -> bool {
     if options.keyed || options.data_type == Some(DataType::Counter) {
         return true;
     }
-    let named = entries.iter().any(|entry| entry.function == Read && entry.argument != Term::NIL);
-    notices.add(if named { "history-pairs-keys" } else { "history-pairs-values" }, moments.line(first.invoked));
-    named
+    let line = moments.line(first.invoked);
+    let mut named = entries.iter().filter(|entry| entry.function == Read && entry.argument != Term::NIL).peekable();
+    if named.peek().is_none() {
+        notices.add("history-pairs-values", line);
+        return false;
+    }
+    // A pair in the call of a read may be its answer, and so a plain value.
+    if named.all(|entry| terms.pair(entry.argument).is_some()) {
+        notices.guess("history-pairs-open", line, Alternative::Unchecked);
+    } else {
+        notices.add("history-pairs-keys", line);
+    }
+    true
 }
 
 /// Moves an entry's key out of its tuples. Returns false if the call and the answer name different keys.
@@ -116,11 +126,36 @@ pub(super) fn read_as_nil(draft: &mut Draft, function: Function, answer: &str) {
     }
 }
 
-/// Removes the extensions from a lock's history. The judge's locks never expire, so an extension changes nothing.
-pub(super) fn skip_extensions(Draft { entries, moments, notices, .. }: &mut Draft) {
+/// Removes the extensions from a lock's history. The judge's locks never expire, so the holder's extension changes nothing.
+pub(super) fn skip_extensions(Draft { entries, terms, moments, notices, .. }: &mut Draft) {
     let Some(first) = entries.iter().find(|entry| entry.function == Extend) else { return };
-    if entries.iter().any(|entry| matches!(entry.function, Acquire | Release)) {
-        notices.add("history-extend", moments.line(first.invoked));
-        entries.retain(|entry| entry.function != Extend);
+    if !entries.iter().any(|entry| matches!(entry.function, Acquire | Release)) {
+        return;
     }
+    notices.add("history-extend", moments.line(first.invoked));
+    let is_granted = |at: &usize| entries[*at].function == Extend && entries[*at].outcome == Outcome::Ok;
+    if let Some(at) = (0..entries.len()).filter(is_granted).find(|at| !may_hold(&entries[*at], &entries[..*at], terms)) {
+        notices.guess("history-extend-unheld", moments.line(entries[at].returned), Alternative::Unchecked);
+    }
+    entries.retain(|entry| entry.function != Extend);
+}
+
+/// Whether the client of an extension got the lock in one of the `earlier` calls, and no release has certainly come in between.
+fn may_hold(extension: &Entry, earlier: &[Entry], terms: &Terms) -> bool {
+    let lock = |entry: &Entry| terms.pair(entry.argument).map_or(entry.key, |(key, _)| key);
+    let mut released = None;
+    for entry in earlier.iter().rev().filter(|entry| terms.equal(lock(entry), lock(extension)) && entry.outcome != Outcome::Fail)
+    {
+        match entry.function {
+            Extend if entry.outcome != Outcome::Ok => {}
+            Acquire | Extend if entry.client == extension.client => {
+                return entry.outcome != Outcome::Ok || released.is_none_or(|released| released < entry.returned);
+            }
+            Release if entry.outcome == Outcome::Ok && entry.returned < extension.invoked => {
+                released = released.or(Some(entry.invoked));
+            }
+            _ => {}
+        }
+    }
+    false
 }

@@ -119,13 +119,16 @@ impl<'a> Reads<'a> {
         self.committed || self.outcome(writer) == Outcome::Ok
     }
 
-    /// Checks the origin of each value. Maelstrom accepts programs that report an unwritten register as 0.
+    /// Checks the origin of each value.
     fn check_values(&self, read: Read<'_>) -> Result<(), Anomaly> {
+        if read.list.is_empty() && !self.history.initial.is_empty() {
+            return Err(read.anomaly(&notes::GARBAGE, Value::NIL, None));
+        }
         let mut seen = FxHashSet::default();
         for &value in read.list {
             let writer = self.writer(read.key, value);
             let kind = match writer {
-                None if !self.has_lists && value == *self.history.initial.first().unwrap_or(&Value(0)) => continue,
+                None if self.history.initial == [value] => continue,
                 None => &notes::GARBAGE,
                 Some(_) if self.has_lists && !seen.insert(value) => &notes::DUPLICATE,
                 Some(_) if !self.committed => continue,

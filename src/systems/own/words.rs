@@ -224,6 +224,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("own.counter-total.violated", "{node} ends with a total of {sum}{.} The acknowledged requests add up to {expected}."),
     ("own.counter-total.high", "{node} counts too much{.} It returns {sum}, but clients have added only {bound}."),
     ("own.counter-total.low", "{node} counts too little{.} It returns {sum}, but the total cannot be below {bound}."),
+    ("own.counter-total.invented", "{node} invents a total{.} It returned {sum}, which no combination of the additions gives."),
     ("own.final.open", "The final reads need all servers up and connected for {quiet}, without updates or lost messages."),
     ("own.final.silent", "The final read gets no result from {nodes}{.} There has been no fault for {quiet}."),
     ("own.final.differ", "The final reads of {nodes} differ{.} An unacknowledged update must reach all servers or none."),

@@ -12,7 +12,7 @@ use netsplit_words::render::capital;
 const HEADING: f64 = 14.0;
 const LINE: f64 = 20.0;
 
-fn text(x: f64, y: f64, content: impl Into<String>) -> Shape {
+pub(super) fn text(x: f64, y: f64, content: impl Into<String>) -> Shape {
     Shape::text(Point::new(x, y), content, SIZE).anchored(Anchor::Start)
 }
 
@@ -86,6 +86,7 @@ impl HistoryView<'_> {
 
     fn shapes(&self, layout: &Layout, options: &ViewOptions) -> Vec<Shape> {
         let mut shapes = Vec::new();
+        self.source.draw_faults(self, &mut shapes, layout, options);
         for (row, client) in layout.rows.iter().enumerate() {
             let y = layout.y(row);
             // A stacked bar has its label where the lane would go on.
@@ -116,7 +117,7 @@ impl HistoryView<'_> {
         };
         for (offset, label) in &layout.gaps {
             let x = layout.x(*offset);
-            let top = if layout.stacked { bottom - 4.0 } else { 2.0 };
+            let top = if layout.stacked { bottom - 4.0 } else { layout.top + 2.0 };
             shapes.push(Shape::line(Point::new(x, top), Point::new(x, bottom + 2.0)).stroked(Role::Muted, 1.5, Dash::Dotted));
             shapes.extend(Some(text(x, y, label).anchored(Anchor::Middle).filled(Role::Muted)).filter(&mut claim));
         }

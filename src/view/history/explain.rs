@@ -123,7 +123,8 @@ impl Case<'_> {
     fn alone(&self) -> String {
         let initial = self.view.source.initial();
         if let (Call::ReadSet(_), [refused @ Operation { call: Call::Insert(element), .. }]) = (&self.last.call, self.sources) {
-            return self.against("transactions.aborted", refused, &[("element", &self.view.element(self.last, *element))]);
+            let key = self.view.about_failure("transactions.aborted", refused);
+            return self.against(&key, refused, &[("element", &self.view.element(self.last, *element))]);
         }
         if let Some(element) = self.never_added() {
             return self.about("never-added", self.last, &[("element", &self.view.element(self.last, element))]);
@@ -142,7 +143,9 @@ impl Case<'_> {
             (Call::Cas { swapped: false, .. } | Call::Contains(_, false) | Call::Dequeue(Value::NIL) | Call::Acquire, _) => {
                 "alone"
             }
-            (_, Some(source)) if source.outcome == Outcome::Fail => return self.against("from-refused", source, &[]),
+            (_, Some(source)) if source.outcome == Outcome::Fail => {
+                return self.against(&self.view.about_failure("from-refused", source), source, &[]);
+            }
             (Call::Read(value) | Call::Dequeue(value), None) if self.on_key().any(|each| stored(each) == [*value]) => "too-early",
             (Call::Read(_), None) => "never-written",
             (Call::Dequeue(_), None) => "never-enqueued",
@@ -228,6 +231,10 @@ impl Case<'_> {
     /// A count that does not fit the additions. The numbers cover the sources too, which hold all other additions.
     fn counter(&self) -> Option<String> {
         let Call::ReadCounter(read) = self.last.call else { return None };
+        // Under eventual consistency, a count that is wrong by itself need not hold the acknowledged additions.
+        if self.others.is_empty() && self.view.source.convergence().is_some() {
+            return None;
+        }
         let amount = |each: &Operation| if let Call::Add(amount) = each.call { Some(i128::from(amount)) } else { None };
         let is_certain = |each: &&Operation| amount(each).is_some() && self.ordered(each, self.last);
         let (certain, possible): (Vec<&Operation>, Vec<_>) =

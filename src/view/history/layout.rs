@@ -1,6 +1,7 @@
 //! Chooses the operations that fit a rectangle, and places them.
 
 use super::HistoryView;
+use super::faults::{FAULT_ROW, FaultLane};
 use netsplit_base::sorted;
 use netsplit_drawing::geometry::Area;
 use netsplit_drawing::scene::Text;
@@ -71,6 +72,10 @@ pub(super) struct Layout {
     pub(super) rows: Vec<u32>,
     /// Where operations are left out, and their number as a label.
     pub(super) gaps: Vec<(f64, String)>,
+    /// The calls and answers in their order, each with its offset.
+    pub(super) moments: Vec<(u32, f64)>,
+    /// The lanes above the first row.
+    pub(super) faults: Vec<FaultLane>,
     /// Each bar has its own row and its label to the right, because the evidence is too wide otherwise.
     pub(super) stacked: bool,
     pub(super) caption: String,
@@ -193,12 +198,15 @@ impl HistoryView<'_> {
         let length = self.spread(&mut layout);
         self.assign_rows(&mut layout);
         let names = layout.rows.iter().map(|client| text_width(&self.client(*client))).fold(0.0, f64::max);
+        layout.faults = self.source.fault_lanes(self, &layout, height);
+        layout.top = layout.faults.len() as f64 * FAULT_ROW;
+        let names = layout.faults.iter().map(|lane| text_width(&lane.name)).fold(names, f64::max);
         layout.gutter = MARGIN + names.min(width / 4.0) + PADDING;
         let mut room = (width - layout.gutter - MARGIN).max(1.0);
         if stacked {
             room = (room - layout.bars.iter().map(Bar::least_width).fold(0.0, f64::max)).max(room / 4.0);
         }
-        let row_height = ((height - AXIS) / layout.rows.len() as f64).floor();
+        let row_height = ((height - AXIS - layout.top) / layout.rows.len() as f64).floor();
         layout.fits = row_height >= ROW_MIN && (stacked || length <= room);
         layout.row_height = row_height.clamp(ROW_MIN, ROW_MAX);
         layout.scale = (room / length).min(STRETCH_MAX);
@@ -221,7 +229,7 @@ impl HistoryView<'_> {
 
     /// Puts each call and answer as far left as their order and the labels allow. Returns the total length.
     fn spread(&self, layout: &mut Layout) -> f64 {
-        let Layout { bars, gaps, stacked, .. } = layout;
+        let Layout { bars, gaps, stacked, moments: placed, .. } = layout;
         let operations: Vec<&Operation> = bars.iter().map(|bar| self.source.operation(bar.index)).collect();
         let mut moments: Vec<_> =
             operations.iter().enumerate().flat_map(|(n, each)| [(each.invoked, false, n), (each.returned, true, n)]).collect();
@@ -232,6 +240,7 @@ impl HistoryView<'_> {
             if is_answer {
                 x = f64::max(x, bars[n].left + if *stacked { 3.0 * STEP } else { bars[n].least_width() });
                 bars[n].right = x;
+                placed.extend((moment != Operation::OPEN).then_some((moment, x)));
                 if operations[n].outcome == Outcome::Unknown && moment != Operation::OPEN {
                     x += TAIL;
                 }
@@ -244,6 +253,7 @@ impl HistoryView<'_> {
                 x += width + STEP;
             }
             bars[n].left = x;
+            placed.push((moment, x));
         }
         for (bar, _) in bars.iter_mut().zip(operations).filter(|(_, each)| each.returned == Operation::OPEN) {
             bar.right = x;

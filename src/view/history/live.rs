@@ -2,23 +2,20 @@
 
 use super::file::Ranks;
 use super::workload::WorkloadSource;
-use super::{Finding, HistoryView, Judged, Position, Source, StandingRow, workload_check};
+use super::{Finding, HistoryView, Position, Source, StandingRow, workload_check};
 use netsplit_contract::consistency::Consistency;
 use netsplit_contract::keys;
 use netsplit_contract::run::Run;
-use netsplit_judge::{History, Judgment, Labels, Model, ModelStatus, Operation};
+use netsplit_judge::{Model, ModelStatus, Operation};
 use netsplit_sim::naming::NodeNames;
-use netsplit_toolkit::given::Answers;
 use netsplit_words::{self as words, Lang};
 use std::cell::OnceCell;
-use std::sync::LazyLock;
 
 /// Finding the order takes a pass over the whole history, so a longer run is numbered only while it is paused.
 const NUMBERED_WHILE_PLAYING: usize = 2_000;
 
-static EMPTY: LazyLock<Judged> = LazyLock::new(|| {
-    Judged::new(History::default(), Labels::default(), Model::Linearizable, Judgment::Passes { order: Vec::new() })
-});
+/// The history of a run that records none.
+struct NoOperations;
 
 struct RunSource<'a> {
     consistency: &'a Consistency,
@@ -41,7 +38,7 @@ impl<'a> HistoryView<'a> {
     /// The view of a run.
     pub fn of_run(run: &'a dyn Run, model: Model, playing: bool, lang: Lang) -> HistoryView<'a> {
         let Some(consistency) = run.consistency() else {
-            let unjudged = HistoryView { model, finding: Finding::Unjudged, ..EMPTY.view(lang) };
+            let unjudged = HistoryView::new(Box::new(NoOperations), model, Finding::Unjudged, lang);
             return match WorkloadSource::of(run) {
                 Some(source) => HistoryView { source: Box::new(source), home: Position::UpTo(u32::MAX), ..unjudged },
                 None => unjudged,
@@ -63,22 +60,40 @@ impl<'a> HistoryView<'a> {
         let variant = || run.label().map(|(name, _)| name);
         let name = || variant().unwrap_or_else(|| words::name(lang, &format!("system.{system}"), system));
         let is_sound = run.violation_count() == 0 && run.naming().broken_rules().is_empty();
-        HistoryView {
-            source: Box::new(RunSource { consistency, system, names: run.naming(), is_sound, ranks }),
-            model,
-            finding,
-            answers: Answers::Shown,
-            unpromised_by: (!promised).then(name),
-            home: Position::UpTo(u32::MAX),
-            lang,
-            other: None,
-            is_first: true,
-        }
+        let source = Box::new(RunSource { consistency, system, names: run.naming(), is_sound, ranks });
+        let view = HistoryView::new(source, model, finding, lang);
+        HistoryView { unpromised_by: (!promised).then(name), home: Position::UpTo(u32::MAX), ..view }
     }
 
     /// This view as one of a pair.
     pub fn beside(self, other: HistoryView<'a>, is_first: bool) -> HistoryView<'a> {
         HistoryView { other: Some(Box::new(HistoryView { is_first: !is_first, ..other })), is_first, ..self }
+    }
+}
+
+impl Source for NoOperations {
+    fn count(&self) -> u32 {
+        0
+    }
+
+    fn operation(&self, _: u32) -> &Operation {
+        unreachable!("no index is below the count")
+    }
+
+    fn client(&self, _: Lang, client: u32) -> String {
+        client.to_string()
+    }
+
+    fn key(&self, _: u32) -> Option<String> {
+        None
+    }
+
+    fn time_us(&self, _: u32) -> Option<u64> {
+        None
+    }
+
+    fn rank(&self, _: u32) -> Option<u32> {
+        None
     }
 }
 

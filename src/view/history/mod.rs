@@ -6,7 +6,9 @@
 mod causes;
 mod draw;
 mod explain;
+mod faults;
 mod file;
+mod guesses;
 mod layout;
 mod live;
 mod question;
@@ -16,13 +18,17 @@ mod window;
 mod wording;
 mod workload;
 
-pub use file::Judged;
+pub use file::{Check, Judged};
 pub use layout::Position;
 pub use live::standings;
 pub use report::CheckRow;
-pub use report::{OperationRow, Page, Report, StandingRow};
+pub use report::{FaultRow, OperationRow, Page, Report, StandingRow};
 pub use workload::workload_check;
 
+use faults::FaultLane;
+use layout::Layout;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Shape;
 use netsplit_import::traces;
 use netsplit_judge::{Assessment, Convergence, Evidence, Model, Operation, Reason, Value};
 use netsplit_toolkit::given::Answers;
@@ -108,6 +114,34 @@ trait Source {
     fn causes(&self) -> &[traces::Finding] {
         &[]
     }
+
+    /// The reason for an unknown verdict, if that is a guess about the file.
+    fn doubt(&self, _view: &HistoryView<'_>) -> Option<String> {
+        None
+    }
+
+    /// Sentences that follow the reason for a violation.
+    fn remarks(&self, _view: &HistoryView<'_>) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// The error of a failed operation, if it leaves open whether the operation took effect.
+    fn indefinite_error(&self, _operation: &Operation) -> Option<&str> {
+        None
+    }
+
+    /// The faults of a layout's operations, for a picture of this height. Only files have faults, so that the modules without
+    /// a reader do not contain their code.
+    fn fault_lanes(&self, _view: &HistoryView<'_>, _layout: &Layout, _height: f64) -> Vec<FaultLane> {
+        Vec::new()
+    }
+
+    fn draw_faults(&self, _view: &HistoryView<'_>, _shapes: &mut Vec<Shape>, _layout: &Layout, _options: &ViewOptions) {}
+
+    /// The faults in a layout, or without one those that overlap the evidence.
+    fn fault_rows(&self, _view: &HistoryView<'_>, _layout: Option<&Layout>) -> Vec<FaultRow> {
+        Vec::new()
+    }
 }
 
 /// What the judge says about one model.
@@ -147,7 +181,12 @@ pub struct HistoryView<'a> {
     is_first: bool,
 }
 
-impl HistoryView<'_> {
+impl<'a> HistoryView<'a> {
+    fn new(source: Box<dyn Source + 'a>, model: Model, finding: Finding<'a>, lang: Lang) -> HistoryView<'a> {
+        let (answers, home) = (Answers::Shown, Position::From(0));
+        HistoryView { source, model, finding, answers, unpromised_by: None, home, lang, other: None, is_first: true }
+    }
+
     /// Whether the history is that of a run, which opens at its end.
     fn is_live(&self) -> bool {
         matches!(self.home, Position::UpTo(_))

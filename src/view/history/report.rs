@@ -76,6 +76,23 @@ pub struct Report {
     pub exhausted: bool,
     /// Likely causes of a violation that lie in the test or its record.
     pub causes: Vec<FindingRow>,
+    /// The faults of a file that overlap the evidence and its sources; at most the last 20.
+    pub faults: Vec<FaultRow>,
+}
+
+/// A fault that a history's nemesis injected.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "HistoryFault"))]
+#[non_exhaustive]
+pub struct FaultRow {
+    /// Its kind in the file's words, such as `partition`.
+    pub name: String,
+    /// The line of its start.
+    pub line: u32,
+    /// The line of its end, unless it is never repaired.
+    pub end_line: Option<u32>,
+    /// Kind, targets, times and lines, on one line.
+    pub text: String,
 }
 
 /// An operation of a history.
@@ -111,6 +128,8 @@ pub struct Page {
     pub shown: Vec<OperationRow>,
     /// Left, top, width and height of each one's bar.
     pub boxes: Vec<[f64; 4]>,
+    /// The visible faults of a file; at most 20 of each kind.
+    pub faults: Vec<FaultRow>,
     /// While the answers are hidden: `Is this history linearizable?`
     pub question: Option<String>,
 }
@@ -133,8 +152,10 @@ impl HistoryView<'_> {
         if let (Finding::Violated(_), Some(system)) = (self.finding, self.unpromised_by) {
             verdict = self.say("unpromised", &[("verdict", &verdict), ("system", system)]);
         }
-        let mut sentence = capital(self.statement().or_else(|| self.eventual_sentence()).unwrap_or_else(|| self.sentence()));
+        let reason = self.source.doubt(self).or_else(|| self.statement()).or_else(|| self.eventual_sentence());
+        let mut sentence = capital(reason.unwrap_or_else(|| self.sentence()));
         sentence.extend(self.source.aside().map(|key| format!(" {}", self.say(key, &[]))));
+        sentence.extend(self.source.remarks(self).iter().map(|remark| format!(" {remark}")));
         StandingRow { model, status, promised: self.unpromised_by.is_none(), verdict, sentence }
     }
 
@@ -163,7 +184,10 @@ impl HistoryView<'_> {
         let (client, key) = (self.client(client), self.key(key).unwrap_or_else(|| key.to_string()));
         let (value, other, n) = (self.value(value), self.value(other), n.to_string());
         let args = [("client", client.as_str()), ("key", &key), ("value", &value), ("other", &other), ("n", &n)];
-        Some(self.say(kind.key.strip_prefix("judge.")?, &args))
+        let named = self.evidence().map_or(&[][..], |evidence| &evidence.operations);
+        let is_indefinite = named.iter().any(|index| self.source.indefinite_error(self.source.operation(*index)).is_some());
+        let name = kind.key.strip_prefix("judge.")?;
+        Some(self.say(if is_indefinite && name == "kafka.refused" { "kafka.refused.indefinite" } else { name }, &args))
     }
 
     /// The reason for a verdict on eventual consistency, unless another model would give the same.
@@ -217,7 +241,8 @@ impl HistoryView<'_> {
         let (operations, unlisted) = (self.source.count(), lists.into_iter().map(excess).sum());
         let exhausted = matches!(self.finding, Finding::Unknown(Reason::TooManyOrders { .. }));
         let causes = self.source.causes().iter().map(|cause| FindingRow::new(self.lang, cause)).collect();
-        Report { model, status, verdict, sentence, operations, evidence, sources, unlisted, minimal, exhausted, causes }
+        let faults = self.source.fault_rows(self, None);
+        Report { model, status, verdict, sentence, operations, evidence, sources, unlisted, minimal, exhausted, causes, faults }
     }
 
     /// A sentence that lets the reader check a counter's total, although these operations are not listed.
@@ -244,6 +269,7 @@ impl HistoryView<'_> {
                 .map(|area| [area.left, area.top, area.width, area.height])
                 .collect(),
             caption: bands.last().map(|last| last.caption.clone()).unwrap_or_default(),
+            faults: bands.iter().flat_map(|band| self.source.fault_rows(self, Some(band))).collect(),
             question: self.question(),
         }
     }

@@ -185,7 +185,8 @@ impl<'a> Case<'a> {
                 [writer, ..] if !read.precedes(*writer) => (if is_refused(writer) { "aborted" } else { "future" }, *writer),
                 _ => ("unwritten", read),
             };
-            Some(self.say(key, read, writer, &[("element", &self.view.value(*value))]))
+            let key = if key == "aborted" { self.view.about_failure(key, writer.operation) } else { key.to_owned() };
+            Some(self.say(&key, read, writer, &[("element", &self.view.value(*value))]))
         })
     }
 

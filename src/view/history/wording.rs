@@ -206,7 +206,16 @@ impl HistoryView<'_> {
     }
 
     fn with_refusal(&self, call: String, operation: &Operation) -> String {
-        if operation.outcome == Outcome::Fail { self.say("refused", &[("call", &call)]) } else { call }
+        if operation.outcome != Outcome::Fail {
+            return call;
+        }
+        let error = self.source.indefinite_error(operation).unwrap_or_default();
+        self.say(&self.about_failure("refused", operation), &[("call", &call), ("error", &abridged(error, CHARACTERS_MAX))])
+    }
+
+    /// The key of a text about a failed operation. One with an indefinite error, such as a timeout, was not refused.
+    pub(super) fn about_failure(&self, key: &str, failed: &Operation) -> String {
+        if self.source.indefinite_error(failed).is_some() { format!("{key}.indefinite") } else { key.to_owned() }
     }
 
     /// For use in a sentence: `client 1's “write x = 1”`.

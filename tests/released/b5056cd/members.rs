@@ -22,7 +22,6 @@ members! {
     contract::treason::Turn [] {kind claim receivers} ()
     drawing::layout::ViewOptions [] {choices} ()
     import::histories::Question [] {} (is_weaker_isolation)
-    import::histories::Reader [] {} (finish_with_final_reads)
     import::traces::importer::Importer [] {} (expect_raft_log)
     judge::Call [Transaction] {} ()
     judge::Value [] {0} ()

@@ -393,7 +393,6 @@ members! {
     timeline::session::Error [Refused{0} NoSuchBranch{0} NotPlayed{0}] {} ()
     timeline::session::Stop [Goal{0}] {} ()
     timeline::spans::Condition [Role{node key epoch}] {} ()
-    view::history::Judged [] {} (by_default)
     view::history::Page [] {question} ()
     view::history::Position [From{0} UpTo{0}] {} ()
     view::rows::CourseRow [] {unlisted replaced} ()

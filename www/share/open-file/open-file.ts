@@ -15,6 +15,7 @@ import { openPatterns, openTrace } from "../../views/imported-traces/open.ts";
 import { askForLink } from "./open-link.ts";
 import { importProgress } from "./progress-transfer.ts";
 import { isScenario, openScenario } from "./scenario-file.ts";
+import { unpack } from "./unpack.ts";
 
 /** Bytes read to detect the file type. */
 const HEAD = 1 << 16;
@@ -24,7 +25,7 @@ export function openFile(app: App, close: () => void) {
   const input = h("input", {
     type: "file",
     multiple: true,
-    accept: ".toml,.json,.jsonl,.edn,.log,.txt,application/json,text/plain",
+    accept: ".toml,.json,.jsonl,.edn,.log,.txt,.gz,application/json,text/plain",
     class: "hidden",
     tabindex: -1,
     "aria-label": t("A scenario (TOML), a saved run (JSON), or a trace or history from another program"),
@@ -67,7 +68,13 @@ export async function openDropped(app: App, files: File[]) {
  * @param close closes the caller's dialog; not called if there is a message for it to show
  * @returns that message, or null
  */
-async function openFiles(app: App, files: File[], close: () => void): Promise<(Node | string)[] | null> {
+async function openFiles(app: App, chosen: File[], close: () => void): Promise<(Node | string)[] | null> {
+  const files: File[] = [];
+  for (const each of chosen) {
+    const unpacked = await unpack(each);
+    if (typeof unpacked === "string") return [unpacked];
+    files.push(unpacked);
+  }
   const [file] = files;
   const tools = file && (await app.wasm.loadTools());
   if (!file || !tools) return null;

@@ -93,6 +93,7 @@ class FileHistory extends Part {
     ),
   );
   #hiding = check("hide-answers", t("Hide the answers"));
+  #byTime = check("by-time", t("Order by time"));
   #evidence = h("ul", { class: "history-evidence" });
   #causes = h("div");
   #findings = h("div");
@@ -114,11 +115,14 @@ class FileHistory extends Part {
     this.#type.onchange = () => void this.#load();
     this.#hiding.input.checked = this.app.look.hidesAnswers;
     this.#hiding.input.onchange = () => this.#drawJudgment();
+    this.#byTime.label.hidden = true;
+    this.#byTime.input.onchange = () => void this.#load();
     const fields = [
       field(t("Consistency model"), this.#model),
       field(t("Data type"), this.#type),
       field(t("Initial value"), this.#initial),
       this.#hiding.label,
+      this.#byTime.label,
     ];
     this.append(h("div", { class: "history-fields" }, fields), this.#verdict, this.#progress, this.#longer, this.#lanes);
     this.append(
@@ -172,7 +176,8 @@ class FileHistory extends Part {
     this.#release(this.app);
     const keyed = this.#type.value === "keyed";
     const data_type = (keyed ? "register" : this.#type.value || null) as DataType | null;
-    const history = unwrap(tools.beginHistory({ data_type, keyed, initial: this.#initial.value.trim() || null }));
+    const initial = this.#initial.value.trim() || null;
+    const history = unwrap(tools.beginHistory({ data_type, keyed, initial, by_time: this.#byTime.input.checked }));
     this.#history = history;
     for (let at = 0; at < this.file.size; at += CHUNK) {
       const chunk = await chunkAt(this.file, at);
@@ -197,6 +202,7 @@ class FileHistory extends Part {
     if (history !== this.#history) return;
     const report = unwrap(history.judge({ model: this.#model.value as HistoryModel, steps }));
     this.#judged = { report, steps };
+    if (report.causes.some(({ code }) => code === "history-time-back")) this.#byTime.label.hidden = false;
     this.#drawJudgment();
   }
 
@@ -210,6 +216,7 @@ class FileHistory extends Part {
     this.#longer.hidden = isHidden || steps === STEPS.longer || (!report.exhausted && report.minimal);
     const lines = [...report.sources, ...report.evidence].map(({ text }) => text);
     if (report.unlisted > 0) lines.push(t("{n} more {n|is|are} not listed.", { n: report.unlisted }));
+    lines.push(...report.faults.map(({ text }) => text));
     if (!report.minimal) lines.push(t("Fewer operations may be enough to show the contradiction."));
     this.#evidence.replaceChildren(...lines.map((line) => h("li", null, line)));
     this.#causes.replaceChildren(...(report.causes.length > 0 ? [findings(report.causes)] : []));

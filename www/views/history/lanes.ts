@@ -28,7 +28,7 @@ export class Lanes extends Part {
   #canvas = Object.assign(document.createElement("canvas"), { ariaHidden: "true" });
   #id = `lanes-${(created += 1)}`;
   #subject: Subject | null = null;
-  #page: HistoryPage = { operations: 0, caption: "", shown: [], boxes: [], question: null };
+  #page: HistoryPage = { operations: 0, caption: "", shown: [], boxes: [], faults: [], question: null };
   #selected: number | null = null;
   /** Leftover scroll distance, less than a step. */
   #rest = 0;
@@ -91,7 +91,7 @@ export class Lanes extends Part {
   }
 
   #render() {
-    const { operations, caption, shown, boxes } = this.#page;
+    const { operations, caption, shown, boxes, faults } = this.#page;
     const selected = shown.find(({ index }) => index === this.#selected);
     // From evidence with gaps, both buttons lead to the neighbors of its last operation.
     const [earlier, later] = this.#hasGaps ? [this.#last, this.#last] : [this.#first - 1, this.#last + 1];
@@ -109,6 +109,7 @@ export class Lanes extends Part {
             aria-label=${t("Operations in the order of their calls. Up and Down move through them.")}
             aria-activedescendant=${selected ? `${this.#id}-${selected.index}` : nothing}>${options}</ul>
         </div>
+        <div class="hidden lanes-faults">${faults.map(({ text }) => html`<p>${text}</p>`)}</div>
         <p class="muted">${selected?.text ?? caption}</p>
         <div class="lanes-controls" ?hidden=${shown.length === operations}>
           <button type="button" aria-label=${t("Earlier operations")} aria-disabled=${earlier < 0}

@@ -59,16 +59,9 @@ export async function openTrace(app: App, file: Logs, name: string, patterns: Pa
   if (about.executions.length > 0)
     return addTrace(app, { n: (opened += 1), file: trace, sources: [file].flat(), name, execution: 0, event: null });
   trace.free();
-  if (!(await isBinary(new Blob([file].flat())))) return refuse(app, file, name, about.findings, patterns);
-  const why = t("{file} is not a text file. The lab opens saved runs (JSON) and text logs.", { file: name });
-  openDialog(t("This file cannot be opened"), () => [h("p", null, why)]);
-}
-
-/** Images and archives are full of control bytes that text lacks. Zero does not count, because UTF-16 text has it. */
-async function isBinary(file: Blob) {
-  const head = new Uint8Array(await file.slice(0, PIECE).arrayBuffer());
-  const byteOrderMark = (head[0] === 0xff && head[1] === 0xfe) || (head[0] === 0xfe && head[1] === 0xff);
-  return !byteOrderMark && head.filter((byte) => byte > 0 && byte < 8).length > head.length / 200;
+  const binary = about.findings.find(({ code }) => ["packed", "fressian", "binary"].includes(code));
+  if (!binary) return refuse(app, file, name, about.findings, patterns);
+  openDialog(t("This file cannot be opened"), () => [h("p", null, `${binary.file ?? name}: ${binary.message} ${binary.hint}`)]);
 }
 
 /** Adds a trace to *Your files*. */

@@ -9,7 +9,6 @@ use netsplit::scenario::{Compiled, Diagnostic, library};
 use netsplit::systems::own;
 use netsplit::timeline::Session;
 use netsplit::words::Lang;
-use std::fs::File;
 use std::io::Read;
 use std::path::Path;
 
@@ -19,7 +18,7 @@ const SAMPLE_BYTES: u64 = 4_096;
 /// Whether a file begins like a saved run of the system `own`, in any encoding and layout. A pipe is left unread.
 pub(crate) fn is_in(path: &Path) -> bool {
     let mut sample = Vec::new();
-    if !path.is_file() || File::open(path).and_then(|file| file.take(SAMPLE_BYTES).read_to_end(&mut sample)).is_err() {
+    if !path.is_file() || input::open(path).and_then(|file| file.bytes.take(SAMPLE_BYTES).read_to_end(&mut sample)).is_err() {
         return false;
     }
     let text: String = sample.into_iter().filter(u8::is_ascii_graphic).map(char::from).collect();

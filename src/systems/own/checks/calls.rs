@@ -9,6 +9,8 @@ use netsplit_judge::{self as judge, Batch, Call, History, Value};
 use netsplit_node::Outcome;
 use netsplit_sim::world::HistoryOf;
 
+type KeyedCall<'a> = &'a dyn Fn(&Operation) -> Option<(u32, Call)>;
+
 /// An operation with its result, if it has one yet.
 pub(crate) fn meaning(op: &Op, response: Option<&Response>) -> Meaning {
     let number = if let Some(Response::Number(number)) = response { Some(*number) } else { None };
@@ -58,12 +60,17 @@ pub(crate) fn response(operation: &Operation) -> Option<&Response> {
 
 /// The transactions, sends and polls, for the judge and as the run has them. Clients keep their node numbers.
 pub(super) fn history(history: &HistoryOf<Own>, trusts_final_polls: bool) -> (History, Vec<&Operation>) {
+    history_of(history, &|operation| call(operation, trusts_final_polls))
+}
+
+/// The operations to which `call` gives a key and a call, for the judge and as the run has them.
+pub(super) fn history_of<'a>(history: &'a HistoryOf<Own>, call: KeyedCall<'_>) -> (History, Vec<&'a Operation>) {
     let mut spans = vec![[judge::Operation::OPEN; 2]; history.operations().len()];
     for ((place, is_outcome), moment) in moments(history).into_iter().zip(0..) {
         spans[place][usize::from(is_outcome)] = moment;
     }
     let pairs = history.operations().iter().zip(spans).filter_map(|(operation, [invoked, returned])| {
-        let (key, call) = call(operation, trusts_final_polls)?;
+        let (key, call) = call(operation)?;
         let outcome = match operation.returned {
             Some((.., Outcome::Ok(_))) => judge::Outcome::Ok,
             Some((.., Outcome::Fail)) => judge::Outcome::Fail,

@@ -110,6 +110,11 @@ impl Convergence {
     fn judge(&mut self, step: &mut Step<'_>, quiet: &Quiet, start_us: u64, results: &[(NodeId, Response)]) {
         let (world, round) = (step.world, Round { world: step.world, results });
         let is_right = self.changed_us < start_us && round.disagreement().is_none() && round.wrong_result(start_us).is_none();
+        // Whether an update was refused is known only later, so the earlier reads are judged once more.
+        if is_right && let Some(Finding { note, nodes, events, .. }) = round.invention() {
+            step.fail(property(world), note, &events, &nodes);
+            return;
+        }
         let (answered, silent): (Vec<_>, Vec<_>) = servers(world).partition(|node| results.iter().any(|(of, _)| of == node));
         self.confirmed = if is_right { self.confirmed | answered.iter().map(|node| 1_u128 << node.0).sum::<u128>() } else { 0 };
         if (is_right && silent.is_empty()) || !quiet.was_healthy_before(start_us, world) {

@@ -1,7 +1,8 @@
 //! Puts one round of final reads before the judge of eventual consistency, and words its findings.
 
-use super::calls::meaning;
+use super::calls::{history_of, meaning, response};
 use super::{Operation, Own, node_set, notes};
+use crate::core::node::Node;
 use crate::core::workload::{Op, Response};
 use netsplit_base::{EventId, NodeId, Note, sorted};
 use netsplit_contract::consistency::Meaning;
@@ -58,6 +59,28 @@ impl Round<'_> {
                 (_, None) => refused_value(*server, result, &updates),
             }
         })
+    }
+
+    /// An earlier read that holds a refused update, or a count that no selection of the additions gives.
+    pub(super) fn invention(&self) -> Option<Finding> {
+        let call = |operation: &Operation| match meaning(&operation.request.op, response(operation)) {
+            Meaning::Call(key, call) => Some((key, call)),
+            _ => None,
+        };
+        let (history, operations) = history_of(self.world.history(), &call);
+        // No read of this history is final, so the judge looks only for invented values.
+        let Judgment::Violated(evidence) = converges(&history, &[u32::MAX], Budget::default()).judgment else { return None };
+        let read = operations[*evidence.operations.first()? as usize];
+        let Node::Client(client) = self.world.core(read.op.client) else { return None };
+        let (server, (_, answered, _)) = (read.request.target.unwrap_or(client.own_server), read.returned.as_ref()?);
+        let note = match response(read)? {
+            Response::Number(sum) => Note::new(&notes::COUNTER_TOTAL_INVENTED, [server.0.into(), *sum as u64]),
+            _ => {
+                let refused = number(operations[*evidence.sources.first()? as usize])?;
+                Note::new(&notes::VALUES_SPREAD_REFUSED, [server.0.into(), refused as u64])
+            }
+        };
+        Some(Finding { events: vec![read.invoked.1, *answered], ..Finding::new(note, &[server]) })
     }
 
     fn missing(&self, update: &Operation) -> Option<Finding> {

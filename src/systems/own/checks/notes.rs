@@ -60,6 +60,8 @@ netsplit_base::note_kinds! {
     COUNTER_TOTAL_HIGH = "own.counter-total.high", ["node": Node, "sum": Signed, "bound": Signed];
     /// A read returns less than all subtractions give.
     COUNTER_TOTAL_LOW = "own.counter-total.low", ["node": Node, "sum": Signed, "bound": Signed];
+    /// A read returns a total that no selection of the additions gives.
+    COUNTER_TOTAL_INVENTED = "own.counter-total.invented", ["node": Node, "sum": Signed];
     /// No final reads have decided yet.
     FINAL_OPEN = "own.final.open", ["quiet": DurationUs];
     /// Healthy servers refuse or ignore a final read.

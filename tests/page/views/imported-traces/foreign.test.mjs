@@ -416,7 +416,7 @@ test("in a trace Share hands on its picture and its file, under its name, and no
 test("an image is refused in one line, and long names and lines fit the dialog", async (t) => {
   const { page } = await lab.visit(t, { ...calm, size: sizes.phone });
   await open(page, "stage.png", await page.screenshot());
-  await page.getByText("stage.png is not a text file.").waitFor();
+  await page.getByText("stage.png: The file contains binary data, not text.").waitFor();
   await drop(page, `${"n".repeat(90)}.log`, `${PARSER}\n\n${"x".repeat(300)}\n`);
   assert.ok(await page.locator("dialog:has(.findings)").evaluate((dialog) => dialog.scrollWidth <= dialog.clientWidth));
 });

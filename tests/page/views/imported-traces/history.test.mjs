@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { gzipSync } from "node:zlib";
 import { laboratory } from "../../support/harness.mjs";
 
 const lab = laboratory();
@@ -93,6 +94,47 @@ test("a file that is cut off is refused with line and column", async (t) => {
   await verdict(page, "This history cannot be checked.");
   assert.match(await page.locator(".findings").innerText(), /Line 2, column \d+:/);
   assert.equal(await page.getByRole("button", { name: "Save a picture (SVG)" }).count(), 0);
+});
+
+async function open(page, name, buffer) {
+  await page.getByRole("button", { name: "Course" }).click();
+  await page.locator(".open-file input[type=file]").setInputFiles({ name, mimeType: "application/octet-stream", buffer });
+}
+
+test("a file in gzip is read, and its faults are in the verdict, the lanes and the picture", async (t) => {
+  const visit = await lab.visit(t, calm);
+  const { page } = visit;
+  await open(page, "history.edn.gz", gzipSync(await readFile("examples/histories/partition.edn")));
+  await verdict(page, /^Not linearizable\..*overlaps 2\sfaults: partition and pause/);
+  assert.match(await page.locator(".history-evidence").innerText(), /fault: partition \(majority\), 1\.500\ss to 4\.200\ss/);
+  assert.match(await page.locator(".lanes-faults").textContent(), /fault: pause \(n3\)/);
+  await visit.assertAccessible();
+  const { name, svg } = await savePicture(page);
+  assert.equal(name, "history.svg");
+  assert.match(svg, />majority: 1\.500 s to 4\.200 s</);
+});
+
+test("damaged gzip and other archives are named", async (t) => {
+  for (const [buffer, says] of [
+    [gzipSync(done(1, "write", 1)).subarray(0, 30), /gzip, but it is cut off/],
+    [Buffer.from("\xfd7zXZ\0\0\x04", "latin1"), /packed with xz/],
+  ]) {
+    const { page } = await lab.visit(t, calm);
+    await open(page, "history", buffer);
+    await page.getByText(says).waitFor();
+  }
+});
+
+test("joined logs are unknown until they are ordered by time", async (t) => {
+  const { page } = await lab.visit(t, calm);
+  const times = [30, 40, 10, 20];
+  await drop(
+    page,
+    (done(1, "read", null) + done(2, "write", 1)).replaceAll("}", () => `,"time":${times.shift()}}`),
+  );
+  await verdict(page, /^Linearizability: unknown\. The lines are out of order/);
+  await page.getByLabel("Order by time").check();
+  await verdict(page, "Not linearizable.");
 });
 
 test("a hard history is unknown at first, and a longer search decides it", async (t) => {
