@@ -6,7 +6,8 @@
 //! messages. Each event stores how many events of each lane are in its past.
 //!
 //! An event can be dropped once it is in the past of every live lane, since no later event will be concurrent with it. So only
-//! events that some lane has not seen are stored, at most [`KEPT_MAX`] per lane.
+//! events that some lane has not seen are stored, at most [`KEPT_MAX`] per lane. The most recent ones stay too, because a late message
+//! can give a restarted process an older past than any other lane has.
 //!
 //! Once the limits leave the past of any event unknown, comparing stops.
 
@@ -17,6 +18,8 @@ use std::sync::Arc;
 
 /// Maximum events kept per lane. Beyond it, not every pair can be compared.
 pub(super) const KEPT_MAX: usize = 4_096;
+/// The number of recent events that stay in any case, shared among the processes.
+const RECENT: usize = 384;
 /// Maximum number of lanes. Beyond it, comparing stops.
 const LANES_MAX: usize = 256;
 /// The number of events between two sweeps, which drop the events that are no longer needed.
@@ -216,15 +219,16 @@ impl HappensBefore {
         Some(Around { before, cause, concurrent, event })
     }
 
-    /// Drops events that every live lane has seen, except the last two of each lane.
+    /// Drops events that every live lane has seen, except the recent ones of each lane.
     fn sweep(&mut self) {
+        let recent = (RECENT / self.current.len().max(1)).max(2);
         let living = self.lanes.iter().filter(|lane| lane.living);
         let latest: Vec<Option<Arc<[u32]>>> = living.map(|lane| lane.kept.back().map(|seen| seen.past.clone())).collect();
         for n in 0..self.lanes.len() {
             let known = |past: &Option<Arc<[u32]>>| past.as_ref().and_then(|past| past.get(n).copied()).unwrap_or(0);
             let by_all = latest.iter().map(known).min().unwrap_or(0);
             let lane = &mut self.lanes[n];
-            while lane.kept.len() > 2 && (lane.forgotten < by_all || lane.kept.len() > KEPT_MAX) {
+            while lane.kept.len() > recent && (lane.forgotten < by_all || lane.kept.len() > KEPT_MAX) {
                 self.lost |= lane.forgotten >= by_all;
                 lane.kept.pop_front();
                 lane.forgotten += 1;
@@ -306,7 +310,7 @@ mod tests {
             order.add(NodeId(0), (id(0, n), 0), n.checked_sub(1).map(|n| id(1, n)), Stamp::default());
             order.add(NodeId(1), (id(1, n), 0), Some(id(0, n)), Stamp::default());
         }
-        assert!(order.lanes.iter().all(|lane| lane.kept.len() < 64) && !order.lost);
+        assert!(order.lanes.iter().all(|lane| lane.kept.len() < RECENT) && !order.lost);
         // Events that no other lane has seen are kept, up to the limit.
         for n in 10_000..20_000 {
             order.add(NodeId(0), (id(0, n), 0), None, Stamp::default());
@@ -344,13 +348,25 @@ mod tests {
         order.add(NodeId(0), (id(0, 1), 0), None, Stamp::default());
         order.add(NodeId(1), (id(1, 1), 0), Some(id(0, 1)), Stamp::default());
         let old = id(1, 1);
-        for n in 2..200 {
+        for n in 2..400 {
             order.add(NodeId(0), (id(0, n), 0), Some(id(2, n - 1)), Stamp::default());
             order.add(NodeId(1), (id(1, n), 0), Some(id(0, n)), Stamp::default());
             order.add(NodeId(2), (id(2, n), 0), Some(id(1, n)), Stamp::default());
         }
-        order.begin(NodeId(2), id(2, 200));
-        assert!(order.add(NodeId(2), (id(2, 201), 0), Some(old), Stamp::default()).is_none() && order.over);
+        order.begin(NodeId(2), id(2, 400));
+        assert!(order.add(NodeId(2), (id(2, 401), 0), Some(old), Stamp::default()).is_none() && order.over);
+    }
+
+    #[test]
+    fn a_late_message_to_a_restarted_process_is_compared() {
+        let mut order = HappensBefore::new(2);
+        (0..2).for_each(|node| order.begin(NodeId(node), id(node, 0)));
+        for n in 1..100 {
+            order.add(NodeId(0), (id(0, n), 0), Some(id(1, n - 1)), Stamp::default());
+            order.add(NodeId(1), (id(1, n), 0), Some(id(0, n)), Stamp::default());
+        }
+        order.begin(NodeId(1), id(1, 100));
+        assert!(order.add(NodeId(1), (id(1, 101), 0), Some(id(0, 5)), Stamp::default()).is_some() && !order.lost);
     }
 
     #[test]
