@@ -14,6 +14,8 @@ pub mod corrections;
 #[doc(hidden)]
 pub mod diagram;
 #[doc(hidden)]
+pub mod event_kinds;
+#[doc(hidden)]
 pub mod fault_log;
 #[doc(hidden)]
 pub mod given;
@@ -51,8 +53,8 @@ mod view_list;
 pub use registry::listed_choice;
 #[doc(hidden)]
 pub use registry::{
-    below_ring, board_spec, caption_facts, design_notices, entries, explanations, is_always_told, is_close_up, is_failure,
-    is_refusal, key_event_kinds, linked, live_logs, log_ends, majorities, node_kinds, own_cluster, playground_setup,
+    below_ring, board_spec, caption_facts, design_notices, entries, event_kinds, explanations, is_always_told, is_close_up,
+    is_failure, is_refusal, key_event_kinds, linked, live_logs, log_ends, majorities, node_kinds, own_cluster, playground_setup,
     program_facts, question, remove_added_servers, service_at, summary, topology_of,
 };
 pub use size::sized;

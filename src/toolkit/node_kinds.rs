@@ -21,10 +21,13 @@ pub struct NodeKinds {
     pub unprompted: &'static str,
     /// The fields that hold a vector with an entry for each server.
     pub vectors: &'static str,
+    /// Other fields that hold a text, and the sorts of parts that it can have: `0` for a number, `a` for a word, `x` for a word
+    /// that begins with no letter, and each sign for itself. A field without an entry can hold any text.
+    pub texts: &'static [(&'static str, &'static str)],
 }
 
 impl NodeKinds {
-    pub const NONE: NodeKinds = NodeKinds { kinds: &[], needs: &[], unprompted: "", vectors: "" };
+    pub const NONE: NodeKinds = NodeKinds { kinds: &[], needs: &[], unprompted: "", vectors: "", texts: &[] };
     /// For a system that has declared nothing: each node can take every role, and gain every field.
     pub(crate) const ANY: NodeKinds = NodeKinds { kinds: &[("*", "*")], ..NodeKinds::NONE };
 
@@ -51,6 +54,11 @@ impl NodeKinds {
 
     pub fn is_vector(&self, field: &str) -> bool {
         lists(self.vectors, field)
+    }
+
+    /// The sorts of parts in a field's texts; `None` if it can hold any text.
+    pub fn sorts_in(&self, field: &str) -> Option<&'static str> {
+        self.texts.iter().find(|(fields, _)| lists(fields, field)).map(|(_, sorts)| *sorts)
     }
 
     fn allows(&self, name: &str, plan: &Plan, info: &SystemInfo) -> bool {

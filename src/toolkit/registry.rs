@@ -2,6 +2,7 @@
 
 use super::board::BoardSpec;
 use super::diagram::DiagramInput;
+use super::event_kinds::EventKinds;
 use super::given::Question;
 use super::key_events::KeyEventKind;
 use super::node_kinds::NodeKinds;
@@ -74,6 +75,7 @@ pub struct Hooks {
     pub service: fn(&dyn Run, u64) -> Option<Service>,
     pub listed_choice: fn(&str) -> Option<&'static str>,
     pub node_kinds: &'static NodeKinds,
+    pub event_kinds: &'static EventKinds,
 }
 
 /// Draws a system's own cluster view, usually with [`super::diagram::draw`].
@@ -117,6 +119,7 @@ impl Hooks {
         service: |_, _| None,
         listed_choice: |_| None,
         node_kinds: &NodeKinds::NONE,
+        event_kinds: &EventKinds::ANY,
     };
 }
 
@@ -293,6 +296,12 @@ pub fn question(system: &str) -> Option<&'static Question> {
 #[doc(hidden)]
 pub fn node_kinds(system: &str) -> &'static NodeKinds {
     hooks_of(system).node_kinds
+}
+
+/// When and where a system's events can occur, and which of them each check judges.
+#[doc(hidden)]
+pub fn event_kinds(system: &str) -> &'static EventKinds {
+    hooks_of(system).event_kinds
 }
 
 /// The kinds of events at which a system's playground slows down.

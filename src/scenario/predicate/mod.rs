@@ -25,6 +25,8 @@
 #[doc(hidden)]
 pub mod actual;
 mod parser;
+#[doc(hidden)]
+pub mod possible;
 mod printer;
 #[cfg(test)]
 mod tests;

@@ -8,6 +8,7 @@ mod controls;
 #[allow(private_interfaces, unreachable_pub)] // The types inside its nodes and messages stay opaque.
 pub mod core;
 mod design;
+mod event_kinds;
 mod explain;
 mod journal;
 mod key_events;
@@ -68,6 +69,7 @@ const HOOKS: Hooks = Hooks {
     is_refusal: |key| key.starts_with("bus.nothing-to-"),
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
     ..Hooks::NONE
 };
 

@@ -13,6 +13,7 @@ mod board;
 #[doc(hidden)]
 pub mod checks;
 pub mod core;
+mod event_kinds;
 mod given;
 mod journal;
 mod key_events;
@@ -82,6 +83,7 @@ const HOOKS: Hooks = Hooks {
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     summary: summary::of,
     node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
     ..Hooks::NONE
 };
 
@@ -103,6 +105,11 @@ const NODE_KINDS: NodeKinds = NodeKinds {
     ],
     unprompted: "after concurrent above interval wall correction stamp",
     vectors: "vector delivered-of collected",
+    texts: &[
+        ("hybrid interval last-timestamp wall correction", "0"),
+        ("identity tree matrix", "0()"),
+        ("newest open answer values versions has-read stamp stored.*", "0a:|(){}'±"),
+    ],
 };
 
 /// The system's registry entry.

@@ -6,6 +6,7 @@ mod checks;
 #[doc(hidden)]
 #[allow(private_interfaces, unreachable_pub)] // The types inside its nodes and messages stay opaque.
 pub mod core;
+mod event_kinds;
 mod key_events;
 mod playground;
 mod requests;
@@ -53,11 +54,16 @@ const HOOKS: Hooks = Hooks {
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
     ..Hooks::NONE
 };
 
-const NODE_KINDS: NodeKinds =
-    NodeKinds { kinds: &[("participant in-doubt", "stored.*")], unprompted: "decision", ..NodeKinds::NONE };
+const NODE_KINDS: NodeKinds = NodeKinds {
+    kinds: &[("participant in-doubt", "stored.*")],
+    unprompted: "decision",
+    texts: &[("stored.*", "0")],
+    ..NodeKinds::NONE
+};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {

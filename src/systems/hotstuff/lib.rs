@@ -4,6 +4,7 @@ mod board;
 #[doc(hidden)]
 #[allow(private_interfaces)] // The types inside its nodes and messages stay opaque.
 pub mod core;
+mod event_kinds;
 mod key_events;
 mod playground;
 mod service;
@@ -51,11 +52,13 @@ const HOOKS: Hooks = Hooks {
     below_ring: views::chain::draw,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
     ..Hooks::NONE
 };
 
 const NODE_KINDS: NodeKinds = NodeKinds {
     kinds: &[("leader follower timed-out retired", "stored.* last-request order"), ("client", "outstanding replies")],
+    texts: &[("store outstanding last-request order stored.*", "0a:")],
     ..NodeKinds::NONE
 };
 

@@ -6,6 +6,7 @@ mod board;
 #[doc(hidden)]
 pub mod checks;
 pub mod core;
+mod event_kinds;
 mod expiry;
 #[doc(hidden)]
 pub mod journal;
@@ -76,6 +77,7 @@ const HOOKS: Hooks = Hooks {
     is_always_told: |key| matches!(key, "lock.restarts-leases" | "lock.restarts-logged-leases"),
     failures: &["lock.fails", "lock.gives-up", "lock.not-extended", "lock.cancels-job", "lock.works-on", "lock.write-unknown"],
     node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
     ..Hooks::NONE
 };
 
@@ -99,6 +101,7 @@ const NODE_KINDS: NodeKinds = NodeKinds {
         ("asks-for raises", &[Condition::Is("raft", 0)]),
     ],
     unprompted: "role stored.* keys stored holder stamp believes locks has-committed",
+    texts: &[("stored stamp held queue delayed asks-for holds releases queues-for waits-for stored.*", "0a:#()")],
     ..NodeKinds::NONE
 };
 

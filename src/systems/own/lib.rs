@@ -24,6 +24,7 @@ mod clients;
 pub mod core;
 #[doc(hidden)]
 pub mod driver;
+mod event_kinds;
 mod excerpt;
 mod facts;
 mod journal;
@@ -96,6 +97,7 @@ const HOOKS: Hooks = Hooks {
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
     ..Hooks::NONE
 };
 

@@ -8,6 +8,7 @@ mod controls;
 #[doc(hidden)]
 #[allow(private_interfaces)] // The types inside its nodes and messages stay opaque.
 pub mod core;
+mod event_kinds;
 mod journal;
 mod key_events;
 mod log;
@@ -62,6 +63,7 @@ const HOOKS: Hooks = Hooks {
     caption_facts: captions::facts,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
     ..Hooks::NONE
 };
 
@@ -74,6 +76,7 @@ const NODE_KINDS: NodeKinds = NodeKinds {
         ("client", "outstanding asked retries silent backs-off"),
     ],
     unprompted: "is-chosen",
+    texts: &[("store outstanding stored.*", "0a:"), ("voted-for wants proposes learned", "0ax")],
     ..NodeKinds::NONE
 };
 

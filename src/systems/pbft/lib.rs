@@ -6,6 +6,7 @@ pub mod byzantine;
 #[doc(hidden)]
 #[allow(private_interfaces)] // The types inside its nodes and messages stay opaque.
 pub mod core;
+mod event_kinds;
 mod key_events;
 mod playground;
 mod service;
@@ -55,6 +56,7 @@ const HOOKS: Hooks = Hooks {
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     failures: &["pbft.client-abandons", "pbft.client-gives-up"],
     node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
     ..Hooks::NONE
 };
 
@@ -64,6 +66,7 @@ const NODE_KINDS: NodeKinds = NodeKinds {
         ("client", "outstanding replies"),
     ],
     unprompted: "told-proposal told-commit",
+    texts: &[("store outstanding last-request order stored.*", "0a:")],
     ..NodeKinds::NONE
 };
 

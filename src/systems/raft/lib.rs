@@ -10,6 +10,7 @@ pub mod captions;
 pub mod checks;
 mod controls;
 pub mod core;
+mod event_kinds;
 mod features;
 #[doc(hidden)]
 pub mod given;
@@ -87,6 +88,7 @@ const HOOKS: Hooks = Hooks {
     caption_facts: captions::facts,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
     ..Hooks::NONE
 };
 
@@ -106,6 +108,7 @@ const NODE_KINDS: NodeKinds = NodeKinds {
         ("old-voters", &[Condition::Is("joint_consensus", 1)]),
     ],
     unprompted: "has-committed",
+    texts: &[("store outstanding stored.*", "0a:")],
     ..NodeKinds::NONE
 };
 

@@ -6,6 +6,7 @@ mod controls;
 #[doc(hidden)]
 #[allow(private_interfaces)] // The types inside its nodes and messages stay opaque.
 pub mod core;
+mod event_kinds;
 mod journal;
 mod key_events;
 mod playground;
@@ -68,6 +69,7 @@ const HOOKS: Hooks = Hooks {
     board: controls::board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
     ..netsplit_router::HOOKS
 };
 
@@ -75,6 +77,7 @@ const NODE_KINDS: NodeKinds = NodeKinds {
     kinds: &[("replica writer", "stored.* backlog"), ("controller", "write-latency rto")],
     needs: &[("writer", &[Condition::Is("mode", Mode::Strong as i64), Condition::Is("mode", Mode::OneWriter as i64)])],
     unprompted: "only-here acknowledged lost never-readable lost-to-older stale-reads missed-own-writes",
+    texts: &[("stored.*", "0a:|(){}")],
     ..NodeKinds::NONE
 };
 

@@ -6,6 +6,7 @@ mod conditions;
 #[doc(hidden)]
 pub mod controls;
 pub mod core;
+mod event_kinds;
 #[doc(hidden)]
 pub mod failover;
 #[doc(hidden)]
@@ -79,6 +80,7 @@ pub const HOOKS: Hooks = Hooks {
     summary: summary::of,
     is_refusal: |key| [notes::HAS_NO_DRAIN.key, notes::HAS_NO_ERRORS.key, notes::HAS_NO_DELAY.key].contains(&key),
     node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
     ..Hooks::NONE
 };
 

@@ -4,6 +4,7 @@ mod board;
 #[doc(hidden)]
 pub mod checks;
 pub mod core;
+mod event_kinds;
 #[doc(hidden)]
 pub mod journal;
 mod key_events;
@@ -67,6 +68,7 @@ const HOOKS: Hooks = Hooks {
     is_refusal: |key| key == "rpc.nothing-to-redrive",
     failures: &["rpc.fails", "rpc.gives-up"],
     node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
     ..Hooks::NONE
 };
 
@@ -80,6 +82,7 @@ const NODE_KINDS: NodeKinds = NodeKinds {
         ("client waiting backing-off", OF_CALLERS),
     ],
     needs: &[("tries-again-in", &[Condition::Above("breaker_percent", 0)]), ("waits-with", &[Condition::Is("collapse", 1)])],
+    texts: &[("call dead-letter stamp stored.*", "0a:#")],
     ..NodeKinds::NONE
 };
 const OF_CALLERS: &str = "call attempt waits-for retries-in held waits-with deadline-in stamp tries-again-in rate median p95 p99";

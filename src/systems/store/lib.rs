@@ -7,6 +7,7 @@ mod board;
 pub mod checks;
 mod continents;
 pub mod core;
+mod event_kinds;
 #[doc(hidden)]
 pub mod journal;
 mod key_events;
@@ -100,6 +101,7 @@ const HOOKS: Hooks = Hooks {
     board: board::spec,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
     ..Hooks::NONE
 };
 
@@ -107,6 +109,7 @@ const NODE_KINDS: NodeKinds = NodeKinds {
     kinds: &[("replica", "stored.*"), ("client", "phase replied read stale waited lost")],
     needs: &[("phase replied", &[Condition::Is("mode", Mode::Cp as i64)])],
     unprompted: "lost",
+    texts: &[("stored.*", "0a:|(){}")],
     ..NodeKinds::NONE
 };
 

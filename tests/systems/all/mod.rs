@@ -8,5 +8,6 @@ mod lost_data;
 mod no_effect;
 mod node_kinds;
 mod plan_parts;
+mod possible;
 mod sentences;
 mod topology;

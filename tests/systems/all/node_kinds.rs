@@ -77,7 +77,7 @@ fn add_surprises(plan: &Plan, events: u64, surprises: &mut BTreeSet<String>) {
     }
 }
 
-fn with_random_faults(plan: &Plan, seed: u64) -> Plan {
+pub(super) fn with_random_faults(plan: &Plan, seed: u64) -> Plan {
     let mut rough = Plan { seed, ..plan.clone() };
     let run = systems::open(plan).expect("the plan opens");
     let spec = Spec { start_us: SECOND / 10, end_us: 5 * SECOND, damaged_disks_max: 1, amnesia: true };
@@ -112,6 +112,7 @@ fn declarations_name_only_roles_and_fields_that_exist() {
         let mut lists = vec![kinds.unprompted, kinds.vectors];
         lists.extend(kinds.kinds.iter().flat_map(|(roles, fields)| [*roles, *fields]));
         lists.extend(kinds.needs.iter().map(|(names, _)| *names));
+        lists.extend(kinds.texts.iter().map(|(fields, _)| *fields));
         let unknown: Vec<&str> = lists.iter().flat_map(|list| list.split(' ')).filter(|name| !known.contains(name)).collect();
         assert!(unknown.is_empty(), "{}: {unknown:?}", entry.id);
     }

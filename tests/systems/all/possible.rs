@@ -1,0 +1,118 @@
+//! Compares what each system declares about its events and texts with the built-in scenarios, with and without random faults.
+
+use super::node_kinds::with_random_faults;
+use netsplit::base::{NodeId, Note, RunSide, sample_or_all};
+use netsplit::contract::inspect::{FieldValue, Status};
+use netsplit::contract::run::Run;
+use netsplit::scenario::predicate::possible;
+use netsplit::scenario::{library, verify};
+use netsplit::sim::plan::Plan;
+use netsplit::sim::trace::{Event, Sink};
+use netsplit::systems::event_kinds::{REPLY, REQUEST, lists};
+use netsplit::systems::{self as systems, event_kinds};
+use netsplit::timeline::Stepped;
+use netsplit::timeline::player::Player;
+use netsplit::timeline::predicate::{Compare, Count, Operand, Predicate, Test};
+use std::collections::BTreeSet;
+
+/// The keys of a run's events and notes, each with its node.
+#[derive(Default)]
+struct Seen {
+    node: Option<NodeId>,
+    keys: BTreeSet<(&'static str, Option<NodeId>)>,
+}
+
+impl Sink for Seen {
+    fn event(&mut self, event: &Event) {
+        self.node = event.node();
+        self.keys.insert((event.class().key, self.node));
+    }
+
+    fn note(&mut self, note: &Note) {
+        self.keys.insert((note.kind.key, self.node));
+    }
+}
+
+/// The fields of a node that hold a text, by their names in conditions.
+fn texts_of(run: &dyn Run, node: NodeId) -> Vec<(String, String)> {
+    let mut texts = Vec::new();
+    for field in run.node(node).expect("a node").fields {
+        if let FieldValue::Data(text) = field.value {
+            texts.push((field.key.rsplit('.').next().expect("a name").to_owned(), text));
+        }
+    }
+    for item in &run.stored(node).items {
+        let FieldValue::Data(key) = &item.key else { continue };
+        for value in run.stored(node).values_of(key) {
+            if let FieldValue::Data(text) = value {
+                texts.push((format!("stored.{key}"), text));
+            }
+        }
+    }
+    texts
+}
+
+/// Adds all that the plan's run does although a condition on it would be refused, and each violation without a subject.
+fn add_surprises(plan: &Plan, surprises: &mut BTreeSet<String>) {
+    let mut player = Player::new(systems::open(plan).expect("the plan opens"));
+    let mut seen = Seen::default();
+    let mut texts = BTreeSet::new();
+    while player.position() < sample_or_all(300, 1_000) && player.step(&plan.interventions, &mut seen) != Stepped::Quiet {
+        texts.extend(seen.node.iter().flat_map(|node| texts_of(player.run(), *node)));
+    }
+    let run = player.run();
+    let mut conditions = Vec::new();
+    for (key, node) in &seen.keys {
+        conditions.push(Predicate::Event { key: (*key).to_owned(), node: *node, times: Count::AtLeast(1) });
+    }
+    for (field, text) in texts {
+        let test = Test { field, compare: Compare::Equal, with: Operand::Name(text) };
+        conditions.push(Predicate::Nodes { of: Vec::new(), count: Count::AtLeast(1), tests: vec![test] });
+    }
+    for condition in conditions {
+        if let Err(refusal) = possible::check(&condition, plan, run) {
+            surprises.insert(format!("{}: {}", plan.system, refusal.message));
+        }
+    }
+    for verdict in run.verdicts() {
+        let subject = event_kinds(&plan.system).subject_of(verdict.property, run.info());
+        let has_occurred = subject.is_empty() || seen.keys.iter().any(|(key, _)| subject.contains(key));
+        if verdict.status == Status::Violated && !has_occurred {
+            surprises.insert(format!("{}: {} fails without its subject", plan.system, verdict.property));
+        }
+    }
+}
+
+#[test]
+fn no_condition_on_what_a_run_does_is_refused() {
+    let mut surprises = BTreeSet::new();
+    let scenarios = library::all().iter().step_by(sample_or_all(5, 1)).chain(library::playgrounds());
+    for (scenario, seed) in scenarios.zip(1..) {
+        let compiled = library::compiled(&scenario.id).expect("built in").expect("it compiles");
+        if compiled.plan.cluster.nodes() > 40 {
+            continue;
+        }
+        let played = verify::with_own_steps(&compiled).expect("the plan opens");
+        for &which in played.runs().iter().filter(|which| **which == RunSide::First || played.other_system().is_none()) {
+            add_surprises(&played.alone(which), &mut surprises);
+            add_surprises(&with_random_faults(&compiled.plan.alone(which), seed), &mut surprises);
+        }
+    }
+    assert!(surprises.is_empty(), "{surprises:#?}");
+}
+
+#[test]
+fn declarations_name_only_events_and_properties_that_exist() {
+    for entry in systems::entries() {
+        let (info, kinds) = ((entry.info)(), event_kinds(entry.id));
+        let mut known = Vec::from_iter(info.notes.iter().map(|kind| kind.key).chain([REQUEST, REPLY]));
+        known.extend(info.properties);
+        let mut all = vec![kinds.of_clients, kinds.of_all];
+        all.extend(kinds.needs.iter().map(|(events, _)| *events));
+        all.extend(kinds.actions.iter().map(|(events, _)| *events));
+        all.extend(kinds.subjects.iter().flat_map(|(properties, events)| [*properties, *events]));
+        let mut unknown = Vec::from_iter(all.iter().flat_map(|list| list.split_whitespace()));
+        unknown.retain(|name| !known.iter().any(|key| lists(name, key, info)));
+        assert!(unknown.is_empty(), "{}: {unknown:?}", entry.id);
+    }
+}
