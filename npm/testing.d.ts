@@ -4,8 +4,9 @@ import type { Lab, OperationRow, Service, WrittenAction } from "./netsplit.js";
  * Runs a test once for each seed. `scenario` is the id of a built-in scenario such as `raft/play`, the text of a scenario file, or
  * a link. Return or await the result.
  *
- * It rejects if an option is invalid, if a call of the cluster fails, if a property is violated, or if the test throws. The
- * message gives the seed, the time, the service's status, the actions, the last events and a link to that moment.
+ * It rejects if an option is invalid, if a call of the cluster fails, if a property is violated or stays undecided, if the test
+ * could not have failed, or if it throws. The message gives the seed, the time, the service's status, the actions, the last events and a
+ * link to that moment.
  */
 export function simulate(scenario: string, options: Options, test: (cluster: Cluster) => unknown): Promise<void>;
 export function simulate(scenario: string, test: (cluster: Cluster) => unknown): Promise<void>;
@@ -30,7 +31,7 @@ export interface Options {
   fixed?: readonly string[];
   /** The code that the servers of an exercise run, instead of that in the scenario or the link. */
   code?: string;
-  /** The ids of properties whose violation does not fail the test. */
+  /** The ids of properties that may be violated or undecided without failing the test. */
   allow?: readonly string[];
   /** The address of the lab that links open. The default is `http://127.0.0.1:8080/`. */
   base?: string;

@@ -31,6 +31,9 @@ export async function simulate(scenario, ...rest) {
   const [options, test] = rest.length === 1 ? [{}, rest[0]] : rest;
   if (typeof test !== "function" || rest.length > 2)
     throw new TypeError('Call it as simulate("raft/play", { seeds: 10 }, async (cluster) => { … }).');
+  // An import that went wrong would otherwise test the exercise's starting code.
+  if (Object.hasOwn(options ?? {}, "code") && typeof options.code !== "string")
+    throw new TypeError(`The option \`code\` must be the text of a program, but its type is ${typeof options.code}.`);
   await init();
   if (options?.code !== undefined) await loadEngine();
   const simulation = valueOrThrow(Simulation.prepare(scenario, options, globalThis.process?.env));

@@ -249,8 +249,8 @@ impl Cluster<'_> {
     #[track_caller]
     #[must_use]
     pub fn all(&self, role: &str) -> Vec<&str> {
-        let nodes = self.expect(reading::all(&self.lab(), role));
-        nodes.into_iter().map(|node| self.name(node)).collect()
+        let nodes = reading::with_role(&self.lab(), &mut self.conditions.borrow_mut(), role);
+        self.expect(nodes).into_iter().map(|node| self.name(node)).collect()
     }
 
     /// A node's field, by its name in conditions: `field::<u64>("S1", "term")`.
@@ -260,7 +260,9 @@ impl Cluster<'_> {
     #[track_caller]
     #[must_use]
     pub fn field<T: DeserializeOwned>(&self, node: &str, field: &str) -> T {
-        let value = self.expect(reading::field(&self.lab(), node, field, |us| json!(Duration::from_micros(us))));
+        let read =
+            reading::field(&self.lab(), &mut self.conditions.borrow_mut(), node, field, |us| json!(Duration::from_micros(us)));
+        let value = self.expect(read);
         let Ok(typed) = T::deserialize(&value) else {
             let found = if value.is_object() { "a `Duration`".to_owned() } else { value.to_string() };
             self.fail(&format!("`{field}` of {node} is {found}, which is not a `{}`.", std::any::type_name::<T>()));

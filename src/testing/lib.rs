@@ -25,20 +25,21 @@ pub use netsplit_lab::testing::{Faults, Options, Request};
 
 use netsplit_lab::testing::{Case, Environment, Failure};
 use netsplit_registry as _;
-use platform::{catch, catch_panics_of_nodes, message_of, resume, seed_variables, warn};
+use platform::{catch, catch_panics_of_nodes, message_of, resume, seed_variables};
 
 /// Runs a test once for each seed. `scenario` is the id of a built-in scenario such as `raft/play`, the text of a scenario file, or
 /// a link. The test takes over at the moment at which the page would open that.
 ///
 /// # Panics
 ///
-/// It panics if an option is invalid, if a call of the [`Cluster`] fails, if a property is violated, or if `test` panics. The
-/// message gives the seed, the time, the service's status, the actions, the last events and a link to that moment.
+/// It panics if an option is invalid, if a call of the [`Cluster`] fails, if a property is violated or stays undecided, if the
+/// test could not have failed, or if `test` panics. The message gives the seed, the time, the service's status, the actions, the
+/// last events and a link to that moment.
 #[track_caller]
 pub fn simulate(scenario: &str, options: Options, mut test: impl FnMut(&Cluster<'_>)) {
     catch_panics_of_nodes();
     let [seed, seeds] = seed_variables();
-    let case = match Case::new(scenario, options, &Environment { seed, seeds, print_warning: warn }) {
+    let case = match Case::new(scenario, options, &Environment { seed, seeds }) {
         Ok(case) => case,
         Err(Failure { message, .. }) => panic!("{message}"),
     };

@@ -1,7 +1,6 @@
 //! What a test needs from its platform, natively. `wasm.rs` has the same functions.
 
 use std::any::Any;
-use std::io::{Write, stderr};
 pub(crate) use std::panic::resume_unwind as resume;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
@@ -17,11 +16,6 @@ pub(crate) fn message_of(caught: &Caught) -> Option<String> {
 
 /// Unwinding needs no preparation.
 pub(crate) fn catch_panics_of_nodes() {}
-
-/// The test harness would hide the output of `eprintln!` for a test that passes.
-pub(crate) fn warn(text: &str) {
-    let _ = writeln!(stderr(), "{text}");
-}
 
 pub(crate) fn seed_variables() -> [Option<String>; 2] {
     ["NETSPLIT_SEED", "NETSPLIT_SEEDS"].map(|name| std::env::var(name).ok())

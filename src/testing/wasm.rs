@@ -13,9 +13,6 @@ use web_sys::HtmlCanvasElement;
 
 #[wasm_bindgen]
 extern "C" {
-    #[wasm_bindgen(js_namespace = console)]
-    pub(crate) fn warn(text: &str);
-
     #[wasm_bindgen(catch, js_namespace = Reflect, js_name = apply)]
     fn call_from_javascript(work: &mut dyn FnMut(), this: &JsValue, arguments: &Array) -> Result<(), JsValue>;
 }

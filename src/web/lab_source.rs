@@ -21,7 +21,7 @@ pub(super) const KEYS_OF_LINK: [&str; 2] = ["link", "steps"];
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_namespace = console, js_name = warn)]
-    pub(super) fn console_warn(text: &str);
+    fn console_warn(text: &str);
 }
 
 /// Unknown keys are no error, because released programs may pass them.

@@ -4,7 +4,7 @@ use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab};
 use super::lab_files::OwnLesson;
-use super::lab_source::{console_warn, read_overrides};
+use super::lab_source::read_overrides;
 use netsplit_base::NodeId;
 use netsplit_lab::testing::{Case, Conditions, Driver, Environment, Failure, Options, Request, Tested, duration_us, reading};
 use netsplit_scenario::diagnostic::did_you_mean;
@@ -84,7 +84,6 @@ impl Simulation {
         let environment = Environment {
             seed: READ.optional(variables, "NETSPLIT_SEED", "variables")?,
             seeds: READ.optional(variables, "NETSPLIT_SEEDS", "variables")?,
-            print_warning: console_warn,
         };
         let source: String = READ.data(scenario, "scenario")?;
         let case = Case::new(&source, read_options(options)?, &environment).map_err(problem)?;
@@ -159,8 +158,10 @@ fn perform(mut driver: Driver<'_>, call: Call) -> Tested<JsValue> {
         Call::Act(action) => row(&driver.act(&action)?),
         Call::Event(process) => row(&driver.event(&process)?),
         Call::Send(from, to) => row(&driver.send(&from, &to)?),
-        Call::All(role) => row(&reading::all(driver.playback, &role)?.into_iter().map(name).collect::<Vec<_>>()),
-        Call::Field(node, field) => row(&reading::field(driver.playback, &node, &field, seconds)?),
+        Call::All(role) => {
+            row(&reading::with_role(driver.playback, driver.conditions, &role)?.into_iter().map(name).collect::<Vec<_>>())
+        }
+        Call::Field(node, field) => row(&reading::field(driver.playback, driver.conditions, &node, &field, seconds)?),
         Call::Service => row(&reading::service(driver.playback)?),
         Call::Order(a, b) => row(driver.order(a, b)?),
         Call::Link => row(&driver.case.link(driver.playback)?),

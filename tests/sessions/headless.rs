@@ -3,7 +3,7 @@
 
 use crate::support::lab::lab_of;
 use netsplit::lab::playback::Playback;
-use netsplit::lab::testing::{Case, Driver, Environment};
+use netsplit::lab::testing::{Case, Environment};
 use netsplit::scenario::{file, library, write};
 use netsplit::share::link_text;
 use netsplit::testing::{Cluster, Options, Request, simulate};
@@ -316,11 +316,9 @@ fn a_name_with_spaces_stands_in_a_condition() {
 
 #[test]
 fn the_word_new_counts_from_the_start_of_the_wait() {
-    for (old, new) in [("event raft.becomes-leader", "new event raft.becomes-leader"), ("2 operations ok", "2 new operations ok")]
-    {
+    for new in ["new event raft.becomes-leader", "2 new operations ok"] {
         simulate("raft/play", Options::new(), |cluster| {
             cluster.crash("leader");
-            assert!(cluster.within("5 s", old).is_zero());
             assert!(cluster.within("5 s", new) > Duration::from_millis(100));
             cluster.throughout("2 s", "no new event raft.becomes-leader and at most 0 new operations fail");
         });
@@ -442,7 +440,7 @@ fn fields_have_their_types() {
 #[test]
 fn the_environment_overrides_the_seeds_of_all_but_a_link() {
     let seeds = |source: &str, options: Options, seed: &str, seeds: &str| {
-        let environment = Environment { seed: Some(seed.to_owned()), seeds: Some(seeds.to_owned()), print_warning: |_| {} };
+        let environment = Environment { seed: Some(seed.to_owned()), seeds: Some(seeds.to_owned()) };
         Case::new(source, options, &environment).map(|case| case.seeds()).map_err(|failure| failure.message)
     };
     let new = Options::new;
@@ -525,26 +523,19 @@ fn the_test_of_a_saved_run_begins_after_its_actions() {
 }
 
 #[test]
-fn a_link_keeps_the_actions_after_its_cursor_and_warns_if_its_run_has_changed() {
+fn a_link_keeps_the_actions_after_its_cursor() {
     let message = failure("raft/play", Options::new(), |cluster| {
         cluster.run("2 s");
         cluster.crash("S4");
         panic!();
     });
     let mut link = link_text::read(link_in(&message)).expect("it is a link");
-    link.cursor.at_us = 1_000_000;
+    let mut lab = lab_of(link.plan.clone());
+    lab.seek_time(1_000_000);
+    lab.work(&mut |_| false);
+    (link.cursor, link.fingerprint) = (lab.session().cursor().moment, lab.session().fingerprint());
     let rewound = link_text::write(&link).expect("it is short");
     simulate(&rewound, Options::new(), |cluster| assert_eq!(cluster.field::<String>("S4", "status"), "crashed"));
-
-    // The fingerprint is still that of the later moment.
-    let warning = |text: &str| {
-        let environment = Environment { seed: None, seeds: None, print_warning: |text| panic!("{text}") };
-        let case = Case::new(text, Options::new(), &environment).expect("it opens");
-        let mut driver = Driver { case: &case, playback: &mut lab_of(link.plan.clone()), conditions: &mut Default::default() };
-        catch_unwind(AssertUnwindSafe(|| driver.start())).err().map(|panic| *panic.downcast::<String>().expect("it has a text"))
-    };
-    assert_eq!(warning(link_in(&message)), None);
-    assert_has(&warning(&rewound).expect("it warns"), "has changed since it was made");
 }
 
 #[test]

@@ -3,6 +3,7 @@
 mod axes;
 mod compare;
 mod failures;
+mod false_tests;
 mod fork;
 mod free_play;
 mod headless;

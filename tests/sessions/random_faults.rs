@@ -2,7 +2,6 @@
 
 use super::headless::{assert_has, failure, followed, link_in};
 use crate::support::cases::{all_cases, case_count};
-use netsplit::base::Fingerprint;
 use netsplit::scenario::library;
 use netsplit::sim::plan::{Action, Intervention};
 use netsplit::testing::{Cluster, Faults, Options, simulate};
@@ -14,7 +13,7 @@ struct Core {
     system: &'static str,
     faults_for: &'static str,
     recovers_within: &'static str,
-    /// The broken rules whose code the playground never reaches, although the lab has no notice about them.
+    /// The broken rules whose code the playground never reaches. Only a run shows that.
     idle_rules: &'static [&'static str],
 }
 
@@ -48,18 +47,15 @@ const CORES: [Core; 4] = [
 ];
 
 impl Core {
-    fn simulate(&self, options: Options) -> Vec<Fingerprint> {
-        let mut fingerprints = Vec::new();
+    fn simulate(&self, options: Options) {
         simulate(&format!("{}/play", self.system), options, |cluster| {
             cluster.nemesis(self.faults_for);
-            fingerprints.push(cluster.lab().session().fingerprint());
             cluster.within(self.recovers_within, "service = up");
         });
-        fingerprints
     }
 
-    /// The message with which the test fails for a broken rule, or else the fingerprints of its runs.
-    fn outcome(&self, rule: &str, seeds: u64) -> Result<Vec<Fingerprint>, String> {
+    /// The message with which the test fails for a broken rule.
+    fn outcome(&self, rule: &str, seeds: u64) -> Result<(), String> {
         let outcome = catch_unwind(AssertUnwindSafe(|| self.simulate(Options::new().seeds(seeds).broken(rule))));
         outcome.map_err(|panic| *panic.downcast().expect("it has a message"))
     }
@@ -81,14 +77,15 @@ fn the_four_correct_cores_survive() {
 fn a_hundred_seeds_catch_half_of_the_broken_safety_rules() {
     // Fewer seeds would prove nothing, so the sample has one quick core.
     for core in CORES.iter().filter(|core| all_cases() || core.system == "clock") {
-        let correct = core.simulate(Options::new().seeds(100));
         let (mut caught, mut missed) = (Vec::new(), Vec::new());
         for rule in netsplit::systems::info(core.system).expect("a system").mutants {
             if ["liveness", "no-livelock"].contains(&rule.falls) {
                 continue;
             }
             match core.outcome(rule.id, 100) {
-                Ok(runs) if core.idle_rules.contains(&rule.id) => assert!(runs == correct, "{} has an effect", rule.id),
+                outcome if core.idle_rules.contains(&rule.id) => {
+                    assert_has(&outcome.expect_err("an idle rule fails the test"), "could not have failed");
+                }
                 Err(message) if message.starts_with("The check `") => caught.push(rule.id),
                 Err(message) if message.contains("has no effect here") => {}
                 _ => missed.push(rule.id),
@@ -103,7 +100,10 @@ fn a_hundred_seeds_catch_half_of_the_broken_safety_rules() {
 fn every_playground_keeps_its_properties_and_ends_repaired() {
     for scenario in library::playgrounds() {
         let mut has_struck = false;
-        simulate(&scenario.id, Options::new().seeds(case_count(2, 100)), |cluster| {
+        let options = Options::new().seeds(case_count(2, 100));
+        // A client may give up under long faults, which leaves this check undecided. It must still not fail.
+        let options = if ["pbft", "hotstuff"].contains(&&*scenario.system) { options.allow("bft-progress") } else { options };
+        simulate(&scenario.id, options, |cluster| {
             let first = cluster.lab().nodes().remove(0).name;
             cluster.pause(&first);
             let began_us = cluster.lab().cursor().at_us;
@@ -111,6 +111,7 @@ fn every_playground_keeps_its_properties_and_ends_repaired() {
             let time_us = if cluster.seed() % 10 == 0 { 600_000_000 } else { 10_000_000 };
             has_struck |= cluster.nemesis(Duration::from_micros(time_us)) != Faults::default();
             assert_eq!(cluster.lab().cursor().at_us, began_us + time_us);
+            assert_eq!(cluster.lab().session().whole().violation_count(), 0);
             let board = cluster.lab().fault_board(None).expect("every system has a board");
             assert_eq!(Vec::from_iter(board.faults.into_iter().map(|fault| fault.text)), [""; 0]);
         });
@@ -167,6 +168,7 @@ fn a_fault_that_meets_no_message_does_not_count() {
         let counted = cluster.nemesis_with("5 s", &["pause"]).pause as usize;
         let pauses = actions(cluster).iter().filter(|done| matches!(done.action, Action::Pause(_))).count();
         assert!((1..=pauses).contains(&counted));
+        cluster.event("S1");
     });
 }
 

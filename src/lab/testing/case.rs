@@ -1,6 +1,7 @@
 //! The plan and the seeds that a test's options make of its source.
 
 use super::source::Source;
+use super::subjects::Subjects;
 use super::{Failure, Options, Tested};
 use netsplit_contract::program::with_code;
 use netsplit_contract::validate::MAX_NODES;
@@ -22,7 +23,6 @@ pub struct Environment {
     pub seed: Option<String>,
     /// The value of `NETSPLIT_SEEDS`.
     pub seeds: Option<String>,
-    pub print_warning: fn(&str),
 }
 
 /// A source with a test's options, all of which are valid.
@@ -32,9 +32,7 @@ pub struct Case {
     plan: Plan,
     seeds: RangeInclusive<u64>,
     pub(super) options: Options,
-    print_warning: fn(&str),
-    /// The warnings so far, which later seeds do not repeat.
-    warnings: RefCell<Vec<String>>,
+    pub(super) subjects: RefCell<Subjects>,
 }
 
 impl Case {
@@ -54,15 +52,20 @@ impl Case {
         }
         check_effect(&plan, &options.overrides)?;
         check_properties(&plan, &options.allow)?;
-        Ok(Case { source, plan, seeds, options, print_warning: environment.print_warning, warnings: RefCell::default() })
+        Ok(Case { source, plan, seeds, options, subjects: RefCell::default() })
     }
 
-    pub(super) fn warn(&self, text: String) {
-        let mut warnings = self.warnings.borrow_mut();
-        if !warnings.contains(&text) {
-            (self.print_warning)(&text);
-            warnings.push(text);
-        }
+    /// Whether the test accepts that a property is violated or undecided.
+    pub(super) fn allows(&self, property: &str) -> bool {
+        self.options.allow.iter().any(|allowed| allowed == property)
+    }
+
+    /// The plan with all options but `fixed` and `code`.
+    pub(super) fn plan_without_repairs(&self) -> Tested<Plan> {
+        let mut options = self.options.clone();
+        options.code = None;
+        options.overrides.fixed.clear();
+        changed_plan(&self.source, &options)
     }
 
     pub fn seeds(&self) -> RangeInclusive<u64> {

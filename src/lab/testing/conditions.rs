@@ -9,11 +9,10 @@ use netsplit_contract::{byzantine, stored};
 use netsplit_scenario::Diagnostic;
 use netsplit_scenario::predicate::actual::{field_as_text, field_values, value_text, verdict_value};
 use netsplit_scenario::predicate::vacuous::is_comparable;
-use netsplit_scenario::predicate::{Meaning, OUTCOMES, Selection, parse_for_test};
+use netsplit_scenario::predicate::{Meaning, OUTCOMES, Selection, parse_for_test, possible};
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::Session;
 use netsplit_timeline::predicate::{Compare, Count, Operand, Predicate, Test};
-use netsplit_timeline::text_values::{are_numbers, is_word, parts};
 use netsplit_timeline::watch::field_of;
 use netsplit_toolkit as systems;
 
@@ -24,7 +23,7 @@ pub struct Conditions {
     runs: Vec<RunFacts>,
     /// The number of events before the test began.
     start_position: u64,
-    /// The stored keys that conditions have tested and no node had then, each with its condition.
+    /// The stored keys that the test has read and no node had then, each with its condition or field.
     unseen_keys: Vec<(String, String)>,
 }
 
@@ -37,11 +36,11 @@ struct RunFacts {
     start_results: [usize; 4],
 }
 
-/// A test's condition, with what the test should hear about it.
+/// A test's condition.
 pub(super) struct Condition {
     pub(super) predicate: Predicate,
-    /// Whether it asks for a number of events or operations that the run had before the test began.
-    pub(super) was_met_before: bool,
+    /// Whether all its parts count from the start of the wait.
+    pub(super) is_all_new: bool,
 }
 
 impl Conditions {
@@ -66,9 +65,9 @@ impl Conditions {
 
     pub(super) fn read(&mut self, text: &str, session: &Session) -> Tested<Condition> {
         let mistake = |wrong: Diagnostic| Failure::mistake(&format!("In `{text}`: {}", wrong.message), &wrong.hint);
-        let mut reader = Reader { conditions: self, session, text, was_met_before: false };
+        let mut reader = Reader { conditions: self, session, text, new_counts: 0 };
         let predicate = parse_for_test(text, session.whole(), &mut reader).map_err(mistake)?;
-        let was_met_before = reader.was_met_before;
+        let is_all_new = reader.new_counts == predicate.atoms().len();
         if predicate.needs_second() && self.runs.len() < 2 {
             return Err(mistake(refusal("this scenario has no second run".to_owned(), "")));
         }
@@ -79,7 +78,29 @@ impl Conditions {
                 return Err(mistake(refusal(format!("this run does not judge `{property}`"), "check the settings")));
             }
         }
-        Ok(Condition { predicate, was_met_before })
+        possible::check(&predicate, &session.plan(), session.whole()).map_err(mistake)?;
+        Ok(Condition { predicate, is_all_new })
+    }
+
+    /// Checks a field or a role that a test reads outside a condition. One of the nodes must be able to have it.
+    pub(super) fn check_reading(&mut self, nodes: &[NodeId], test: &Test, session: &Session) -> Tested<()> {
+        let (run, which) = (session.run(), session.focus());
+        if let Some(facts) = self.runs.get(which.index())
+            && !nodes.iter().any(|node| facts.can_have(run, *node, test))
+        {
+            return Err(facts.never(run, nodes, test).into());
+        }
+        self.remember_key(&test.field, &test.field, run);
+        Ok(())
+    }
+
+    fn remember_key(&mut self, field: &str, text: &str, run: &dyn Run) {
+        if let Some(key) = stored::key_in(field)
+            && !is_stored(run, key)
+            && self.unseen_keys.iter().all(|(known, _)| known != key)
+        {
+            self.unseen_keys.push((key.to_owned(), text.to_owned()));
+        }
     }
 
     /// Fails for a tested key that nothing has used. A test may check a key before it writes it, so this waits for the test's end.
@@ -104,7 +125,8 @@ struct Reader<'a> {
     conditions: &'a mut Conditions,
     session: &'a Session,
     text: &'a str,
-    was_met_before: bool,
+    /// The number of counts with the word `new`.
+    new_counts: usize,
 }
 
 impl Meaning for Reader<'_> {
@@ -116,10 +138,8 @@ impl Meaning for Reader<'_> {
                 check_value(run, &selection.nodes, test)?;
             }
         }
-        for key in selection.tests.iter().filter_map(|test| stored::key_in(&test.field)) {
-            if !is_stored(run, key) && self.conditions.unseen_keys.iter().all(|(known, _)| known != key) {
-                self.conditions.unseen_keys.push((key.to_owned(), self.text.to_owned()));
-            }
+        for test in &selection.tests {
+            self.conditions.remember_key(&test.field, self.text, run);
         }
         Ok(with_statuses(selection))
     }
@@ -148,10 +168,11 @@ impl Meaning for Reader<'_> {
         };
         match count {
             Count::AtLeast(n) | Count::AtMost(n) | Count::Exactly(n) if is_new => *n = n.saturating_add(so_far),
-            Count::AtLeast(n) => self.was_met_before |= at_start >= *n,
-            Count::Exactly(n) => self.was_met_before |= *n > 0 && at_start == *n,
-            Count::AtMost(_) | Count::All => {}
+            Count::AtLeast(n) if at_start >= *n => return Err(met_before()),
+            Count::Exactly(n) if *n > 0 && at_start == *n => return Err(met_before()),
+            _ => {}
         }
+        self.new_counts += usize::from(is_new);
         Ok(atom)
     }
 }
@@ -231,10 +252,7 @@ fn check_value(run: &dyn Run, nodes: &[NodeId], test: &Test) -> Result<(), Diagn
     if test.is_of_presence() || stored::key_in(&test.field).is_some() {
         return Ok(());
     }
-    let (field, servers) = (&test.field, usize::from(run.cluster().servers));
-    if systems::node_kinds(run.info().id).is_vector(field) && entry_count(&test.with).is_some_and(|count| count != servers) {
-        return Err(refusal(format!("`{field}` has {servers} entries in this run"), "write one for each process"));
-    }
+    let field = &test.field;
     let names = run.naming();
     let values: Vec<FieldValue> = nodes.iter().flat_map(|node| field_values(run, *node, field)).collect();
     // A text may have another form later.
@@ -245,16 +263,6 @@ fn check_value(run: &dyn Run, nodes: &[NodeId], test: &Test) -> Result<(), Diagn
             Err(refusal(message, "write a value of that form. Only numbers, times and vectors have an order"))
         }
         _ => Ok(()),
-    }
-}
-
-/// The number of entries that a value would have as a vector; `None` for one with labels.
-fn entry_count(value: &Operand) -> Option<usize> {
-    match value {
-        Operand::Int(_) => Some(1),
-        Operand::Name(text) if is_word(text) && !text.contains(':') => Some(0),
-        Operand::Name(text) => Some(parts(text)).filter(|entries| are_numbers(entries)).map(|entries| entries.len()),
-        Operand::Node(_) => None,
     }
 }
 
@@ -292,6 +300,11 @@ fn role_in(test: &Test) -> Option<&str> {
 fn is_stored(run: &dyn Run, key: &str) -> bool {
     let key = FieldValue::Data(key.to_owned());
     (0..run.cluster().nodes() as u16).any(|node| run.stored(NodeId(node)).items.iter().any(|item| item.key == key))
+}
+
+fn met_before() -> Diagnostic {
+    let hint = "to count from the start of the wait, write `new event` or `new operations`";
+    refusal("this count was met before the test began".to_owned(), hint)
 }
 
 fn refusal(message: String, hint: &str) -> Diagnostic {

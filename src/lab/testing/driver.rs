@@ -1,5 +1,6 @@
 //! The calls of a test that act or let time pass. Each ends by checking the run's properties.
 
+use super::conditions::Condition;
 use super::{Case, Conditions, Failure, Tested, reading, report};
 use crate::playback::{Playback, ServiceState};
 use netsplit_base::time::SECOND;
@@ -15,8 +16,8 @@ use netsplit_view::problem::Problem;
 use netsplit_words as words;
 use serde_json::Value;
 
-/// How long `one` and `ask` wait.
-const PATIENCE: Time = Time { us: 60 * SECOND };
+/// How long a test waits for a role, a result or a verdict.
+pub(super) const PATIENCE: Time = Time { us: 60 * SECOND };
 /// The longest time that one call simulates. A longer one is more likely a wrong unit than a test.
 const WAIT_US_MAX: u64 = 24 * 3_600 * SECOND;
 
@@ -90,25 +91,10 @@ impl Driver<'_> {
             ));
         }
         *self.conditions = Conditions::open(&self.playback.run.session);
-        self.compare_with_link();
         self.seek_moment(self.case.source.start());
         self.conditions.start(&self.playback.run.session);
+        self.case.check_link()?;
         self.check_properties()
-    }
-
-    /// A link whose run has changed may no longer reach its failure. The test's own changes are meant to do that.
-    fn compare_with_link(&mut self) {
-        let Some(link) = &self.case.source.link else { return };
-        self.seek_moment(link.cursor);
-        if self.case.plan(link.plan.seed) == link.plan && self.playback.run.session.fingerprint() != link.fingerprint {
-            self.case.warn(format!("Warning: the run of a link to {} has changed since it was made.", self.case.source.name()));
-        }
-    }
-
-    /// The checks at the test's end. It may have used the lab itself, or caught a violation.
-    pub fn finish(&mut self) -> Tested<()> {
-        self.check_properties()?;
-        self.conditions.check_keys(&self.playback.run.session)
     }
 
     pub fn run(&mut self, us: u64) -> Tested<()> {
@@ -118,7 +104,10 @@ impl Driver<'_> {
 
     /// Runs until a condition is true, and returns the microseconds that this took.
     pub fn within(&mut self, us: u64, text: &str) -> Tested<u64> {
-        let condition = self.condition(text)?;
+        let Condition { predicate: condition, is_all_new } = self.condition(text)?;
+        if is_all_new && self.playback.run.session.holds(&condition) {
+            return Err(Failure::mistake(&format!("`{text}` is true at the start of every wait"), "Use `throughout`"));
+        }
         let from_us = self.now_us();
         if !self.reaches(&condition, us)? {
             return Err(self.unmet(&format!("Not within {}: {text}", Time { us }), &condition));
@@ -127,7 +116,10 @@ impl Driver<'_> {
     }
 
     pub fn throughout(&mut self, us: u64, text: &str) -> Tested<()> {
-        let opposite = Predicate::Not(Box::new(self.condition(text)?));
+        if us == 0 {
+            return Err(Failure::mistake("`throughout` needs a time above 0", "To check one moment, use `within` with 0 s"));
+        }
+        let opposite = Predicate::Not(Box::new(self.condition(text)?.predicate));
         let from_us = self.now_us();
         if self.reaches(&opposite, us)? {
             let lasted = Time { us: self.now_us() - from_us };
@@ -139,7 +131,7 @@ impl Driver<'_> {
     /// Waits for a running node with this role. Of several, it returns the one that the role names in an action.
     pub fn one(&mut self, role: &str) -> Tested<NodeId> {
         reading::all(self.playback, role)?;
-        let condition = self.condition(&format!("1 node with role = {role}"))?.in_run(self.playback.focus());
+        let condition = self.condition(&format!("1 node with role = {role}"))?.predicate.in_run(self.playback.focus());
         self.reaches(&condition, PATIENCE.us)?;
         match reading::all(self.playback, role)?.first() {
             Some(node) => Ok(*node),
@@ -246,15 +238,18 @@ impl Driver<'_> {
         Err(Failure::unmet(message))
     }
 
+    pub(super) fn runs(&self) -> &'static [RunSide] {
+        if self.playback.is_pair() { &RunSide::BOTH } else { &[RunSide::First] }
+    }
+
     fn violations(&self) -> Vec<Violation> {
         let session = &self.playback.run.session;
-        let runs = if self.playback.is_pair() { &RunSide::BOTH[..] } else { &[RunSide::First] };
         let mut violations = Vec::new();
-        for &which in runs {
+        for &which in self.runs() {
             let context = self.playback.run.context_of(which);
             for verdict in session.part(which).verdicts() {
                 let property = verdict.property;
-                if verdict.status != Status::Violated || self.case.options.allow.iter().any(|allowed| allowed == property) {
+                if verdict.status != Status::Violated || self.case.allows(property) {
                     continue;
                 }
                 let position = match session.violating_event(which, property) {
@@ -308,16 +303,8 @@ impl Driver<'_> {
         Ok(self.playback.run.session.run().naming().name(reading::node(self.playback, name_or_role)?))
     }
 
-    fn condition(&mut self, text: &str) -> Tested<Predicate> {
-        let condition = self.conditions.read(text, &self.playback.run.session)?;
-        if condition.was_met_before {
-            self.case.warn(format!(
-                "Warning: a count in `{text}` was met before the test of {} began. \
-                 To count from the start of the wait, write `new event` or `new operations`.",
-                self.case.source.name()
-            ));
-        }
-        Ok(condition.predicate)
+    fn condition(&mut self, text: &str) -> Tested<Condition> {
+        self.conditions.read(text, &self.playback.run.session)
     }
 
     /// Runs until the condition is true, or for `us` microseconds. Returns whether it is true then.
@@ -334,6 +321,7 @@ impl Driver<'_> {
             self.seek(limit_us);
         }
         self.check_properties()?;
+        self.record_subjects_of(condition);
         Ok(is_true)
     }
 
@@ -394,7 +382,7 @@ impl Driver<'_> {
         Ok(self.now_us() + us)
     }
 
-    fn now_us(&self) -> u64 {
+    pub(super) fn now_us(&self) -> u64 {
         self.playback.run.session.cursor().moment.at_us
     }
 }

@@ -2,15 +2,22 @@
 //!
 //! A [`Case`] is a scenario or a link with a test's options. For each of its seeds, a [`Driver`] acts on a playback and waits, [`reading`]
 //! answers questions about it, and [`Case::report`] describes the moment of a failure. All messages are in English.
+//!
+//! A test must be able to fail. `conditions` refuses a wait that cannot, `links` a changed run, and `subjects` a run in which the tested
+//! thing never happened.
 
 mod case;
 mod conditions;
 mod driver;
+mod ending;
+mod links;
 mod nemesis;
 mod options;
 pub mod reading;
+mod replay;
 mod report;
 mod source;
+mod subjects;
 
 pub use case::{Case, Environment};
 pub use conditions::Conditions;

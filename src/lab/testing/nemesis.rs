@@ -1,5 +1,6 @@
 //! The call of a test that lets time pass under random faults.
 
+use super::subjects::Subject;
 use super::{Driver, Failure, Tested};
 use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::exercise::Test;
@@ -35,6 +36,9 @@ pub struct Faults {
 impl Driver<'_> {
     /// Lets time pass under random faults of the named kinds, or of all that the system tolerates. Then it repairs everything.
     pub fn nemesis(&mut self, us: u64, names: Option<&[&str]>) -> Tested<Faults> {
+        if us == 0 {
+            return Err(Failure::mistake("`nemesis` needs a time above 0", "Give it time for the system's timeouts"));
+        }
         let until_us = self.time_after(us)?;
         let kinds = self.kinds(names)?;
         self.playback.halt();
@@ -47,13 +51,19 @@ impl Driver<'_> {
         }
         self.seek(until_us);
         self.check_properties()?;
+        self.repair()?;
+        self.case.subjects.borrow_mut().record(Subject::RandomFault, faults.counts.iter().any(|count| *count > 0));
+        let [crash, wipe, pause, partition, loss, delay, duplicate, disk, skew, traitor] = faults.counts;
+        Ok(Faults { crash, wipe, pause, partition, loss, delay, duplicate, disk, skew, traitor })
+    }
+
+    /// Ends all faults.
+    pub(super) fn repair(&mut self) -> Tested<()> {
         for action in self.playback.run.repair_everything().actions {
             // One repair may have made a later one needless.
             _ = self.playback.act(action);
         }
-        self.check_properties()?;
-        let [crash, wipe, pause, partition, loss, delay, duplicate, disk, skew, traitor] = faults.counts;
-        Ok(Faults { crash, wipe, pause, partition, loss, delay, duplicate, disk, skew, traitor })
+        self.check_properties()
     }
 
     /// A kind beyond the tolerance would never strike, so a test that names it would pass for the wrong reason.

@@ -98,7 +98,7 @@ impl Options {
         Options { guest: Some((guest::add::<S>, texts)), ..self }
     }
 
-    /// Lets the test go on if this property is violated.
+    /// Lets the test pass even if this property is violated or undecided.
     pub fn allow(mut self, property: &str) -> Options {
         self.allow.push(property.to_owned());
         self

@@ -1,6 +1,6 @@
 //! The calls of a test that only read the run at the cursor.
 
-use super::{Failure, Tested};
+use super::{Conditions, Failure, Tested};
 use crate::playback::{Playback, ServiceRow};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::FieldValue;
@@ -10,6 +10,7 @@ use netsplit_scenario::lesson::roles;
 use netsplit_scenario::predicate::actual::{field_values, value_text};
 use netsplit_scenario::predicate::{names_of, tested_field};
 use netsplit_sim::naming::NodeNames;
+use netsplit_timeline::predicate::{Compare, Operand, Test};
 use serde_json::Value;
 
 /// The node with this name, or else the first running node with this role.
@@ -36,7 +37,7 @@ pub(super) fn vacant(role: &str) -> Failure {
 }
 
 /// The running nodes with this role: servers first, then by falling term, then by number.
-pub fn all(playback: &Playback, role: &str) -> Tested<Vec<NodeId>> {
+pub(super) fn all(playback: &Playback, role: &str) -> Tested<Vec<NodeId>> {
     let run = playback.run.session.run();
     let known = run.info().roles.iter().map(|known| known.name());
     if !known.clone().any(|known| known.eq_ignore_ascii_case(role)) {
@@ -46,15 +47,33 @@ pub fn all(playback: &Playback, role: &str) -> Tested<Vec<NodeId>> {
     Ok(running.filter(|(own, _)| own.eq_ignore_ascii_case(role)).map(|(_, node)| node).collect())
 }
 
+/// Like `all`, for the test itself. The list would always be empty for a role that no node can have.
+pub fn with_role(playback: &Playback, conditions: &mut Conditions, role: &str) -> Tested<Vec<NodeId>> {
+    let found = all(playback, role)?;
+    let session = &playback.run.session;
+    let nodes = Vec::from_iter((0..session.run().cluster().nodes() as u16).map(NodeId));
+    conditions.check_reading(&nodes, &equality("role", role), session)?;
+    Ok(found)
+}
+
 /// A field as plain data. `duration` turns microseconds into the caller's form. A stored key without a value is null, and
 /// siblings are a list.
-pub fn field(playback: &Playback, node_name: &str, field: &str, duration: fn(u64) -> Value) -> Tested<Value> {
+pub fn field(
+    playback: &Playback,
+    conditions: &mut Conditions,
+    node_name: &str,
+    field: &str,
+    duration: fn(u64) -> Value,
+) -> Tested<Value> {
     let run = playback.run.session.run();
     let id = node(playback, node_name)?;
     tested_field(field, run.info())?;
     let names = run.naming();
     match &field_values(run, id, field)[..] {
-        [] if stored::key_in(field).is_some() => Ok(Value::Null),
+        [] if stored::key_in(field).is_some() => {
+            conditions.check_reading(&[id], &equality(field, "missing"), &playback.run.session)?;
+            Ok(Value::Null)
+        }
         [] => Err(lacks_field(playback, id, field)),
         [value] => Ok(plain(value, &names, duration)),
         siblings => Ok(siblings.iter().map(|value| plain(value, &names, duration)).collect()),
@@ -63,6 +82,10 @@ pub fn field(playback: &Playback, node_name: &str, field: &str, duration: fn(u64
 
 pub fn service(playback: &Playback) -> Tested<ServiceRow> {
     playback.service(playback.focus()).ok_or_else(|| Failure::mistake("This system does not say whether its service works", ""))
+}
+
+fn equality(field: &str, value: &str) -> Test {
+    Test { field: field.to_owned(), compare: Compare::Equal, with: Operand::Name(value.to_owned()) }
 }
 
 fn plain(value: &FieldValue, names: &NodeNames, duration: fn(u64) -> Value) -> Value {

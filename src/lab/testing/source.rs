@@ -1,5 +1,6 @@
 //! What a test opens: a built-in scenario, the text of a scenario file, or a link.
 
+use super::links::with_current_rules;
 use super::{Failure, Tested};
 use netsplit_scenario::diagnostic::nearest;
 use netsplit_scenario::{Compiled, Diagnostic, file, library, toml, write};
@@ -7,6 +8,8 @@ use netsplit_share::link::{Link, LinkError, OLD_LINKS};
 use netsplit_share::link_text;
 use netsplit_sim::plan::{Moment, Plan};
 use netsplit_toolkit as systems;
+use netsplit_view::notices::old_version;
+use netsplit_words::Lang;
 
 /// The name of a scenario file in its diagnostics.
 const FILE: &str = "scenario";
@@ -32,7 +35,7 @@ impl Source {
             // A terminal may have wrapped it.
             Source::of_link(&String::from_iter(trimmed.split_whitespace()))
         } else if trimmed != first_word && trimmed.contains(['=', '\n']) {
-            Source::of_file(written)
+            Source::of_file(written).and_then(refuse_old_rules)
         } else {
             Source::built_in(if trimmed == first_word { fragment } else { trimmed })
         }
@@ -67,7 +70,7 @@ impl Source {
             (None, Some(id)) => Source::built_in(id)?.scenario.filter(|scenario| scenario.fits(&link.plan)),
             (None, None) => None,
         };
-        Ok(Source { plan: link.plan.clone(), scenario, own_text: attached.lesson, link: Some(link) })
+        Ok(Source { plan: with_current_rules(&link), scenario, own_text: attached.lesson, link: Some(link) })
     }
 
     /// The id of a built-in scenario.
@@ -94,6 +97,14 @@ impl Source {
             Some(last) if last.at >= opening => end_of(last.at.at_us),
             _ => opening,
         }
+    }
+}
+
+/// A file that was saved from an old link keeps its rules, and a test of those says nothing about the current ones.
+fn refuse_old_rules(source: Source) -> Tested<Source> {
+    match old_version(&source.plan, Lang::En) {
+        Some(notice) => Err(Failure::mistake(&notice.text, &notice.hint)),
+        None => Ok(source),
     }
 }
 

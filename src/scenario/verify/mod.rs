@@ -182,6 +182,14 @@ pub(super) fn meets_expectations(scenario: &Compiled) -> bool {
     })
 }
 
+/// The first expectation that the run of a scenario's plan does not meet.
+#[doc(hidden)]
+pub fn unmet_expectation(scenario: &Compiled) -> Option<Check> {
+    let mut reader = Reader::new(scenario, &scenario.plan, &scenario.lesson.expect).ok()?;
+    reader.read();
+    reader.expected().into_iter().find(|check| check.failure.is_some())
+}
+
 /// Checks that a lesson's search reaches the goal, and then checks the run that it finds. The search of a fix must find nothing.
 fn verify_search(scenario: &Compiled, searched: Searched, warnings: &mut VacuityWarnings) -> Result<Report, OpenError> {
     let is_fix = scenario.lesson.is_fix;

@@ -108,16 +108,8 @@ test("a wrong argument, a missing await and a thrown text all fail with a report
   await simulate("raft/play", (cluster) => assert.rejects(cluster.within("1 s", "service = down")));
 });
 
-test("a count that was met before the test gets one warning, and a new count gets none", async (t) => {
-  const warn = t.mock.method(console, "warn", () => {});
-  await simulate("raft/play", { seeds: 2 }, async (cluster) => {
-    cluster.crash("leader");
-    await cluster.within("5 s", "event world.crashed and new event raft.becomes-leader");
-    assert.equal(warn.mock.callCount(), Number(cluster.lab.seed()) - 1);
-    await cluster.within("5 s", "event raft.becomes-leader");
-  });
-  assert.equal(warn.mock.callCount(), 1);
-  assert.match(warn.mock.calls[0].arguments[0], /`event raft.becomes-leader` was met before the test.*`new event`/);
+test("a key that `field` reads must occur in the run", async () => {
+  assert.match((await failure((cluster) => cluster.field("S1", "stored.balanse"))).message, /the key `balanse`/);
 });
 
 test("wrong options fail, and so does a violation behind the cluster's back", async () => {
@@ -128,6 +120,7 @@ test("wrong options fail, and so does a violation behind the cluster's back", as
     [{ broken: "fig8" }, /options\.broken/],
     [{ settings: { pre_vote: null } }, /cannot be `null`/],
     [{ code: "" }, /run no code/],
+    [{ code: undefined }, /`code` must be the text of a program/],
     [10, /not an object/],
   ])
     assert.match((await failure(() => {}, options)).message, cause);
@@ -179,6 +172,18 @@ test("the user's code runs under random faults, and its failure's link tests the
   const link = error.message.trim().split("\n").at(-1);
   assert.equal(unwrap(await openLink(link)).program().code, forgetful);
   await simulate(link, { code }, (cluster) => cluster.run("1 s"));
+});
+
+test("a test of code plays on until its checks are decided", async () => {
+  const briefly = (cluster) => cluster.run("1 ms");
+  const keepsToItself = `const seen = [];
+    node.on("broadcast", ({ message }) => { seen.push(message); });
+    node.on("read", () => ({ messages: seen }));`;
+  await assert.rejects(simulate("own/broadcast", { code: keepsToItself }, briefly), /The check `values-spread` failed/);
+  await simulate("own/broadcast", { code: keepsToItself, allow: ["values-spread"] }, briefly);
+  const silent = 'node.on("generate", () => new Promise(() => {}));';
+  await assert.rejects(simulate("own/unique-ids", { code: silent }, briefly), /The check `requests-succeed` is undecided/);
+  await simulate("own/broadcast", { code: await read("tests/solutions/broadcast.js") }, (cluster) => cluster.partition("n0"));
 });
 
 test("the solutions of the exercises survive random faults, with the exercises' optional checks", async () => {

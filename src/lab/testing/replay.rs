@@ -1,0 +1,33 @@
+//! Plays a plan again beside a test's run, to find out whether a change to the plan changes the run.
+
+use netsplit_base::Fingerprint;
+use netsplit_contract::inspect::NodeView;
+use netsplit_sim::plan::{Moment, Plan};
+use netsplit_sim::trace::NoTrace;
+use netsplit_timeline::player::Player;
+use netsplit_toolkit as systems;
+
+/// A run at a moment, as far as a test could tell it from another.
+#[derive(PartialEq, Eq)]
+pub(super) struct Replayed {
+    /// The fingerprint of all events so far, which links also have.
+    pub(super) events: Fingerprint,
+    nodes: Vec<NodeView>,
+    violations: u32,
+}
+
+/// `None` if the plan does not open.
+pub(super) fn replay(plan: &Plan, until: Moment) -> Option<Replayed> {
+    let mut player = Player::new(systems::open(plan).ok()?);
+    while player.is_before(until, &plan.interventions) {
+        player.step(&plan.interventions, &mut NoTrace);
+    }
+    let run = player.run();
+    Some(Replayed { events: run.run_fingerprint(), nodes: run.nodes(), violations: run.violation_count() })
+}
+
+/// Whether two plans have the same events up to a moment.
+pub(super) fn have_same_events(plan: &Plan, other: &Plan, until: Moment) -> bool {
+    let events = |plan| replay(plan, until).map(|replayed| replayed.events);
+    plan == other || events(plan) == events(other)
+}

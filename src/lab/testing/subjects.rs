@@ -1,0 +1,196 @@
+//! The things that must happen in a test, because it could not fail without them. One seed is enough for each.
+
+use super::replay::replay;
+use super::{Driver, Failure, Tested};
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::consistency;
+use netsplit_contract::inspect::Status;
+use netsplit_contract::run::Run;
+use netsplit_judge::{Call, Outcome};
+use netsplit_timeline::predicate::{Predicate, SERVICE};
+use netsplit_toolkit as systems;
+use netsplit_toolkit::event_kinds::REPLY;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Subject {
+    /// The broken rule with this id makes a difference to the run.
+    BrokenRule(RunSide, String),
+    /// The check of this property has something to judge.
+    Check(RunSide, String),
+    /// Any check has something to judge.
+    AnyCheck,
+    /// A client sends a request.
+    Request(RunSide),
+    /// A random fault takes effect.
+    RandomFault,
+}
+
+/// The subjects of a test over all its seeds, each with whether it has occurred.
+#[derive(Debug, Default)]
+pub(super) struct Subjects(Vec<(Subject, bool)>);
+
+impl Subjects {
+    pub(super) fn record(&mut self, subject: Subject, has_occurred: bool) {
+        match self.0.iter_mut().find(|(known, _)| *known == subject) {
+            Some((_, known)) => *known |= has_occurred,
+            None => self.0.push((subject, has_occurred)),
+        }
+    }
+
+    fn state(&self, subject: &Subject) -> Option<bool> {
+        self.0.iter().find(|(known, _)| known == subject).map(|(_, has_occurred)| *has_occurred)
+    }
+}
+
+impl Driver<'_> {
+    /// Records the subjects of a condition whose wait has just ended.
+    pub(super) fn record_subjects_of(&self, condition: &Predicate) {
+        for (which, atom) in condition.atoms() {
+            match atom {
+                Predicate::Verdict { property, .. } if property != SERVICE => self.look_for(Subject::Check(which, property)),
+                Predicate::Operations { .. } => self.look_for(Subject::Request(which)),
+                _ => {}
+            }
+        }
+    }
+
+    /// Records the subjects of the whole run. After the last seed, it fails for one that has never occurred.
+    pub(super) fn check_subjects(&self) -> Tested<()> {
+        let session = &self.playback.run.session;
+        let plan = session.plan();
+        for &which in plan.runs() {
+            let run = session.part(which);
+            for id in plan.alone(which).mutants {
+                let harmed = run.info().falls_with(std::slice::from_ref(&id));
+                self.look_for(Subject::BrokenRule(which, id));
+                for verdict in run.verdicts() {
+                    if harmed.contains(&verdict.property) && !self.case.allows(verdict.property) {
+                        self.look_for(Subject::Check(which, verdict.property.to_owned()));
+                    }
+                }
+            }
+        }
+        let has_random_faults = self.case.subjects.borrow().state(&Subject::RandomFault).is_some();
+        if has_random_faults {
+            self.look_for(Subject::AnyCheck);
+        }
+        let subjects = self.case.subjects.borrow();
+        match subjects.0.iter().find(|(_, has_occurred)| !has_occurred) {
+            Some((subject, _)) if plan.seed == *self.case.seeds().end() => Err(self.missing(subject)),
+            _ => Ok(()),
+        }
+    }
+
+    fn look_for(&self, subject: Subject) {
+        let mut subjects = self.case.subjects.borrow_mut();
+        if subjects.state(&subject) != Some(true) {
+            let has_occurred = self.has_occurred(&subject);
+            subjects.record(subject, has_occurred);
+        }
+    }
+
+    fn has_occurred(&self, subject: &Subject) -> bool {
+        let session = &self.playback.run.session;
+        match subject {
+            Subject::BrokenRule(which, id) => self.makes_a_difference(*which, id),
+            Subject::Check(which, property) => self.has_judged(*which, property),
+            Subject::AnyCheck => self.runs().iter().any(|which| self.has_any_judged(*which)),
+            Subject::Request(which) => session.part(*which).operation_count() > 0,
+            Subject::RandomFault => false,
+        }
+    }
+
+    /// Plays the test's actions again with the correct rule.
+    fn makes_a_difference(&self, which: RunSide, id: &str) -> bool {
+        let session = &self.playback.run.session;
+        let (broken, now) = (session.plan(), session.cursor().moment);
+        let mut correct = broken.clone();
+        match &mut correct.second {
+            Some(second) if which == RunSide::Second => second.mutants.retain(|other| other != id),
+            _ => correct.mutants.retain(|other| other != id),
+        }
+        replay(&broken, now) != replay(&correct, now)
+    }
+
+    /// A system without checks leaves all judgment to the test.
+    fn has_any_judged(&self, which: RunSide) -> bool {
+        let verdicts = self.playback.run.session.part(which).verdicts();
+        verdicts.is_empty() || verdicts.iter().any(|verdict| self.has_judged(which, verdict.property))
+    }
+
+    fn has_judged(&self, which: RunSide, property: &str) -> bool {
+        let run = self.playback.run.session.part(which);
+        if run.verdicts().iter().any(|verdict| verdict.property == property && verdict.status == Status::Violated) {
+            return true;
+        }
+        if consistency::model(property).is_some() {
+            return has_observed_data(run);
+        }
+        let keys = systems::event_kinds(run.info().id).subject_of(property, run.info());
+        keys.is_empty() || keys.iter().any(|key| self.has_had(which, key))
+    }
+
+    fn has_had(&self, which: RunSide, key: &str) -> bool {
+        let session = &self.playback.run.session;
+        let has_had_at = |node| session.count(&format!("{}{key}", which.prefix()), node, session.cursor().position) > 0;
+        if key != REPLY {
+            return has_had_at(None);
+        }
+        let cluster = session.part(which).cluster();
+        (cluster.servers..cluster.nodes() as u16).any(|client| has_had_at(Some(NodeId(client))))
+    }
+
+    fn missing(&self, subject: &Subject) -> Failure {
+        let (cause, hint) = match subject {
+            Subject::BrokenRule(which, id) => (
+                format!("the broken rule `{id}`{} made no difference to any run", of_run(*which)),
+                "Add the requests or faults that the rule decides about, or use the correct rule".to_owned(),
+            ),
+            Subject::Check(which, property) => {
+                (format!("the check `{property}`{} had nothing to judge", of_run(*which)), self.needs_of(*which, property))
+            }
+            Subject::AnyCheck => {
+                ("no check had anything to judge under the random faults".to_owned(), "Add traffic or requests".to_owned())
+            }
+            Subject::Request(_) => {
+                ("it counts operations, but no client sent a request".to_owned(), "Add traffic or requests".to_owned())
+            }
+            Subject::RandomFault => {
+                ("no random fault took effect".to_owned(), "Give `nemesis` more time, more kinds or some traffic".to_owned())
+            }
+        };
+        Failure::mistake(&format!("This test could not have failed: {cause}"), &hint)
+    }
+
+    fn needs_of(&self, which: RunSide, property: &str) -> String {
+        if consistency::model(property).is_some() {
+            return "It needs a read that succeeds".to_owned();
+        }
+        let info = self.playback.run.session.part(which).info();
+        let keys = systems::event_kinds(info.id).subject_of(property, info);
+        format!("It needs the event `{}`", keys.join("` or `"))
+    }
+}
+
+fn of_run(which: RunSide) -> &'static str {
+    if which == RunSide::Second { " of the second run" } else { "" }
+}
+
+/// Whether a client has learned anything about the data. Writes alone fit every consistency model.
+fn has_observed_data(run: &dyn Run) -> bool {
+    let Some(consistency) = run.consistency() else { return false };
+    consistency.monitor().operations().iter().any(|operation| operation.outcome == Outcome::Ok && !is_blind(&operation.call))
+}
+
+fn is_blind(call: &Call) -> bool {
+    matches!(
+        call,
+        Call::Write(_)
+            | Call::WriteList(_)
+            | Call::Append(_)
+            | Call::Add(_)
+            | Call::Enqueue(_)
+            | Call::Insert(_)
+            | Call::Remove(_)
+    )
+}
