@@ -279,6 +279,9 @@ fn a_refusal_names_its_line_and_cause() {
         ("10 11\na: 3 3", 1, "start at 1"),
         ("1 2 3 4\n1 1\n1 1", 1, "numbering"),
         ("a: 11\nb: 112", 2, "several terms"),
+        ("S1: 1 1 2\nS2: 112\nS3: 1", 2, "several terms"),
+        ("S1: 1 1 2\nS2: 1 1\nS3: 11", 3, "several terms"),
+        ("S1: 1 1 2 2\nS2: 1 122", 2, "several terms"),
         ("1\n".repeat(12).as_str(), 12, "11 servers"),
         ("1 ".repeat(61).as_str(), 1, "60 entries"),
     ] {

@@ -38,9 +38,10 @@ pub(super) fn of_row(row: &Row, lang: Lang) -> Result<Vec<Term>, Mistake> {
     }
 }
 
-/// Whether a number could also be a log without spaces, such as `112`.
-pub(super) fn looks_like_several(term: Term) -> bool {
-    term > 110 && term.to_string().as_bytes().is_sorted()
+/// The first number of a log that could also be terms without spaces: `112`, or `12` if it is the whole log.
+pub(super) fn like_several(log: &[Term]) -> Option<Term> {
+    let least = if log.len() == 1 { 11 } else { 111 };
+    log.iter().copied().find(|term| *term >= least && term.to_string().as_bytes().is_sorted())
 }
 
 pub(super) fn counts_up(numbers: &[Term]) -> bool {
@@ -97,8 +98,11 @@ fn check_unambiguous(rows: &[Row], lang: Lang) -> Result<(), Mistake> {
     if first.name.is_empty() && column[0] == 1 && (may_number_entries || may_number_servers) {
         return Err(refusal(lang, first.line, "numbering", &first.text));
     }
-    for (row, term) in rows.iter().zip(column) {
-        if longest == 1 && looks_like_several(term) && !row.log.contains('[') {
+    let has_single_digits = rows.iter().any(|row| row.terms.iter().any(|term| *term < 10));
+    for row in rows.iter().filter(|row| !row.log.contains('[')) {
+        if let Some(term) = like_several(&row.terms)
+            && (has_single_digits || (longest == 1 && term > 110))
+        {
             return Err(refusal(lang, row.line, "no-spaces", &term.to_string()));
         }
     }

@@ -43,11 +43,12 @@ pub(super) fn text(plan: &Plan) -> Option<String> {
     let names = NodeNames::of(plan, |_| None);
     let mut lines = Vec::new();
     for (n, log) in (0..).zip(&logs.0) {
-        let terms = match log[..] {
-            [] => "-".to_owned(),
-            [term] if terms::looks_like_several(term) => format!("[{term}]"),
-            _ => joined(log.iter().map(u64::to_string), " "),
-        };
+        let mut terms = joined(log.iter().map(u64::to_string), " ");
+        if log.is_empty() {
+            terms = "-".to_owned();
+        } else if terms::like_several(log).is_some() {
+            terms = format!("[{terms}]");
+        }
         lines.push(format!("{}: {terms}", names.name(NodeId(n))));
     }
     Some(lines.join("\n"))

@@ -96,7 +96,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "raft.given.error.numbering",
         "From “{text}” onward, 1, 2, 3 could be terms or a numbering. Name the servers, as in “S1: 1 1 2”.",
     ),
-    ("raft.given.error.no-spaces", "“{text}” looks like several terms. Put spaces between them, or write one term as [{text}]."),
+    (
+        "raft.given.error.no-spaces",
+        "“{text}” looks like several terms. Put spaces between them. If it is one term, put its log in square brackets.",
+    ),
     ("raft.given.error.servers", "There can be at most {max} servers."),
     ("raft.given.error.entries", "A log can have at most {max} entries."),
     ("raft.given.error.taken", "“{name}” already names another server or the client."),
