@@ -17,7 +17,9 @@ pub struct NodeKinds {
     pub kinds: &'static [(&'static str, &'static str)],
     /// Those of these roles and fields that occur only if one of the conditions holds.
     pub needs: &'static [(&'static str, &'static [Condition])],
-    /// The fields that can change as time passes, or through an event at another node. Those that hold a time always count.
+    /// The fields that can change as time passes. Those that hold a time always count.
+    pub timed: &'static str,
+    /// The further fields that can change through an event at another node.
     pub unprompted: &'static str,
     /// The fields that hold a vector with an entry for each server.
     pub vectors: &'static str,
@@ -27,7 +29,7 @@ pub struct NodeKinds {
 }
 
 impl NodeKinds {
-    pub const NONE: NodeKinds = NodeKinds { kinds: &[], needs: &[], unprompted: "", vectors: "", texts: &[] };
+    pub const NONE: NodeKinds = NodeKinds { kinds: &[], needs: &[], timed: "", unprompted: "", vectors: "", texts: &[] };
     /// For a system that has declared nothing: each node can take every role, and gain every field.
     pub(crate) const ANY: NodeKinds = NodeKinds { kinds: &[("*", "*")], ..NodeKinds::NONE };
 
@@ -48,8 +50,13 @@ impl NodeKinds {
 
     /// Whether a field can change without an event at its node.
     pub fn is_unprompted(&self, field: &str, info: &SystemInfo) -> bool {
+        lists(self.unprompted, field) || self.is_timed(field, info)
+    }
+
+    /// Whether a field can change between two events.
+    pub fn is_timed(&self, field: &str, info: &SystemInfo) -> bool {
         let is_time = |(key, kind): &(&str, FieldKind)| *kind == FieldKind::Duration && key.rsplit('.').next() == Some(field);
-        lists(self.unprompted, field) || info.fields.iter().any(is_time)
+        lists(self.timed, field) || info.fields.iter().any(is_time)
     }
 
     pub fn is_vector(&self, field: &str) -> bool {

@@ -1,5 +1,7 @@
-//! A run from given logs or a given diagram stays as it was, even if the form would now refuse its text or read it differently.
+//! A run from given logs or a given diagram stays as it was, even if the form would now refuse its text. Only a corrected reading
+//! changes it.
 
+use crate::runs::{follow, is_corrected};
 use crate::{read, rows};
 use netsplit::lab::playback::{Goals, Playback};
 use netsplit::scenario::{file, verify};
@@ -24,9 +26,12 @@ fn a_given_text_keeps_its_run_in_a_link_a_saved_run_and_a_lesson() {
     let mut lessons = 0;
     for [name, fingerprint, text] in rows("f137bcb", "given-links.txt", 9) {
         let (link, lesson) = link_text::packed_of(&text).and_then(|packed| Link::unpack_with_lesson(&packed)).expect(&name);
-        assert_eq!(fingerprint_at_3_s(link.plan), fingerprint, "{name}");
+        let row = format!("f137bcb/given-links.txt {name}");
+        follow(&row, &link);
+        let today = fingerprint_at_3_s(link.plan);
+        assert_eq!(today != fingerprint, is_corrected(&row), "{name}");
         let saved = SavedRun::from_json(&saved_runs[&name].to_string()).and_then(SavedRun::today).expect(&name);
-        assert_eq!(fingerprint_at_3_s(saved), fingerprint, "{name}");
+        assert_eq!(fingerprint_at_3_s(saved), today, "{name}");
         if let Some(lesson) = lesson {
             let (_, compiled) = file::read(&name, &lesson).expect(&name);
             assert!(verify(&compiled).expect("it runs").passed(), "{name}");

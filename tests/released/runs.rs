@@ -22,12 +22,12 @@ pub(crate) fn corrected() -> impl Iterator<Item = &'static str> {
     include_str!("corrected.txt").lines().filter(|line| !line.is_empty() && !line.starts_with('#'))
 }
 
-fn is_corrected(name: &str) -> bool {
+pub(crate) fn is_corrected(name: &str) -> bool {
     corrected().any(|listed| listed == name)
 }
 
 /// Follows a link and checks that it gives the run that was sent, or that it is listed and says that a rule was corrected.
-fn follow(name: &str, link: &Link) -> Playback {
+pub(crate) fn follow(name: &str, link: &Link) -> Playback {
     let mut lab = playback(link.plan.clone());
     lab.follow(link);
     lab.work(&mut |_| false);

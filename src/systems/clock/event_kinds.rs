@@ -1,5 +1,6 @@
 //! When and where the events of the clocks can occur, and which of them each check judges.
 
+use super::DEFAULT_CLOCKS;
 use netsplit_contract::requirements::Condition::Is;
 use netsplit_toolkit::event_kinds::EventKinds;
 
@@ -7,7 +8,7 @@ pub(super) const EVENT_KINDS: EventKinds = EventKinds {
     needs: &[
         (
             "begins* acts sends receives defers no-such-process",
-            &[Is("lamport", 1), Is("vector", 1), Is("hybrid", 1), Is("itc", 1)],
+            &[Is("lamport", 1), Is("vector", 1), Is("hybrid", 1), Is("itc", 1), DEFAULT_CLOCKS],
         ),
         ("has-share owns-nothing asks-to-join gives-share joins leaves takes-over ignores-share", &[Is("itc", 1)]),
         ("pulled-ahead refuses-time", &[Is("hybrid", 1)]),

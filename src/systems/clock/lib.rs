@@ -41,7 +41,7 @@ use netsplit_contract::corrections::Correction;
 use netsplit_contract::inspect::{Field, Mutant, SystemInfo};
 use netsplit_contract::keys;
 use netsplit_contract::requirements::Condition::Is;
-use netsplit_contract::requirements::Requirement;
+use netsplit_contract::requirements::{Condition, Fact, Requirement};
 use netsplit_contract::settings::{self, HOUR_US, SettingOf, setting, special_setting};
 use netsplit_contract::stored::Stored;
 use netsplit_contract::system::{Description, NodeDisplay, System};
@@ -87,6 +87,13 @@ const HOOKS: Hooks = Hooks {
     ..Hooks::NONE
 };
 
+/// A plan that chooses no algorithm gets Lamport's clock and a vector. No notice names this fact, so it has no text.
+const DEFAULT_CLOCKS: Condition = Condition::Own(&Fact {
+    key: "",
+    hint: "leave out the settings that choose an algorithm",
+    is_true: |plan| mode(plan).is_ok_and(|mode| mode == Mode::Processes(Carried::DEFAULT)),
+});
+
 const NODE_KINDS: NodeKinds = NodeKinds {
     kinds: &[
         ("process newcomer", "lamport vector entries hybrid ahead counter identity tree after concurrent above"),
@@ -96,14 +103,15 @@ const NODE_KINDS: NodeKinds = NodeKinds {
         ("client", "open asked answer has-read"),
     ],
     needs: &[
-        ("lamport", &[Is("lamport", 1)]),
-        ("vector entries", &[Is("vector", 1)]),
+        ("lamport", &[Is("lamport", 1), DEFAULT_CLOCKS]),
+        ("vector entries", &[Is("vector", 1), DEFAULT_CLOCKS]),
         ("hybrid ahead counter", &[Is("hybrid", 1)]),
         ("newcomer identity tree", &[Is("itc", 1)]),
-        ("after concurrent", &[Is("vector", 1), Is("itc", 1)]),
-        ("above", &[Is("lamport", 1), Is("hybrid", 1)]),
+        ("after concurrent", &[Is("vector", 1), Is("itc", 1), DEFAULT_CLOCKS]),
+        ("above", &[Is("lamport", 1), Is("hybrid", 1), DEFAULT_CLOCKS]),
     ],
-    unprompted: "after concurrent above interval wall correction stamp",
+    timed: "interval wall correction stamp",
+    unprompted: "after concurrent above",
     vectors: "vector delivered-of collected",
     texts: &[
         ("hybrid interval last-timestamp wall correction", "0"),
@@ -134,8 +142,8 @@ pub static ENTRY: Entry = Entry {
     views::clocks::VECTOR
 ]);
 
-/// Version of the behaviour: bumped whenever a pinned fingerprint changes.
-pub const BEHAVIOUR: u32 = 6;
+/// The behavior version. It rises with every correction that changes a run.
+pub const BEHAVIOUR: u32 = 7;
 /// Behavior that differs from earlier versions.
 pub(crate) const CORRECTIONS: &[Correction] = &[
     Correction {

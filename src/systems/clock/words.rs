@@ -204,6 +204,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("clock.given.missing", "In this run, {names} {n|has|have} not happened."),
     ("clock.given.so-far", "Only the events so far count."),
     ("clock.given.reordered", "Delays have changed the given order."),
+    ("clock.given.unclear", "The text of this diagram is unclear"),
     ("clock.given.no-messages", "The diagram has no messages. Write one as \"b -> d\"."),
     ("clock.given.error.empty", "The diagram has no events. Write a row such as \"P: a b c\"."),
     (

@@ -95,6 +95,7 @@ for (const table of [
   "1ceee99/playground-links.txt",
   "f137bcb/links.txt",
   "cc01600/links.txt",
+  "f137bcb/given-links.txt",
 ]) {
   for (const row of rowsOf(table)) {
     LINKS.push({ name: `${table} ${row[0]}`, link: row.at(-1) });

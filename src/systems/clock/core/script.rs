@@ -10,6 +10,8 @@ pub(crate) const STEP_US: u64 = 100_000;
 pub(crate) struct Script {
     pub(crate) processes: Vec<String>,
     pub(crate) events: Vec<ScriptedEvent>,
+    /// True if the text may mean another diagram, so that no answer about it is safe.
+    pub(crate) is_unclear: bool,
 }
 
 #[derive(Debug)]

@@ -24,6 +24,10 @@ pub(super) fn of(input: &ViewInput<'_>, answers: Answers) -> Option<GivenAnswer>
     }
     let lang = input.options.lang;
     let events = Events::of(live);
+    if is_unclear(&events) {
+        let doubt = super::doubt(live.world().plan(), lang)?;
+        return Some(GivenAnswer::new(say(lang, "unclear", &[]), doubt.message, String::new(), None));
+    }
     let selected = events.selected(input.options.selected.as_deref());
     let mut caption = String::new();
     let reason = match (answers, selected) {
@@ -56,9 +60,12 @@ pub(crate) fn headline(events: &Events<'_>, selected: Option<&NamedEvent<'_>>, a
     }
 }
 
-/// The sentence on how faults have made the run differ from its diagram.
+/// The sentence on how the run differs from its diagram, because of faults or an unclear text.
 pub(crate) fn deviation(events: &Events<'_>, input: &ViewInput<'_>) -> Option<String> {
     let lang = input.options.lang;
+    if is_unclear(events) {
+        return Some(say(lang, "unclear", &[]) + ".");
+    }
     let mut missing = Vec::new();
     for scripted in events.outstanding() {
         if (scripted.at_us as f64) < input.now_us {
@@ -69,6 +76,10 @@ pub(crate) fn deviation(events: &Events<'_>, input: &ViewInput<'_>) -> Option<St
         return Some(say(lang, "missing", &[("n", &missing.len().to_string()), ("names", &render::listed(lang, &missing))]));
     }
     events.are_reordered().then(|| say(lang, "reordered", &[]))
+}
+
+fn is_unclear(events: &Events<'_>) -> bool {
+    events.script.is_some_and(|script| script.is_unclear)
 }
 
 fn lacks_messages(script: &Script) -> bool {

@@ -3,8 +3,8 @@
 //! `syntax` finds the rows and arrows in the text, and `schedule` makes a script of them. `events` reads what the run has made of
 //! the script, which `answer` and `story` put into words.
 //!
-//! Links and files hold the text, so a text that once ran must always give the same script. Only the form is stricter: it refuses
-//! what `doubts` finds, and adds the arrows that `pairs` finds to the text. In a stored text, a doubt is a notice.
+//! The form and a plan get the same reading. The form refuses a text in which `doubts` finds something. A stored plan with such a
+//! text must still open, so it runs as the rows and arrows are written, but its question gets no answer.
 
 pub(super) mod answer;
 mod doubts;
@@ -62,6 +62,19 @@ impl Line<'_> {
 }
 
 fn read(typed: &str, lang: Lang) -> Result<Plan, Mistake> {
+    let (script, text) = understand(typed, lang)?;
+    let mut plan = Plan::new("clock", script.processes.len() as u16, 1);
+    for name in [PLAYGROUND, "lamport", "vector"] {
+        set_in(&mut plan.settings, name, 1);
+    }
+    plan.network.default.delay_us_min = DELAY_US;
+    plan.network.default.delay_us_max = DELAY_US;
+    plan.design = Some(json!({ KEY: text }).to_string());
+    Ok(plan)
+}
+
+/// The script of a text without doubts, and the text with the arrows that its names imply.
+fn understand(typed: &str, lang: Lang) -> Result<(Script, String), Mistake> {
     let mut diagram = syntax::parse(typed, lang)?;
     let mut text = typed.to_owned();
     if diagram.arrows.is_empty() {
@@ -71,15 +84,20 @@ fn read(typed: &str, lang: Lang) -> Result<Plan, Mistake> {
         }
     }
     doubts::check(&diagram)?;
-    let script = schedule::script(&diagram, lang)?;
-    let mut plan = Plan::new("clock", script.processes.len() as u16, 1);
-    for name in [PLAYGROUND, "lamport", "vector"] {
-        set_in(&mut plan.settings, name, 1);
+    Ok((schedule::script(&diagram, lang)?, text))
+}
+
+fn stored_script(text: &str) -> Result<Script, Mistake> {
+    if let Ok((script, _)) = understand(text, Lang::En) {
+        return Ok(script);
     }
-    plan.network.default.delay_us_min = DELAY_US;
-    plan.network.default.delay_us_max = DELAY_US;
-    plan.design = Some(json!({ KEY: text }).to_string());
-    Ok(plan)
+    let script = schedule::script(&syntax::parse(text, Lang::En)?, Lang::En)?;
+    Ok(Script { is_unclear: true, ..script })
+}
+
+/// The reason why the form would refuse a plan's diagram.
+fn doubt(plan: &Plan, lang: Lang) -> Option<Mistake> {
+    understand(&text(plan)?, lang).err()
 }
 
 fn design(plan: &Plan) -> Option<Value> {
@@ -106,7 +124,7 @@ pub(super) fn script_of(plan: &Plan) -> Result<Option<Script>, OpenError> {
         OpenError::new("design.diagram", "bad-design", message, hint)
     };
     let Some(Value::String(text)) = design.get(KEY) else { return Err(refusal("the diagram must be a text".to_owned())) };
-    match syntax::parse(text, Lang::En).and_then(|diagram| schedule::script(&diagram, Lang::En)) {
+    match stored_script(text) {
         Ok(script) => Ok(Some(script)),
         Err(Mistake { line: Some(line), message }) => {
             let place = format!("design.diagram.line[{line}]");
@@ -116,11 +134,10 @@ pub(super) fn script_of(plan: &Plan) -> Result<Option<Script>, OpenError> {
     }
 }
 
-/// The reason why the form would refuse a plan's diagram, with its place in a file.
+/// The doubt about a plan's diagram, with its place in a file.
 pub(super) fn notices(plan: &Plan, lang: Lang) -> Vec<(String, String)> {
-    let Some(text) = text(plan) else { return Vec::new() };
-    match syntax::parse(&text, lang).and_then(|diagram| doubts::check(&diagram)) {
-        Err(Mistake { line: Some(line), message }) => vec![(format!("plan.design.diagram.line[{line}]"), message)],
+    match doubt(plan, lang) {
+        Some(Mistake { line: Some(line), message }) => vec![(format!("plan.design.diagram.line[{line}]"), message)],
         _ => Vec::new(),
     }
 }
