@@ -497,7 +497,8 @@ impl Tree {
     /// The next time at which a step or the goal may end without an event, if the player is at the end of the branch.
     pub(super) fn alarm_us(&mut self, id: BranchId, player: &Player) -> Option<u64> {
         let at = self.judge(id, player)?;
-        self.judging[at].judge.alarm_us(&self.steps, &self.branch(id).findings, player.run(), player.moment().at_us)
+        let findings = &self.branches[id.0 as usize].findings;
+        self.judging[at].judge.alarm_us(&self.steps, findings, player.run(), player.moment().at_us)
     }
 
     /// Lets time pass up to where it ends a step or the goal, and returns that one's index. `None` if that does not happen by

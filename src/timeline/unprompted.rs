@@ -7,9 +7,15 @@ use netsplit_contract::pair::part;
 use netsplit_contract::run::Run;
 use netsplit_toolkit as systems;
 
+/// How far the search looks ahead in a run without events: one day.
+const QUIET_US_MAX: u64 = 86_400_000_000;
+
 /// The parts of a condition that can change without an event at their nodes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Unprompted {
+    /// Whether any tested field can, be it through an event at another node.
+    pub(super) has_fields: bool,
+    /// The tests that time alone can change.
     nodes: Vec<NodeTests>,
     /// The runs whose service is tested.
     services: Vec<RunSide>,
@@ -35,20 +41,28 @@ impl Unprompted {
         found
     }
 
-    /// Whether an event at one node can change a tested field of another.
-    pub(super) fn has_nodes(&self) -> bool {
-        !self.nodes.is_empty()
+    /// Whether time alone can change a part.
+    pub(super) fn is_timed(&self) -> bool {
+        !self.nodes.is_empty() || !self.services.is_empty()
     }
 
-    /// The first time after `now_us` and up to `until_us` at which a part changes. No event may be due by then.
-    pub(super) fn first_change_us(&self, whole: &dyn Run, now_us: u64, until_us: u64) -> Option<u64> {
+    /// The first time after `now_us` and before the run's next event at which a part changes.
+    pub(super) fn first_change_us(&self, whole: &dyn Run, now_us: u64) -> Option<u64> {
+        let until_us = match whole.next_due_us() {
+            Some(due_us) => due_us.saturating_sub(1),
+            None => now_us.saturating_add(QUIET_US_MAX),
+        };
+        if until_us <= now_us {
+            return None;
+        }
         let of_services = self.services.iter().filter_map(|which| service_change_us(part(whole, *which), now_us, until_us));
         of_services.chain(self.node_change_us(whole, now_us, until_us)).min()
     }
 
     fn add_nodes(&mut self, which: RunSide, mut of: Vec<NodeId>, mut tests: Vec<Test>, run: &dyn Run) {
         let kinds = systems::node_kinds(run.info().id);
-        tests.retain(|test| kinds.is_unprompted(&test.field, run.info()));
+        self.has_fields |= tests.iter().any(|test| kinds.is_unprompted(&test.field, run.info()));
+        tests.retain(|test| kinds.is_timed(&test.field, run.info()));
         if tests.is_empty() {
             return;
         }
@@ -67,7 +81,7 @@ impl Unprompted {
     /// Bisects the time on copies of the run. Between two events, numbers move in one direction and fields only expire, so the
     /// results never return to what they were.
     fn node_change_us(&self, whole: &dyn Run, now_us: u64, until_us: u64) -> Option<u64> {
-        if !self.has_nodes() || until_us <= now_us {
+        if self.nodes.is_empty() {
             return None;
         }
         let now = self.results(whole);

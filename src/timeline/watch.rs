@@ -2,6 +2,7 @@
 
 use super::predicate::{Compare, Count, MISSING, Operand, Predicate, SERVICE, Test};
 use super::text_values::{self, Part};
+use super::unprompted::Unprompted;
 use netsplit_base::encode::digest;
 use netsplit_base::time::SECOND;
 use netsplit_base::{Encoder, NodeId, Note, RunSide};
@@ -17,9 +18,10 @@ use netsplit_toolkit as systems;
 use netsplit_words::{Lang, operations};
 use std::borrow::Cow;
 use std::cmp::Ordering;
+use std::ops::Range;
 
 /// A predicate being watched along a run. It counts what happened, event by event, and looks at a node only when something
-/// happened there, and once a second: rates such as a region's load change without an event at their node.
+/// happened there, and once a second. If a tested field can change without an event at its node, it looks every time.
 #[derive(Clone, Debug)]
 pub struct Watch {
     predicate: Predicate,
@@ -32,6 +34,10 @@ pub struct Watch {
     stale: Scope,
     /// For each run, the second of its last event.
     seconds: [u64; 2],
+    /// `None` until the watch has seen its run.
+    unprompted: Option<Unprompted>,
+    /// The times since the latest event for which the next change is known: the range's end, or none if that is `u64::MAX`.
+    unchanged_us: Range<u64>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,7 +64,16 @@ enum State {
 impl Watch {
     /// Starts to watch from the beginning of a run.
     pub fn new(predicate: Predicate) -> Watch {
-        Watch { state: State::new(&predicate), predicate, at: None, which: RunSide::First, stale: Scope::All, seconds: [0; 2] }
+        Watch {
+            state: State::new(&predicate),
+            predicate,
+            at: None,
+            which: RunSide::First,
+            stale: Scope::All,
+            seconds: [0; 2],
+            unprompted: None,
+            unchanged_us: 0..0,
+        }
     }
 
     /// The condition being watched.
@@ -68,6 +83,7 @@ impl Watch {
 
     /// Takes an event and its own catalog key.
     pub fn event(&mut self, event: &Event, key: &str) {
+        self.unchanged_us = 0..0;
         self.at = event.node();
         self.which = event.id.which();
         let second = event.at_us / SECOND;
@@ -90,6 +106,9 @@ impl Watch {
 
     /// True if the predicate holds now, at a time in microseconds, on this run.
     pub fn holds(&mut self, run: &dyn Run, now_us: u64) -> bool {
+        if self.unprompted(run).has_fields {
+            self.stale = Scope::All;
+        }
         let stale = std::mem::replace(&mut self.stale, Scope::At(Vec::new()));
         self.state.evaluate(run, &stale);
         self.state.holds(run, now_us)
@@ -115,14 +134,23 @@ impl Watch {
         if let State::Event { seen, .. } = state { Some(*seen) } else { None }
     }
 
-    /// Discards the cached node states after the run was moved. Event counts stay.
-    pub fn look_again(&mut self) {
-        self.stale = Scope::All;
+    /// The next time after `now_us`, microseconds, at which the predicate may change without an event: its own time comes, or a
+    /// lease expires.
+    pub fn next_change_us(&mut self, run: &dyn Run, now_us: u64) -> Option<u64> {
+        let own_us = self.state.next_time(now_us);
+        // Looking ahead copies the run.
+        if !self.unprompted(run).is_timed() || self.state.by_counts_and_time(run, now_us).is_some() {
+            return own_us;
+        }
+        if !self.unchanged_us.contains(&now_us) {
+            self.unchanged_us = now_us..self.unprompted(run).first_change_us(run, now_us).unwrap_or(u64::MAX);
+        }
+        let first_us = self.unchanged_us.end.min(own_us.unwrap_or(u64::MAX));
+        (first_us < u64::MAX).then_some(first_us)
     }
 
-    /// The next time after `now_us`, microseconds, at which the predicate may change without an event.
-    pub fn next_time(&self, now_us: u64) -> Option<u64> {
-        self.state.next_time(now_us)
+    fn unprompted(&mut self, run: &dyn Run) -> &Unprompted {
+        self.unprompted.get_or_insert_with(|| Unprompted::of(&self.predicate, run))
     }
 
     /// Appends what the condition knows and a state fingerprint may lack: counts up to their thresholds, and the time.
@@ -142,6 +170,7 @@ impl Watch {
     /// Sets every count of events anew: `count(key, node)` says how often that has happened.
     pub fn recount(&mut self, mut count: impl FnMut(&str, Option<NodeId>) -> u32) {
         self.state.recount(&mut count);
+        self.unchanged_us = 0..0;
         self.stale = Scope::All;
     }
 }
@@ -203,12 +232,9 @@ impl State {
     fn evaluate(&mut self, run: &dyn Run, stale: &Scope) {
         match self {
             State::Nodes { of, tests, pass, .. } => {
-                // Events at other nodes convict a traitor, end a saga, and change whose last event a vector includes.
-                // A traitor's turn changes what its receivers were told.
+                // Events at other nodes convict a traitor, and its turn changes what its receivers were told.
                 if *stale == Scope::All
-                    || tests
-                        .iter()
-                        .any(|test| matches!(&*test.field, "convicted" | "told-proposal" | "told-commit" | "sagas" | "after"))
+                    || tests.iter().any(|test| matches!(&*test.field, "convicted" | "told-proposal" | "told-commit"))
                 {
                     if of.is_empty() {
                         of.extend((0..run.cluster().servers).map(NodeId));
@@ -247,6 +273,27 @@ impl State {
             }
             State::Operations { outcome, count } => count.holds(run.results_with(outcome), run.operation_count()),
             State::Time { at_us } => now_us >= *at_us,
+        }
+    }
+
+    /// The result, if it is the same whatever the nodes and the verdicts are.
+    fn by_counts_and_time(&self, run: &dyn Run, now_us: u64) -> Option<bool> {
+        match self {
+            State::And(parts) | State::Or(parts) => {
+                let decisive = matches!(self, State::Or(_));
+                let mut result = Some(!decisive);
+                for part in parts {
+                    match part.by_counts_and_time(run, now_us) {
+                        Some(own) if own == decisive => return Some(decisive),
+                        Some(_) => {}
+                        None => result = None,
+                    }
+                }
+                result
+            }
+            State::Not(part) => Some(!part.by_counts_and_time(run, now_us)?),
+            State::Event { .. } | State::Operations { .. } | State::Time { .. } => Some(self.holds(run, now_us)),
+            State::Second(_) | State::Nodes { .. } | State::Verdict { .. } | State::Consistency { .. } => None,
         }
     }
 

@@ -100,8 +100,9 @@ const NODE_KINDS: NodeKinds = NodeKinds {
         ("asks-about sequencer", &[Condition::Is("sequencers", 1)]),
         ("asks-for raises", &[Condition::Is("raft", 0)]),
     ],
-    unprompted: "role stored.* keys stored holder stamp believes locks has-committed",
     texts: &[("stored stamp held queue delayed asks-for holds releases queues-for waits-for stored.*", "0a:#()")],
+    timed: "role stored.* keys stored holder stamp believes locks",
+    unprompted: "has-committed",
     ..NodeKinds::NONE
 };
 

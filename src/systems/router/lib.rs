@@ -86,7 +86,7 @@ pub const HOOKS: Hooks = Hooks {
 
 const NODE_KINDS: NodeKinds = NodeKinds {
     kinds: &[("serving full", "noticed-after left-after detection failover"), ("payments", "value"), ("users", "latency")],
-    unprompted: "role waiting load",
+    timed: "role waiting load",
     ..NodeKinds::NONE
 };
 

@@ -2,15 +2,11 @@
 
 use super::{Job, Progress, RECENT, RECENT_GAP, Session, Stop, Target};
 use crate::player::{Player, Stepped};
-use crate::unprompted::Unprompted;
 use crate::watch::Watch;
 use netsplit_base::{Level, NodeId};
 use netsplit_sim::plan::Action;
 use netsplit_sim::trace::NoTrace;
 use netsplit_sim::traitor::TraitorAct;
-
-/// How far a wait looks ahead for a change in a run without events: one day.
-const QUIET_US_MAX: u64 = 86_400_000_000;
 
 impl Session {
     pub(crate) fn begin_seek(&mut self, target: Target) {
@@ -128,13 +124,9 @@ impl Session {
 
     pub(super) fn until_slice(&mut self, watch: &mut Watch, limit_us: u64, budget: u64) -> Progress {
         self.here.fraction_ppm = 0;
-        let unprompted = Unprompted::of(watch.predicate(), self.here.player.run());
         let mut events = 0;
         loop {
             let now_us = self.here.player.moment().at_us;
-            if unprompted.has_nodes() {
-                watch.look_again();
-            }
             if watch.holds(self.here.player.run(), now_us) {
                 return Progress { events, stop: Some(Stop::Reached) };
             }
@@ -145,9 +137,7 @@ impl Session {
             let next_us = self.here.player.next_us(script);
             // The predicate may become true by time alone, between two events.
             let quiet_until_us = limit_us.min(next_us.map_or(u64::MAX, |next_us| next_us.saturating_sub(1)));
-            let alarm_us = watch.next_time(now_us).filter(|alarm_us| *alarm_us <= quiet_until_us);
-            let horizon_us = alarm_us.unwrap_or(quiet_until_us).min(now_us.saturating_add(QUIET_US_MAX));
-            if let Some(at_us) = unprompted.first_change_us(self.here.player.run(), now_us, horizon_us).or(alarm_us) {
+            if let Some(at_us) = watch.next_change_us(self.here.player.run(), now_us).filter(|at_us| *at_us <= quiet_until_us) {
                 self.let_time_pass(at_us);
                 continue;
             }

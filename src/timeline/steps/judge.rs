@@ -97,9 +97,9 @@ impl Judge {
         }
     }
 
-    /// The next time after `now_us` at which a lesson must be judged without an event: a timed condition changes, the lesson
+    /// The next time after `now_us` at which a lesson must be judged without an event: a condition may change, the lesson
     /// starts, or a deadline or a wait ends. `None` if there is no such time before the run's next event, which is judged anyway.
-    pub fn alarm_us(&self, steps: &Steps, found: &Findings, run: &dyn Run, now_us: u64) -> Option<u64> {
+    pub fn alarm_us(&mut self, steps: &Steps, found: &Findings, run: &dyn Run, now_us: u64) -> Option<u64> {
         // The goal's index follows those of the steps.
         let goal = steps.list.len();
         let is_goal_open = steps.goal.is_some() && found.end(goal).is_none();
@@ -108,10 +108,10 @@ impl Judge {
         let now_us = found.latest().map_or(now_us, |latest| latest.at_us.max(now_us));
 
         let step_us = match open_step {
-            Some(step) if found.has_begun() => self.watches[step].next_time(now_us),
+            Some(step) if found.has_begun() => self.watches[step].next_change_us(run, now_us),
             _ => None,
         };
-        let goal_us = if is_goal_open { self.watches[goal].next_time(now_us) } else { None };
+        let goal_us = if is_goal_open { self.watches[goal].next_change_us(run, now_us) } else { None };
         let limit_us = if open_step.is_none() && !is_goal_open {
             None
         } else if found.has_begun() {

@@ -597,7 +597,7 @@ members! {
     timeline::spans::Span [] {condition from to} ()
     timeline::trace::Mark [] {position at_us shape event note} ()
     timeline::trace::MarkShape [Epoch Commit Fault Violation Intervention] {} ()
-    timeline::watch::Watch [] {} (new predicate event note holds look_again next_time)
+    timeline::watch::Watch [] {} (new predicate event note holds)
     view::cluster::Chip [] {text violated} ()
     view::cluster::ClusterInput [] {nodes messages links cuts islands names now_us chips pulses witness options} ()
     view::compare::ActedInBoth [] {here there} ()

@@ -71,6 +71,9 @@ fn add_surprises(plan: &Plan, events: u64, surprises: &mut BTreeSet<String>) {
                 if !is_prompted && fields.get(name) != before[index].get(name) && !kinds.is_unprompted(name, info) {
                     surprises.insert(format!("{}: {name} changes unprompted", info.id));
                 }
+                if event.is_none() && fields.get(name) != before[index].get(name) && !kinds.is_timed(name, info) {
+                    surprises.insert(format!("{}: {name} changes as time passes", info.id));
+                }
             }
         }
         before = now;
@@ -109,7 +112,7 @@ fn declarations_name_only_roles_and_fields_that_exist() {
         let (info, kinds) = ((entry.info)(), node_kinds(entry.id));
         let fields = info.fields.iter().filter_map(|(key, _)| key.rsplit('.').next());
         let known: Vec<&str> = info.roles.iter().map(|role| role.name()).chain(fields).chain(["", "role", STORED]).collect();
-        let mut lists = vec![kinds.unprompted, kinds.vectors];
+        let mut lists = vec![kinds.timed, kinds.unprompted, kinds.vectors];
         lists.extend(kinds.kinds.iter().flat_map(|(roles, fields)| [*roles, *fields]));
         lists.extend(kinds.needs.iter().map(|(names, _)| *names));
         lists.extend(kinds.texts.iter().map(|(fields, _)| *fields));
