@@ -1,6 +1,7 @@
 //! Chooses the texts that are true of a lesson's run. The page and `verify` both choose with [`Compiled::explanation`].
 //!
 //! An explanation appears only if its condition is true of the reader's run. Only a user's file may have one without a condition.
+//! All texts presume the run up to the lesson's start, which no condition repeats. So none applies if the reader has changed that.
 
 use super::changes::changes;
 use super::compile::Compiled;
@@ -9,7 +10,7 @@ use super::lesson::{Lesson, LessonStep};
 use super::measure::Reading;
 use super::{library, schema, verify};
 use netsplit_contract::validate::OpenError;
-use netsplit_sim::plan::Plan;
+use netsplit_sim::plan::{Intervention, Plan};
 use netsplit_timeline::{Predicate, Session};
 use netsplit_toolkit as systems;
 use netsplit_words::Lang;
@@ -62,6 +63,9 @@ impl Compiled {
     #[doc(hidden)]
     pub fn explanation(&self, session: &mut Session) -> Option<Explanation> {
         let end = session.completed_at().filter(|_| session.findings().ends().all(|(_, end)| end.met))?;
+        if !self.keeps_opening(session) {
+            return None;
+        }
         let (mut plan, story) = (session.plan(), &self.lesson.story.written);
         plan.interventions.retain(|done| done.at.at_us <= end.at_us);
         let is_verified = self.is_verified_run(session);
@@ -80,10 +84,25 @@ impl Compiled {
         results.find(|n| is_true(&story.results[*n].condition, &story.results[*n].summary)).map(Explanation::Result)
     }
 
+    /// Whether the lab has written the scenario from a played run or a finding, so that it describes that run as it was.
+    #[doc(hidden)]
+    pub fn is_recorded(&self) -> bool {
+        let has_own_id = [verify::FINDING_PREFIX, verify::PLAYED_PREFIX].iter().any(|prefix| self.lesson.id.starts_with(prefix));
+        has_own_id || self.lesson.story.is_made || !self.plan.interventions.is_empty()
+    }
+
+    /// Whether the reader has left the run up to the lesson's start as it is. A search may act at any time.
+    #[doc(hidden)]
+    pub fn keeps_opening(&self, session: &Session) -> bool {
+        let is_early = |done: &&Intervention| done.at.at_us < self.lesson.start_us;
+        let script = session.script_on(session.cursor().branch);
+        self.lesson.search.is_some() || script.iter().filter(is_early).all(|done| self.plan.interventions.contains(done))
+    }
+
     /// Whether the session has so far gone exactly like the run that `verify` checks.
     #[doc(hidden)]
     pub fn is_verified_run(&self, session: &Session) -> bool {
-        session.is_scripted() && is_same_plan(&self.plan, &session.plan())
+        session.is_scripted() && self.keeps_opening(session) && is_same_plan(&self.plan, &session.plan())
     }
 
     /// Whether `verify` checks a text for this very plan.

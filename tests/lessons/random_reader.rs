@@ -170,10 +170,24 @@ impl<'a> Reader<'a> {
         self.written.story.as_ref().is_some_and(|story| story.any_time)
     }
 
+    fn untouched(&self) -> Plan {
+        Plan { interventions: Vec::new(), ..self.lab.session().plan() }
+    }
+
+    /// The fingerprint of a run just before the lesson's start.
+    fn opening(&self, plan: &Plan) -> Option<String> {
+        let mut session = session_of(plan.clone());
+        session.seek_time(self.scenario.lesson.start_us.checked_sub(1)?);
+        Some(session.fingerprint().to_string())
+    }
+
     /// Goes to the ending and checks its texts against the run there. Returns the lesson's conditions that are false.
     fn audit(&mut self, ending: &EndingRow) -> Vec<&'a str> {
         let (Scenario { id, story, fix, .. }, cursor) = (self.written, self.lab.cursor());
         assert!(!ending.measured.is_empty() && (is_explained(ending) || ending.takeaway.is_empty()), "{id}: {ending:?}");
+        if is_explained(ending) {
+            assert_eq!(self.opening(&self.lab.session().plan()), self.opening(&self.untouched()), "{id} has lost its opening");
+        }
         let Some(story) = story else { return Vec::new() };
         self.seek_point(ending.event, ending.at_us);
         let session = self.lab.session();
@@ -287,6 +301,44 @@ fn every_lesson_stays_true_and_ends() {
 #[test]
 fn every_incident_and_variant_stays_true_and_ends() {
     check_all(|scenario| scenario.lesson.is_none(), read_at_random);
+}
+
+/// Goes to the left end of the time bar, and follows the main button in small strides.
+fn read_from_time_zero(written: &Scenario, scenario: &Compiled) {
+    let mut reader = Reader::new(written, scenario, &scenario.plan);
+    reader.seek(0);
+    while reader.lab.cursor().at_us < scenario.lesson.start_us {
+        assert_eq!(reader.story().next, NextMove::Play, "{} at {:?}", written.id, reader.lab.cursor());
+        reader.play(scenario.lesson.start_us.div_ceil(8), true);
+    }
+    let ending = reader.finish();
+    reader.audit(&ending);
+    assert!(ending.as_written, "{}: {ending:?}", written.id);
+}
+
+#[test]
+fn the_main_button_leads_from_time_zero_to_the_written_ending() {
+    check_all(|scenario| scenario.lesson.is_some(), read_from_time_zero);
+    check_all(|scenario| scenario.story.as_ref().is_some_and(|story| story.any_time), read_from_time_zero);
+}
+
+#[test]
+fn a_step_that_is_taken_before_the_lessons_start_gets_no_explanation() {
+    let file = "system = 'raft'\nstart_at = '2 s'\ngoal = '2 x event raft.becomes-leader'\nhappened = 'The write survives.'\n\
+                steps = [{ text = 'Crash', do = { crash = 'leader' }, until = 'event world.crashed' }]\n\
+                [plan]\ncluster = { servers = 3, clients = 1 }\nend = '4 s'\n\
+                operations = [{ at = '1.5 s', client = 'c1', ask = 'put x 7' }]";
+    let (built_in, compiled) = written_and_compiled("raft/acknowledged-write");
+    for (written, scenario) in [(built_in.clone(), compiled), file::read("lesson.toml", file).expect("it compiles")] {
+        let mut reader = Reader::new(&written, &scenario, &scenario.plan);
+        reader.seek(900_000);
+        assert_eq!((reader.story().next, reader.lab.session().run().operation_count()), (NextMove::Play, 0));
+        reader.lab.act_and_complete(reader.lab.due_actions()).expect("there is a leader");
+        let ending = reader.finish();
+        assert!(!is_explained(&ending) && ending.off_path, "{ending:?}");
+        reader.press();
+        assert!(reader.finish().as_written);
+    }
 }
 
 /// Adds one fault before the first or second step. Its kind, node and step differ from lesson to lesson.

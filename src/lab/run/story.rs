@@ -78,9 +78,10 @@ impl OpenRun {
         let fallback = if self.keeps_explanation(scenario) { Some(Explanation::Lesson) } else { None };
         let explanation = scenario.explanation(&mut self.session).or(fallback);
         // The reader has strayed if the lesson covers these settings, but the actions differ from its steps in more than
-        // timing.
+        // timing, or begin before its start.
+        let has_other_actions = !self.session.is_scripted() && !self.session.is_retimed();
         let has_strayed =
-            scenario.has_text_for(&self.session.plan()) && !self.session.is_scripted() && !self.session.is_retimed();
+            scenario.has_text_for(&self.session.plan()) && (has_other_actions || !scenario.keeps_opening(&self.session));
         let retiming = self.retiming();
         let reading = Reading::at(&mut self.session, end, lang)?;
         let mut ending = EndingRow::new(&reading, &scenario.lesson, end, explanation, has_strayed);
@@ -100,7 +101,7 @@ impl OpenRun {
     /// condition or switches has no way to tell, so the explanation is trusted if all steps were met and only the settings that
     /// the page features were changed.
     fn keeps_explanation(&self, scenario: &Compiled) -> bool {
-        if scenario.lesson.has_condition() || !scenario.lesson.switches.is_empty() {
+        if scenario.lesson.has_condition() || !scenario.lesson.switches.is_empty() || !scenario.keeps_opening(&self.session) {
             return false;
         }
         let are_steps_met = self.session.findings().ends().all(|(_, end)| end.met);

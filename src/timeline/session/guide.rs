@@ -92,8 +92,8 @@ impl Session {
         }
         let (found, steps, run) = (self.findings(), &self.tree.steps, self.whole());
         let Some((step, due)) = found.lacking_action(steps) else {
-            // Where the moment does not matter, an action is offered whenever it is possible.
-            if !steps.is_strict && self.due_action().is_some_and(|action| after(run, &action).is_some()) {
+            // Where the moment does not matter, an action is offered whenever it is possible after the lesson's start.
+            if !steps.is_strict && found.has_begun() && self.due_action().is_some_and(|action| after(run, &action).is_some()) {
                 return NextMove::Act;
             }
             return if self.is_stuck(&found, replaces) { NextMove::Stuck } else { NextMove::Play };

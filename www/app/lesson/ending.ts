@@ -1,5 +1,5 @@
 import { t } from "../../base/language.ts";
-import type { Ending } from "../../netsplit.js";
+import type { Ending, Lab } from "../../netsplit.js";
 import type { App } from "../app.ts";
 
 /** The ending of the open lesson. A search that finds nothing ends its lesson without a run. */
@@ -27,4 +27,11 @@ export function currentEnding({ lab, look, searchLesson }: App): Ending | null {
     moved: "",
     warning: false,
   };
+}
+
+/** Whether the reader has earned a lesson: its steps came true, and their own actions have not led away from its explanation. */
+export function isEarned(lab: Lab) {
+  const ending = lab.goal() && !lab.missed() ? lab.story()?.ending : null;
+  if (!ending) return false;
+  return ending.as_written || ending.result !== null || (!ending.off_path && ending.moved === "");
 }

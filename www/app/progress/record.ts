@@ -3,6 +3,7 @@
 import type { Lab } from "../../netsplit.js";
 import { isLink } from "../address/address.ts";
 import type { App } from "../app.ts";
+import { isEarned } from "../lesson/ending.ts";
 import { idOfRun } from "./own-track.ts";
 import { carryProgressOver, finish } from "./progress.ts";
 import { isShownSolution } from "./shown-solution.ts";
@@ -34,5 +35,5 @@ function isAchieved(lab: Lab) {
   const place = lab.walkthrough();
   if (place) return place.stop === lab.steps().length && !place.other_plan;
   const challenge = lab.challenge();
-  return challenge ? challenge.status === "solved" : lab.goal() && !lab.missed() && Boolean(lab.story()?.ending);
+  return challenge ? challenge.status === "solved" : isEarned(lab);
 }

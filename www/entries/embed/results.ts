@@ -1,6 +1,7 @@
 /** What the reader has achieved, as the host page gets it. Each result is null for a run that has none. */
 
 import type { App } from "../../app/app.ts";
+import { isEarned } from "../../app/lesson/ending.ts";
 import { answerTo } from "../../app/lesson/prediction.ts";
 
 /** Each is a command that asks for the result, and a message that is sent when it changes. */
@@ -35,6 +36,7 @@ export function isComplete({ lab, code, run }: App) {
   if (exercise?.tests.length) return code.tests?.pass ?? false;
   // The run of an exercise reaches its end with any code.
   if (exercise && run.verdicts().some(({ status }) => status === "violated")) return false;
+  if (lab?.story()) return isEarned(lab);
   // A challenge also ends at its time limit or after a forbidden action.
   return Boolean(lab?.goal()) && (lab?.challenge()?.status ?? "solved") === "solved";
 }
