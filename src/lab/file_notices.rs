@@ -7,6 +7,7 @@ use netsplit_scenario::schema::{EACH_CLIENT, Scenario};
 use netsplit_scenario::{self as scenario, Compiled, Diagnostic, Report};
 use netsplit_sim::plan::{Plan, PlannedAction};
 use netsplit_toolkit as systems;
+use netsplit_toolkit::given::Question;
 use netsplit_view::notices::{NoticeRow, notices};
 use netsplit_view::skipped::{self, Extent};
 use netsplit_words::Lang;
@@ -64,19 +65,29 @@ impl Origin {
     /// The notices with their lines, in the order of the file.
     pub fn located(&self, rows: Vec<NoticeRow>) -> Vec<Diagnostic> {
         let diagnostic = |row: NoticeRow| Diagnostic::at(row.path, format!("notice: {}", row.text), row.hint);
-        let mut notices = Vec::from_iter(rows.into_iter().map(diagnostic));
+        self.with_lines(rows.into_iter().map(diagnostic).collect())
+    }
+
+    /// The diagnostics with their lines, in the order of the file.
+    pub fn with_lines(&self, mut all: Vec<Diagnostic>) -> Vec<Diagnostic> {
         if let Origin::File { name, text, written } = self
-            && !notices.is_empty()
+            && !all.is_empty()
         {
-            for notice in &mut notices {
-                if let Some(path) = written_operation(&notice.place.path, written) {
-                    notice.place.path = path;
+            for diagnostic in &mut all {
+                if let Some(path) = written_operation(&diagnostic.place.path, written) {
+                    diagnostic.place.path = path;
                 }
             }
-            scenario::toml::locate(name, text, &mut notices);
-            sorted::sort_by_key(&mut notices, |notice| (notice.place.line, notice.place.column));
+            scenario::toml::locate(name, text, &mut all);
+            sorted::sort_by_key(&mut all, |diagnostic| (diagnostic.place.line, diagnostic.place.column));
         }
-        notices
+        all
+    }
+
+    /// The reason why the form would refuse the text of a scenario's starting point, with its line.
+    pub fn unclear_question(&self, Compiled { plan, .. }: &Compiled) -> Vec<Diagnostic> {
+        let doubts = if Question::of(plan).is_some() { systems::design_notices(plan, Lang::En) } else { Vec::new() };
+        self.with_lines(doubts.into_iter().map(|(path, text)| Diagnostic::at(path, text, "")).collect())
     }
 }
 

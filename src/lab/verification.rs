@@ -34,9 +34,9 @@ pub struct Verification {
     pub skipped: Option<&'static str>,
     /// The errors that keep the file from being played.
     pub errors: Vec<Diagnostic>,
-    /// The checks that failed.
+    /// The checks that failed, and the parts of the file that make a pass meaningless.
     pub failures: Vec<Diagnostic>,
-    /// The parts of the file that have no effect, and the conditions that check nothing.
+    /// The parts of the file that have no effect.
     pub notices: Vec<Diagnostic>,
 }
 
@@ -54,6 +54,7 @@ pub fn verify_file(name: &str, text: &str, options: VerifyOptions) -> Result<Ver
     let origin = Origin::File { name: name.to_owned(), text: text.to_owned(), written: Box::new(written) };
     let mut notices = origin.without_effect(&scenario);
     let mut result = Verification::default();
+    let mut flaws = Vec::new();
     if needs_engine(&scenario.plan) && (!options.run_code || scenario.lesson.exercise.is_some()) {
         result.skipped = Some("code");
         result.failures = early_ends(&scenario);
@@ -62,9 +63,12 @@ pub fn verify_file(name: &str, text: &str, options: VerifyOptions) -> Result<Ver
     } else {
         let runs = VerifiedRuns::of(&scenario, &origin)?;
         result.add_runs(&scenario, &runs);
+        notices.retain(|row| !row.is_flaw);
         notices.extend(runs.notices);
+        flaws.extend([Some(runs.own), runs.twin, runs.fix].into_iter().flatten().flat_map(|report| report.flaws));
     }
     toml::locate(name, text, &mut result.failures);
+    result.failures.extend(flaws);
     result.notices = origin.located(notices);
     result.passed = result.failures.is_empty();
     Ok(result)

@@ -1,17 +1,19 @@
 //! Verifies a scenario with its twin and its fix, for the command line, the page and the npm package.
 
-use super::file_notices::{Origin, harmless_rules};
+use super::file_notices::{Origin, harmless_rules, without_effect};
+use crate::testing::Failure;
+use crate::testing::files::{FileRun, check_condition};
 use netsplit_contract::pair::systems_of;
 use netsplit_contract::run::Run;
 use netsplit_contract::validate::OpenError;
 use netsplit_scenario::predicate::{AsWritten, parse_for_test, parse_in, with_units};
 use netsplit_scenario::schema::{Expect, Scenario};
-use netsplit_scenario::verify::{VacuityWarnings, verify_twin_with, verify_with};
-use netsplit_scenario::{Compiled, Report};
+use netsplit_scenario::{Compiled, Diagnostic, Report, library, verify, verify_fix, verify_twin};
+use netsplit_timeline::Predicate;
 use netsplit_toolkit as systems;
 use netsplit_view::notices::NoticeRow;
 
-/// The reports on the runs of one scenario.
+/// The reports on the runs of one scenario. Their flaws have the lines of the file.
 pub struct VerifiedRuns {
     /// The lesson's own run.
     pub own: Report,
@@ -19,66 +21,127 @@ pub struct VerifiedRuns {
     pub twin: Option<Report>,
     /// The run with the fix.
     pub fix: Option<Report>,
-    /// The conditions that checked nothing, and the rules and actions that did nothing.
+    /// The rules and actions that did nothing, but leave the checks their meaning.
     pub notices: Vec<NoticeRow>,
 }
 
 impl VerifiedRuns {
     /// Plays all runs to their ends.
     pub fn of(scenario: &Compiled, origin: &Origin) -> Result<VerifiedRuns, OpenError> {
-        let mut warnings = VacuityWarnings::collecting();
-        let own = verify_with(scenario, &mut warnings)?;
-        let mut runs = VerifiedRuns { notices: harmless_rules(scenario, &own), own, twin: None, fix: None };
-        for notice in warnings.notices {
-            let path = notice.place.path;
-            let table = if scenario.lesson.challenge.is_some() && path.starts_with("steps") { "challenge.solution." } else { "" };
-            runs.add_notice(format!("{table}{path}"), notice.message, notice.hint);
-        }
-
-        let mut warnings = VacuityWarnings::collecting();
-        runs.twin = verify_twin_with(scenario, &mut warnings)?;
-        // A twin need not complete the steps.
-        for notice in warnings.notices.into_iter().filter(|notice| notice.place.path.starts_with("expect")) {
-            runs.add_notice(format!("twin.{}", notice.place.path), notice.message, notice.hint);
-        }
-
-        if let Some(fix) = &scenario.lesson.fix {
-            let mut warnings = VacuityWarnings::collecting();
-            runs.fix = Some(verify_with(&fix.scenario, &mut warnings)?);
-            for notice in warnings.notices {
-                runs.add_notice(format!("fix.{}", notice.place.path.trim_start_matches("story.")), notice.message, notice.hint);
+        let own = verify(scenario)?;
+        let notices = harmless_rules(scenario, &own);
+        let mut runs = VerifiedRuns { own, twin: verify_twin(scenario)?, fix: verify_fix(scenario)?, notices };
+        for (table, report) in [("twin", &mut runs.twin), ("fix", &mut runs.fix)] {
+            for flaw in report.iter_mut().flat_map(|report| &mut report.flaws) {
+                flaw.place.path = format!("{table}.{}", flaw.place.path.trim_start_matches("story."));
             }
         }
-        if let Origin::File { written, .. } = origin {
-            let run = systems::open(&scenario.plan)?;
-            for (path, text) in conditions(written) {
-                runs.use_written(path, text, &*run);
+        let written = match origin {
+            Origin::File { written, .. } => Some(&**written),
+            Origin::BuiltIn | Origin::Other => library::find(&scenario.lesson.id),
+        };
+        let claims = written.map(conditions).unwrap_or_default();
+        let run = systems::open(&scenario.plan)?;
+        for (path, text) in &claims {
+            runs.use_written(path, text, &*run);
+        }
+        for row in without_effect(scenario).into_iter().filter(|row| row.is_flaw) {
+            runs.own.flaws.push(Diagnostic::at(row.path, row.text, row.hint));
+        }
+        for row in origin.skipped_with_fix(scenario) {
+            // A fix may work by leaving a fault nothing to hit.
+            if row.is_flaw && row.path != "fix" && relies_on_its_plan(scenario) {
+                runs.own.flaws.push(Diagnostic::at(row.path, row.text, row.hint));
+            } else {
+                runs.notices.push(row);
             }
         }
-        runs.notices.extend(origin.skipped_with_fix(scenario));
+        // Any other failure says more, and a recorded run lists all its verdicts.
+        if runs.reports().all(|report| report.passed()) && !scenario.is_recorded() {
+            runs.hold_to_test_rules(scenario, &claims)?;
+        }
+        for report in runs.reports() {
+            report.flaws = origin.with_lines(std::mem::take(&mut report.flaws));
+        }
         Ok(runs)
     }
 
-    fn add_notice(&mut self, path: String, text: String, hint: String) {
-        if self.notices.iter().all(|known| known.path != path || known.hint != hint) {
-            self.notices.push(NoticeRow::new(path, text, hint));
+    fn hold_to_test_rules(&mut self, scenario: &Compiled, claims: &[(String, &str)]) -> Result<(), OpenError> {
+        // The explanation's condition guards against whatever a reader does, and so does the goal of a challenge or a search.
+        let has_one_run = scenario.lesson.challenge.is_none() && scenario.lesson.search.is_none();
+        let mut own = FileRun::of(&self.own)?;
+        for (path, text) in claims {
+            if path.contains("expect[") || (has_one_run && !path.ends_with("happened_if")) {
+                self.add_flaw(path, self.check_as_test(scenario, path, text, &mut own));
+            }
+        }
+        if has_one_run {
+            self.add_flaw("plan.mutants", own.check_rules(&self.own));
+        }
+        Ok(())
+    }
+
+    /// Checks that a condition could have failed. The twin and the fix may rule out what happens in the lesson's own run.
+    fn check_as_test(&self, scenario: &Compiled, path: &str, text: &str, own: &mut FileRun) -> Result<(), Failure> {
+        let other = match path.split_once('.') {
+            Some(("twin", _)) => self.twin.as_ref(),
+            Some(("fix", _)) => self.fix.as_ref(),
+            _ => None,
+        };
+        let mut plans = vec![self.own.plan.clone()];
+        plans.extend(other.map(|report| report.plan.clone()));
+        // The goal and the steps also serve the fix and the switches.
+        if path == "goal" || path.starts_with("steps") {
+            plans.extend(self.fix.as_ref().map(|report| report.plan.clone()));
+            for switch in &scenario.lesson.switches {
+                plans.extend((0..switch.options.len()).filter_map(|option| switch.switched(option, self.own.plan.clone())));
+            }
+        }
+        // A time in `when` or `until` is no condition.
+        let run = systems::open(&other.unwrap_or(&self.own).plan);
+        let Some(condition) = run.ok().and_then(|run| parse_in(text, &*run).ok()) else { return Ok(()) };
+        if let Err(failure) = check_condition(text, &plans[0])
+            && plans[1..].iter().all(|plan| check_condition(text, plan).is_err())
+        {
+            return Err(failure);
+        }
+        let result = own.check_subjects(&condition);
+        match other.filter(|_| result.is_err()).and_then(|report| FileRun::of(report).ok()) {
+            Some(mut run) => run.check_subjects(&condition),
+            None => result,
         }
     }
 
-    /// Quotes a condition in failures as the file has it, and points out what a test would refuse, such as a time without a unit.
-    fn use_written(&mut self, path: String, text: &str, run: &dyn Run) {
+    fn add_flaw(&mut self, path: &str, result: Result<(), Failure>) {
+        self.own.flaws.extend(result.err().map(|failure| Diagnostic::at(path, failure.message, "")));
+    }
+
+    fn reports(&mut self) -> impl Iterator<Item = &mut Report> {
+        std::iter::once(&mut self.own).chain(&mut self.twin).chain(&mut self.fix)
+    }
+
+    /// Quotes a condition in failures as the file has it, and refuses what a test would, such as a time without a unit.
+    fn use_written(&mut self, path: &str, text: &str, run: &dyn Run) {
         let Ok(condition) = parse_in(text, run) else { return };
         if let Err(wrong) = parse_for_test(text, run, &mut AsWritten) {
-            self.add_notice(path, format!("This condition may not mean what it says: {}.", wrong.message), wrong.hint);
+            let message = format!("This condition does not mean what it says: {}.", wrong.message);
+            self.own.flaws.push(Diagnostic::at(path, message, wrong.hint));
         }
         let printed = format!("true: {} (found", with_units(&condition, run.naming(), systems_of(run)));
         let quoted = format!("true: {} (found", Vec::from_iter(text.split_whitespace()).join(" "));
-        for report in std::iter::once(&mut self.own).chain(&mut self.twin).chain(&mut self.fix) {
+        for report in self.reports() {
             for failure in report.checks.iter_mut().filter_map(|check| check.failure.as_mut()) {
                 *failure = failure.replace(&printed, &quoted);
             }
         }
     }
+}
+
+/// Whether a scenario claims something about the faults and requests that its author wrote. A played run has those that it got.
+fn relies_on_its_plan(scenario: &Compiled) -> bool {
+    let lesson = &scenario.lesson;
+    let has_goal = lesson.goal != Predicate::Time { at_us: lesson.end_us };
+    !scenario.is_recorded() && (has_goal || !lesson.steps.is_empty() || !lesson.expect.is_empty())
 }
 
 /// The conditions that a file claims, each with its path.

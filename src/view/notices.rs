@@ -8,6 +8,7 @@ use netsplit_contract::pair::part;
 use netsplit_contract::requirements::Condition;
 use netsplit_contract::run::Run;
 use netsplit_sim::plan::{KEPT_BEHAVIOUR, Plan};
+use netsplit_toolkit::given::Question;
 use netsplit_toolkit::no_effect::{self, NoEffect, Part};
 use netsplit_toolkit::{design_notices, open};
 use netsplit_words::{self as words, Lang, Names};
@@ -26,13 +27,17 @@ pub struct NoticeRow {
     pub text: String,
     /// The change that it would need in a scenario file, in English; empty if none would help.
     pub hint: String,
+    /// True if a pass of the run would mean nothing, because a fault, a request or a broken rule never takes place, or the
+    /// question is unclear.
+    #[serde(skip)]
+    pub is_flaw: bool,
 }
 
 impl NoticeRow {
     /// A notice without a name.
     #[doc(hidden)]
     pub fn new(path: String, text: String, hint: String) -> NoticeRow {
-        NoticeRow { path, name: None, text, hint }
+        NoticeRow { path, name: None, text, hint, is_flaw: false }
     }
 }
 
@@ -43,8 +48,9 @@ pub fn notices(plan: &Plan, lang: Lang) -> Vec<NoticeRow> {
         let own = part(&*run, which);
         found.into_iter().map(move |found| RowContext { lang, names: Names::of(own) }.notice(&found, own.info()))
     });
-    let of_design =
-        design_notices(plan, lang).into_iter().map(|(path, text)| NoticeRow { path, name: None, text, hint: String::new() });
+    let is_flaw = Question::of(plan).is_some();
+    let of_design = design_notices(plan, lang).into_iter();
+    let of_design = of_design.map(|(path, text)| NoticeRow { is_flaw, ..NoticeRow::new(path, text, String::new()) });
     old_version(plan, lang).into_iter().chain(without_effect).chain(of_design).collect()
 }
 
@@ -57,6 +63,7 @@ pub fn old_version(plan: &Plan, lang: Lang) -> Option<NoticeRow> {
         name: Some(KEPT_BEHAVIOUR),
         text: words::format(lang, "link.keeps", &[("rules", &version)]),
         hint: format!("remove `{KEPT_BEHAVIOUR}` for the current version"),
+        is_flaw: false,
     })
 }
 
@@ -102,7 +109,7 @@ impl RowContext {
             text = format!("{text} {}", words::format_sentence(lang, "no-effect.needs", &[("needs", &needs)]));
             hint = found.needs.iter().map(|condition| in_file(*condition, info)).collect::<Vec<_>>().join(", or ");
         }
-        NoticeRow { path: format!("plan.{}", found.path), name, text, hint }
+        NoticeRow { path: format!("plan.{}", found.path), name, text, hint, is_flaw: matches!(found.part, Part::BrokenRule(_)) }
     }
 
     fn condition(&self, condition: Condition, info: &SystemInfo) -> String {

@@ -3048,9 +3048,9 @@ export interface Verification {
   skipped: "code" | "length" | null;
   /** The errors that keep the file from being played. */
   errors: Array<Diagnostic>;
-  /** The checks that failed. */
+  /** The checks that failed, and the parts of the file that make a pass meaningless. */
   failures: Array<Diagnostic>;
-  /** The parts of the file that have no effect, and the conditions that check nothing. */
+  /** The parts of the file that have no effect. */
   notices: Array<Diagnostic>;
 }
 

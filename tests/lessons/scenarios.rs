@@ -99,7 +99,7 @@ fn every_scenario_meets_its_expectations_and_leaves_time_to_predict() {
             assert!(other.passed(), "the twin or the fix of {}: {other:#?}", scenario.id);
         }
         let failed: Vec<_> = report.checks.iter().filter(|check| check.failure.is_some()).collect();
-        assert!(failed.is_empty(), "{}: {failed:#?}", scenario.id);
+        assert!(report.passed(), "{}: {failed:#?} {:#?}", scenario.id, report.flaws);
         let answered = report.checks.iter().find(|check| check.what == "goal").and_then(|check| check.at_us).expect("a goal");
         let lesson = &compiled.lesson;
         let shown_ms = answered.saturating_sub(lesson.start_us) / lesson.pace_us_per_ms;

@@ -1,4 +1,4 @@
-//! A condition can say whatever the lab shows, and `verify` points out one that checks nothing.
+//! A condition can say whatever the lab shows, and `verify` fails for one that checks nothing.
 
 use super::{PLAN, errors};
 use crate::support::cases::one_in;
@@ -31,7 +31,7 @@ fn verified(text: &str) -> Verification {
 }
 
 #[test]
-fn a_claim_that_checks_nothing_passes_with_a_notice() {
+fn a_claim_that_checks_nothing_fails() {
     for (plan, claim, reason) in [
         (PLAN, "no server with write-pause > 100 ms", "no node has a value for `write-pause`"),
         (PLAN, "not S3.write-pause <= 1 s", "`write-pause`"),
@@ -41,6 +41,7 @@ fn a_claim_that_checks_nothing_passes_with_a_notice() {
         (PLAN, "all operations ok", "no operations"),
         (PLAN, "0 servers with role = leader", "0 is always true"),
         (PLAN, "at most 3 servers with role = leader", "cannot exceed 3"),
+        (PLAN, "time >= 1 ms", "only about the time"),
         (PLAN, "S2.term < 5 s", "not a time"),
         (PLAN, "S2.role > candidate", "does not suit"),
         (PLAN, "S2.store != S3.store", "`S3.store` is compared as text"),
@@ -52,14 +53,14 @@ fn a_claim_that_checks_nothing_passes_with_a_notice() {
         (LOCK, "not S1.holder = c1", "`holder`"),
     ] {
         let result = verified(&expecting(plan, claim));
-        assert!(result.passed && result.notices.len() == 1, "{claim}: {result:?}");
-        assert!(result.notices[0].to_string().contains(reason), "{claim}: {result:?}");
-        assert_eq!(result.notices[0].place.line as usize, plan.lines().count() + 2);
+        assert!(!result.passed && result.failures.len() == 1, "{claim}: {result:?}");
+        assert!(result.failures[0].to_string().contains(reason), "{claim}: {result:?}");
+        assert_eq!(result.failures[0].place.line as usize, plan.lines().count() + 2);
     }
 }
 
 #[test]
-fn every_place_of_a_condition_gets_its_notice() {
+fn every_place_of_a_condition_gets_its_failure() {
     let text = format!(
         "goal = '? and time >= 900 ms'\n{PLAN}[[steps]]\ntext = 'Wait'\nuntil = '100 ms after ?'
 [story]\nhappened_if = '?'\ncaptions = [\n'First',\n{{ text = 'Second', claim = '?' }},\n]
@@ -67,8 +68,9 @@ fn every_place_of_a_condition_gets_its_notice() {
     );
     let result = verified(&text.replace('?', "no server with write-pause > 1 s"));
     let marked = (1..).zip(text.lines()).filter(|(_, line)| line.contains('?'));
-    let noticed: Vec<u32> = result.notices.iter().map(|notice| notice.place.line).collect();
-    assert_eq!(noticed, marked.map(|(n, _)| n).collect::<Vec<u32>>(), "{result:?}");
+    let mut failed: Vec<u32> = result.failures.iter().map(|failure| failure.place.line).collect();
+    failed.dedup();
+    assert_eq!(failed, marked.map(|(n, _)| n).collect::<Vec<u32>>(), "{result:?}");
 }
 
 #[test]
@@ -79,7 +81,7 @@ fn a_true_claim_passes_in_silence_in_any_spelling() {
         (CLOCK, spellings.as_str()),
         (CLOCK, "S2.vector < (1, 10, 0) and S2.vector >= (1, 0, 0) and S2.vector != (1, 1, 1)"),
         (CLOCK, "not S2.vector < (2, 0, 0) and not S2.vector > (0, 0, 1)"),
-        (CLOCK, "S2.concurrent != [S1, S3] and S2.vector != missing"),
+        (CLOCK, "S2.concurrent != [S1, S3] and S2.vector != missing and event clock.receives and S2.lamport = 2"),
         (PLAN, "all servers: write-pause = missing, stored.x = missing"),
         (PLAN, "event world.crashed or not S1.write-pause > 1 s"),
         (LOCK, "no client with role = holder"),

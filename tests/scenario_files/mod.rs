@@ -9,6 +9,7 @@ mod mistakes;
 mod reference;
 mod skipped;
 mod verification;
+mod wrong_passes;
 
 use crate::support::command::netsplit_command;
 use netsplit::scenario::toml::grammar::{SCENARIO, Shape};

@@ -52,7 +52,7 @@ fn met(lab: &Playback) -> Vec<Option<u64>> {
 fn assert_as_verified(scenario: &Compiled) {
     let (id, start_us) = (&scenario.lesson.id, scenario.lesson.start_us);
     let report = verify(scenario).expect("it opens");
-    assert!(report.passed(), "{id}: {:?}", report.checks);
+    assert!(report.checks.iter().all(|check| check.failure.is_none()), "{id}: {:?}", report.checks);
     let verified: Vec<_> = report.checks.iter().take(scenario.lesson.steps.len() + 1).map(|check| check.at_us).collect();
 
     let mut lab = opened(scenario, &scenario.plan);

@@ -285,6 +285,10 @@ fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Resu
     }
     let (written, compiled) = scenario::file::read_changed(name, &text, change).map_err(Failure::Unusable)?;
     let origin = Origin::File { name: name.to_owned(), text, written: Box::new(written) };
+    let doubts = origin.unclear_question(&compiled);
+    if !doubts.is_empty() {
+        return Err(Failure::Unusable(doubts));
+    }
     print_notices(&origin, origin.without_effect(&compiled));
     Ok((compiled, origin))
 }

@@ -96,7 +96,8 @@ fn tell(
     arguments: &Arguments,
     out: &mut impl Write,
 ) -> io::Result<bool> {
-    let failures: Vec<String> = report.checks.iter().filter_map(Check::sentence).collect();
+    let mut failures: Vec<String> = report.checks.iter().filter_map(Check::sentence).collect();
+    failures.extend(report.flaws.iter().map(ToString::to_string));
     let row = Row {
         scenario: id,
         twin,
@@ -127,7 +128,7 @@ fn tell(
         counted(row.events, "event")
     )?;
     for failure in &row.failures {
-        writeln!(out, "       {failure}")?;
+        writeln!(out, "       {}", failure.replace('\n', "\n       "))?;
     }
     Ok(row.passed)
 }

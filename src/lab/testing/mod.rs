@@ -4,12 +4,13 @@
 //! answers questions about it, and [`Case::report`] describes the moment of a failure. All messages are in English.
 //!
 //! A test must be able to fail. `conditions` refuses a wait that cannot, `links` a changed run, and `subjects` a run in which the tested
-//! thing never happened.
+//! thing never happened. `files` holds a scenario file to the same rules.
 
 mod case;
 mod conditions;
 mod driver;
 mod ending;
+pub(crate) mod files;
 mod links;
 mod nemesis;
 mod options;

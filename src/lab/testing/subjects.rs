@@ -7,6 +7,7 @@ use netsplit_contract::consistency;
 use netsplit_contract::inspect::Status;
 use netsplit_contract::run::Run;
 use netsplit_judge::{Call, Outcome};
+use netsplit_timeline::Session;
 use netsplit_timeline::predicate::{Predicate, SERVICE};
 use netsplit_toolkit as systems;
 use netsplit_toolkit::event_kinds::REPLY;
@@ -76,7 +77,7 @@ impl Driver<'_> {
         }
         let subjects = self.case.subjects.borrow();
         match subjects.0.iter().find(|(_, has_occurred)| !has_occurred) {
-            Some((subject, _)) if plan.seed == *self.case.seeds().end() => Err(self.missing(subject)),
+            Some((subject, _)) if plan.seed == *self.case.seeds().end() => Err(subject.missing("test", session)),
             _ => Ok(()),
         }
     }
@@ -84,70 +85,33 @@ impl Driver<'_> {
     fn look_for(&self, subject: Subject) {
         let mut subjects = self.case.subjects.borrow_mut();
         if subjects.state(&subject) != Some(true) {
-            let has_occurred = self.has_occurred(&subject);
+            let has_occurred = subject.has_occurred(&self.playback.run.session);
             subjects.record(subject, has_occurred);
         }
     }
+}
 
-    fn has_occurred(&self, subject: &Subject) -> bool {
-        let session = &self.playback.run.session;
-        match subject {
-            Subject::BrokenRule(which, id) => self.makes_a_difference(*which, id),
-            Subject::Check(which, property) => self.has_judged(*which, property),
-            Subject::AnyCheck => self.runs().iter().any(|which| self.has_any_judged(*which)),
+impl Subject {
+    /// Whether it has occurred up to the cursor.
+    pub(super) fn has_occurred(&self, session: &Session) -> bool {
+        match self {
+            Subject::BrokenRule(which, id) => makes_a_difference(session, *which, id),
+            Subject::Check(which, property) => has_judged(session, *which, property),
+            Subject::AnyCheck => session.plan().runs().iter().any(|which| has_any_judged(session, *which)),
             Subject::Request(which) => session.part(*which).operation_count() > 0,
             Subject::RandomFault => false,
         }
     }
 
-    /// Plays the test's actions again with the correct rule.
-    fn makes_a_difference(&self, which: RunSide, id: &str) -> bool {
-        let session = &self.playback.run.session;
-        let (broken, now) = (session.plan(), session.cursor().moment);
-        let mut correct = broken.clone();
-        match &mut correct.second {
-            Some(second) if which == RunSide::Second => second.mutants.retain(|other| other != id),
-            _ => correct.mutants.retain(|other| other != id),
-        }
-        replay(&broken, now) != replay(&correct, now)
-    }
-
-    /// A system without checks leaves all judgment to the test.
-    fn has_any_judged(&self, which: RunSide) -> bool {
-        let verdicts = self.playback.run.session.part(which).verdicts();
-        verdicts.is_empty() || verdicts.iter().any(|verdict| self.has_judged(which, verdict.property))
-    }
-
-    fn has_judged(&self, which: RunSide, property: &str) -> bool {
-        let run = self.playback.run.session.part(which);
-        if run.verdicts().iter().any(|verdict| verdict.property == property && verdict.status == Status::Violated) {
-            return true;
-        }
-        if consistency::model(property).is_some() {
-            return has_observed_data(run);
-        }
-        let keys = systems::event_kinds(run.info().id).subject_of(property, run.info());
-        keys.is_empty() || keys.iter().any(|key| self.has_had(which, key))
-    }
-
-    fn has_had(&self, which: RunSide, key: &str) -> bool {
-        let session = &self.playback.run.session;
-        let has_had_at = |node| session.count(&format!("{}{key}", which.prefix()), node, session.cursor().position) > 0;
-        if key != REPLY {
-            return has_had_at(None);
-        }
-        let cluster = session.part(which).cluster();
-        (cluster.servers..cluster.nodes() as u16).any(|client| has_had_at(Some(NodeId(client))))
-    }
-
-    fn missing(&self, subject: &Subject) -> Failure {
-        let (cause, hint) = match subject {
+    /// The failure of a `test` or a `file` that lacks it.
+    pub(super) fn missing(&self, noun: &str, session: &Session) -> Failure {
+        let (cause, hint) = match self {
             Subject::BrokenRule(which, id) => (
                 format!("the broken rule `{id}`{} made no difference to any run", of_run(*which)),
                 "Add the requests or faults that the rule decides about, or use the correct rule".to_owned(),
             ),
             Subject::Check(which, property) => {
-                (format!("the check `{property}`{} had nothing to judge", of_run(*which)), self.needs_of(*which, property))
+                (format!("the check `{property}`{} had nothing to judge", of_run(*which)), needs_of(session, *which, property))
             }
             Subject::AnyCheck => {
                 ("no check had anything to judge under the random faults".to_owned(), "Add traffic or requests".to_owned())
@@ -159,17 +123,55 @@ impl Driver<'_> {
                 ("no random fault took effect".to_owned(), "Give `nemesis` more time, more kinds or some traffic".to_owned())
             }
         };
-        Failure::mistake(&format!("This test could not have failed: {cause}"), &hint)
+        Failure::mistake(&format!("This {noun} could not have failed: {cause}"), &hint)
     }
+}
 
-    fn needs_of(&self, which: RunSide, property: &str) -> String {
-        if consistency::model(property).is_some() {
-            return "It needs a read that succeeds".to_owned();
-        }
-        let info = self.playback.run.session.part(which).info();
-        let keys = systems::event_kinds(info.id).subject_of(property, info);
-        format!("It needs the event `{}`", keys.join("` or `"))
+/// Plays the same actions again with the correct rule.
+fn makes_a_difference(session: &Session, which: RunSide, id: &str) -> bool {
+    let (broken, now) = (session.plan(), session.cursor().moment);
+    let mut correct = broken.clone();
+    match &mut correct.second {
+        Some(second) if which == RunSide::Second => second.mutants.retain(|other| other != id),
+        _ => correct.mutants.retain(|other| other != id),
     }
+    replay(&broken, now) != replay(&correct, now)
+}
+
+/// A system without checks leaves all judgment to the test.
+fn has_any_judged(session: &Session, which: RunSide) -> bool {
+    let verdicts = session.part(which).verdicts();
+    verdicts.is_empty() || verdicts.iter().any(|verdict| has_judged(session, which, verdict.property))
+}
+
+fn has_judged(session: &Session, which: RunSide, property: &str) -> bool {
+    let run = session.part(which);
+    if run.verdicts().iter().any(|verdict| verdict.property == property && verdict.status == Status::Violated) {
+        return true;
+    }
+    if consistency::model(property).is_some() {
+        return has_observed_data(run);
+    }
+    let keys = systems::event_kinds(run.info().id).subject_of(property, run.info());
+    keys.is_empty() || keys.iter().any(|key| has_had(session, which, key))
+}
+
+fn has_had(session: &Session, which: RunSide, key: &str) -> bool {
+    let has_had_at = |node| session.count(&format!("{}{key}", which.prefix()), node, session.cursor().position) > 0;
+    if key != REPLY {
+        return has_had_at(None);
+    }
+    let cluster = session.part(which).cluster();
+    (cluster.servers..cluster.nodes() as u16).any(|client| has_had_at(Some(NodeId(client))))
+}
+
+fn needs_of(session: &Session, which: RunSide, property: &str) -> String {
+    if consistency::model(property).is_some() {
+        return "It needs a read that succeeds".to_owned();
+    }
+    let info = session.part(which).info();
+    let keys = systems::event_kinds(info.id).subject_of(property, info);
+    format!("It needs the event `{}`", keys.join("` or `"))
 }
 
 fn of_run(which: RunSide) -> &'static str {

@@ -4,11 +4,11 @@ use super::actual::{field_as_text, field_values, value_text, verdict_value};
 use crate::diagnostic::Diagnostic;
 use crate::schema::Time;
 use netsplit_base::{NodeId, RunSide};
-use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::inspect::{FieldValue, NodeStatus};
 use netsplit_contract::run::Run;
 use netsplit_contract::{pair, stored};
 use netsplit_sim::naming::NodeNames;
-use netsplit_timeline::predicate::{Count, Operand, Predicate, Test};
+use netsplit_timeline::predicate::{Compare, Count, Operand, Predicate, Test};
 use netsplit_timeline::text_values::{are_numbers, parts, vector_parts};
 use netsplit_timeline::watch::{Watch, passes};
 
@@ -17,6 +17,10 @@ use netsplit_timeline::watch::{Watch, passes};
 pub(crate) struct Situation<'a> {
     pub(crate) run: &'a dyn Run,
     pub(crate) now_us: u64,
+    /// The whole condition.
+    pub(crate) condition: &'a Predicate,
+    /// The counts that were reached before the condition's step began.
+    pub(crate) met_before: &'a [Predicate],
     /// The roles that clients have had so far.
     pub(crate) client_roles: &'a [&'static str],
 }
@@ -28,6 +32,10 @@ pub(crate) fn reasons(watch: &Watch, now: Situation<'_>) -> Vec<Diagnostic> {
         Predicate::And(_) => !is_true,
         Predicate::Or(_) => is_true,
         Predicate::Not(_) => false,
+        atom if now.met_before.contains(atom) => {
+            let hint = "counts start with the run, so write a greater one, such as `2 x event`";
+            return vec![now.reason("its count was reached before the step began", hint)];
+        }
         atom => {
             let which = if atom.needs_second() { RunSide::Second } else { RunSide::First };
             let own = Situation { run: pair::part(now.run, which), ..now };
@@ -82,7 +90,39 @@ impl Situation<'_> {
                 return Some(reason);
             }
         }
-        None
+        self.stopped_node(&nodes, count, tests)
+    }
+
+    /// A stopped node keeps its last role and fields. The result must not rest on them, unless the condition asks for the status.
+    fn stopped_node(&self, nodes: &[NodeId], count: Count, tests: &[Test]) -> Option<Diagnostic> {
+        if tests.iter().any(is_of_status) || self.asks_status_of(nodes) {
+            return None;
+        }
+        let passing: Vec<NodeId> = nodes.iter().copied().filter(|node| passes(self.run, *node, tests)).collect();
+        let is_stopped = |node: &NodeId| self.run.status(*node) != Some(NodeStatus::Running);
+        let stopped: Vec<NodeId> = passing.iter().copied().filter(is_stopped).collect();
+        let first = *stopped.first()?;
+        let status = self.run.status(first)?;
+        if count.holds(passing.len(), nodes.len()) == count.holds(passing.len() - stopped.len(), nodes.len()) {
+            return None;
+        }
+        // Other fields tell the truth about a node that is named or paused, and about what a node has stored.
+        let has_role = tests.iter().any(|test| test.field == "role" && test.compare == Compare::Equal);
+        let is_of_disk = tests.iter().any(|test| stored::key_in(&test.field).is_some());
+        let is_only_crashed = count != Count::All && stopped == passing && status == NodeStatus::Crashed && !is_of_disk;
+        if !has_role && !is_only_crashed {
+            return None;
+        }
+        let why = format!("only because it counts {}, which is {}", self.run.naming().name(first), status.name());
+        Some(self.reason(&why, &format!("add `status = running`, or `status = {}` if you mean that", status.name())))
+    }
+
+    /// Whether another part of the condition tests the status of exactly these nodes, which it names.
+    fn asks_status_of(&self, nodes: &[NodeId]) -> bool {
+        self.condition.atoms().iter().any(|(_, atom)| match atom {
+            Predicate::Nodes { of, count: Count::All, tests } => of == nodes && tests.iter().any(is_of_status),
+            _ => false,
+        })
     }
 
     /// A count may pass over nodes without the field, as over followers for a leader's field, provided that some node has it.
@@ -144,6 +184,10 @@ impl Situation<'_> {
         let at = Time { us: self.now_us };
         Diagnostic::at("", format!("This condition is true at {at}, but {why}."), hint)
     }
+}
+
+fn is_of_status(test: &Test) -> bool {
+    test.field == "status"
 }
 
 /// Whether a test's operand has the form of this value, and an order with it if the test needs one.

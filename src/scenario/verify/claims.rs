@@ -1,13 +1,13 @@
 //! Checks the claim of each caption at the moment at which the reader sees it.
 
-use super::{Check, VacuityWarnings};
+use super::{Check, Flaws};
 use crate::Compiled;
 use crate::measure::{Reading, measures_in};
 use netsplit_contract::validate::OpenError;
 use netsplit_timeline::Session;
 use netsplit_words::Lang;
 
-pub(super) fn checks(scenario: &Compiled, warnings: &mut VacuityWarnings) -> Result<Vec<Check>, OpenError> {
+pub(super) fn checks(scenario: &Compiled, flaws: &mut Flaws) -> Result<Vec<Check>, OpenError> {
     let story = &scenario.lesson.story.written;
     if story.claims.is_empty() {
         return Ok(Vec::new());
@@ -20,14 +20,14 @@ pub(super) fn checks(scenario: &Compiled, warnings: &mut VacuityWarnings) -> Res
             checks.push(Check {
                 what: format!("the claim of {noun} {} is true", index + 1),
                 at_us: session.findings().turn(index).map(|point| point.at_us),
-                failure: why_untrue(&mut session, index, claim, caption, warnings),
+                failure: why_untrue(&mut session, index, claim, caption, flaws),
             });
         }
     }
     Ok(checks)
 }
 
-fn why_untrue(session: &mut Session, index: usize, claim: &str, caption: &str, warnings: &mut VacuityWarnings) -> Option<String> {
+fn why_untrue(session: &mut Session, index: usize, claim: &str, caption: &str, flaws: &mut Flaws) -> Option<String> {
     let point = session.findings().turn(index);
     let Some(reading) = point.and_then(|point| Reading::at(session, point, Lang::En)) else {
         return Some("the run does not get there".to_owned());
@@ -35,7 +35,7 @@ fn why_untrue(session: &mut Session, index: usize, claim: &str, caption: &str, w
     if !reading.holds(claim) {
         return Some(format!("not true: {claim}{}", reading.found(claim)));
     }
-    warnings.examine_text(&format!("story.captions[{index}].claim"), claim, &reading);
+    flaws.examine_text(&format!("story.captions[{index}].claim"), claim, &reading);
     let lacking = measures_in(caption).find(|measure| reading.value(measure).is_none())?;
     Some(format!("`{lacking}` has no value"))
 }

@@ -5,7 +5,7 @@
 //! All steps, and then the goal, must be reached before the end. Every expectation must be true when it is due. Each mutant must
 //! violate its property, and without mutants no property may be violated, unless the scenario expects a violation: a fault
 //! outside the system's model, such as a wiped disk, needs no mutant to do harm. A user's file may also ask whether a mutant does
-//! harm, and get the answer no.
+//! harm, and get the answer no. A condition that is true without checking anything is a flaw, and fails too.
 //!
 //! Some mutants break liveness, which no checker covers, or a consistency model, which is violated only if a client sees the harm.
 //! In their scenarios the goal describes the harm itself, and it must not be reached without the mutant.
@@ -14,12 +14,14 @@
 //! So does a lesson that was made from a played run.
 
 mod claims;
+mod flaws;
 mod parts;
 mod skipped;
 mod story;
-mod vacuity;
 mod what_if;
 
+use self::flaws::{Flaws, is_about_time};
+use super::Diagnostic;
 use super::challenge::AttemptStatus;
 use super::compile::Compiled;
 use super::lesson::{Expectation, When};
@@ -41,8 +43,6 @@ use netsplit_words::{self as words, Lang, Names};
 
 #[doc(hidden)]
 pub use skipped::skipped_steps;
-#[doc(hidden)]
-pub use vacuity::VacuityWarnings;
 
 /// The beginning of a saved finding's id.
 pub const FINDING_PREFIX: &str = "finding/";
@@ -54,6 +54,10 @@ pub(crate) const PLAYED_PREFIX: &str = "played/";
 pub struct Report {
     /// All checks, in the scenario's order.
     pub checks: Vec<Check>,
+    /// The parts of the file that make a pass meaningless, such as a condition that could not have failed.
+    pub flaws: Vec<Diagnostic>,
+    /// The plan of the run, with what the reader did in it.
+    pub plan: Plan,
     /// Every property at the end; in a pair, the first run's and then the second's.
     pub verdicts: Vec<Verdict>,
     /// Number of events executed.
@@ -65,9 +69,9 @@ pub struct Report {
 }
 
 impl Report {
-    /// True if every check passed.
+    /// True if every check passed, and there is no flaw.
     pub fn passed(&self) -> bool {
-        self.checks.iter().all(|check| check.failure.is_none())
+        self.flaws.is_empty() && self.checks.iter().all(|check| check.failure.is_none())
     }
 }
 
@@ -140,23 +144,29 @@ pub fn ends_within(scenario: &Compiled, events: u64) -> bool {
 
 /// Runs a scenario to its end.
 pub fn verify(scenario: &Compiled) -> Result<Report, OpenError> {
-    verify_with(scenario, &mut VacuityWarnings::default())
+    let mut flaws = Flaws::collecting();
+    let report = verify_with(scenario, &mut flaws)?;
+    for flaw in &mut flaws.found {
+        if scenario.lesson.challenge.is_some() && flaw.place.path.starts_with("steps") {
+            flaw.place.path.insert_str(0, "challenge.solution.");
+        }
+    }
+    Ok(Report { flaws: flaws.found, ..report })
 }
 
-#[doc(hidden)]
-pub fn verify_with(scenario: &Compiled, warnings: &mut VacuityWarnings) -> Result<Report, OpenError> {
+fn verify_with(scenario: &Compiled, flaws: &mut Flaws) -> Result<Report, OpenError> {
     let lesson = &scenario.lesson;
     if lesson.challenge.is_some() {
-        return verify_challenge(scenario, warnings);
+        return verify_challenge(scenario, flaws);
     }
     if let Some(searched) = scenario.searched()? {
-        return verify_search(scenario, searched, warnings);
+        return verify_search(scenario, searched, flaws);
     }
     let mut reader = Reader::new(scenario, &scenario.plan, &lesson.expect)?;
-    reader.read_with(warnings);
+    reader.read_with(flaws);
     let mut checks = reader.reached();
     checks.extend(reader.expected());
-    checks.extend(story::checks(scenario, warnings)?);
+    checks.extend(story::checks(scenario, flaws)?);
     let is_recorded = lesson.id.starts_with(FINDING_PREFIX) || lesson.id.starts_with(PLAYED_PREFIX) && !lesson.is_fix;
     if is_recorded && !lesson.expect.is_empty() {
         return Ok(reader.report(checks));
@@ -191,33 +201,33 @@ pub fn unmet_expectation(scenario: &Compiled) -> Option<Check> {
 }
 
 /// Checks that a lesson's search reaches the goal, and then checks the run that it finds. The search of a fix must find nothing.
-fn verify_search(scenario: &Compiled, searched: Searched, warnings: &mut VacuityWarnings) -> Result<Report, OpenError> {
+fn verify_search(scenario: &Compiled, searched: Searched, flaws: &mut Flaws) -> Result<Report, OpenError> {
     let is_fix = scenario.lesson.is_fix;
     let failure = match searched {
-        Searched::Found(plan) if !is_fix => return verify_with(&scenario.with_found(*plan), warnings),
+        Searched::Found(plan) if !is_fix => return verify_with(&scenario.with_found(*plan), flaws),
         Searched::Found(_) => Some("it finds a run that reaches the goal".to_owned()),
         Searched::Nothing => (!is_fix).then(|| "it finds no such run within the bounds".to_owned()),
         Searched::TooLarge => Some(format!("the bounds allow more than {STATES_MAX} states")),
     };
     let what = if is_fix { "the search finds nothing" } else { "the search reaches the goal" };
     let mut reader = Reader::new(scenario, &scenario.plan, if is_fix { &scenario.lesson.expect } else { &[] })?;
-    reader.read_with(warnings);
+    reader.read_with(flaws);
     let mut checks = vec![Check { what: what.to_owned(), at_us: None, failure }];
     checks.extend(reader.expected());
     Ok(reader.report(checks))
 }
 
 /// Checks that doing nothing does not solve a challenge, and that its solution does and meets the expectations.
-fn verify_challenge(scenario: &Compiled, warnings: &mut VacuityWarnings) -> Result<Report, OpenError> {
+fn verify_challenge(scenario: &Compiled, flaws: &mut Flaws) -> Result<Report, OpenError> {
     let solution = scenario.solution();
     let played = solution.as_ref().unwrap_or(scenario);
     let mut reader = Reader::new(played, &played.plan, &played.lesson.expect)?;
-    reader.read_with(warnings);
+    reader.read_with(flaws);
     let untouched = Plan { interventions: Vec::new(), ..scenario.plan.clone() };
     let idle = scenario.final_status(untouched.clone())?;
     let failure = (idle != AttemptStatus::Missed).then(|| "the goal is reached without the reader".to_owned());
     let mut checks = vec![Check { what: "doing nothing does not solve it".to_owned(), at_us: None, failure }];
-    checks.extend(parts::check(scenario, &untouched, "doing nothing", &mut VacuityWarnings::default())?);
+    checks.extend(parts::check(scenario, &untouched, "doing nothing", &mut Flaws::default())?);
     if solution.is_some() {
         let solved = Plan { interventions: reader.interventions.clone(), ..played.plan.clone() };
         let failure = match scenario.final_status(solved.clone())? {
@@ -234,7 +244,7 @@ fn verify_challenge(scenario: &Compiled, warnings: &mut VacuityWarnings) -> Resu
         };
         checks.extend(reader.reached());
         checks.push(Check { what: "the solution solves it".to_owned(), at_us: None, failure });
-        checks.extend(parts::check(scenario, &solved, "the solution", warnings)?);
+        checks.extend(parts::check(scenario, &solved, "the solution", flaws)?);
     }
     checks.extend(reader.expected());
     Ok(reader.report(checks))
@@ -258,15 +268,13 @@ fn unexplained_violations(run: &dyn Run, Compiled { plan, lesson }: &Compiled) -
 
 /// Runs a scenario without the mutants that its twin switches off: every property must hold. `None` if it has no twin.
 pub fn verify_twin(scenario: &Compiled) -> Result<Option<Report>, OpenError> {
-    verify_twin_with(scenario, &mut VacuityWarnings::default())
-}
-
-#[doc(hidden)]
-pub fn verify_twin_with(scenario: &Compiled, warnings: &mut VacuityWarnings) -> Result<Option<Report>, OpenError> {
     let Some(twin) = &scenario.lesson.twin else { return Ok(None) };
     let plan = twin.plan(&scenario.plan);
     let mut reader = Reader::new(scenario, &plan, &twin.expect)?;
-    reader.read_with(warnings);
+    let mut flaws = Flaws::collecting();
+    reader.read_with(&mut flaws);
+    // A twin need not complete the steps.
+    flaws.found.retain(|flaw| flaw.place.path.starts_with("expect"));
     let mut checks = reader.expected();
     let harmed = systems_of(&*reader.run).union(|info| info.falls_with(&twin.without));
     let expected: Vec<&str> = conditions(&twin.expect).flat_map(|condition| violations(condition, true)).collect();
@@ -275,7 +283,7 @@ pub fn verify_twin_with(scenario: &Compiled, warnings: &mut VacuityWarnings) -> 
     if has_goal && !twin.without.is_empty() && harmed.iter().all(|property| consistency::model(property).is_some()) {
         checks.push(reader.spared());
     }
-    Ok(Some(reader.report(checks)))
+    Ok(Some(Report { flaws: flaws.found, ..reader.report(checks) }))
 }
 
 fn conditions(expect: &[Expectation]) -> impl Iterator<Item = &Predicate> {
@@ -365,6 +373,7 @@ fn check_violated(verdicts: &[Verdict], properties: &[&str]) -> Vec<Check> {
 /// A run, and everything that is watched along it.
 struct Reader<'a> {
     scenario: &'a Compiled,
+    plan: &'a Plan,
     run: Box<dyn Run>,
     steps: Steps,
     judge: Judge,
@@ -382,7 +391,7 @@ struct Reader<'a> {
     /// The moment after the latest event.
     latest: Moment,
     expectations: Vec<Watched<'a>>,
-    warnings: VacuityWarnings,
+    flaws: Flaws,
 }
 
 struct Watched<'a> {
@@ -397,21 +406,24 @@ struct Watched<'a> {
 }
 
 impl Watched<'_> {
-    fn check(&mut self, run: &dyn Run, now_us: u64, warnings: &mut VacuityWarnings) {
+    fn check(&mut self, run: &dyn Run, now_us: u64, flaws: &mut Flaws) {
         let is_true = self.that.holds(run, now_us);
         self.found = Some((now_us, is_true));
         if !is_true {
             self.actual = found("found", &self.that, run, now_us);
         }
+        let path = format!("expect[{}].that", self.index);
         if let Some(when) = &self.when {
-            warnings.examine(&format!("expect[{}].when", self.index), when, run, now_us);
+            flaws.examine(&format!("expect[{}].when", self.index), when, run, now_us);
+        } else if is_true && is_about_time(self.that.predicate()) {
+            flaws.add(&path, "This condition is only about the time, so it is true in every run.", "test a node or an event");
         }
-        warnings.examine(&format!("expect[{}].that", self.index), &self.that, run, now_us);
+        flaws.examine(&path, &self.that, run, now_us);
     }
 }
 
 impl<'a> Reader<'a> {
-    fn new(scenario: &'a Compiled, plan: &Plan, expect: &'a [Expectation]) -> Result<Reader<'a>, OpenError> {
+    fn new(scenario: &'a Compiled, plan: &'a Plan, expect: &'a [Expectation]) -> Result<Reader<'a>, OpenError> {
         let lesson = &scenario.lesson;
         let watched = |(index, expectation): (usize, &'a Expectation)| Watched {
             index,
@@ -427,6 +439,7 @@ impl<'a> Reader<'a> {
         let steps = lesson.judged();
         Ok(Reader {
             scenario,
+            plan,
             run: open(plan)?,
             judge: Judge::new(&steps),
             steps,
@@ -439,7 +452,7 @@ impl<'a> Reader<'a> {
             interventions: Vec::new(),
             latest: Moment::default(),
             expectations: expect.iter().enumerate().map(watched).collect(),
-            warnings: VacuityWarnings::default(),
+            flaws: Flaws::default(),
         })
     }
 
@@ -469,7 +482,7 @@ impl<'a> Reader<'a> {
             }
         }
         for watched in self.expectations.iter_mut().filter(|watched| watched.expectation.when == When::End) {
-            watched.check(&*self.run, end_us, &mut self.warnings);
+            watched.check(&*self.run, end_us, &mut self.flaws);
         }
     }
 
@@ -485,7 +498,7 @@ impl<'a> Reader<'a> {
                 _ => false,
             };
             if due {
-                watched.check(&*self.run, now, &mut self.warnings);
+                watched.check(&*self.run, now, &mut self.flaws);
             }
         }
         while !std::mem::replace(&mut self.judged, true) {
@@ -501,7 +514,7 @@ impl<'a> Reader<'a> {
         Point { position: self.run.executed(), at_us: self.run.now_us() }
     }
 
-    fn alarm_us(&self) -> Option<u64> {
+    fn alarm_us(&mut self) -> Option<u64> {
         self.judge.alarm_us(&self.steps, &self.findings, &*self.run, self.run.now_us())
     }
 
@@ -568,7 +581,7 @@ impl<'a> Reader<'a> {
         self.latest = self.moment(event.at_us);
         self.latest.executed += 1;
         self.judged = false;
-        self.warnings.hear(event, &heard.notes, &*self.run);
+        self.flaws.hear(event, &heard.notes, &*self.run);
         let key = event.class().key;
         for watch in self.watches() {
             watch.event(event, key);
@@ -582,14 +595,17 @@ impl<'a> Reader<'a> {
     }
 
     /// The next time, in microseconds, at which a condition must be evaluated even if no event occurs.
-    fn next_evaluation_us(&self, now: u64) -> u64 {
-        let open = || self.expectations.iter().filter(|watched| watched.found.is_none());
-        let whens = open().filter_map(|watched| watched.when.as_ref()?.next_time(now));
-        let times = open().filter_map(|watched| match watched.expectation.when {
-            When::At(at_us) => Some(at_us),
-            _ => None,
-        });
-        whens.chain(times).chain(self.alarm_us()).filter(|at_us| *at_us > now).min().unwrap_or(u64::MAX)
+    fn next_evaluation_us(&mut self, now: u64) -> u64 {
+        let mut next_us = self.alarm_us().unwrap_or(u64::MAX);
+        for watched in self.expectations.iter_mut().filter(|watched| watched.found.is_none()) {
+            let own_us = match (&watched.expectation.when, &mut watched.when) {
+                (When::At(at_us), _) if *at_us > now => Some(*at_us),
+                (_, Some(when)) => when.next_change_us(&*self.run, now),
+                _ => None,
+            };
+            next_us = next_us.min(own_us.unwrap_or(u64::MAX));
+        }
+        next_us
     }
 
     /// Checks that the steps and the goal were reached. The goal must come last because it reveals the explanation.
@@ -667,6 +683,8 @@ impl<'a> Reader<'a> {
     fn report(&self, checks: Vec<Check>) -> Report {
         Report {
             checks,
+            flaws: Vec::new(),
+            plan: Plan { interventions: self.interventions.clone(), ..self.plan.clone() },
             verdicts: self.run.verdicts(),
             events: self.run.executed(),
             end_us: self.run.now_us(),

@@ -1,6 +1,6 @@
 //! Checks that the parts of a challenge's goal agree with the goal.
 
-use super::{Check, VacuityWarnings};
+use super::{Check, Flaws};
 use crate::Compiled;
 use crate::measure::Reading;
 use netsplit_contract::validate::OpenError;
@@ -8,18 +8,13 @@ use netsplit_sim::plan::Plan;
 use netsplit_words::Lang;
 
 /// Checks the parts in a run of `plan`, which the report calls `run`. `None` if the goal has no parts.
-pub(super) fn check(
-    scenario: &Compiled,
-    plan: &Plan,
-    run: &str,
-    warnings: &mut VacuityWarnings,
-) -> Result<Option<Check>, OpenError> {
+pub(super) fn check(scenario: &Compiled, plan: &Plan, run: &str, flaws: &mut Flaws) -> Result<Option<Check>, OpenError> {
     let Some(challenge) = scenario.lesson.challenge.as_ref().filter(|it| !it.parts.is_empty()) else { return Ok(None) };
     let mut session = scenario.played_to_limit(plan.clone())?;
     let Some(end) = session.step_ends().pop().flatten() else { return Ok(None) };
     Ok(Reading::at(&mut session, end.point, Lang::En).map(|reading| {
         for (index, part) in challenge.parts.iter().enumerate() {
-            warnings.examine_text(&format!("challenge.parts[{index}].if"), &part.written.condition, &reading);
+            flaws.examine_text(&format!("challenge.parts[{index}].if"), &part.written.condition, &reading);
         }
         let marks = scenario.part_marks(plan, &reading);
         let parts = || challenge.parts.iter().map(|part| &part.written).zip(&marks);

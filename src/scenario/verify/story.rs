@@ -1,6 +1,6 @@
 //! Checks a lesson's story: its explanation in its own run, and each result in the runs that it is written for.
 
-use super::{Check, VacuityWarnings};
+use super::{Check, Flaws};
 use crate::changes::changes;
 use crate::measure::{Reading, measures_in};
 use crate::story::Explanation;
@@ -14,14 +14,14 @@ use netsplit_words::Lang;
 const POSITIONS_MAX: usize = 256;
 
 /// The checks of a story. A saved run has none, because its reader may have done anything.
-pub(super) fn checks(scenario: &Compiled, warnings: &mut VacuityWarnings) -> Result<Vec<Check>, OpenError> {
+pub(super) fn checks(scenario: &Compiled, flaws: &mut Flaws) -> Result<Vec<Check>, OpenError> {
     let (story, switches) = (&scenario.lesson.story, &scenario.lesson.switches);
     if *story == Story::default() || !scenario.plan.interventions.is_empty() {
         return Ok(Vec::new());
     }
-    let mut checks = vec![check("the explanation is true".to_owned(), scenario, &scenario.plan, warnings)?];
-    checks.extend(super::claims::checks(scenario, warnings)?);
-    checks.extend(super::what_if::checks(scenario, warnings)?);
+    let mut checks = vec![check("the explanation is true".to_owned(), scenario, &scenario.plan, flaws)?];
+    checks.extend(super::claims::checks(scenario, flaws)?);
+    checks.extend(super::what_if::checks(scenario, flaws)?);
     let mut positions = if story.positions.is_empty() { Vec::new() } else { vec![Vec::new()] };
     for switch in switches {
         positions = positions.iter().flat_map(|known| (0..switch.options.len()).map(|n| [known, &[n][..]].concat())).collect();
@@ -35,13 +35,13 @@ pub(super) fn checks(scenario: &Compiled, warnings: &mut VacuityWarnings) -> Res
         let switched = scenario.clone().for_plan(&plan);
         if switched.lesson.story.position.is_some() {
             let labels: Vec<&str> = switches.iter().zip(options).map(|(switch, n)| &*switch.options[n].label).collect();
-            checks.push(check(format!("the result for {} is true", labels.join(", ")), &switched, &plan, warnings)?);
+            checks.push(check(format!("the result for {} is true", labels.join(", ")), &switched, &plan, flaws)?);
         }
     }
     Ok(checks)
 }
 
-fn check(what: String, scenario: &Compiled, plan: &Plan, warnings: &mut VacuityWarnings) -> Result<Check, OpenError> {
+fn check(what: String, scenario: &Compiled, plan: &Plan, flaws: &mut Flaws) -> Result<Check, OpenError> {
     let mut session = scenario.performed(plan, usize::MAX)?;
     let explanation = scenario.explanation(&mut session);
     if let Some(explanation) = explanation
@@ -50,9 +50,9 @@ fn check(what: String, scenario: &Compiled, plan: &Plan, warnings: &mut VacuityW
     {
         let story = &scenario.lesson.story.written;
         match explanation {
-            Explanation::Lesson => warnings.examine_text("story.happened_if", &story.happened_if, &reading),
+            Explanation::Lesson => flaws.examine_text("story.happened_if", &story.happened_if, &reading),
             Explanation::Result(n) => {
-                warnings.examine_text(&format!("story.results[{n}].if"), &story.results[n].condition, &reading)
+                flaws.examine_text(&format!("story.results[{n}].if"), &story.results[n].condition, &reading)
             }
         }
     }

@@ -1,6 +1,6 @@
 //! Checks the outcomes of the move that a lesson's ending invites, each at its example.
 
-use super::{Check, VacuityWarnings};
+use super::{Check, Flaws};
 use crate::measure::Reading;
 use crate::{Compiled, Lesson};
 use netsplit_contract::validate::OpenError;
@@ -11,7 +11,7 @@ use netsplit_toolkit as systems;
 use netsplit_words::Lang;
 
 /// A check for each outcome with an example. The examples are about the lesson's first run.
-pub(super) fn checks(scenario: &Compiled, warnings: &mut VacuityWarnings) -> Result<Vec<Check>, OpenError> {
+pub(super) fn checks(scenario: &Compiled, flaws: &mut Flaws) -> Result<Vec<Check>, OpenError> {
     let lesson = &scenario.lesson;
     let Some(what_if) = lesson.story.written.what_if.as_ref().filter(|_| !lesson.is_fix) else { return Ok(Vec::new()) };
     let scripted = scenario.performed(&scenario.plan, usize::MAX)?;
@@ -30,16 +30,14 @@ pub(super) fn checks(scenario: &Compiled, warnings: &mut VacuityWarnings) -> Res
                 let mut session = moved_to_ending(scenario, &scripted, press, example.us)?;
                 let failure = why_untrue(lesson, &session, index);
                 let path = format!("story.what_if.outcomes[{index}].if");
-                warnings.examine_text(&path, &outcome.condition, &Reading::here(&session, Lang::En));
-                // Older files were written for the plan's end, and still pass.
-                let is_late = failure.is_some() && {
+                flaws.examine_text(&path, &outcome.condition, &Reading::here(&session, Lang::En));
+                if failure.is_some() {
                     session.seek_time(lesson.end_us);
-                    why_untrue(lesson, &session, index).is_none()
-                };
-                if is_late {
-                    what.push_str(", but only after the ending that the page shows; set `story.what_if.end`");
+                    if why_untrue(lesson, &session, index).is_none() {
+                        what.push_str(", but only after the ending that the page shows; set `story.what_if.end`");
+                    }
                 }
-                if is_late { None } else { failure }
+                failure
             }
         };
         checks.push(Check { what, at_us: Some(example.us), failure });

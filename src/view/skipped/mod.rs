@@ -55,7 +55,7 @@ impl Item {
         let at = if self.at_us == 0 { "0 s".to_owned() } else { words::exact_time(lang, self.at_us) };
         let title = action_title(lang, &self.action, names);
         let text = words::format(lang, key, &[("action", &title), ("at", &at), more]);
-        NoticeRow { path: format!("plan.{}[{}]", self.list, self.index), name: None, text, hint: hint.to_owned() }
+        NoticeRow::new(format!("plan.{}[{}]", self.list, self.index), text, hint.to_owned())
     }
 }
 
@@ -85,9 +85,13 @@ pub fn in_lesson(scenario: &Compiled, extent: Extent, lang: Lang) -> Vec<NoticeR
     }
     for step in steps {
         let text = words::format(lang, "skipped.step", &[("n", &(step.index + 1).to_string()), ("reason", &step.reason)]);
-        rows.push(NoticeRow { path: format!("{list}[{}].do", step.index), name: None, text, hint: String::new() });
+        rows.push(as_flaw(NoticeRow::new(format!("{list}[{}].do", step.index), text, String::new())));
     }
     rows
+}
+
+fn as_flaw(row: NoticeRow) -> NoticeRow {
+    NoticeRow { is_flaw: true, ..row }
 }
 
 fn has_code(plan: &Plan) -> bool {

@@ -2,7 +2,7 @@
 
 use super::channels::{Changes, UnusedRules};
 use super::node_faults::NodeFaults;
-use super::{Extent, Item, NoticeRow};
+use super::{Extent, Item, NoticeRow, as_flaw};
 use netsplit_base::ids::PlaceKind;
 use netsplit_base::{EventId, Note, RunSide};
 use netsplit_contract::pair::part;
@@ -240,7 +240,7 @@ impl Rehearsal<'_> {
         for (index, item) in self.items.iter().enumerate() {
             if self.is_reached(index) {
                 let Some(reason) = self.dormant(&item.action) else { continue };
-                rows.push(self.notice(index, "skipped.idle", ("reason", words::word(self.lang, reason)), ""));
+                rows.push(as_flaw(self.notice(index, "skipped.idle", ("reason", words::word(self.lang, reason)), "")));
             } else if item.at_us > end_us {
                 late.push(index);
             } else if item.list == "operations" {
@@ -253,12 +253,12 @@ impl Rehearsal<'_> {
             if late.len() > 1 {
                 reason = reason + " " + &words::format(self.lang, "skipped.later", &[("n", &(late.len() - 1).to_string())]);
             }
-            rows.push(self.notice(*first, "skipped.action", ("reason", &reason), ""));
+            rows.push(as_flaw(self.notice(*first, "skipped.action", ("reason", &reason), "")));
         }
         if self.awaits_generator {
             let text = words::format(self.lang, "skipped.generator", &[("end", &end)]);
             let hint = "it needs a running client, an earlier `from` or a shorter `every`".to_owned();
-            rows.push(NoticeRow { path: "plan.generator".to_owned(), name: None, text, hint });
+            rows.push(as_flaw(NoticeRow::new("plan.generator".to_owned(), text, hint)));
         }
     }
 
@@ -272,7 +272,7 @@ impl Rehearsal<'_> {
         for (path, _) in self.unused_rules.0 {
             let text = words::word(self.lang, "skipped.unused-rule").to_owned();
             let hint = "check its `from`, `to`, `kind` and `class`".to_owned();
-            rows.push(NoticeRow { path: format!("plan.{path}"), name: None, text, hint });
+            rows.push(NoticeRow::new(format!("plan.{path}"), text, hint));
         }
     }
 
@@ -281,7 +281,12 @@ impl Rehearsal<'_> {
         let (reason, _) = words::refusal(self.lang, refusal, &names);
         let (_, hint) = words::refusal(Lang::En, refusal, &names);
         let is_early = *refusal == Refusal::NothingToDo("not-started");
-        self.notice(index, "skipped.action", ("reason", &reason), if is_early { "move it to `plan.faults`" } else { &hint })
+        as_flaw(self.notice(
+            index,
+            "skipped.action",
+            ("reason", &reason),
+            if is_early { "move it to `plan.faults`" } else { &hint },
+        ))
     }
 
     fn notice(&self, index: usize, key: &str, more: (&str, &str), hint: &str) -> NoticeRow {

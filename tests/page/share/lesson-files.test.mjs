@@ -85,10 +85,10 @@ test("all errors of a file are listed, and the open run stays; a failed check ha
   await asks(page, "What happens in this run?");
 });
 
-test("a claim about a field without a value gets a notice", async (t) => {
+test("a claim about a field without a value fails", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   await drop(page, { "empty.toml": `${PLAN}[[expect]]\nthat = "no server with write-pause > 1 s"` });
-  await page.getByText("Line 7: This condition is true at 2 s, but no node has a value for").first().waitFor();
+  await page.getByText("Line 7, column 8: This condition is true at 2 s, but no node has a value for").first().waitFor();
 });
 
 test("the first step can crash a node in a lesson that opens at 0 s", async (t) => {

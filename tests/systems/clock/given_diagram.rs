@@ -10,8 +10,8 @@ use netsplit::base::random::{Purpose, Sequence};
 use netsplit::drawing::layout::ViewOptions;
 use netsplit::drawing::scene::Scene;
 use netsplit::lab::playback::Playback;
+use netsplit::lab::verification::{VerifyOptions, verify_file};
 use netsplit::sim::plan::{Action, Cut, NodePlan, Plan};
-use netsplit::view::notices::notices;
 use netsplit::words::Lang;
 
 const EXAMPLE: &str = "P: a b f\nQ: c d e\nR: g h\nb -> d\ne -> h";
@@ -26,6 +26,10 @@ fn opened(text: &str) -> Playback {
     let start_us = lab.given().unwrap().start_us;
     seek(&mut lab, start_us);
     lab
+}
+
+fn file_of(diagram: &str) -> String {
+    format!("system = 'clock'\n[plan.design]\ndiagram = '''\n{diagram}'''")
 }
 
 fn picture(lab: &Playback) -> Scene {
@@ -223,6 +227,9 @@ fn names_pair_sends_with_receipts() {
         let text = opened(rows).given().unwrap().text.unwrap();
         assert_eq!(text, format!("{rows}{arrows}"));
         assert_eq!(plan(&text), plan(rows));
+        let stored = lab_at(from_toml(&file_of(rows)).plan, END_US);
+        assert_eq!(stored.given_answer(None), opened(rows).given_answer(None), "{rows}");
+        assert_eq!(events(&picture(&stored)), events(&picture(&opened(rows))), "{rows}");
     }
 }
 
@@ -233,7 +240,7 @@ fn the_answer_says_that_a_diagram_has_no_messages() {
 }
 
 #[test]
-fn a_piece_that_is_no_row_or_message_is_quoted_by_the_form_and_by_a_notice_about_a_file() {
+fn a_piece_that_is_no_row_or_message_is_quoted_by_the_form_and_in_place_of_a_files_answer() {
     for (text, line, piece) in [
         ("Q2: Lamport clocks\nP: a b c\nQ: d e\nb -> e", 1, "Q2: Lamport clocks"),
         ("Q3: online shop\nAlice: pay ship\nBob: log bill\npay -> bill", 1, "Q3: online shop"),
@@ -266,8 +273,10 @@ fn a_piece_that_is_no_row_or_message_is_quoted_by_the_form_and_by_a_notice_about
         let quoted = format!("\"{piece}\"");
         let problem = lab_of(Plan::new("clock", 3, 1)).given_plan(text).expect_err(text);
         assert!(problem.place == format!("text:{line}") && problem.message.contains(&quoted), "{text}: {problem:?}");
-        let stored = from_toml(&format!("system = 'clock'\n[plan.design]\ndiagram = '''\n{text}'''")).plan;
-        assert!(notices(&stored, Lang::En).iter().any(|notice| notice.text.contains(&quoted)), "{text}");
+        let answer = lab_at(from_toml(&file_of(text)).plan, END_US).given_answer(None).expect(text);
+        assert!(answer.headline.ends_with("unclear") && answer.reason.contains(&quoted), "{text}: {answer:?}");
+        let verified = verify_file("a.toml", &file_of(text), VerifyOptions::default()).expect(text);
+        assert!(matches!(&verified.failures[..], [one] if one.place.line == line + 3), "{text}: {verified:?}");
     }
 }
 

@@ -11,7 +11,7 @@ import { t } from "../../base/language.ts";
 import { sharedUrl } from "../../base/shared-url.ts";
 import { refusal } from "../../base/words.ts";
 import type { ScenarioCard } from "../../netsplit.js";
-import { conditionNotices, readScenarioFile, verifyLesson } from "../../share/open-file/scenario-file.ts";
+import { readScenarioFile, verifyLesson } from "../../share/open-file/scenario-file.ts";
 import { copy, lineToCopy, linkHint } from "../../ui/fields.ts";
 import { icon } from "../../ui/icons.ts";
 import { button } from "../../ui/templates.ts";
@@ -144,8 +144,7 @@ class Editor {
       const texts = opened.value.scenario();
       opened.value.free();
       this.#add({ title: texts?.title || file.name, lesson: (plan as { lesson: string }).lesson });
-      const notices = conditionNotices(verifyLesson(this.app, file.name, text));
-      if (notices.length > 0) this.changed(`${file.name}: ${notices.join(" ")}`);
+      verifyLesson(this.app, file.name, text);
     }
   }
 

@@ -9,7 +9,7 @@ import { save } from "../../base/run-file.ts";
 import { tracked } from "../../base/settled.ts";
 import { button } from "../../ui/templates.ts";
 import { addressOfStart } from "../embed-snippet/embed-opening.ts";
-import { conditionNotices, unverified, verifyLesson } from "../open-file/scenario-file.ts";
+import { unverified, verifyLesson } from "../open-file/scenario-file.ts";
 import type { Assignment } from "./scorm-package.ts";
 
 /** Empty for a run without a goal to grade. */
@@ -36,7 +36,7 @@ async function verifyAndSave(app: App, said: HTMLElement) {
   const verified = lesson ? verifyLesson(app, title, lesson, anyway) : null;
   if (verified?.passed === false) return;
   // A plan does not keep the name of its file.
-  const notice = verified?.skipped ? unverified(app, "FILE.toml") : conditionNotices(verified);
+  const notice = verified?.skipped ? unverified(app, "FILE.toml") : [];
   await pack();
   said.textContent ||= notice.join(" ");
 }

@@ -7,7 +7,7 @@ import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { textIn } from "../../base/run-file.ts";
 import { refusal } from "../../base/words.ts";
-import type { ScenarioFile, Verification } from "../../netsplit.js";
+import type { ScenarioFile } from "../../netsplit.js";
 import { findings } from "../../views/imported-traces/open.ts";
 
 /** Maximum file size in bytes. */
@@ -16,7 +16,6 @@ const SIZE_MAX = 8 << 20;
 const AROUND = 80;
 /** The longest run that the page verifies. It does not respond meanwhile. */
 const EVENTS_MAX = 300_000;
-const CONDITION_KEY = /\b(that|when|until|goal|claim|if|happened_if)$/;
 
 /** Mail programs and editors rename files, so the content counts too. */
 export const isScenario = (name: string, head: string) =>
@@ -28,13 +27,7 @@ export async function openScenario(app: App, file: File) {
   const wrong = await app.runs.openPlan(read.plan, file.name);
   if (wrong !== null) return void refuse(`${file.name}: ${wrong}`);
   const verified = verifyLesson(app, file.name, read.text);
-  showFileNotice(app, verified?.skipped ? unverified(app, file.name) : conditionNotices(verified));
-}
-
-/** The notices about conditions that check nothing. The open run has those about its plan. */
-export function conditionNotices(verified: Verification | null) {
-  const notices = verified?.notices.filter(({ place }) => CONDITION_KEY.test(place.path)) ?? [];
-  return notices.map(({ place, message }) => `${t("Line")} ${place.line}: ${message.replace(/^notice: /, "")}`);
+  showFileNotice(app, verified?.skipped ? unverified(app, file.name) : []);
 }
 
 /** Says how to verify a lesson that the page has not played. An exercise has its tests instead. */

@@ -64,7 +64,7 @@ test("a lesson that passes verify offers every action, also after a reload", asy
       { text = "Write 1", do = { request = { client = "c1", ask = "put x 1" } }, until = "1 operation ok" },
       { text = "Write 2", do = { request = { client = "c1", ask = "put x 2" } }, until = "1 operation pending" },
       { text = "Crash", do = { crash = "S1" }, until = "S1.status = crashed" },
-      { text = "Restart", do = { restart = "S1" }, until = "1 operation ok" },
+      { text = "Restart", do = { restart = "S1" }, until = "1 server with status = running" },
       { text = "Crash again", do = { crash = "S1" }, until = "2 operations ok" },
     ]`,
   );
