@@ -223,6 +223,18 @@ fn the_expectations_of_a_file_are_checked_in_the_run_of_the_test() {
 }
 
 #[test]
+fn an_expectation_of_a_file_that_checks_nothing_fails_the_test() {
+    for (claim, reason) in [
+        ("no server with write-pause > 1 s", "no node has a value"),
+        ("no event raft.installs-snapshot", "cannot occur"),
+        ("no operations fail", "no client sent a request"),
+    ] {
+        let text = format!("{FILE}[[expect]]\nthat = '{claim}'\n");
+        assert_has(&failure(&text, Options::new(), |cluster| cluster.run("1 s")), reason);
+    }
+}
+
+#[test]
 fn the_expectations_of_a_lesson_are_checked_in_the_run_with_its_steps() {
     let lesson = |node: &str| {
         let step = "[[steps]]\ntext = 'Crash S1.'\ndo = { crash = 'S1' }\nuntil = 'S1.status = crashed'\n";

@@ -1,13 +1,15 @@
 //! The judgment after a test's last call: all checks must be decided, and the scenario's expectations must be true.
 
 use super::driver::PATIENCE;
+use super::files::FileRun;
 use super::{Driver, Failure, Tested};
 use netsplit_base::RunSide;
 use netsplit_base::time::{MS, SECOND};
 use netsplit_contract::inspect::{Status, Verdict};
 use netsplit_contract::program::TestTerms;
-use netsplit_scenario::Compiled;
-use netsplit_scenario::verify::{unmet_expectation, with_steps};
+use netsplit_contract::validate::OpenError;
+use netsplit_scenario::verify::{verify_expectations, with_steps};
+use netsplit_scenario::{Compiled, Report};
 use netsplit_words as words;
 
 /// How often the undecided checks are looked at.
@@ -42,12 +44,16 @@ impl Driver<'_> {
         }
         let is_tested_run = self.is_described_by(scenario);
         let plan = self.playback.run.session.plan();
+        let is_first_seed = plan.seed == *self.case.seeds().start();
         let plan = match is_tested_run {
             true => plan,
-            false if plan.seed != *self.case.seeds().start() => return Ok(()),
+            false if !is_first_seed => return Ok(()),
             false => with_steps(scenario).unwrap_or_else(|_| scenario.plan.clone()),
         };
-        let Some(check) = unmet_expectation(&Compiled { plan, lesson: scenario.lesson.clone() }) else { return Ok(()) };
+        let report = verify_expectations(&Compiled { plan, lesson: scenario.lesson.clone() }).map_err(unusable)?;
+        let Some(check) = report.checks.iter().find(|check| check.failure.is_some()) else {
+            return if is_first_seed { could_have_failed(scenario, &report) } else { Ok(()) };
+        };
         if let Some(at_us) = check.at_us.filter(|_| is_tested_run) {
             self.seek(at_us);
         }
@@ -122,4 +128,24 @@ impl Driver<'_> {
         }
         undecided
     }
+}
+
+/// Fails for a true expectation that has checked nothing. A recorded run lists all its verdicts, whether they had a subject or not.
+fn could_have_failed(scenario: &Compiled, report: &Report) -> Tested<()> {
+    if let Some(flaw) = report.flaws.first() {
+        return Err(Failure::mistake(&format!("In `{}`: {}", flaw.place.path, flaw.message.trim_end_matches('.')), &flaw.hint));
+    }
+    if scenario.is_recorded() {
+        return Ok(());
+    }
+    let mut run = FileRun::of(report).map_err(unusable)?;
+    for expectation in &scenario.lesson.expect {
+        run.check_possible(&expectation.that)?;
+        run.check_subjects(&expectation.that)?;
+    }
+    Ok(())
+}
+
+fn unusable(error: OpenError) -> Failure {
+    Failure::mistake(&error.message, &error.hint)
 }

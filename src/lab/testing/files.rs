@@ -5,6 +5,7 @@ use super::{Conditions, Failure};
 use netsplit_contract::inspect::Status;
 use netsplit_contract::validate::OpenError;
 use netsplit_scenario::Report;
+use netsplit_scenario::predicate::possible;
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::Session;
 use netsplit_timeline::predicate::{Predicate, SERVICE};
@@ -19,6 +20,11 @@ pub(crate) struct FileRun {
 impl FileRun {
     pub(crate) fn of(report: &Report) -> Result<FileRun, OpenError> {
         Ok(FileRun { session: open(&report.plan)?, end_us: report.end_us })
+    }
+
+    /// Fails if a condition names an event or a value that cannot occur.
+    pub(crate) fn check_possible(&self, condition: &Predicate) -> Result<(), Failure> {
+        possible::check(condition, &self.session.plan(), self.session.whole()).map_err(Failure::from)
     }
 
     /// Fails if a check or a count of operations in a condition has nothing to judge in the whole run.

@@ -192,12 +192,14 @@ pub(super) fn meets_expectations(scenario: &Compiled) -> bool {
     })
 }
 
-/// The first expectation that the run of a scenario's plan does not meet.
+/// Checks only the expectations, in the run of a scenario's plan.
 #[doc(hidden)]
-pub fn unmet_expectation(scenario: &Compiled) -> Option<Check> {
-    let mut reader = Reader::new(scenario, &scenario.plan, &scenario.lesson.expect).ok()?;
-    reader.read();
-    reader.expected().into_iter().find(|check| check.failure.is_some())
+pub fn verify_expectations(scenario: &Compiled) -> Result<Report, OpenError> {
+    let mut reader = Reader::new(scenario, &scenario.plan, &scenario.lesson.expect)?;
+    let mut flaws = Flaws::collecting();
+    reader.read_with(&mut flaws);
+    flaws.found.retain(|flaw| flaw.place.path.starts_with("expect"));
+    Ok(Report { flaws: flaws.found, ..reader.report(reader.expected()) })
 }
 
 /// Checks that a lesson's search reaches the goal, and then checks the run that it finds. The search of a fix must find nothing.
