@@ -111,7 +111,9 @@ fn a_moved_run_is_told_at_its_own_ending() {
         let flag = lab.movable().remove(index);
         let (sample, ending) = drag(&mut lab, &scenario, &flag, at_ms * MS);
         assert_eq!((sample.at_us, &*sample.name, &*ending.verdict), (at_ms * MS, verdict, verdict), "{id}");
-        assert!(!ending.moved.is_empty() && !ending.off_path, "{id}");
+        // A lesson's explanations presume the run up to its start.
+        let is_before_start = at_ms * MS < scenario.lesson.start_us;
+        assert!(!ending.moved.is_empty() && ending.off_path == is_before_start, "{id}");
     }
 }
 

@@ -3,7 +3,7 @@
 export const isEmbed = () => "embed" in document.documentElement.dataset;
 
 /** Whether the page is an embed whose host keeps the reader's work, so that nothing of it may stay in the browser. */
-export const storesNothing = () => isEmbed() && new URLSearchParams(location.search).get("store") === "0";
+export const storesNothing = () => isEmbed() && new URLSearchParams(location.search).get("storage") === "0";
 
 export class Store {
   /** The values that could not be stored. Null marks one that could not be removed. */

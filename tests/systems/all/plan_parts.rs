@@ -145,7 +145,7 @@ fn settings_that_conflict_are_refused_with_their_values() {
 fn keys_and_words_keep_their_spelling() {
     for key in ["k03", "k0010", "/locks/job"] {
         let text = asks("raft", 3, &format!("put {key} 7"));
-        assert!(ends_with(&text, &format!("S1.stored.{key} = 7 and not S1.stored.k3 = 7")), "{key}");
+        assert!(ends_with(&text, &format!("S1.stored.{key} = 7 and S1.stored.k3 = missing")), "{key}");
         let link = link_text::write(&played(&text).link(None)).expect("it fits");
         assert_eq!(link_text::read(&link).expect("it opens").plan.workload.operations[0].operation.key, key);
     }
@@ -156,8 +156,9 @@ fn keys_and_words_keep_their_spelling() {
 #[test]
 fn an_old_run_keeps_the_key_that_its_release_read() {
     for (system, ask, key) in [("raft", "put k03 7", "k3"), ("paxos", "propose k03", "k03")] {
-        let json = serde_json::to_string(&from_toml(&asks(system, 3, ask)).plan).expect("JSON");
-        assert_eq!(SavedRun::from_json(&json).expect("a run").plan.workload.operations[0].operation.key, key);
+        let mut json = serde_json::to_value(from_toml(&asks(system, 3, ask)).plan).expect("JSON");
+        json["behaviour"] = 1.into();
+        assert_eq!(SavedRun::from_value(&json).expect("a run").plan.workload.operations[0].operation.key, key);
     }
 }
 

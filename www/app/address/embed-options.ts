@@ -52,7 +52,7 @@ export const NAMES = [
   "perform",
   "picture",
   "reader",
-  "store",
+  "storage",
   "links",
 ];
 

@@ -51,7 +51,7 @@ function start(database: Database) {
   const url = new URL(`netsplit.html?embed=1&story=1&links=0&picture=none&lang=${language}${address}`, location.href);
   if (attempt) {
     url.searchParams.set("reader", attempt.reader);
-    url.searchParams.set("store", "0");
+    url.searchParams.set("storage", "0");
   }
   embed = connect(url, document.title, receive);
   // The lower edge of a platform's frame is often out of view.

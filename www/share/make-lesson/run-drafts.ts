@@ -23,7 +23,7 @@ function nameOf({ engine: _, interventions, ...plan }: Plan, count: number) {
   return `lesson ${plan.system} ${checksum(JSON.stringify(plan))} ${checksum(JSON.stringify(actions))}`;
 }
 
-/** Each sequence of actions has a draft of its own, which begins as a copy of the one before the latest changes. */
+/** Each sequence of actions has a draft of its own, which begins as a copy of the previous one. */
 export function draftOfRun(app: App, plan: Plan) {
   const draft = new Draft(nameOf(plan, plan.interventions.length));
   const earlier = entries.get(draft.name) === null ? earlierDraft(app, plan) : null;

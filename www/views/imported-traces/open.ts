@@ -167,7 +167,7 @@ export function findings(found: FindingRow[]) {
 export function openPatterns(app: App, source: { file: Logs; name: string } | null, patterns: Patterns | null = null) {
   const all = presets();
   const draft = new Draft(source ? "trace-patterns" : "pasted-trace");
-  const log = h("textarea", { name: "log", rows: 8, spellcheck: "false", required: true });
+  const log = h("textarea", { name: "trace", rows: 8, spellcheck: "false", required: true });
   const parser = h("input", {
     name: "parser",
     placeholder: t("Detect the format"),
@@ -192,7 +192,7 @@ export function openPatterns(app: App, source: { file: Logs; name: string } | nu
     tellPattern(app, "delimiter", delimiter, wrongDelimiter);
   };
   const show = () => {
-    log.value = draft.texts.log ?? "";
+    log.value = draft.texts.trace ?? "";
     parser.value = draft.texts.parser ?? patterns?.parser ?? (source ? (all[0]?.[1] ?? "") : "");
     delimiter.value = draft.texts.delimiter ?? patterns?.delimiter ?? "";
     check();

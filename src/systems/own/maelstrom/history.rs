@@ -35,7 +35,8 @@ pub fn write_history(run: &dyn Run, out: &mut dyn Write) -> io::Result<()> {
         if !is_outcome {
             write_assignment(operation, out)?;
         }
-        if is_undecided && matches!(operation.request.op, Op::Poll { is_final: true, .. }) {
+        let has_result = matches!(operation.returned, Some((_, _, Outcome::Ok(_))));
+        if is_undecided && has_result && matches!(operation.request.op, Op::Poll { is_final: true, .. }) {
             continue;
         }
         let mut head = head(process(operation), kind, at_us);
