@@ -1,18 +1,13 @@
 //! The Lab handle as a page uses it: through its JavaScript, in a browser.
 #![cfg(target_arch = "wasm32")]
 
-// `netsplit::web` exists only in wasm, so the released names are compiled here too.
-#[macro_use]
-#[path = "released/members.rs"]
-mod members;
-#[path = "released/f137bcb/api.rs"]
-#[rustfmt::skip]
-mod api_f137bcb;
 #[path = "sessions/panics.rs"]
 mod panics;
 
 use js_sys::{Array, Function, JSON, Promise, Reflect};
-use netsplit::web::lab::Lab;
+// It links all systems.
+use netsplit as _;
+use netsplit_web::lab::Lab;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
@@ -135,7 +130,7 @@ fn the_first_scenario_opens_with_a_leader_and_its_story() {
 
 #[wasm_bindgen_test]
 fn every_built_in_scenario_opens_and_draws_each_of_its_views() {
-    let cards: Array = netsplit::web::lab::scenarios(JsValue::UNDEFINED).dyn_into().expect("a list");
+    let cards: Array = netsplit_web::lab::scenarios(JsValue::UNDEFINED).dyn_into().expect("a list");
     assert!(cards.length() > 0);
     for card in cards {
         let lab = Handle::open(&format!("({{scenario: '{}', seed: 18446744073709551615n}})", text(&card, "id")));
@@ -540,7 +535,7 @@ fn integers_beyond_those_of_javascript_are_strings_in_both_directions() {
 
 #[wasm_bindgen_test]
 fn patterns_match_texts_and_objects_and_no_argument_throws() {
-    let call = |pattern: &str, event: &str| netsplit::web::patterns::match_pattern(js(pattern), js(event), JsValue::UNDEFINED);
+    let call = |pattern: &str, event: &str| netsplit_web::patterns::match_pattern(js(pattern), js(event), JsValue::UNDEFINED);
     let matched = ok(call("({a: {b: [{prefix: 'x'}]}})", r#"'{"a.b": "y", "a.b": "xy"}'"#));
     assert!(get(&matched, "matches").is_truthy() && text(&matched, "field") == "a.b", "{}", shown(&matched));
     let failed = ok(call(r#"'{"id": [9007199254740993]}'"#, "({id: 9007199254740992})"));
@@ -561,5 +556,5 @@ fn patterns_match_texts_and_objects_and_no_argument_throws() {
         let answer = call(pattern, event);
         assert_eq!((code(&answer), text(&get(&answer, "error"), "place")), (expected.to_owned(), place.to_owned()));
     }
-    assert_eq!(code(&netsplit::web::patterns::match_pattern(js("({a: [1]})"), js("({})"), js("({lang: 'xx'})"))), "bad-choice");
+    assert_eq!(code(&netsplit_web::patterns::match_pattern(js("({a: [1]})"), js("({})"), js("({lang: 'xx'})"))), "bad-choice");
 }

@@ -9,3 +9,6 @@ mod playground;
 mod scenario_files;
 mod sessions;
 mod support;
+
+// It links all systems.
+use netsplit as _;

@@ -8,3 +8,6 @@ mod simulator;
 mod stories;
 mod support;
 mod systems;
+
+// It links all systems.
+use netsplit as _;

@@ -11,3 +11,6 @@ mod patterns;
 mod slides;
 mod sources;
 mod support;
+
+// It links all systems.
+use netsplit as _;

@@ -1,12 +1,12 @@
 //! Benchmarks of the event bus, in the shop with its three rules.
 
 use super::Work;
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::inspect::FieldValue;
-use netsplit::sim::plan::{Action, Generator, Plan, PlannedAction};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::open;
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_sim::plan::{Action, Generator, Plan, PlannedAction};
+use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit::open;
 
 const BUS: NodeId = NodeId(2);
 const BILLING_QUEUE: NodeId = NodeId(3);

@@ -1,18 +1,18 @@
 //! Benchmarks of processes with logical clocks, and of timestamp operations alone.
 
 use super::Work;
-use netsplit::base::NodeId;
-use netsplit::contract::run::Run;
-use netsplit::contract::system::CheckedWorld;
-use netsplit::sim::plan::{Action, Plan, PlannedAction, Setting};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::clock::Clocks;
-use netsplit::systems::clock::core::dvv::DvvSet;
-use netsplit::systems::clock::core::hlc::Hlc;
-use netsplit::systems::clock::core::itc::Stamp;
-use netsplit::systems::clock::core::lamport::Lamport;
-use netsplit::systems::clock::core::matrix::Matrix;
-use netsplit::systems::clock::core::{Order, Vector};
+use netsplit_base::NodeId;
+use netsplit_clock::Clocks;
+use netsplit_clock::core::dvv::DvvSet;
+use netsplit_clock::core::hlc::Hlc;
+use netsplit_clock::core::itc::Stamp;
+use netsplit_clock::core::lamport::Lamport;
+use netsplit_clock::core::matrix::Matrix;
+use netsplit_clock::core::{Order, Vector};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_sim::plan::{Action, Plan, PlannedAction, Setting};
+use netsplit_sim::trace::NoTrace;
 
 /// Five processes with Lamport, vector and hybrid clocks. Each process event is one simulation event.
 pub fn events(checking: bool) -> Work {

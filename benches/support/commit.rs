@@ -1,11 +1,11 @@
 //! Benchmark of two-phase commit.
 
 use super::Work;
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::sim::plan::{Action, Generator, Plan, PlannedAction};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::open;
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_sim::plan::{Action, Generator, Plan, PlannedAction};
+use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit::open;
 
 /// Ten minutes with four participants and forty transactions per second. The coordinator is down for ten seconds of each minute.
 pub fn ten_minutes() -> Work {

@@ -1,12 +1,12 @@
 //! The size of Raft's cores and disks over a simulated day of writes, with and without snapshots.
 
 use super::{Figure, Place};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::run::Run;
-use netsplit::contract::system::CheckedWorld;
-use netsplit::sim::plan::{Generator, Plan, Setting};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::raft::Raft;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_raft::Raft;
+use netsplit_sim::plan::{Generator, Plan, Setting};
+use netsplit_sim::trace::NoTrace;
 
 const HOUR_US: u64 = 3_600 * SECOND;
 /// Sizes are sampled each second in this last part of an hour. It is longer than the time between two snapshots.

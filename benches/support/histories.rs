@@ -1,7 +1,7 @@
 //! Seeded histories whose verdicts are known by construction. `benches/peers` uses them too.
 
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::judge::{Call, History, Operation, Outcome, Value};
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_judge::{Call, History, Operation, Outcome, Value};
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Workload {

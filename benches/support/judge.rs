@@ -1,7 +1,7 @@
 //! Time and memory to judge the linearizability of 10,000 operations of 20 clients.
 
 use super::{Figure, Place, RUNS, histories};
-use netsplit::judge::{Budget, Judgment, Model, judge};
+use netsplit_judge::{Budget, Judgment, Model, judge};
 
 /// Runs all measurements and passes each result to `say`. Nothing else may have run in this process, or its memory counts too.
 pub fn measure(place: &Place, mut say: impl FnMut(String)) {

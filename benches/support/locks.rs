@@ -1,12 +1,12 @@
 //! Clients that compete for a lock of five nodes.
 
 use super::Work;
-use netsplit::base::time::MS;
-use netsplit::contract::run::Run;
-use netsplit::contract::system::CheckedWorld;
-use netsplit::sim::plan::{Cluster, Generator, Plan, Setting};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::lock::Locks;
+use netsplit_base::time::MS;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_lock::Locks;
+use netsplit_sim::plan::{Cluster, Generator, Plan, Setting};
+use netsplit_sim::trace::NoTrace;
 
 /// Four clients use two locks of Redlock as often as they can, for the given number of events.
 pub fn events(checking: bool) -> Work {

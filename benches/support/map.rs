@@ -1,15 +1,16 @@
 //! The router's map with everything on it, as a canvas asks for it: frame by frame.
 
 use super::Work;
-use netsplit::base::time::SECOND;
-use netsplit::contract::run::Run;
-use netsplit::drawing::layout::{Naming, ViewOptions};
-use netsplit::drawing::svg::to_svg;
-use netsplit::drawing::{palette::Theme, scene::Scene};
-use netsplit::sim::plan::{Cluster, Plan, Setting};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::{self, ViewInput};
-use netsplit::words::Names;
+use netsplit_base::time::SECOND;
+use netsplit_contract::run::Run;
+use netsplit_drawing::layout::{Naming, ViewOptions};
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::scene::Scene;
+use netsplit_drawing::svg::to_svg;
+use netsplit_sim::plan::{Cluster, Plan, Setting};
+use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit::{self as systems, ViewInput};
+use netsplit_words::Names;
 use std::cell::OnceCell;
 
 const FRAMES: u64 = 500;

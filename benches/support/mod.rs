@@ -20,18 +20,22 @@ pub mod requests;
 pub mod ring;
 pub mod router;
 pub mod store;
+#[path = "../../tests/support/swarm.rs"]
+mod swarm;
 pub mod timeline;
 
-use netsplit::base::time::SECOND;
-use netsplit::contract::run::Run;
-use netsplit::contract::system::{CheckedWorld, System};
-use netsplit::sim::nemesis::{Spec, generate};
-use netsplit::sim::plan::{Cluster, Generator, Plan, Setting};
-use netsplit::sim::trace::{Event, EventKind, NoTrace, Sink};
-use netsplit::systems::hotstuff::HotStuff;
-use netsplit::systems::paxos::Paxos;
-use netsplit::systems::pbft::Pbft;
-use netsplit::systems::raft::Raft;
+use netsplit_base::time::SECOND;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::{CheckedWorld, System};
+// It links all systems.
+use self::swarm::{Spec, generate};
+use netsplit as _;
+use netsplit_hotstuff::HotStuff;
+use netsplit_paxos::Paxos;
+use netsplit_pbft::Pbft;
+use netsplit_raft::Raft;
+use netsplit_sim::plan::{Cluster, Generator, Plan, Setting};
+use netsplit_sim::trace::{Event, EventKind, NoTrace, Sink};
 
 /// The platform that a benchmark runs on.
 pub struct Place {
@@ -176,7 +180,7 @@ impl Sink for Messages {
     fn event(&mut self, event: &Event) {
         self.0 += matches!(event.kind, EventKind::Delivered | EventKind::Lost) as u64;
     }
-    fn note(&mut self, _: &netsplit::base::Note) {}
+    fn note(&mut self, _: &netsplit_base::Note) {}
 }
 
 fn raft_messages(checking: bool) -> Work {

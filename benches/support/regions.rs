@@ -1,11 +1,11 @@
 //! Benchmark of data in many regions.
 
 use super::Work;
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::sim::plan::{Action, Cut, Generator, Plan, PlannedAction, Setting};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::open;
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_sim::plan::{Action, Cut, Generator, Plan, PlannedAction, Setting};
+use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit::open;
 
 /// Ten minutes with ten writes per second in each region. One region is down for a minute, and later another is cut off.
 pub fn ten_minutes(regions: u16) -> Work {

@@ -1,12 +1,12 @@
 //! Requests and replies: a busy server, and one that stays down.
 
 use super::Work;
-use netsplit::base::time::SECOND;
-use netsplit::contract::run::Run;
-use netsplit::contract::system::CheckedWorld;
-use netsplit::sim::plan::{Cluster, Generator, Plan, Setting};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::rpc::Calls;
+use netsplit_base::time::SECOND;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_rpc::Calls;
+use netsplit_sim::plan::{Cluster, Generator, Plan, Setting};
+use netsplit_sim::trace::NoTrace;
 
 fn plan(every_us_max: u64, settings: &[(&str, i64)], mix: &[(&str, u32)]) -> Plan {
     let mut plan = Plan::new("rpc", 1, 7);

@@ -1,10 +1,10 @@
 //! A minimal system in which hosts pass tokens around a ring. It measures the simulator's own overhead.
 
-use netsplit::base::random::Sequence;
-use netsplit::base::{Encode, Encoder, LocalTime, NodeId};
-use netsplit::node::{Class, Core, Effects, Input, Message, MessageKind, Shape, TimerName};
-use netsplit::sim::plan::{Generator, Operation, Plan};
-use netsplit::sim::{Deployment, World};
+use netsplit_base::random::Sequence;
+use netsplit_base::{Encode, Encoder, LocalTime, NodeId};
+use netsplit_node::{Class, Core, Effects, Input, Message, MessageKind, Shape, TimerName};
+use netsplit_sim::plan::{Generator, Operation, Plan};
+use netsplit_sim::{Deployment, World};
 use std::sync::Arc;
 
 /// A ring of hosts with a given number of tokens.

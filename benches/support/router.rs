@@ -1,12 +1,12 @@
 //! Router benchmark: one simulated hour of worldwide traffic.
 
 use super::Work;
-use netsplit::base::time::SECOND;
-use netsplit::contract::run::Run;
-use netsplit::contract::system::CheckedWorld;
-use netsplit::sim::plan::{Cluster, Plan, Setting};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::router::Router;
+use netsplit_base::time::SECOND;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_router::Router;
+use netsplit_sim::plan::{Cluster, Plan, Setting};
+use netsplit_sim::trace::NoTrace;
 
 /// An hour with 21 regions, 16 checkers, and 1,000 requests a second from each of 21 places.
 pub fn hour() -> Work {

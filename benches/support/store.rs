@@ -1,14 +1,14 @@
 //! Time for 100,000 operations on five replicas of each store, under faults, with all checks and the live judge.
 
 use super::{Figure, Place, RUNS};
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::run::Run;
-use netsplit::contract::system::CheckedWorld;
-use netsplit::contract::verdict::Status;
-use netsplit::sim::plan::{Action, Cut, Generator, Plan, PlannedAction, Setting};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::store::Store;
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_contract::verdict::Status;
+use netsplit_sim::plan::{Action, Cut, Generator, Plan, PlannedAction, Setting};
+use netsplit_sim::trace::NoTrace;
+use netsplit_store::Store;
 
 const OPERATIONS: usize = 100_000;
 

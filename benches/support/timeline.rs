@@ -2,16 +2,16 @@
 //! lesson.
 
 use super::{Figure, Place};
-use netsplit::base::NodeId;
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::library;
-use netsplit::sim::plan::{Action, Generator, Plan};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems;
-use netsplit::timeline::causal_graph::diff::{Content, Differences, Side};
-use netsplit::timeline::{Config, Replay, Session, StepKind};
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::library;
+use netsplit_sim::plan::{Action, Generator, Plan};
+use netsplit_sim::trace::NoTrace;
+use netsplit_timeline::causal_graph::diff::{Content, Differences, Side};
+use netsplit_timeline::{Config, Replay, Session, StepKind};
+use netsplit_toolkit as systems;
+use netsplit_words::Lang;
 
 const EVENTS: u64 = 1_000_000;
 
@@ -100,8 +100,8 @@ fn lesson(place: &Place) -> (f64, u128) {
             playback.seek_event(EVENTS);
             playback.work(&mut |_| false);
         });
-        assert_eq!(playback.session().cursor().position, EVENTS);
-        fingerprint = playback.session().fingerprint().0;
+        assert_eq!(playback.run().session().cursor().position, EVENTS);
+        fingerprint = playback.run().session().fingerprint().0;
         EVENTS as f64 / took * 1e3
     };
     let mut rates: Vec<f64> = (0..5).map(seek_once).collect();

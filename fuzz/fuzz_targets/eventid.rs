@@ -2,7 +2,7 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use netsplit::base::EventId;
+use netsplit_base::EventId;
 
 fuzz_target!(|text: &str| {
     if let Ok(id) = text.parse::<EventId>() {

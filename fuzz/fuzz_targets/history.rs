@@ -2,10 +2,11 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use netsplit::import::histories::{Loaded, Options, Reader, looks_like_history};
-use netsplit::judge::{Budget, Isolation, Model};
-use netsplit::view::history::{Check, Judged};
-use netsplit::words::Lang;
+use netsplit_import::histories::{Loaded, Options, Reader, looks_like_history};
+use netsplit_judge::{Budget, Isolation, Model};
+use netsplit_registry as _;
+use netsplit_view::history::{Check, Judged};
+use netsplit_words::Lang;
 
 fuzz_target!(|bytes: &[u8]| {
     looks_like_history(bytes);

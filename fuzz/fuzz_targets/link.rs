@@ -2,9 +2,10 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use netsplit::share::{Link, link_text};
-use netsplit::systems::open;
-use netsplit::timeline::Session;
+use netsplit_registry as _;
+use netsplit_share::{Link, link_text};
+use netsplit_timeline::Session;
+use netsplit_toolkit::open;
 
 fuzz_target!(|bytes: &[u8]| {
     if let Ok(text) = std::str::from_utf8(bytes) {

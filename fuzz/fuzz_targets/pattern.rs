@@ -2,9 +2,10 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use netsplit::pattern::{Json, Pattern};
-use netsplit::view::pattern_match::PatternMatch;
-use netsplit::words::Lang;
+use netsplit_pattern::{Json, Pattern};
+use netsplit_registry as _;
+use netsplit_view::pattern_match::PatternMatch;
+use netsplit_words::Lang;
 
 fuzz_target!(|text: &str| {
     let (pattern, event) = text.split_once('\n').unwrap_or((text, "{}"));

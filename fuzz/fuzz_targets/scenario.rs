@@ -2,9 +2,10 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use netsplit::scenario::{compile, toml};
-use netsplit::systems::{info, open};
-use netsplit::timeline::Session;
+use netsplit_registry as _;
+use netsplit_scenario::{compile, toml};
+use netsplit_timeline::Session;
+use netsplit_toolkit::{info, open};
 
 fuzz_target!(|text: &str| {
     match toml::parse("fuzz.toml", text) {

@@ -2,9 +2,10 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use netsplit::import::traces::{Format, Importer, Options, Trace, write};
-use netsplit::view::trace_checks::{Meaning, Wording, verdict};
-use netsplit::words::Lang;
+use netsplit_import::traces::{Format, Importer, Options, Trace, write};
+use netsplit_registry as _;
+use netsplit_view::trace_checks::{Meaning, Wording, verdict};
+use netsplit_words::Lang;
 
 fuzz_target!(|bytes: &[u8]| {
     // Only detection reaches the readers of Raft logs and of lines without clocks.

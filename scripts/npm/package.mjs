@@ -8,6 +8,7 @@ import { ENGINE_PACKAGES } from "../site/engine.mjs";
 import { packageLicenses } from "../site/licenses.mjs";
 import { writeCommand, writeModule } from "./module.mjs";
 import { writePage } from "./page.mjs";
+import { withInternalMarks } from "./promised.mjs";
 
 process.chdir(join(dirname(fileURLToPath(import.meta.url)), "../.."));
 const folder = "target/npm";
@@ -75,7 +76,7 @@ grade a class. This is a headless test for \`node --test\` (\`page/docs/testing.
 
 ${example}
 
-The types in \`netsplit.d.ts\` say what else there is.
+The page \`page/docs/reference/javascript.html\` lists what else there is.
 `;
 writeFileSync(join(folder, "README.md"), readme);
 
@@ -83,7 +84,7 @@ const types = ["dist/netsplit.d.ts", "npm/links.d.ts", "npm/engine.d.ts", "npm/u
   .map((file) => readFileSync(file, "utf8"))
   .join("\n");
 // TypeScript's default libraries do not declare Symbol.dispose.
-writeFileSync(join(folder, "netsplit.d.ts"), `/// <reference lib="esnext.disposable" />\n${types}`);
+writeFileSync(join(folder, "netsplit.d.ts"), `/// <reference lib="esnext.disposable" />\n${withInternalMarks(types)}`);
 for (const license of ["LICENSE-APACHE", "LICENSE-MIT"]) cpSync(license, join(folder, license));
 cpSync("dist/lab/crate-licenses.txt", join(folder, "LICENSE-CRATES"));
 writeFileSync(join(folder, "LICENSE-ENGINE"), packageLicenses(".", ENGINE_PACKAGES));

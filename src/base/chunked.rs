@@ -96,7 +96,6 @@ impl<T: Clone, const N: usize> Chunked<T, N> {
     }
 
     /// Removes the whole chunks among the first `count` items, and returns the number of items removed.
-    #[doc(hidden)]
     pub fn remove_front(&mut self, count: usize) -> usize {
         let removed = self.chunks.drain(..count.min(self.len) / N).count() * N;
         self.len -= removed;
@@ -114,13 +113,11 @@ impl<T: Clone, const N: usize> Chunked<T, N> {
     }
 
     /// The last `most` items, in order.
-    #[doc(hidden)]
     pub fn latest(&self, most: usize) -> impl Iterator<Item = &T> + '_ {
         self.iter_from(self.len.saturating_sub(most))
     }
 
     /// The number of items that pass a test, if those come first.
-    #[doc(hidden)]
     pub fn partition_point(&self, passes: impl Fn(&T) -> bool) -> usize {
         let (mut low, mut high) = (0, self.len);
         while low < high {

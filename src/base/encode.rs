@@ -32,13 +32,11 @@ impl Encoder {
     }
 
     /// An empty encoder with room for the state of a small cluster.
-    #[doc(hidden)]
     pub fn for_state() -> Encoder {
         Encoder { bytes: Vec::with_capacity(2048), renaming: None }
     }
 
     /// Forgets its bytes, and renames nodes from now on if there is a renaming.
-    #[doc(hidden)]
     pub fn restart(&mut self, renaming: Option<Renaming>) {
         self.bytes.clear();
         self.renaming = renaming;
@@ -46,7 +44,6 @@ impl Encoder {
 
     /// The renaming in force.
     #[inline]
-    #[doc(hidden)]
     pub fn renaming(&self) -> Option<&Renaming> {
         self.renaming.as_ref()
     }
@@ -136,7 +133,6 @@ impl Encoder {
     }
 
     /// Appends the same 16 bytes for any order of the items: the sum of their fingerprints.
-    #[doc(hidden)]
     pub fn unordered<T>(&mut self, items: impl Iterator<Item = T>, mut encode: impl FnMut(&mut Encoder, T)) {
         let (start, mut sum) = (self.bytes.len(), 0u128);
         for item in items {
@@ -155,7 +151,6 @@ impl Encoder {
     }
 
     /// Appends a list whose order follows from the node ids in its items. Under a renaming that order means nothing.
-    #[doc(hidden)]
     pub fn put_by_id(&mut self, items: impl ExactSizeIterator<Item: Encode>) {
         self.len(items.len());
         match self.renaming {
@@ -165,7 +160,6 @@ impl Encoder {
     }
 
     /// Appends something for each of the first `count` nodes. Under a renaming it moves with its node.
-    #[doc(hidden)]
     pub fn per_node(&mut self, count: usize, mut encode: impl FnMut(&mut Encoder, NodeId)) {
         let nodes = (0..count as u16).map(NodeId);
         match self.renaming {
@@ -320,13 +314,11 @@ encode_containers! {
 struct EncodeWith<F>(F);
 
 /// Encodes the number of the values, then the values.
-#[doc(hidden)]
 pub fn list(values: impl ExactSizeIterator<Item: Encode> + Clone) -> impl Encode {
     (values.len(), items(values))
 }
 
 /// Encodes the values without their number, which the settings or other bytes must imply.
-#[doc(hidden)]
 pub fn items(values: impl IntoIterator<Item: Encode> + Clone) -> impl Encode {
     EncodeWith(move |to: &mut Encoder| values.clone().into_iter().for_each(|value| to.put(&value)))
 }
@@ -337,7 +329,6 @@ pub fn per_node<T: Encode>(values: &[T]) -> impl Encode {
 }
 
 /// Encodes the value if the condition is true, and otherwise nothing.
-#[doc(hidden)]
 pub fn when(condition: bool, value: impl Encode) -> impl Encode {
     EncodeWith(move |to: &mut Encoder| condition.then_some(&value).into_iter().for_each(|value| to.put(value)))
 }

@@ -8,7 +8,6 @@ use serde_json::ser::{CharEscape, CompactFormatter, Formatter};
 use std::{fmt, io, iter};
 
 /// The largest integer that a JavaScript number holds exactly.
-#[doc(hidden)]
 pub const SAFE_INTEGER_MAX: u64 = (1 << 53) - 1;
 
 /// A value as compact JSON. Integers that a JavaScript number cannot hold are written as strings.
@@ -54,7 +53,6 @@ impl Formatter for ReleasedFormat {
 }
 
 /// The bytes of a JSON text that are outside its strings, with their offsets.
-#[doc(hidden)]
 pub fn outside_strings(json: &str) -> impl Iterator<Item = (usize, u8)> {
     let (mut quoted, mut escaped) = (false, false);
     json.bytes().enumerate().filter(move |(_, byte)| {
@@ -65,7 +63,6 @@ pub fn outside_strings(json: &str) -> impl Iterator<Item = (usize, u8)> {
 }
 
 /// The offset of the first bracket that is nested deeper than `depth_max`.
-#[doc(hidden)]
 pub fn too_deep(json: &str, depth_max: usize) -> Option<usize> {
     let mut depth = 0_usize;
     outside_strings(json).find_map(|(at, byte)| {
@@ -79,7 +76,6 @@ pub fn too_deep(json: &str, depth_max: usize) -> Option<usize> {
 }
 
 /// The path to the first part of `value` that `other` lacks or has another value for, in the form of [`DecodeError::place`].
-#[doc(hidden)]
 pub fn missing_in(value: &Value, other: &Value) -> Option<String> {
     match (value, other) {
         (Value::Object(entries), Value::Object(others)) => entries.iter().find_map(|(key, value)| {
@@ -95,7 +91,6 @@ pub fn missing_in(value: &Value, other: &Value) -> Option<String> {
 }
 
 /// Converts a JSON value to a Rust type. Any integer may be given as a string of digits.
-#[doc(hidden)]
 pub fn decode<T: DeserializeOwned>(value: &Value) -> Result<T, DecodeError> {
     T::deserialize(Input(value))
 }

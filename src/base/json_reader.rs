@@ -47,7 +47,6 @@ impl<'a> Json<'a> {
     }
 
     /// Consumes this byte if it is next.
-    #[doc(hidden)]
     pub fn take(&mut self, byte: u8) -> bool {
         let found = self.peek() == Some(byte);
         self.at += usize::from(found);
@@ -197,7 +196,6 @@ impl<'a> Json<'a> {
     }
 
     /// Like `any`, but also accepts `NaN` and `Infinity`, which Python writes.
-    #[doc(hidden)]
     pub fn any_or_nan(&mut self) -> Read<&'a str> {
         self.peek();
         let rest = &self.text[self.at..];

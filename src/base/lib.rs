@@ -7,27 +7,19 @@
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
 pub mod chunked;
-mod deprecated;
 pub mod encode;
 pub mod ids;
 pub mod json;
 pub mod json_reader;
-#[doc(hidden)]
 pub mod key_names;
-#[doc(hidden)]
 pub mod linked;
-#[doc(hidden)]
 pub mod names;
 pub mod note;
 mod pair;
 pub mod random;
-#[cfg(not(test))]
-mod released;
-#[doc(hidden)]
 pub mod renaming;
 pub mod sorted;
 pub mod time;
-#[doc(hidden)]
 pub mod visits;
 
 pub use chunked::Chunked;
@@ -35,23 +27,14 @@ pub use encode::{Encode, Encoder, Fingerprint, RunHash, digest};
 pub use ids::{EventId, NoSuchId, NodeId, OpId, Place, WriteId};
 pub use note::{ArgType, Fill, Level, Milestone, NodesArg, Note, NoteKind};
 pub use pair::RunSide;
-#[doc(hidden)]
 pub use sorted::NodeMap;
 pub use sorted::Sorted;
 pub use time::LocalTime;
 
 /// Whether the crates check their own invariants. It replaces `debug_assertions`, which the profile `test` turns off.
-#[doc(hidden)]
 pub const SELF_CHECKS: bool = cfg!(self_checks);
 
 /// How much a slow unit test tries: a sample, unless `NETSPLIT_ALL_CASES` is set.
-#[doc(hidden)]
 pub fn sample_or_all<T>(sample: T, all: T) -> T {
     if std::env::var_os("NETSPLIT_ALL_CASES").is_some() { all } else { sample }
-}
-
-crate::aliases! {
-    mod draw = crate::random {}
-    mod plain { use Plain = crate::released::Plain; type Wrong = crate::json::DecodeError; use to_json = crate::json::to_json; }
-    use Which = crate::RunSide;
 }

@@ -17,7 +17,6 @@ unsafe extern "Rust" {
 }
 
 /// Defines the table from a list of statics.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! link {
     ($($(#[$condition:meta])? $row:path),* $(,)?) => {

@@ -30,13 +30,11 @@ impl RunSide {
     }
 
     /// The prefix of this run's event ids, and of the names in predicates about it.
-    #[doc(hidden)]
     pub fn prefix(self) -> &'static str {
         ["", "second:"][self.index()]
     }
 
     /// The run that a name belongs to, and the name without its prefix.
-    #[doc(hidden)]
     pub fn split(name: &str) -> (RunSide, &str) {
         name.strip_prefix(RunSide::Second.prefix()).map_or((RunSide::First, name), |rest| (RunSide::Second, rest))
     }

@@ -104,7 +104,6 @@ impl Sequence {
     }
 
     /// An exponentially distributed number. Von Neumann's method only compares draws, so every machine gets the same one.
-    #[doc(hidden)]
     pub fn exponential(&mut self, mean: u64) -> u64 {
         let mut whole: u64 = 0;
         loop {

@@ -9,7 +9,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::marker::PhantomData;
 
 /// A map by node, as a sorted list. A plan has few enough nodes for that, and it needs a fraction of the code of a `BTreeMap`.
-#[doc(hidden)]
 pub type NodeMap<V> = litemap::LiteMap<NodeId, V>;
 
 /// Something that is known by a number, and sorted as that number.
@@ -143,7 +142,6 @@ pub fn sort_pairs(numbers: &mut [u128]) {
 
 /// A stable sort that shares its code among all types. It allocates and calls `compare` through a pointer, so hot loops use the
 /// standard library's sort.
-#[doc(hidden)]
 pub fn sort_by<T>(items: &mut [T], mut compare: impl FnMut(&T, &T) -> Ordering) {
     let mut order = sorted_indexes(items.len(), &mut |a, b| compare(&items[a], &items[b]));
     for to in 0..items.len() {
@@ -158,13 +156,11 @@ pub fn sort_by<T>(items: &mut [T], mut compare: impl FnMut(&T, &T) -> Ordering) 
 }
 
 /// Like [`sort_by`], comparing keys.
-#[doc(hidden)]
 pub fn sort_by_key<T, K: Ord>(items: &mut [T], mut key: impl FnMut(&T) -> K) {
     sort_by(items, |a, b| key(a).cmp(&key(b)));
 }
 
 /// The items in order, each of them once.
-#[doc(hidden)]
 pub fn distinct<T: Ord>(mut items: Vec<T>) -> Vec<T> {
     sort_by(&mut items, Ord::cmp);
     items.dedup();
@@ -172,7 +168,6 @@ pub fn distinct<T: Ord>(mut items: Vec<T>) -> Vec<T> {
 }
 
 /// A set of the items. `collect` would also compile a sort for their type.
-#[doc(hidden)]
 pub fn set_of<T: Ord>(items: impl Iterator<Item = T>) -> BTreeSet<T> {
     let mut set = BTreeSet::new();
     set.extend(items);
@@ -180,7 +175,6 @@ pub fn set_of<T: Ord>(items: impl Iterator<Item = T>) -> BTreeSet<T> {
 }
 
 /// Like [`set_of`], for a map.
-#[doc(hidden)]
 pub fn map_of<K: Ord, V>(entries: impl Iterator<Item = (K, V)>) -> BTreeMap<K, V> {
     let mut map = BTreeMap::new();
     map.extend(entries);

@@ -10,7 +10,6 @@ use netsplit_sim::traitor::{Behavior, LieKind};
 pub(crate) const FIELDS: [&str; 3] = ["traitor.field.traitor", "traitor.field.convicted", "traitor.field.has-turn"];
 
 /// Whether a predicate's name for a field is one of [`FIELDS`].
-#[doc(hidden)]
 pub fn is_field(name: &str) -> bool {
     FIELDS.iter().any(|key| key.strip_prefix("traitor.field.") == Some(name))
 }
@@ -67,7 +66,6 @@ pub struct TraitorView {
     /// Its second face, with that face's timers.
     pub second_face: Option<NodeView>,
     /// The data of its second face.
-    #[doc(hidden)]
     pub second_stored: Stored,
 }
 

@@ -18,18 +18,7 @@ pub trait Checker<D: Deployment>: Clone {
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict>;
 
     /// The number of violated properties. It is called after every event, so its cost must not depend on the length of the run.
-    ///
-    /// Implement it. The default only serves an implementation that still uses the old name.
-    fn violation_count(&self) -> u32 {
-        #[allow(deprecated)]
-        self.fallen()
-    }
-
-    /// The old name of [`violation_count`](Self::violation_count).
-    #[deprecated(note = "use `violation_count`")]
-    fn fallen(&self) -> u32 {
-        self.violation_count()
-    }
+    fn violation_count(&self) -> u32;
 
     /// Corrects the history's number of operations with an outcome, in a system whose clients do not learn all results.
     fn results_with(&self, _outcome: &str, in_history: usize) -> usize {
@@ -68,7 +57,6 @@ impl EventsSeen {
 
     /// Whether the checker has seen exactly the `executed` events.
     #[inline]
-    #[doc(hidden)]
     pub fn is_complete(self, executed: u64) -> bool {
         self.0 == executed
     }

@@ -5,18 +5,14 @@ use netsplit_base::NodeId;
 /// A resolved conflict.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Conflict {
-    #[doc(hidden)]
     pub key: u32,
     /// In the order of their writes.
-    #[doc(hidden)]
     pub copies: [ConflictingCopy; 2],
-    #[doc(hidden)]
     pub resolution: Resolution,
 }
 
 /// A copy before the merge, with the latest write that the other copy lacked.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct ConflictingCopy {
     pub value: String,
     /// The node that gave the write its version.
@@ -29,7 +25,6 @@ pub struct ConflictingCopy {
 
 /// The outcome of the merge.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum Resolution {
     /// The copy with this index replaced the other.
     LastWriter(usize),

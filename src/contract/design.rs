@@ -55,7 +55,6 @@ pub fn check_read(plan: &Plan, run: &dyn Run) -> Result<(), OpenError> {
 
 impl OpenError {
     /// Whether the design or a part of it is at fault.
-    #[doc(hidden)]
     pub fn is_in_design(&self) -> bool {
         self.place.split(['.', '[']).next() == Some("design")
     }

@@ -6,8 +6,6 @@ pub use netsplit_base::Fill;
 use netsplit_base::{EventId, Level, NodeId, NoteKind};
 use netsplit_node::mutants::MutantInfo;
 
-netsplit_base::aliases! { type Witness = crate::verdict::ViolationEvidence; }
-
 /// A node's role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RoleView {
@@ -338,7 +336,6 @@ pub struct OperationView {
 
 impl OperationView {
     /// Whether this is a command that was only sent, and so has no result.
-    #[doc(hidden)]
     pub fn is_command(&self) -> bool {
         self.response.as_deref() == Some("sent")
     }

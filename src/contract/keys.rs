@@ -15,13 +15,11 @@ const NAME_MAX: usize = 24;
 const WORD_MAX: usize = 12;
 
 /// The end of the error for a malformed name.
-#[doc(hidden)]
 pub const NAME_RULE: &str = "use up to 24 letters and digits, starting with a letter or /; _ - . : and / may stand between them";
 
 const FIRST: [&str; 3] = ["x", "y", "z"];
 
 /// How many keys have a letter.
-#[doc(hidden)]
 pub const LETTERS: u32 = FIRST.len() as u32;
 
 /// The number of the seat 0A. Rows go up to 99, and letters to Z.
@@ -49,19 +47,16 @@ pub fn name(key: impl Into<u64>) -> String {
 }
 
 /// The number of a name such as `balance`; `None` for x, k3 and other text.
-#[doc(hidden)]
 pub fn named(name: &str) -> Option<u32> {
     number(name, "key").ok().filter(|key| HASHED.contains(key))
 }
 
 /// The key that a picture shows before the first request: the first planned one if it has a name, otherwise x.
-#[doc(hidden)]
 pub fn first_of(plan: &Plan) -> u32 {
     plan.workload.operations.first().and_then(|planned| named(&planned.operation.key)).unwrap_or(0)
 }
 
 /// Packs a word of letters and digits into a number, whose [`name`] is the word again. One of more than 8 bytes is hashed.
-#[doc(hidden)]
 pub fn word(word: &str) -> Result<u64, String> {
     let mut bytes = [0; 8];
     if word.is_empty() || word.chars().count() > WORD_MAX || !word.chars().all(char::is_alphanumeric) {
@@ -75,19 +70,16 @@ pub fn word(word: &str) -> Result<u64, String> {
 }
 
 /// The key of a person's account.
-#[doc(hidden)]
 pub fn payee(name: &str) -> Option<u32> {
     PAYEES.into_iter().find(|(known, _)| *known == name).map(|(_, number)| number)
 }
 
 /// Whether a key is a seat.
-#[doc(hidden)]
 pub fn is_seat(key: u32) -> bool {
     (FIRST_SEAT..u32::MAX).contains(&key)
 }
 
 /// Parses the name of a seat, in either case.
-#[doc(hidden)]
 pub fn seat(name: &str) -> Option<u32> {
     let letter = name.bytes().last().filter(u8::is_ascii_alphabetic)?.to_ascii_uppercase();
     let row = name[..name.len() - 1].parse::<u32>().ok().filter(|row| *row < 100)?;
@@ -95,7 +87,6 @@ pub fn seat(name: &str) -> Option<u32> {
 }
 
 /// Parses a key name. The error uses `noun`, this system's word for a key (`key`, `account`).
-#[doc(hidden)]
 pub fn number(name: &str, noun: &str) -> Result<u32, String> {
     if let Some(known) = FIRST.iter().position(|key| *key == name) {
         return Ok(known as u32);
@@ -117,7 +108,6 @@ fn numbered(name: &str) -> Option<u32> {
 }
 
 /// The other key that earlier releases took this one for: `k3` for `k03`.
-#[doc(hidden)]
 pub fn former_spelling(name: &str) -> Option<String> {
     let number = numbered(name)?;
     name[1..].starts_with(['0', '+']).then(|| format!("k{number}"))
@@ -130,7 +120,6 @@ fn hashed(name: &str) -> Result<u32, String> {
 }
 
 /// No character of a name has a meaning in markup, in a template or in a terminal.
-#[doc(hidden)]
 pub fn is_well_formed(name: &str) -> bool {
     let is_allowed = |letter: char| letter.is_alphanumeric() || matches!(letter, '_' | '-' | '.' | ':' | '/');
     let has_plain_ends =

@@ -15,13 +15,11 @@ pub struct Members {
 }
 
 impl Members {
-    #[doc(hidden)]
     pub fn new(voters: Vec<NodeId>, old_voters: Vec<NodeId>, learners: Vec<NodeId>) -> Members {
         Members { voters, old_voters, learners }
     }
 
     /// Whether a server is an old or a new voter.
-    #[doc(hidden)]
     pub fn is_voter(&self, node: NodeId) -> bool {
         self.voters.contains(&node) || self.old_voters.contains(&node)
     }

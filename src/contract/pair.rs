@@ -31,7 +31,6 @@ pub fn part(run: &dyn Run, which: RunSide) -> &dyn Run {
 }
 
 /// The systems of both runs. A single run's system is both.
-#[doc(hidden)]
 pub fn systems_of(run: &dyn Run) -> Systems<'static> {
     Systems(RunSide::BOTH.map(|which| part(run, which).info()))
 }
@@ -67,14 +66,12 @@ pub struct Difference {
 
 impl Pair {
     /// Joins two runs of the same cluster before their first events.
-    #[doc(hidden)]
     pub fn new(runs: [Box<dyn Run>; 2]) -> Pair {
         let costs = (runs[0].info().id != runs[1].info().id).then(|| runs.each_ref().map(|run| Cost::new(run.cluster())));
         Pair { runs, echoes: VecDeque::new(), earlier: [0; 2], compared: [0; 2], difference: None, requests_differ: false, costs }
     }
 
     /// What a run has spent on its decisions; `None` if both runs are of one system.
-    #[doc(hidden)]
     pub fn cost(&self, which: RunSide) -> Option<&Cost> {
         Some(&self.costs.as_ref()?[which.index()])
     }
@@ -85,7 +82,6 @@ impl Pair {
     }
 
     /// How many of the next steps only report events that the second run has already executed.
-    #[doc(hidden)]
     pub fn echoes(&self) -> usize {
         self.echoes.len()
     }

@@ -4,12 +4,10 @@ use netsplit_base::{NodeId, NodeMap, encode_fields};
 use netsplit_sim::trace::EventKind;
 
 /// Tolerance for timer rounding, microseconds.
-#[doc(hidden)]
 pub const ROUNDING_US: u64 = 1_000;
 
 /// The last pause of each node, by its monotonic clock: from, to, microseconds.
 #[derive(Clone, Debug, Default)]
-#[doc(hidden)]
 pub struct Pauses(NodeMap<(u64, u64)>);
 
 encode_fields!(Pauses(spans));

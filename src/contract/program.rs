@@ -53,7 +53,6 @@ pub fn set_engine(engine: Option<Rc<dyn Engine>>) {
 }
 
 /// The engine of this thread.
-#[doc(hidden)]
 pub fn engine() -> Option<Rc<dyn Engine>> {
     ENGINE.with_borrow(Clone::clone)
 }
@@ -75,20 +74,17 @@ pub struct ProgramInfo<'a> {
     /// The end of the run if it is a recording of external programs, microseconds.
     pub recorded_until_us: Option<u64>,
     /// The time of the first final reads, if the workload has any, microseconds.
-    #[doc(hidden)]
     pub final_reads_us: Option<u64>,
 }
 
 impl<'a> ProgramInfo<'a> {
     /// Code that runs, under a workload without final reads.
-    #[doc(hidden)]
     pub fn new(code: &'a str, workload: &'static str, workloads: &'static [&'static str], servers: u16) -> ProgramInfo<'a> {
         ProgramInfo { code, workload, workloads, waits: false, servers, recorded_until_us: None, final_reads_us: None }
     }
 }
 
 /// The key of a recording in a design.
-#[doc(hidden)]
 pub const RECORDING: &str = "recording";
 
 /// Whether a plan replays external programs. It then needs no engine, and cannot be changed.
@@ -98,7 +94,6 @@ pub fn is_recording(plan: &Plan) -> bool {
 }
 
 /// The error for a change to a recording, or a search in it.
-#[doc(hidden)]
 pub fn unchangeable() -> OpenError {
     let hint = "to try a change, run `netsplit test` again";
     OpenError::new("design.recording", "recording", "a recording can only be replayed", hint)
@@ -117,16 +112,13 @@ pub fn with_code(plan: &Plan, code: &str) -> Plan {
 }
 
 /// The key of a test's terms in a design.
-#[doc(hidden)]
 pub const TEST: &str = "test";
 
 /// The number of events at which a test's run fails, so that a storm of messages cannot stall a class's grading.
-#[doc(hidden)]
 pub const EVENTS_MAX: u64 = 100_000;
 
 /// The demands of an exercise's test. They are a part of the plan, so the run fails wherever it is opened.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct TestTerms {
     pub end_us: u64,
     /// The ids of the optional checks.
@@ -165,7 +157,6 @@ impl TestTerms {
     }
 }
 
-#[doc(hidden)]
 pub fn design_of(plan: &Plan) -> Option<Value> {
     serde_json::from_str(plan.design.as_ref()?).ok().filter(Value::is_object)
 }

@@ -41,7 +41,6 @@ pub struct Recovery {
 
 impl Promises {
     /// Whether a property depends on an assumption.
-    #[doc(hidden)]
     pub fn assumes(&self, property: &str, premise: Premise) -> bool {
         self.premises.iter().any(|(of, other)| *of == property && *other == premise)
     }

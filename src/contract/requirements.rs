@@ -9,9 +9,7 @@ use netsplit_sim::plan::{Cluster, Operation, Plan};
 /// several requirements, and then it needs all of them.
 #[derive(Clone, Copy, Debug)]
 pub struct Requirement {
-    #[doc(hidden)]
     pub subject: Subject,
-    #[doc(hidden)]
     pub any_of: &'static [Condition],
 }
 
@@ -56,12 +54,9 @@ pub enum Condition {
 #[derive(Debug)]
 pub struct Fact {
     /// The key of the text that completes "An effect needs".
-    #[doc(hidden)]
     pub key: &'static str,
     /// The change to a scenario file that makes the fact true.
-    #[doc(hidden)]
     pub hint: &'static str,
-    #[doc(hidden)]
     pub is_true: fn(&Plan) -> bool,
 }
 
@@ -75,7 +70,6 @@ impl Eq for Fact {}
 
 impl Subject {
     /// [`Subject::Messages`] with kinds of `M`. In a constant, a name that `M` lacks is a compile error.
-    #[doc(hidden)]
     pub const fn messages<M: Message>(names: &'static [&'static str]) -> Subject {
         let mut index = 0;
         while index < names.len() {
@@ -93,7 +87,6 @@ impl Subject {
 
 impl Requirement {
     /// Whether the plan of a single run meets the requirement.
-    #[doc(hidden)]
     pub fn is_met(&self, plan: &Plan, info: &SystemInfo) -> bool {
         // One node with a value of its own is enough.
         let any_value = |name: &str, fits: &dyn Fn(i64) -> bool| {
@@ -112,12 +105,10 @@ impl Requirement {
     }
 }
 
-#[doc(hidden)]
 pub fn all_nodes(_: &Cluster, _: NodeId) -> bool {
     true
 }
 
-#[doc(hidden)]
 pub fn servers(cluster: &Cluster, node: NodeId) -> bool {
     !cluster.is_client(node)
 }

@@ -80,18 +80,7 @@ pub trait Run {
     /// Every property, in the system's order.
     fn verdicts(&self) -> Vec<Verdict>;
     /// The number of violated properties. It is cheap enough to call after every event.
-    ///
-    /// Implement it. The default only serves an implementation that still uses the old name.
-    fn violation_count(&self) -> u32 {
-        #[allow(deprecated)]
-        self.fallen()
-    }
-
-    /// The old name of [`violation_count`](Self::violation_count).
-    #[deprecated(note = "use `violation_count`")]
-    fn fallen(&self) -> u32 {
-        self.violation_count()
-    }
+    fn violation_count(&self) -> u32;
     /// Turns the live checkers on or off (they are on at the start). Turned off, verdicts stay *unknown*.
     fn set_checking(&mut self, on: bool);
 
@@ -184,7 +173,6 @@ pub trait Run {
     }
 
     /// The message of the first panic in a system of the user's crate.
-    #[doc(hidden)]
     fn panic_message(&self) -> Option<&str> {
         None
     }

@@ -6,12 +6,10 @@ use netsplit_sim::plan::Plan;
 use std::ops::RangeInclusive;
 
 /// An hour in microseconds: the greatest value of most settings that are times.
-#[doc(hidden)]
 pub const HOUR_US: i64 = 3_600_000_000;
 
 /// A setting of plans and the field of the core's `Config` that it sets. The field's documentation says what it means, and
 /// `Config::default()` has its default.
-#[doc(hidden)]
 pub struct SettingOf<Config> {
     pub name: &'static str,
     min: i64,
@@ -27,19 +25,16 @@ enum ValueOf<Config> {
 type FieldOf<Config> = fn(&mut Config) -> &mut dyn Numbered;
 
 /// A setting that sets one field.
-#[doc(hidden)]
 pub const fn setting<Config>(name: &'static str, range: RangeInclusive<i64>, field: FieldOf<Config>) -> SettingOf<Config> {
     SettingOf { name, min: *range.start(), max: *range.end(), value: ValueOf::Field(field) }
 }
 
 /// A setting that no single field holds: the system reads it from the plan itself.
-#[doc(hidden)]
 pub const fn special_setting<Config>(name: &'static str, default: i64, range: RangeInclusive<i64>) -> SettingOf<Config> {
     SettingOf { name, min: *range.start(), max: *range.end(), value: ValueOf::Special { default } }
 }
 
 /// What the lab shows of these settings. Made once for a system, and kept.
-#[doc(hidden)]
 pub fn catalog<Config: Default>(settings: &[SettingOf<Config>]) -> &'static [SettingInfo] {
     let mut defaults = Config::default();
     let mut info = |setting: &SettingOf<Config>| SettingInfo {
@@ -55,13 +50,11 @@ pub fn catalog<Config: Default>(settings: &[SettingOf<Config>]) -> &'static [Set
 }
 
 /// The default `Config` with everything that the plan sets.
-#[doc(hidden)]
 pub fn config<Config: Default>(settings: &[SettingOf<Config>], plan: &Plan) -> Config {
     config_of(settings, |name| plan.setting(name))
 }
 
 /// The same for a node, with what the plan sets for it alone.
-#[doc(hidden)]
 pub fn config_at<Config: Default>(settings: &[SettingOf<Config>], plan: &Plan, node: NodeId) -> Config {
     config_of(settings, |name| plan.setting_at(node, name))
 }
@@ -77,7 +70,6 @@ fn config_of<Config: Default>(settings: &[SettingOf<Config>], planned: impl Fn(&
 }
 
 /// The value of a field, as the number that plans write.
-#[doc(hidden)]
 pub trait Numbered {
     /// The number that stands for the value.
     fn number(&self) -> i64;
@@ -111,7 +103,6 @@ impl Numbered for bool {
 }
 
 /// An enum from which a setting chooses a variant.
-#[doc(hidden)]
 pub trait OneOf: Copy + PartialEq + 'static {
     /// The variants, by number from 0.
     const ALL: &'static [Self];

@@ -30,7 +30,6 @@ pub fn remove(run: &dyn Run, mut links: Vec<LinkView>) -> Vec<LinkView> {
     links
 }
 
-#[doc(hidden)]
 pub fn is_faulty(link: &LinkView) -> bool {
     let chances = (link.loss_ppm, link.duplicate_ppm, link.reorder_ppm);
     link.cut || link.held || link.clogged_until_us.is_some() || link.delay_us.is_some() || chances != ([0; 3], 0, 0)

@@ -12,24 +12,19 @@ pub struct Stored {
     /// The copies that the newest pending write has, and the copies it needs, if this node counts them.
     pub copies: Option<(usize, usize)>,
     /// The cluster's last acknowledged write, if this node is its client or a leader.
-    #[doc(hidden)]
     pub acknowledged: Option<AcknowledgedWrite>,
     /// The key of a text that says what the pending items are.
-    #[doc(hidden)]
     pub pending_kind: Option<&'static str>,
     /// What else the node holds or waits for, most important first.
-    #[doc(hidden)]
     pub remarks: Vec<Remark>,
 }
 
 impl Stored {
-    #[doc(hidden)]
     pub fn with_acknowledged(self, acknowledged: Option<AcknowledgedWrite>) -> Stored {
         Stored { acknowledged, ..self }
     }
 
     /// The committed values of a key. Text that spells a number counts as that number.
-    #[doc(hidden)]
     pub fn values_of(self, key: &str) -> impl Iterator<Item = FieldValue> + use<> {
         let key = FieldValue::Data(key.to_owned());
         let items = self.items.into_iter().filter(move |item| item.key == key && !item.pending && !item.deleted);
@@ -41,14 +36,12 @@ impl Stored {
 }
 
 /// The key that a condition's field such as `stored.balance` names.
-#[doc(hidden)]
 pub fn key_in(field: &str) -> Option<&str> {
     field.strip_prefix("stored.")
 }
 
 /// A few words beside a node, such as the time that is left of its lease.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct Remark {
     /// The key of its text. A text with `.short` after the key serves where there is less room.
     pub key: &'static str,
@@ -57,7 +50,6 @@ pub struct Remark {
 
 /// A write that its client was told is done.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct AcknowledgedWrite {
     pub operation: OperationView,
     /// The key and the value that it wrote.
@@ -97,17 +89,14 @@ impl Item {
         Item { key: FieldValue::Word(word), values: vec![int(value)], pending: false, deleted: false }
     }
 
-    #[doc(hidden)]
     pub fn with_values(self, values: Vec<FieldValue>) -> Item {
         Item { values, ..self }
     }
 
-    #[doc(hidden)]
     pub fn with_pending(self, pending: bool) -> Item {
         Item { pending, ..self }
     }
 
-    #[doc(hidden)]
     pub fn with_deleted(self, deleted: bool) -> Item {
         Item { deleted, ..self }
     }

@@ -19,7 +19,6 @@ pub struct Tally {
     /// `None` if the system does not count them.
     pub anomalies: Option<Anomalies>,
     /// See [`System::lost_writes`](super::system::System::lost_writes).
-    #[doc(hidden)]
     pub lost_writes: Option<u64>,
     /// Median latency of the served requests among the latest 1,000 that returned; `None` if there are none.
     pub median_us: Option<u64>,

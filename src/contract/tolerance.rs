@@ -106,7 +106,6 @@ impl Tolerance {
 
 impl<'a> Strain<'a> {
     /// The strains of a plan's settings, network and clocks.
-    #[doc(hidden)]
     pub fn of_setup(plan: &'a Plan) -> Vec<Strain<'a>> {
         let settings = plan.settings.iter().chain(plan.nodes.iter().flat_map(|own| &own.settings));
         let mut strains: Vec<_> = settings.map(|setting| Strain::Setting(&setting.name, setting.value)).collect();
@@ -129,7 +128,6 @@ impl<'a> Strain<'a> {
     }
 
     /// The worst that an action can do. An action does not say when a pause ends, or how wrong a clock is after a jump.
-    #[doc(hidden)]
     pub fn of_action(at_us: u64, action: &'a Action) -> Option<Strain<'a>> {
         Some(match action {
             Action::Crash(node) => Strain::Restart(*node),
@@ -161,7 +159,6 @@ impl<'a> Strain<'a> {
 }
 
 /// The first `count` nodes. A cluster's servers come first.
-#[doc(hidden)]
 pub fn first_nodes(count: u16) -> Vec<NodeId> {
     (0..count).map(NodeId).collect()
 }

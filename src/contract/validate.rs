@@ -66,7 +66,6 @@ pub fn check_operations<R>(
 }
 
 /// Validates the design, cluster, settings, broken rules, network, workload, clocks, disks and faults of a plan.
-#[doc(hidden)]
 pub fn check(plan: &Plan, info: &SystemInfo) -> Result<(), OpenError> {
     let error = |place: &str, message: &str, hint: &str| Err(OpenError::new(place, "bad-value", message, hint));
     super::design::check(plan)?;
@@ -129,7 +128,6 @@ pub fn check(plan: &Plan, info: &SystemInfo) -> Result<(), OpenError> {
 
 /// Validates the system's own actions and the planned acts of traitors. A user's action needs only a known verb: the user may have changed a setting
 /// since, and the replay reports what is refused.
-#[doc(hidden)]
 pub fn check_system_actions(plan: &Plan, run: &dyn Run) -> Result<(), OpenError> {
     let mut verbs = run.action_verbs().to_vec();
     verbs.extend(part(run, RunSide::Second).action_verbs().iter().filter(|verb| !run.action_verbs().contains(verb)));

@@ -61,5 +61,3 @@ impl fmt::Display for Verdict {
         write!(f, "{}: {}", self.property, self.status.name())
     }
 }
-
-netsplit_base::aliases! { type Witness = crate::verdict::ViolationEvidence; }

@@ -150,10 +150,6 @@ macro_rules! properties {
 
         /// The violations of this system's properties.
         type Violations = $crate::violation::Violations<PropertyId, { PROPERTIES.len() }>;
-
-        // The names that earlier releases generated.
-        #[allow(unused_imports)]
-        use self::{PropertyId as P, Violations as Falls};
     };
 }
 pub use properties;
@@ -168,12 +164,10 @@ macro_rules! property_table {
             $crate::violation::Property { id: $id, holds: &notes::$holds, unknown: &unchecked::$unknown }
         ),*];
 
-        // Some systems re-export these note kinds, because their names were released.
-        #[allow(unreachable_pub)]
         mod unchecked {
             $(
                 #[doc = concat!("The verdict on `", $id, "` is unknown because some events were not checked.")]
-                pub static $unknown: $crate::violation::UncheckedKind =
+                pub(super) static $unknown: $crate::violation::UncheckedKind =
                     $crate::violation::unchecked(concat!($system, ".", $id, ".unknown"));
             )*
         }

@@ -52,7 +52,6 @@ impl Point {
 ///
 /// `sin` of the standard library differs between platforms in the last bit; this polynomial does not. It is exact at quarter
 /// turns and elsewhere off by less than 1e-8.
-#[doc(hidden)]
 pub fn direction_at(turns: f64) -> Point {
     let turns = turns - turns.floor();
     let quarter = (turns * 4.0).floor();
@@ -83,7 +82,6 @@ fn quarter_sine(part: f64) -> (f64, f64) {
 }
 
 /// The box around points: left, top, right, bottom.
-#[doc(hidden)]
 pub fn bounds(points: impl Iterator<Item = Point>) -> (f64, f64, f64, f64) {
     points.fold((f64::INFINITY, f64::INFINITY, f64::NEG_INFINITY, f64::NEG_INFINITY), |(left, top, right, bottom), p| {
         (left.min(p.x), top.min(p.y), right.max(p.x), bottom.max(p.y))
@@ -91,7 +89,6 @@ pub fn bounds(points: impl Iterator<Item = Point>) -> (f64, f64, f64, f64) {
 }
 
 /// Distance from `p` to the segment from `a` to `b`.
-#[doc(hidden)]
 pub fn segment_distance(p: Point, a: Point, b: Point) -> f64 {
     p.distance(nearest_on_segment(p, a, b))
 }
@@ -129,7 +126,6 @@ pub(crate) fn edges(polygon: &[Point]) -> impl Iterator<Item = (Point, Point)> +
 }
 
 /// The corners of an upright octagon whose flat sides are `radius` from its center.
-#[doc(hidden)]
 pub fn octagon(center: Point, radius: f64) -> Vec<Point> {
     let corner = radius * 1.0824;
     (0..8).map(|i| center.along(direction_at((i as f64 + 0.5) / 8.0), corner)).collect()
@@ -137,7 +133,6 @@ pub fn octagon(center: Point, radius: f64) -> Vec<Point> {
 
 /// An upright rectangle.
 #[derive(Clone, Copy, Debug)]
-#[doc(hidden)]
 pub struct Area {
     pub left: f64,
     pub top: f64,

@@ -133,7 +133,6 @@ pub struct ViewOptions {
     /// The caller adds a callout, so the view draws none of its own.
     pub callout_elsewhere: bool,
     /// The ids of the parts that a walkthrough has yet to introduce.
-    #[doc(hidden)]
     pub withheld: Vec<String>,
     /// The language of all words in the picture.
     pub lang: Lang,
@@ -146,18 +145,15 @@ impl ViewOptions {
     }
 
     /// Whether a part may be drawn. It is given by its id, such as `size:quorum`, or by its kind, such as `cache`.
-    #[doc(hidden)]
     pub fn shows(&self, part: &str) -> bool {
         !self.withheld.iter().any(|id| id == part || id.split(':').next() == Some(part))
     }
 
-    #[doc(hidden)]
     pub fn shows_node(&self, node: NodeId) -> bool {
         self.withheld.is_empty() || self.shows(&Selectable::Node(node).id())
     }
 
     /// Whether the picture is too low for legends, codes and counters at zero, as on a laptop.
-    #[doc(hidden)]
     pub fn is_short(&self) -> bool {
         self.height < 460.0
     }
@@ -178,37 +174,30 @@ impl Placement {
     /// Nodes of less than this radius have no timer ring and no badges.
     pub const NAMED: f64 = 22.0;
     /// Nodes of less than this radius have no room for name, letter and epoch.
-    #[doc(hidden)]
     pub const READ: f64 = 16.0;
     /// Nodes of less than this radius show their fill only.
     pub const LETTERED: f64 = 12.0;
     /// From this radius on, role and epoch are written out.
-    #[doc(hidden)]
     pub const TITLED: f64 = 30.0;
     /// From this radius on, a client is wide enough for its name.
-    #[doc(hidden)]
     pub const WIDE_CLIENT: f64 = 15.0;
 
     /// Whether the node has room for larger items and for minor remarks.
-    #[doc(hidden)]
     pub fn is_large(self) -> bool {
         self.radius > 36.0
     }
 
     /// The radius of a server with its timer ring.
-    #[doc(hidden)]
     pub fn reach(self) -> f64 {
         self.radius + if self.radius >= Placement::NAMED { 8.0 } else { 2.0 }
     }
 
     /// The font size of a candidate's epoch beside a grid of logs. It is the largest in the picture.
-    #[doc(hidden)]
     pub fn rising_epoch_size(self) -> f64 {
         (self.radius * 0.6).floor().max(16.0)
     }
 
     /// The room for a server beside a grid of logs, with its epoch in a capsule below and, if it is small, its role in one above.
-    #[doc(hidden)]
     pub fn with_capsules(self) -> Area {
         let node = Area::around(self.center, self.reach(), self.reach());
         if self.radius < Placement::READ {
@@ -219,34 +208,27 @@ impl Placement {
         node.union(Area { left: self.center.x - 2.3 * size, top, width: 4.6 * size, height: 2.0 * self.radius + size + 7.0 })
     }
 
-    #[doc(hidden)]
     pub fn client_half_width(self) -> f64 {
         if self.radius >= Placement::WIDE_CLIENT { self.radius.max(35.0) } else { self.radius }
     }
 
     /// The usual width of a stored item at this node, and the distance between two rows of items.
-    #[doc(hidden)]
     pub fn item_size(self) -> (f64, f64) {
         if self.is_large() { (96.0, 27.0) } else { (66.0, 21.0) }
     }
 }
 
 /// Views use their compact form on stages narrower than this.
-#[doc(hidden)]
 pub const NARROW: f64 = 640.0;
 /// Height of the strip for chips, and of that for a legend.
-#[doc(hidden)]
 pub const STRIP: f64 = 30.0;
 /// Height of a chip.
-#[doc(hidden)]
 pub const CHIP: f64 = 24.0;
 
 /// Every node's position while there is no partition, indexed by node number. `head` pixels at the top are kept free.
 pub fn place(cluster: Cluster, options: &ViewOptions, head: f64) -> Vec<Placement> {
     Arrangement::new(cluster, options, head, &[]).placements
 }
-
-netsplit_base::aliases! { type Spot = crate::layout::Placement; }
 
 #[cfg(test)]
 mod tests {

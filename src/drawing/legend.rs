@@ -12,11 +12,9 @@ const SIZE: f64 = 12.0;
 const MARK: f64 = 20.0;
 
 /// A mark, drawn to the right of the origin, and its text; one without a mark is text alone.
-#[doc(hidden)]
 pub type Item = (Vec<Shape>, String);
 
 /// The marks with their texts.
-#[doc(hidden)]
 pub struct Legend {
     /// Each with its left end.
     lines: Vec<Vec<(f64, Item)>>,

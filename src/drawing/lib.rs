@@ -22,65 +22,39 @@
 //! Floats are allowed only here and in the views, and only with operations that are bit-exact everywhere: `+ - * /`, `sqrt`,
 //! rounding. A picture is therefore identical natively and in wasm.
 
-#[doc(hidden)]
 pub mod actors;
-#[doc(hidden)]
 pub mod annotation;
-#[doc(hidden)]
 pub mod arrangement;
-#[doc(hidden)]
 pub mod callout;
-#[doc(hidden)]
 pub mod card;
-#[doc(hidden)]
 pub mod chip;
 mod crowd;
-#[doc(hidden)]
 pub mod curve;
-#[doc(hidden)]
 pub mod figure;
-#[doc(hidden)]
 pub mod frame;
 pub mod geometry;
-#[doc(hidden)]
 pub mod glyph;
-#[doc(hidden)]
 pub mod illustration;
-#[doc(hidden)]
 pub mod label;
-#[doc(hidden)]
 pub mod labels;
-#[doc(hidden)]
 pub mod lanes;
 pub mod layout;
 pub mod legend;
-#[doc(hidden)]
 pub mod links;
-#[doc(hidden)]
 pub mod marks;
 pub mod palette;
-#[doc(hidden)]
 pub mod room;
-#[doc(hidden)]
 pub mod scale;
 pub mod scene;
-#[doc(hidden)]
 pub mod selectable;
-#[doc(hidden)]
 pub mod sheet;
-#[doc(hidden)]
 pub mod side_panel;
-#[doc(hidden)]
 pub mod sides;
-#[doc(hidden)]
 pub mod still;
 pub mod svg;
-#[doc(hidden)]
 pub mod tally;
-#[doc(hidden)]
 pub mod text;
 pub mod thumbnail;
-#[doc(hidden)]
 pub mod value;
 
 #[cfg(test)]

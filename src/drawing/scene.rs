@@ -85,7 +85,6 @@ pub enum Anchor {
 
 impl Anchor {
     /// The area of this size that is aligned to a point and vertically centered on it.
-    #[doc(hidden)]
     pub fn area(self, at: Point, width: f64, height: f64) -> Area {
         let left = match self {
             Anchor::Start => at.x,
@@ -357,7 +356,6 @@ impl Shape {
     }
 
     /// The bounding box as an area.
-    #[doc(hidden)]
     pub fn area(&self) -> Area {
         let (left, top, right, bottom) = self.bounds();
         Area { left, top, width: right - left, height: bottom - top }

@@ -68,7 +68,6 @@ pub fn stage_size(rows: usize, cards: &[StatusCard]) -> (f64, f64) {
 
 impl Still {
     /// A single picture, cropped to its content. The caption may be empty.
-    #[doc(hidden)]
     pub fn cropped(view: Scene, cards: &[StatusCard], caption: &str) -> Still {
         let mut scene = without_targets(view);
         let content = content_area(&scene);
@@ -86,7 +85,6 @@ impl Still {
     }
 
     /// One of a series. It keeps its whole stage, so that nothing moves from one slide to the next.
-    #[doc(hidden)]
     pub fn in_series(view: Scene, cards: &[StatusCard]) -> Still {
         let mut scene = without_targets(view);
         add_cards(&mut scene, cards);

@@ -38,7 +38,6 @@ pub fn to_svg(scene: &Scene, palette: &Palette) -> String {
 }
 
 /// Like [`to_svg`], for a poster or a card on a page. It is smaller and has the canvas's fonts, but only browsers draw it right.
-#[doc(hidden)]
 pub fn to_browser_svg(scene: &Scene, palette: &Palette) -> String {
     write(scene, Paints::Palette(palette), Viewer::Browser)
 }
@@ -233,7 +232,6 @@ fn class(role: Role) -> &'static str {
 }
 
 /// A number with at most two decimals, written from an integer.
-#[doc(hidden)]
 pub struct Fixed(pub f64);
 
 impl std::fmt::Display for Fixed {

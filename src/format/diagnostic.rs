@@ -2,10 +2,6 @@
 
 use std::fmt;
 
-#[doc(hidden)]
-#[deprecated = "use `Location`"]
-pub type Place = Location;
-
 /// One error.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]

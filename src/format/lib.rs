@@ -1,6 +1,5 @@
 //! The syntax of scenario files. It knows no system, so a system's build script can use it.
 
-#[doc(hidden)]
 pub mod build_script;
 pub mod diagnostic;
 pub mod schema;

@@ -227,7 +227,6 @@ pub struct AimedFault {
 /// The kinds of event that set off an [`AimedFault`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-#[allow(missing_docs, reason = "the grammar describes each kind")]
 pub enum Trigger {
     Campaigned,
     Voted,
@@ -255,7 +254,6 @@ pub struct RandomFault {
 
 impl RandomFault {
     /// A fault with the default gap and chance.
-    #[doc(hidden)]
     pub fn new(fault: FaultKind, lasts: Option<Span>) -> RandomFault {
         RandomFault { fault, lasts, gap: None, chance: None, reorder_by: None }
     }
@@ -264,7 +262,6 @@ impl RandomFault {
 /// The kinds of [`RandomFault`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-#[allow(missing_docs, reason = "the grammar describes each kind")]
 pub enum FaultKind {
     Loss,
     Duplicate,
@@ -279,13 +276,11 @@ pub enum FaultKind {
 
 impl FaultKind {
     /// Whether the fault affects each message by chance.
-    #[doc(hidden)]
     pub fn has_chance(self) -> bool {
         matches!(self, FaultKind::Loss | FaultKind::Duplicate | FaultKind::Reorder)
     }
 
     /// Whether the fault cuts links.
-    #[doc(hidden)]
     pub fn is_cut(self) -> bool {
         matches!(self, FaultKind::Partition | FaultKind::Isolate)
     }
@@ -336,7 +331,6 @@ pub struct Story {
 
 impl Story {
     /// The keys of a caption in a file, besides its text, each with the field that lists its values.
-    #[doc(hidden)]
     pub const CAPTION_KEYS: [(&'static str, &'static str); 3] = [("about", "subjects"), ("claim", "claims"), ("view", "views")];
 }
 
@@ -617,7 +611,6 @@ pub struct Fix {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
-#[allow(missing_docs, reason = "the fields are those of `Plan`")]
 pub struct FixPlan {
     pub seed: Option<u64>,
     pub cluster: Option<Cluster>,
@@ -1169,7 +1162,6 @@ pub enum Action {
 
 impl Action {
     /// The actions of a list, or this action alone.
-    #[doc(hidden)]
     pub fn parts(&self) -> &[Action] {
         if let Action::All(actions) = self { actions } else { std::slice::from_ref(self) }
     }

@@ -5,7 +5,6 @@ use netsplit_base::{NodeId, Note, NoteKind, sorted};
 
 /// A judgment with its reason.
 #[derive(Clone, Debug)]
-#[doc(hidden)]
 pub struct Assessment {
     /// The name of the isolation level, or `kafka`.
     pub model: &'static str,
@@ -16,7 +15,6 @@ pub struct Assessment {
 
 /// One of the [`notes`] with its arguments. Those that the kind does not declare mean nothing.
 #[derive(Clone, Copy, Debug)]
-#[doc(hidden)]
 pub struct Statement {
     pub kind: &'static NoteKind,
     pub client: u32,
@@ -88,7 +86,6 @@ impl Assessment {
 }
 
 /// Why no consistency model and no isolation level can judge a history, if that is so.
-#[doc(hidden)]
 pub fn obstacle(history: &History) -> Option<&'static NoteKind> {
     if history.has_success() { history.is_kafka().then_some(&notes::ONLY_KAFKA) } else { Some(&notes::NO_SUCCESS) }
 }

@@ -12,7 +12,6 @@ use rustc_hash::FxHashMap;
 
 /// The judge's answer for eventual consistency.
 #[derive(Clone, Debug)]
-#[doc(hidden)]
 pub struct Convergence {
     /// [`Reason::NotReadOrWrite`] names an operation of a data type that the model does not cover.
     pub judgment: Judgment,
@@ -25,7 +24,6 @@ pub struct Convergence {
 }
 
 /// Judges a history. `marked` lists its final reads in rising order; if it is empty, each client's last call on a key counts.
-#[doc(hidden)]
 pub fn converges(history: &History, marked: &[u32], budget: Budget) -> Convergence {
     let History { operations, initial } = history;
     let unknown = |reason, lacks_read| Convergence { judgment: Judgment::Unknown(reason), reads: 0, lacks_read, invents: false };

@@ -112,7 +112,6 @@ pub struct Batch {
 
 impl Batch {
     /// A successful poll whose answer the history lacks. It may have returned any message.
-    #[doc(hidden)]
     pub const UNRECORDED: Batch = Batch { from: Some(i64::MIN), messages: Vec::new(), is_final: false };
 }
 
@@ -169,18 +168,15 @@ impl Call {
         }
     }
 
-    #[doc(hidden)]
     pub fn is_transaction(&self) -> bool {
         matches!(self, Call::Transaction(_))
     }
 
-    #[doc(hidden)]
     pub fn is_kafka(&self) -> bool {
         matches!(self, Call::Send { .. } | Call::Poll(_))
     }
 
     /// The list that a read of a register returned.
-    #[doc(hidden)]
     pub fn list_read(&self) -> Option<&[Value]> {
         match self {
             Call::Read(value) => Some(value.as_list()),
@@ -190,7 +186,6 @@ impl Call {
     }
 
     /// The values that an update of a register stores if it takes effect.
-    #[doc(hidden)]
     pub fn list_stored(&self) -> Option<&[Value]> {
         match self {
             Call::Write(value) | Call::Cas { new: value, .. } => Some(value.as_list()),
@@ -233,7 +228,6 @@ impl Operation {
     pub const OPEN: u32 = u32::MAX;
 
     /// The steps of a transaction with their keys. Any other operation is its own only step.
-    #[doc(hidden)]
     pub fn steps(&self) -> impl Iterator<Item = (u32, &Call)> + Clone {
         let (steps, single) = match &self.call {
             Call::Transaction(steps) => (&steps[..], None),
@@ -306,7 +300,6 @@ impl History {
     }
 
     /// Whether the first step is a send or a poll.
-    #[doc(hidden)]
     pub fn is_kafka(&self) -> bool {
         self.operations.iter().flat_map(Operation::steps).next().is_some_and(|(_, call)| call.is_kafka())
     }

@@ -10,7 +10,6 @@ use rustc_hash::{FxHashMap, FxHashSet};
 const MODEL: &str = "kafka";
 
 /// Judges a history of sends and polls, which must be in the order of their calls.
-#[doc(hidden)]
 pub fn kafka(history: &History) -> Assessment {
     let steps = (0..)
         .zip(&history.operations)

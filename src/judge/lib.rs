@@ -27,26 +27,19 @@ mod kafka;
 mod linear;
 mod machine;
 mod monitor;
-#[doc(hidden)]
 pub mod notes;
 mod origins;
 mod transactions;
 mod weak;
 
-#[doc(hidden)]
 pub use assessment::{Assessment, Statement, obstacle};
-#[doc(hidden)]
 pub use eventual::{Convergence, converges};
 pub use history::{Batch, Call, DataType, Fault, FaultRecord, History, Labels, Operation, Outcome, Value};
 pub use isolation::Isolation;
-#[doc(hidden)]
 pub use isolation::{by_weak_level, isolated};
 pub use judgment::{Budget, Evidence, Judgment, Model, Reason};
-#[doc(hidden)]
 pub use kafka::kafka;
-#[doc(hidden)]
 pub use linear::{Search, search_only};
-#[doc(hidden)]
 pub use monitor::Storage;
 pub use monitor::{ModelStatus, Monitor};
 
@@ -103,5 +96,3 @@ fn judge_unsorted(history: &History, model: Model, budget: Budget) -> Judgment {
     }
     judgment
 }
-
-netsplit_base::aliases! { use Standing = crate::ModelStatus; }

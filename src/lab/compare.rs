@@ -91,8 +91,8 @@ impl Playback {
         let there = self.run.session.follows();
         let at_us = self.run.session.followed_us();
         let (event, latest) = self.on_other(|lab| {
-            let latest = lab.recent(Level::Story, 1).pop();
-            (lab.session().cursor().position, latest)
+            let latest = lab.run().recent(Level::Story, 1).pop();
+            (lab.run().session().cursor().position, latest)
         })?;
         Some(ComparedRow { branch: branch.0, name: self.run.name_of(branch), there, at_us, event, latest })
     }

@@ -196,7 +196,6 @@ impl Playback {
     }
 
     /// Reads the run into the diagram up to this event, or to its end.
-    #[doc(hidden)]
     pub fn read_space_time_through(&mut self, event: u32) {
         let mut read_before = None;
         loop {
@@ -245,7 +244,6 @@ impl Stage<'_> {
     }
 
     /// A diagram, built from scratch, of all played events that are still in memory.
-    #[doc(hidden)]
     pub fn space_time_scene(&self, options: &DiagramOptions) -> Scene {
         let mut live = LiveDiagram::new(self.run.row_context());
         live.run.read(&self.run.session, self.run.session.cursor().branch, u32::MAX);

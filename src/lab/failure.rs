@@ -1,28 +1,12 @@
-//! Turns the failures from searching and shrinking into rows and branches.
+//! Turns a shrunk failure into a row and a branch.
 
 use crate::playback::Playback;
 use crate::run::{OpenRun, Spent};
-use netsplit_search::{Failure, Shrinker};
 use netsplit_sim::plan::Intervention;
-use netsplit_timeline::random_search::Tried;
+use netsplit_timeline::shrink::{Failure, Shrinker};
 use netsplit_timeline::{BranchName, Error, Graft};
 use netsplit_words as words;
 use serde::Serialize;
-
-/// The progress of a random search.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Searched"))]
-pub struct SearchRow {
-    /// The number of finished trials.
-    pub runs: u64,
-    /// The number of events executed in all trials.
-    pub events: u64,
-    /// The faults that were injected.
-    #[cfg_attr(feature = "ts", ts(inline))]
-    pub tried: Tried,
-    /// The violation, once one is found.
-    pub found: Option<FailureRow>,
-}
 
 /// A property violation and its place in the session.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -64,19 +48,15 @@ pub struct Arriving {
 }
 
 impl Playback {
-    /// Starts a branch for a failure that a search found.
-    pub fn found(&mut self, failure: Failure) -> Result<Arriving, Error> {
-        let (property, at_us) = (failure.property, failure.at_us);
-        self.begin_branch(failure, BranchName::Found { property, at_us })
+    /// Starts shrinking the violation of a property on the current branch; `None` if it is not violated there.
+    pub fn shortest(&mut self, property: &str) -> Option<Shrinker> {
+        self.halt();
+        self.run.session.shortest(property)
     }
 
     /// Starts a branch for a shrunk failure.
     pub fn shortened(&mut self, failure: Failure) -> Result<Arriving, Error> {
-        let (property, at_us) = (failure.property, failure.at_us);
-        self.begin_branch(failure, BranchName::Shortest { property, at_us })
-    }
-
-    fn begin_branch(&mut self, failure: Failure, name: BranchName) -> Result<Arriving, Error> {
+        let name = BranchName::Shortest { property: failure.property, at_us: failure.at_us };
         let graft = self.graft_unless_current(&failure.script, failure.at_us, name)?;
         Ok(Arriving { failure, graft })
     }

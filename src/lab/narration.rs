@@ -63,7 +63,6 @@ pub fn outcome(lang: Lang, run: &dyn Run) -> String {
 }
 
 /// The answers that no single event gives: where requests went, and what the servers store in the end.
-#[doc(hidden)]
 pub fn details(lang: Lang, run: &dyn Run) -> Vec<String> {
     let mut lines = systems::summary(run, lang).map(|own| own.details).unwrap_or_default();
     lines.extend(last_values(lang, run));
@@ -135,7 +134,7 @@ pub fn conclusion(lang: Lang, scenario: &Compiled, session: Session, end_us: u64
         Some(ending) => (ending.measured, ending.takeaway),
         // The fix of a search has no run that shows it.
         None if lesson.search.is_some() && lesson.is_fix => (String::new(), takeaway.to_owned()),
-        None if lesson.challenge.is_some() && playback.goal_reached() => (String::new(), takeaway.to_owned()),
+        None if lesson.challenge.is_some() && playback.run().goal_reached() => (String::new(), takeaway.to_owned()),
         None => Default::default(),
     };
     let takeaway = if earned.is_empty() { words::format(lang, "narration.not-shown", &[("takeaway", takeaway)]) } else { earned };

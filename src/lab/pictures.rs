@@ -85,8 +85,8 @@ impl<'a> Still<'a> {
             Kind::Teaser => return teaser(self.scenario, lang, size),
         };
         // The picture's chips are rows of the lab.
-        self.playback.set_lang(lang);
-        let scene = self.playback.whole_scene(&self.scenario.lesson.view, &ViewOptions { lang, ..options })?;
+        self.playback.run_mut().set_lang(lang);
+        let scene = self.playback.stage().whole_scene(&self.scenario.lesson.view, &ViewOptions { lang, ..options })?;
         let is_pair = self.scenario.plan.second.is_some();
         Some(if kind == Kind::Thumbnail { thumbnail(scene, is_pair, width, height) } else { scene })
     }

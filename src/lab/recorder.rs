@@ -26,7 +26,7 @@ enum Stage {
 impl Recorder {
     /// A recorder for all events before the cursor.
     pub fn new(playback: &Playback) -> Recorder {
-        let context = playback.row_context();
+        let context = playback.run().row_context();
         let nodes = context.names.cluster.nodes() as u16;
         let name = |node| words::node_name(context.lang, NodeId(node), context.names.nodes).replace(' ', "-");
         let names: Vec<String> = (0..nodes).map(name).collect();
@@ -41,12 +41,12 @@ impl Recorder {
             match &mut self.stage {
                 Stage::Done(_) => return true,
                 Stage::Reading { draft, texts, names, from, to } => {
-                    let rows = playback.events(*from..(*from + SLICE).min(*to));
+                    let rows = playback.run_mut().events(*from..(*from + SLICE).min(*to));
                     *from += rows.len() as u64;
-                    for row in rows.iter().filter(|row| row.id.which() == playback.focus()) {
+                    for row in rows.iter().filter(|row| row.id.which() == playback.run().focus()) {
                         let Some(host) = row.node.and_then(|node| names.get(node.index())) else { continue };
                         let message = texts.make(&row.text);
-                        if let Some((other, n)) = playback.session().event(row.n).and_then(|event| at_node(event.cause)) {
+                        if let Some((other, n)) = playback.run().session().event(row.n).and_then(|event| at_node(event.cause)) {
                             draft.clock(&names[other.index()], n);
                         }
                         draft.begin(host);

@@ -20,7 +20,6 @@ pub(super) fn field_name(key: &str) -> &str {
 }
 
 /// The requests and errors of a client that stands for many users. Its own operations only steer the run.
-#[doc(hidden)] // Public only for the command line.
 pub fn traffic(run: &dyn Run, client: NodeId) -> Option<[u64; 2]> {
     run.info().fields.iter().find(|(key, _)| field_name(key) == "errors")?;
     let fields = run.node(client)?.fields;

@@ -12,7 +12,6 @@
 mod macros;
 pub mod mutants;
 
-#[doc(hidden)]
 pub use macros::kind_number;
 
 use netsplit_base::{Encode, Encoder, LocalTime, NodeId, Note, OpId, WriteId};

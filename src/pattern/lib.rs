@@ -19,7 +19,6 @@ mod compile;
 mod complexity;
 mod decision;
 mod elements;
-#[doc(hidden)]
 pub mod envelopes;
 mod field_set;
 mod hints;
@@ -32,7 +31,6 @@ mod paths;
 mod read;
 mod refusal;
 mod remark;
-#[doc(hidden)]
 pub mod sentences;
 mod strings;
 mod texts;
@@ -43,7 +41,6 @@ pub use decision::{Decision, Reason};
 pub use json::Json;
 pub use refusal::{Cause, Place, Refusal};
 pub(crate) use remark::Remark;
-#[doc(hidden)]
 pub use texts::TEXTS;
 
 use field_set::FieldSet;
@@ -53,7 +50,6 @@ use paths::Paths;
 use value_test::{AnyOf, Test};
 
 /// The texts as a row of the linked table.
-#[doc(hidden)]
 pub static ENGLISH: Texts = Texts(TEXTS);
 
 /// The most bytes of a JSON text, be it an event or a pattern.

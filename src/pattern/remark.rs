@@ -2,7 +2,6 @@
 
 /// A key of the catalog, without its prefix `pattern.`, and the values of its placeholders.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct Remark {
     pub(crate) key: &'static str,
     pub(crate) args: Vec<(&'static str, String)>,

@@ -1,7 +1,6 @@
 //! The English texts of refusals and decisions. They are part of the catalog in `words`, and here because `Display` needs them.
 
 /// `pattern.refused.<code>` is the message of a [`Cause`](super::Cause).
-#[doc(hidden)]
 pub static TEXTS: &[(&str, &str)] = &[
     ("pattern.at-field", "Field {field}: {cause}"),
     ("pattern.at-text", "Line {line}, column {column}: {cause}"),

@@ -6,21 +6,13 @@ use netsplit_toolkit::Entry;
 /// Declares the lists of systems from their ids, features and crates.
 macro_rules! register {
     ($($system:ident if $feature:literal = $krate:ident,)+) => {
-        $(#[cfg(feature = $feature)] #[doc(inline)] pub use $krate as $system;)+
+        $(#[cfg(feature = $feature)] use $krate as $system;)+
 
         /// All systems, in catalog order.
         pub static SYSTEMS: &[&Entry] = &[$(#[cfg(feature = $feature)] &$system::ENTRY),+];
 
         /// The id of each system and the text of its `template.toml`, which may be empty.
-        #[doc(hidden)]
         pub static TEMPLATES: &[(&str, &str)] = &[$(#[cfg(feature = $feature)] ($feature, $system::rows::TEMPLATE)),+];
-
-        /// Released paths.
-        #[doc(hidden)]
-        pub mod packages {
-            pub use netsplit_toolkit::{given::Question, registry::Package};
-            $(#[cfg(feature = $feature)] pub use $krate::rows::PACKAGE as $system;)+
-        }
 
         netsplit_base::link![
             $(
@@ -33,7 +25,6 @@ macro_rules! register {
             #[cfg(feature = "raft")] raft::given::QUESTION,
             #[cfg(feature = "raft")] raft::given::ENGLISH,
             #[cfg(feature = "bus")] netsplit_pattern::ENGLISH,
-            #[cfg(all(feature = "lock", feature = "rpc"))] READERS,
         ];
     };
 }
@@ -53,13 +44,6 @@ register! {
     bus if "bus" = netsplit_bus,
     own if "own" = netsplit_own,
 }
-
-#[cfg(all(feature = "lock", feature = "rpc"))]
-static READERS: netsplit_contract::released::Readers = netsplit_contract::released::Readers {
-    leases: lock::leases::leases_of,
-    requests: rpc::requests::requests_of,
-    load: rpc::requests::load_of,
-};
 
 #[test]
 fn the_toolkit_has_the_id_of_every_system() {

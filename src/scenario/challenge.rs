@@ -23,21 +23,15 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Challenge {
     /// The allowed actions, by their names in scenario files.
-    #[doc(hidden)]
     pub may: Vec<String>,
     /// The actions that are allowed a single time.
-    #[doc(hidden)]
     pub once: Vec<String>,
-    #[doc(hidden)]
     pub actions_max: Option<u32>,
     /// The greatest number of switches that may leave the plan's position.
-    #[doc(hidden)]
     pub changes_max: Option<u32>,
-    #[doc(hidden)]
     pub hints: Vec<String>,
     pub(super) solution: Option<Solution>,
     #[serde(default)]
-    #[doc(hidden)]
     pub parts: Vec<Part>,
 }
 
@@ -123,7 +117,6 @@ impl Compiled {
     }
 
     /// Judges a session that has this scenario's [steps](Compiled::steps_of). `None` if the scenario is not a challenge.
-    #[doc(hidden)]
     pub fn attempt(&self, session: &mut Session, last_replay: &mut LastReplay) -> Option<Attempt> {
         self.lesson.challenge.as_ref()?;
         let end = session.step_ends().pop().flatten();
@@ -132,7 +125,6 @@ impl Compiled {
     }
 
     /// How the attempt on the session's branch ended, wherever the cursor is; `None` if it has not been played that far.
-    #[doc(hidden)]
     pub fn decided_attempt(&self, session: &mut Session, last_replay: &mut LastReplay) -> Option<Attempt> {
         let end = session.findings().end(session.step_count())?;
         let taken = session.player_at(end.point)?.next_intervention();
@@ -140,7 +132,6 @@ impl Compiled {
     }
 
     /// Judges each part of the goal in a run of `plan`.
-    #[doc(hidden)]
     pub fn part_marks(&self, plan: &Plan, reading: &Reading<'_>) -> Vec<PartMark> {
         let is_chosen = |(option, switch): (&Option<usize>, &Switch)| option.is_none() || *option == switch.chosen(plan);
         let mark = |Part { written, positions }: &Part| PartMark {

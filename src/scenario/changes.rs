@@ -214,7 +214,6 @@ impl Compiled {
 
     /// The lesson's steps for a run of `plan`, with a time limit where one is needed. Only the scenario's own plan is known to
     /// reach every step. Any other could wait forever, so its waits are limited to the scenario's duration. So are a challenge's.
-    #[doc(hidden)]
     pub fn steps_of(&self, plan: &Plan) -> Steps {
         let is_own = Plan { interventions: self.plan.interventions.clone(), ..plan.clone() } == self.plan;
         let has_limit = !is_own || self.lesson.challenge.is_some();

@@ -187,7 +187,6 @@ impl Lesson {
     }
 
     /// The action of a step with index `n`, in the current state.
-    #[doc(hidden)]
     pub fn nth_action(&self, step: usize, n: usize, run: &dyn Run) -> Option<Result<Action, Diagnostic>> {
         let action = self.steps.get(step)?.action.as_ref()?.parts().get(n)?;
         Some(super::written_action::resolve(action, run))
@@ -209,7 +208,6 @@ impl Lesson {
     }
 
     /// The first property whose violation the goal or the last step asks for.
-    #[doc(hidden)]
     pub fn violates(&self) -> Option<&str> {
         let conditions = [&self.goal].into_iter().chain(self.steps.last().map(|step| &step.until));
         conditions.flat_map(|condition| super::verify::violations(condition, true)).map(|name| RunSide::split(name).1).next()
@@ -217,7 +215,6 @@ impl Lesson {
 
     /// The properties whose violation is beside the point of a built-in lesson: the lesson expects it, and it comes from rules
     /// that stay broken in the second run.
-    #[doc(hidden)]
     pub fn incidental(&self) -> Vec<&'static str> {
         let keeps_rules = |written: &&schema::Scenario| written.fix.as_ref().is_some_and(|fix| fix.plan.mutants.is_none());
         let Some((written, info)) = library::find(&self.id).filter(keeps_rules).zip(systems::info(&self.system)) else {
@@ -251,14 +248,12 @@ impl Lesson {
 }
 
 /// The node with this name, or the first that now has this role, as an action chooses it.
-#[doc(hidden)]
 pub fn node_named(name: &str, run: &dyn Run) -> Option<NodeId> {
     let by_role = || roles(&run.nodes()).into_iter().find(|(role, _)| role.eq_ignore_ascii_case(name)).map(|(_, node)| node);
     run.naming().node(name).or_else(by_role)
 }
 
 /// The roles of running nodes: servers first, latest epoch first.
-#[doc(hidden)]
 pub fn roles(nodes: &[NodeView]) -> Vec<(&'static str, NodeId)> {
     let mut running: Vec<&NodeView> = nodes.iter().filter(|node| node.status == NodeStatus::Running).collect();
     sort_few(&mut running, |a, b| (a.client, std::cmp::Reverse(a.epoch), a.id) < (b.client, std::cmp::Reverse(b.epoch), b.id));

@@ -18,46 +18,33 @@
 // The unit tests need crates that are only built natively.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
-#[doc(hidden)]
 pub mod challenge;
-#[doc(hidden)]
 pub mod changes;
 pub mod compile;
-#[doc(hidden)]
 pub mod course;
-#[doc(hidden)] // Public only for tests with programs in Rust.
 pub mod exercise;
 pub mod file;
-#[doc(hidden)]
-#[doc(hidden)]
 pub mod film;
 mod fix;
 pub mod free_play;
-#[doc(hidden)]
 pub mod interview;
 pub mod lesson;
 pub mod library;
-#[doc(hidden)]
 pub mod measure;
 mod names;
-#[doc(hidden)]
 pub mod overrides;
 pub mod predicate;
 mod prediction;
 mod recorded;
 mod refusal;
 mod search;
-#[doc(hidden)]
 pub mod story;
-#[doc(hidden)] // Public only for the test that tries other seeds.
 pub mod suggestion;
 mod switch;
 pub mod verify;
-#[doc(hidden)]
 pub mod walkthrough;
 mod what_if;
 pub mod write;
-#[doc(hidden)]
 pub mod written_action;
 
 pub use challenge::Challenge;

@@ -32,17 +32,8 @@ pub(super) fn decoded(blob: &[u8]) -> Vec<Scenario> {
     postcard::from_bytes(blob).unwrap_or_default()
 }
 
-/// Renamed scenarios: the released id, which links and URLs still use, and the current id.
-const RENAMED: &[(&str, &str)] = &[];
-
-/// The present id of a scenario.
-fn present<'a>(id: &'a str, renamed: &[(&str, &'a str)]) -> &'a str {
-    renamed.iter().find(|(released, _)| *released == id).map_or(id, |(_, present)| present)
-}
-
-/// The scenario with this id, e.g. `raft/leader-crash`, or that was released with it.
+/// The scenario with this id, e.g. `raft/leader-crash`.
 pub fn find(id: &str) -> Option<&'static Scenario> {
-    let id = present(id, RENAMED);
     all().iter().chain(playgrounds()).find(|scenario| scenario.id == id)
 }
 
@@ -68,9 +59,6 @@ pub fn empty_cluster(system: &str) -> Option<Plan> {
     let cluster = Cluster { clients: plan.cluster.clients.max(2), ..plan.cluster };
     Some(Plan { cluster, mutants: Vec::new(), workload: Workload::default(), faults: Vec::new(), ..plan })
 }
-
-/// Does nothing, for crates that still call it.
-pub fn prepare() {}
 
 /// The scenario that demonstrates this mutant, preferably one with no other broken rule.
 pub fn of_mutant(system: &str, mutant: &str) -> Option<&'static Scenario> {
@@ -188,7 +176,6 @@ fn violated_properties(scenario: &Scenario) -> Vec<&'static str> {
 const FAULTS: [&str; 6] = ["crash", "pause", "cut", "messages", "clock", "disk"];
 
 /// The kinds of faults in a scenario's plan, steps and tests.
-#[doc(hidden)]
 pub fn faults(scenario: &Scenario) -> Vec<&'static str> {
     let plan = &scenario.plan;
     let steps = scenario.steps.iter().filter_map(|step| step.action.as_ref()).flat_map(Action::parts);
@@ -238,17 +225,5 @@ fn fault_of(action: &Action) -> Option<&'static str> {
         Action::Disk { .. } => Some("disk"),
         Action::Traitor { .. } | Action::TwoFaces { .. } | Action::WriteByHand(_) | Action::Tell { .. } => None,
         Action::Request { .. } | Action::Choose(_) | Action::All(_) | Action::System { .. } => None,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_renamed_scenario_answers_to_both_ids() {
-        let renamed = [("raft/first", "raft/leader-crash")];
-        assert_eq!(present("raft/first", &renamed), "raft/leader-crash");
-        assert_eq!(present("raft/leader-crash", &renamed), "raft/leader-crash");
     }
 }

@@ -95,7 +95,6 @@ pub(super) fn field(name: &str, info: &SystemInfo) -> Known {
 }
 
 /// Checks the field of a condition, which may also name a stored key.
-#[doc(hidden)]
 pub fn tested_field(name: &str, info: &SystemInfo) -> Known {
     let Some(key) = stored::key_in(name) else { return field(name, info) };
     if keys::seat(key).is_some() {

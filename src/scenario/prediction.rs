@@ -6,7 +6,6 @@ use netsplit_base::random::{Purpose, Sequence};
 
 impl Lesson {
     /// The number of steps that are over when the prediction is asked.
-    #[doc(hidden)]
     pub fn asks_after(&self) -> usize {
         let step = self.story.written.prediction_step.unwrap_or(1) as usize;
         // Another position of the switches may have fewer steps.
@@ -14,7 +13,6 @@ impl Lesson {
     }
 
     /// The indexes of the answers as they are shown. The order depends only on the question, so a class can vote by position.
-    #[doc(hidden)]
     pub fn answer_order(&self) -> Vec<usize> {
         let Some(prediction) = &self.prediction else { return Vec::new() };
         let mut order: Vec<usize> = (0..prediction.answers.len()).collect();

@@ -22,7 +22,6 @@ pub(super) enum Searched {
 
 impl Lesson {
     /// The goal as a search takes it. A goal that is only a violation names its property.
-    #[doc(hidden)]
     pub fn search_goal(&self) -> Goal {
         match &self.goal {
             Predicate::Verdict { property, status } if status == "violated" => Goal::Violation(property.clone()),

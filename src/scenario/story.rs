@@ -19,16 +19,13 @@ use serde::{Deserialize, Serialize};
 /// A lesson's texts that depend on how the run went.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Story {
-    #[doc(hidden)]
     pub written: schema::Story,
     /// One for each written result.
     pub(super) positions: Vec<Position>,
     /// The index of the result whose steps have replaced the lesson's.
-    #[doc(hidden)]
     pub position: Option<usize>,
     /// Whether the lesson was made of a played run. Its id says so too, but the page removes the id of a user's file.
     #[serde(default)]
-    #[doc(hidden)]
     pub is_made: bool,
 }
 
@@ -52,7 +49,6 @@ pub enum Explanation {
 impl Lesson {
     /// Whether the explanation has a condition. A built-in scenario without `happened_if` has its expectations as one, and a made
     /// lesson needs the author's run.
-    #[doc(hidden)]
     pub fn has_condition(&self) -> bool {
         !self.story.written.happened_if.is_empty() || self.story.is_made || library::find(&self.id).is_some()
     }
@@ -60,7 +56,6 @@ impl Lesson {
 
 impl Compiled {
     /// The text that is true of the session's completed lesson, if there is one.
-    #[doc(hidden)]
     pub fn explanation(&self, session: &mut Session) -> Option<Explanation> {
         let end = session.completed_at().filter(|_| session.findings().ends().all(|(_, end)| end.met))?;
         if !self.keeps_opening(session) {
@@ -85,14 +80,12 @@ impl Compiled {
     }
 
     /// Whether the lab has written the scenario from a played run or a finding, so that it describes that run as it was.
-    #[doc(hidden)]
     pub fn is_recorded(&self) -> bool {
         let has_own_id = [verify::FINDING_PREFIX, verify::PLAYED_PREFIX].iter().any(|prefix| self.lesson.id.starts_with(prefix));
         has_own_id || self.lesson.story.is_made || !self.plan.interventions.is_empty()
     }
 
     /// Whether the reader has left the run up to the lesson's start as it is. A search may act at any time.
-    #[doc(hidden)]
     pub fn keeps_opening(&self, session: &Session) -> bool {
         let is_early = |done: &&Intervention| done.at.at_us < self.lesson.start_us;
         let script = session.script_on(session.cursor().branch);
@@ -100,13 +93,11 @@ impl Compiled {
     }
 
     /// Whether the session has so far gone exactly like the run that `verify` checks.
-    #[doc(hidden)]
     pub fn is_verified_run(&self, session: &Session) -> bool {
         session.is_scripted() && self.keeps_opening(session) && is_same_plan(&self.plan, &session.plan())
     }
 
     /// Whether `verify` checks a text for this very plan.
-    #[doc(hidden)]
     pub fn has_text_for(&self, plan: &Plan) -> bool {
         let position = self.lesson.story.position.and_then(|_| self.chosen(plan)).unwrap_or_default();
         is_same_plan(&self.plan_at(&position), plan)
@@ -135,13 +126,11 @@ impl Compiled {
     }
 
     /// A session of a plan in which this many steps have been performed.
-    #[doc(hidden)]
     pub fn performed(&self, plan: &Plan, steps: usize) -> Result<Session, OpenError> {
         self.performed_within(plan, steps, u64::MAX)
     }
 
     /// Like [`performed`](Compiled::performed), but it gives up after this many events.
-    #[doc(hidden)]
     pub fn performed_within(&self, plan: &Plan, steps: usize, events: u64) -> Result<Session, OpenError> {
         let mut session = Session::open(Plan { interventions: Vec::new(), ..plan.clone() }, Default::default(), systems::open)?;
         session.set_steps(self.steps_of(plan));

@@ -11,15 +11,12 @@ use serde::{Deserialize, Serialize};
 /// A choice that the page offers beside the stage.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Switch {
-    #[doc(hidden)]
     pub label: String,
-    #[doc(hidden)]
     pub options: Vec<SwitchOption>,
 }
 
 /// One position of a switch. All options of a switch list the same settings and rules.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[doc(hidden)]
 pub struct SwitchOption {
     pub label: String,
     /// Settings by name; `None` is the default.
@@ -38,7 +35,6 @@ impl Switch {
     }
 
     /// The index of the option that a plan has; `None` if it has other values.
-    #[doc(hidden)]
     pub fn chosen(&self, plan: &Plan) -> Option<usize> {
         self.options.iter().position(|option| option.is_chosen(plan))
     }
@@ -57,7 +53,6 @@ impl Compiled {
     }
 
     /// A plan with one switch moved. Results are written for the lesson's plan, so a fix's other changes are taken back.
-    #[doc(hidden)]
     pub fn switched(&self, mut plan: Plan, switch: usize, option: usize) -> Option<Plan> {
         let is_fix = self.lesson.fix.as_ref().is_some_and(|fix| is_same_plan(&fix.scenario.plan, &plan));
         if is_fix && !self.lesson.story.positions.is_empty() {

@@ -40,7 +40,6 @@ impl Lesson {
     }
 
     /// The view of the stop with this index.
-    #[doc(hidden)]
     pub fn view_at(&self, stop: usize) -> &str {
         self.story.written.views.get(stop).filter(|view| !view.is_empty()).unwrap_or(&self.view)
     }
@@ -48,7 +47,6 @@ impl Lesson {
 
 impl Compiled {
     /// Plays the walkthrough. The route has no stops if the plan cannot be opened.
-    #[doc(hidden)]
     pub fn route(&self) -> Route {
         let Ok(mut session) = self.performed_within(&self.plan, usize::MAX, EVENTS_MAX) else { return Route::default() };
         let findings = session.findings();
@@ -61,7 +59,6 @@ impl Compiled {
     }
 
     /// Whether a session has this scenario's plan, apart from the reader's actions.
-    #[doc(hidden)]
     pub fn has_plan_of(&self, session: &Session) -> bool {
         is_same_plan(&self.plan, &session.plan())
     }

@@ -28,7 +28,6 @@ pub struct Finding {
 
 impl Finding {
     /// A finding that ends at a player's position, without a violated property.
-    #[doc(hidden)]
     pub fn at(plan: Plan, first: u64, player: &Player) -> Finding {
         let (position, moment) = (player.position(), player.moment());
         Finding { plan, property: None, position, moment, first, steps: Vec::new(), is_minimal: false }

@@ -14,9 +14,6 @@
 //! | `systematic` | A run as a `Model`. Its choices are `Run::next_items`; symmetry is in `base::renaming`. `gaps` names what a plan can do beyond them |
 //! | `guided` | The runs of one seed. `assumptions` keeps faults within the property's `Tolerance` |
 //! | `minimize` | Shrinks a guided finding, which `view::sentences::finding` tells |
-//!
-//! [`random`], [`shrink`] and `sim::choices` are deprecated, and the explorer does not use them. They keep their released results for
-//! `Lab.searchFailure` and `Lab.shortest`.
 
 // The unit tests need crates that are only built natively.
 #![cfg(not(all(test, target_arch = "wasm32")))]
@@ -38,15 +35,10 @@ mod work;
 pub use explorer::{Explorer, Progress};
 pub use finding::Finding;
 pub use goal::Goal;
-#[doc(hidden)]
 pub use guided::{COMMIT, ELECTION, EventSignature, Tactic, WRITE, heals_all, random_faults, sign_of};
-#[doc(hidden)]
 pub use minimize::generated;
-pub use netsplit_timeline::{random_search as random, shrink};
 pub use query::{Method, Query, Seeds, first_plan};
-pub use random::{Failure, Limits, Outcome, RandomSearch};
 pub use searcher::{Report, Searcher, Task};
-pub use shrink::Shrinker;
 pub use systematic::{Bounds, Gap};
 pub use work::{Coordinator, End, Worker, on_threads};
 

@@ -32,7 +32,6 @@ pub enum End {
 
 impl End {
     /// Whether a search with this end, or without one, leaves its question open.
-    #[doc(hidden)]
     pub fn is_undecided(end: Option<End>, gaps: &[crate::Gap]) -> bool {
         match end {
             None | Some(End::Memory) => true,

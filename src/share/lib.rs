@@ -7,7 +7,6 @@
 
 pub mod link;
 pub mod link_text;
-mod released;
 pub mod saved;
 
 pub use link::{Link, LinkError, Marks};

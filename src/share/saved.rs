@@ -30,9 +30,7 @@ const FIRST_RELEASE: [(&str, u32); 4] = [("raft", 1), ("clock", 2), ("lock", 2),
 const LATER_KEYS: [&str; 5] = ["nodes", "pairs", "second", "design", "exact_keys"];
 
 /// Whether a plan is that of a lesson of the first release. It is a value, so that a small module can leave those plans out.
-#[doc(hidden)]
 pub type FirstLessons = fn(&Plan) -> bool;
-#[doc(hidden)]
 pub const FIRST_LESSONS: FirstLessons = crate::link::old::is_released_lesson;
 
 /// A plan with the version of its system's behavior.
@@ -82,12 +80,10 @@ impl SavedRun {
         SavedRun::from_value(&serde_json::from_str(json).map_err(DecodeError::custom)?)
     }
 
-    #[doc(hidden)]
     pub fn from_value(from: &Value) -> Result<SavedRun, DecodeError> {
         SavedRun::from_value_by(from, Some(FIRST_LESSONS))
     }
 
-    #[doc(hidden)]
     pub fn from_value_by(from: &Value, first_lessons: Option<FirstLessons>) -> Result<SavedRun, DecodeError> {
         let mut run = SavedRun::as_written(from)?;
         if from.get("behaviour").is_some() {

@@ -152,13 +152,11 @@ fn system_action<S: Serializer>(verb: &str, node: &NodeId, args: &[u64], text: &
 
 impl Action {
     /// The action that drops all messages that are on a link at its moment. It leaves no fault behind.
-    #[doc(hidden)]
     pub fn drop_all(from: NodeId, to: NodeId) -> Action {
         Action::Message { message: EventId::new(Place::of_link(PlaceKind::Link, from, to), ALL_MESSAGES), act: MessageAct::Drop }
     }
 
     /// The link of an action that [drops all its messages](Action::drop_all).
-    #[doc(hidden)]
     pub fn emptied_link(&self) -> Option<(NodeId, NodeId)> {
         let Action::Message { message, .. } = self else { return None };
         let place = message.in_run(RunSide::First).place();
@@ -166,7 +164,6 @@ impl Action {
     }
 
     /// The node that must have started before the action can happen. A system may hand its own action to another node.
-    #[doc(hidden)]
     pub fn needs_start_of(&self) -> Option<NodeId> {
         match self {
             Action::Crash(node) | Action::Pause(node) | Action::Resume(node) => Some(*node),
@@ -179,7 +176,6 @@ impl Action {
     }
 
     /// The traitor whose draft the action sends, if it sends one.
-    #[doc(hidden)]
     pub fn teller(&self) -> Option<NodeId> {
         if let Action::Traitor { node, act: TraitorAct::Tell(_) } = self { Some(*node) } else { None }
     }
@@ -397,13 +393,11 @@ impl Refusal {
     }
 
     /// The reason with this [number](Refusal::number).
-    #[doc(hidden)]
     pub fn from_number(number: u8) -> Option<Refusal> {
         SKIP_REASONS.get(usize::from(number).checked_sub(1)?).copied().map(Refusal::NothingToDo)
     }
 
     /// Whether a node objects to one of its system's own actions. Only such keys start with a system's name and a dot.
-    #[doc(hidden)]
     pub fn is_objection(&self) -> bool {
         matches!(self, Refusal::NothingToDo(why) if why.contains('.'))
     }

@@ -79,7 +79,6 @@ pub const KINDS: [ActionKind; Action::KEYS.len()] = [
 
 impl Action {
     /// Its name in scenario files, or the verb of a system's own action.
-    #[doc(hidden)]
     pub fn name(&self) -> &str {
         match self {
             Action::Crash(_) => "crash",
@@ -120,7 +119,6 @@ impl Action {
     }
 
     /// The node that it targets, if it targets a single node.
-    #[doc(hidden)]
     pub fn node(&self) -> Option<NodeId> {
         match *self {
             Action::Crash(node) | Action::Restart { node, .. } | Action::Pause(node) | Action::Resume(node) => Some(node),
@@ -133,7 +131,6 @@ impl Action {
     }
 
     /// `None` for an action that leaves no state behind for a later one to change.
-    #[doc(hidden)]
     pub fn subject(&self) -> Option<Subject<'_>> {
         Some(match *self {
             Action::Crash(node) | Action::Restart { node, .. } => Subject::Process(node),
@@ -153,7 +150,6 @@ impl Action {
     }
 
     /// `None` if it is no lasting fault, or if the action alone does not tell the healthy state.
-    #[doc(hidden)]
     pub fn repair(&self) -> Option<Repair<'_>> {
         Some(match *self {
             // These are repairs themselves.

@@ -64,7 +64,6 @@ impl Clock {
     }
 
     /// The true time from which it has had its rate.
-    #[doc(hidden)]
     pub fn since_us(&self) -> u64 {
         self.since_us
     }

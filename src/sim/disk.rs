@@ -100,25 +100,21 @@ impl<R: Clone + Encode> Disk<R> {
     }
 
     /// A bound on the time that a write takes if it starts now, microseconds.
-    #[doc(hidden)]
     pub fn longest_write_us(&self, now_us: u64) -> u64 {
         self.pending.back().map_or(0, |last| last.due_us.saturating_sub(now_us)).max(self.settings.fsync_us_max)
     }
 
     /// Whether new writes fail.
-    #[doc(hidden)]
     pub fn is_full(&self) -> bool {
         self.full
     }
 
     /// Its latency and its behavior in a crash.
-    #[doc(hidden)]
     pub fn settings(&self) -> DiskSettings {
         self.settings
     }
 
     /// The slots on disk, oldest first.
-    #[doc(hidden)]
     pub fn slots(&self) -> &Chunked<Slot<R>> {
         &self.records
     }

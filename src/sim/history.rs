@@ -110,7 +110,6 @@ impl<Q: Clone, A: Clone> History<Q, A> {
     }
 
     /// The operation of a client that returned last, then its oldest open one.
-    #[doc(hidden)]
     pub fn latest(&self, client: NodeId) -> impl Iterator<Item = &Operation<Q, A>> {
         let entry = self.clients.get(client.0.wrapping_sub(self.first_client) as usize);
         let places = entry.map(|entry| [entry.returned, entry.open.iter().map(|(_, place)| *place).min()]);
@@ -123,7 +122,6 @@ impl<Q: Clone, A: Clone> History<Q, A> {
     }
 
     /// An operation that was invoked before this time. The search goes back from there.
-    #[doc(hidden)]
     pub fn find_before(&self, op: OpId, at_us: u64) -> Option<&Operation<Q, A>> {
         let earlier = (0..self.invoked_before(at_us)).rev().map(|place| &self.operations[place]);
         let mut own = earlier.filter(|operation| operation.op.client == op.client);
@@ -131,13 +129,11 @@ impl<Q: Clone, A: Clone> History<Q, A> {
     }
 
     /// The operations invoked at exactly this time.
-    #[doc(hidden)]
     pub fn invoked_at(&self, at_us: u64) -> impl Iterator<Item = &Operation<Q, A>> {
         self.operations.iter_from(self.invoked_before(at_us)).take_while(move |operation| operation.invoked.0 == at_us)
     }
 
     /// The number of operations invoked before this time.
-    #[doc(hidden)]
     pub fn invoked_before(&self, at_us: u64) -> usize {
         let (mut low, mut high) = (0, self.operations.len());
         while low < high {
@@ -148,7 +144,6 @@ impl<Q: Clone, A: Clone> History<Q, A> {
     }
 
     /// The places of the operations that have returned, in the order in which they did.
-    #[doc(hidden)]
     pub fn returns(&self) -> &Chunked<u32, 256> {
         &self.returns
     }

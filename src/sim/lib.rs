@@ -7,27 +7,19 @@
 // The unit tests need crates that are only built natively.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
-#[doc(hidden)]
 pub mod action;
-#[doc(hidden)]
 pub mod action_facts;
-pub mod choices;
 pub mod clock;
 pub mod disk;
-#[doc(hidden)]
 pub mod fault;
 pub mod fault_counts;
 pub mod history;
 pub mod kernel;
 pub mod links;
 pub mod naming;
-pub mod nemesis;
 pub mod pair;
-#[doc(hidden)]
 pub mod panics;
 pub mod plan;
-mod released;
-#[doc(hidden)]
 pub mod repartition;
 pub mod resize;
 pub mod trace;
@@ -35,9 +27,3 @@ pub mod traitor;
 pub mod world;
 
 pub use world::{Deployment, World};
-
-netsplit_base::aliases! {
-    mod fired = crate::fault_counts { type Fired = crate::fault_counts::FaultCounts; }
-    mod search = crate::choices {}
-    mod second = crate::pair {}
-}

@@ -50,7 +50,6 @@ impl Distances {
     }
 
     /// The least and the greatest delay of a link.
-    #[doc(hidden)]
     pub fn delay_us(&self, (from, to): Link) -> Option<(u64, u64)> {
         let place = |node: NodeId| self.places.get(node.index()).map(|place| usize::from(*place));
         self.delays_us.get(place(from)?)?.get(place(to)?).copied()
@@ -287,26 +286,22 @@ impl Links {
     }
 
     /// Links that hold their messages, in order.
-    #[doc(hidden)]
     pub fn all_held(&self) -> impl Iterator<Item = Link> + '_ {
         self.held.iter()
     }
 
     /// The number of links with a stall that has not ended, even if it has yet to begin.
-    #[doc(hidden)]
     pub fn stalled_count(&self, now_us: u64) -> usize {
         let by_link = self.clogs.chunk_by(|a, b| a.link == b.link);
         by_link.filter(|clogs| clogs.iter().any(|clog| clog.end_us > now_us)).count()
     }
 
     /// The plan's rules, followed by those that actions have added.
-    #[doc(hidden)]
     pub fn rules(&self) -> &[ChannelRule] {
         &self.rules
     }
 
     /// Whether the nodes' locations decide the delays.
-    #[doc(hidden)]
     pub fn has_distances(&self) -> bool {
         self.distances.is_some()
     }
@@ -340,20 +335,17 @@ impl Links {
     }
 
     /// Whether any link is cut, stalled or held.
-    #[doc(hidden)]
     pub fn is_any_blocked(&self, now_us: u64) -> bool {
         !self.cut_links.is_empty() || self.is_any_stalled_or_held(now_us)
     }
 
     /// Whether any link keeps its messages for later.
-    #[doc(hidden)]
     pub fn is_any_stalled_or_held(&self, now_us: u64) -> bool {
         let is_stalled = |clog: &Clog| (clog.start_us..clog.end_us).contains(&now_us);
         !self.held.is_empty() || self.clogs.iter().any(is_stalled)
     }
 
     /// Whether a rule that no later rule overrides makes a channel `is_faulty`, for any kind of message.
-    #[doc(hidden)]
     pub fn has_faulty_rule(&self, is_faulty: impl Fn(Channel) -> bool) -> bool {
         let nodes = || (0..self.cluster.nodes() as u16).map(NodeId);
         self.rules.iter().any(|rule| {
@@ -369,7 +361,6 @@ impl Links {
     }
 
     /// A bound on the time that any link takes for any kind of message, unless it stalls; microseconds. It ignores locations.
-    #[doc(hidden)]
     pub fn longest_delay_us(&self) -> u64 {
         let patches = || self.rules.iter().map(|rule| &rule.set);
         let delay_us = patches().filter_map(|set| Some(set.delay_us?.1)).fold(self.default.delay_us_max, u64::max);
@@ -508,7 +499,6 @@ pub fn message_id((from, to): Link, n: u32) -> EventId {
     EventId::new(Place::of_link(PlaceKind::Link, from, to), n)
 }
 
-#[doc(hidden)]
 pub fn selects(rule: &ChannelRule, (from, to): Link, class: Class, kind: Option<u8>) -> bool {
     let select = &rule.select;
     (select.from.is_empty() || select.from.contains(&from))
@@ -527,7 +517,6 @@ fn patch(channel: &mut Channel, set: &ChannelPatch) {
     channel.reorder_us_max = set.reorder_us_max.unwrap_or(channel.reorder_us_max);
 }
 
-#[doc(hidden)]
 pub fn merge(old: &mut ChannelPatch, new: &ChannelPatch) {
     old.delay_us = new.delay_us.or(old.delay_us);
     old.loss_ppm = new.loss_ppm.or(old.loss_ppm);

@@ -42,23 +42,19 @@ impl NodeNames {
         NodeNames { cluster: plan.cluster, given, chosen_by, aliases: &[], broken_rules: kept(plan.mutants.clone()) }
     }
 
-    #[doc(hidden)]
     pub fn broken_rules(&self) -> &'static [String] {
         self.broken_rules
     }
 
-    #[doc(hidden)]
     pub fn with_aliases(self, aliases: &'static [(&'static str, &'static str)]) -> NodeNames {
         NodeNames { aliases, ..self }
     }
 
-    #[doc(hidden)]
     pub fn aliases(&self) -> &'static [(&'static str, &'static str)] {
         self.aliases
     }
 
     /// Whether a word is a node's name of the kind that programs use, such as `jobs.fifo`.
-    #[doc(hidden)]
     pub fn is_identifier(&self, word: &str) -> bool {
         word.contains(['-', '_', '.']) && self.given.iter().any(|name| name == word)
     }
@@ -74,7 +70,6 @@ impl NodeNames {
     }
 
     /// The system that named a node, and so can translate the name. Names from a plan are never translated.
-    #[doc(hidden)]
     pub fn chosen_by(&self, node: NodeId) -> Option<&'static str> {
         self.chosen_by.get(node.index()).map(String::as_str).filter(|system| !system.is_empty())
     }

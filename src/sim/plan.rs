@@ -13,19 +13,14 @@ use serde::{Deserialize, Serialize, Serializer};
 
 /// The setting that makes a plan run as an earlier version of its system did. No system lists it: old links and saved runs get it
 /// when they are opened, and keep it when they are saved again.
-#[doc(hidden)]
 pub const KEPT_BEHAVIOUR: &str = "behaviour";
 /// The setting that makes the generator wait for each client's open requests.
-#[doc(hidden)]
 pub const CLOSED_LOOP: &str = "closed_loop";
 /// The setting that marks a playground, so that saved runs and links need no scenario to be one.
-#[doc(hidden)]
 pub const PLAYGROUND: &str = "playground";
 /// The setting that makes a walkthrough's run a playground. It is the stop at which the reader took over, from 1, and changes no event.
-#[doc(hidden)]
 pub const FROM_STOP: &str = "from_stop";
 /// The switches that every system takes and none lists. A second run inherits them.
-#[doc(hidden)]
 pub const COMMON_SWITCHES: [&str; 2] = [CLOSED_LOOP, PLAYGROUND];
 
 /// The whole input of a run.
@@ -158,25 +153,21 @@ impl Plan {
     }
 
     /// Whether a generator waits for each client's open requests.
-    #[doc(hidden)]
     pub fn is_closed_loop(&self) -> bool {
         self.workload.generator.is_some() && self.setting(CLOSED_LOOP) == Some(1)
     }
 
     /// Whether the plan has the setting [`PLAYGROUND`]. The plans of free play are older than it.
-    #[doc(hidden)]
     pub fn is_playground(&self) -> bool {
         self.setting(PLAYGROUND) == Some(1)
     }
 
     /// The index of the stop that [`FROM_STOP`] names.
-    #[doc(hidden)]
     pub fn taken_over_at(&self) -> Option<usize> {
         usize::from(u16::try_from(self.setting(FROM_STOP)?).ok()?).checked_sub(1)
     }
 
     /// Whether the plan keeps a version of its system's behavior that is older than `version`.
-    #[doc(hidden)]
     pub fn predates(&self, version: u32) -> bool {
         self.setting(KEPT_BEHAVIOUR).is_some_and(|kept| kept < i64::from(version))
     }

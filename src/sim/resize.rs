@@ -11,7 +11,6 @@ pub fn resized(plan: &Plan, cluster: Cluster) -> Plan {
 
 /// The same plan with a further server that takes no part at first. So the other servers' messages and timers keep their ids, and
 /// the actions on them stay.
-#[doc(hidden)]
 pub fn with_idle_server(plan: &Plan) -> Plan {
     let cluster = Cluster { servers: plan.cluster.servers + 1, ..plan.cluster };
     Resize { number: &same_place(plan, cluster), keeps_items: true }.plan(plan, cluster)
@@ -31,7 +30,6 @@ fn same_place(plan: &Plan, cluster: Cluster) -> impl Fn(NodeId) -> Option<NodeId
 }
 
 /// Like [`resized`], with each node's new number given by `number`; `None` removes the node.
-#[doc(hidden)]
 pub fn renumbered(plan: &Plan, cluster: Cluster, number: &dyn Fn(NodeId) -> Option<NodeId>) -> Plan {
     Resize { number, keeps_items: false }.plan(plan, cluster)
 }

@@ -45,7 +45,6 @@ pub enum EventKind {
 
 impl EventKind {
     /// Whether an event of this kind, if it happens at a node, is an input to that node's core.
-    #[doc(hidden)]
     pub fn is_step(self) -> bool {
         use EventKind::{Acted, Delivered, Invoked, Persisted, Started, TimerFired, WriteFailed};
         matches!(self, Started | Delivered | TimerFired | Persisted | WriteFailed | Invoked | Acted)
@@ -75,7 +74,6 @@ impl Loss {
 
 /// How a node starts.
 #[derive(Clone, Copy, PartialEq)]
-#[doc(hidden)]
 pub enum Boot {
     /// The first start of the run.
     First = 0,
@@ -87,7 +85,6 @@ pub enum Boot {
 
 /// Why a node's process ended.
 #[derive(Clone, Copy, PartialEq)]
-#[doc(hidden)]
 pub enum CrashCause {
     /// The plan or the user crashed it.
     Action = 0,
@@ -158,7 +155,6 @@ impl Event {
     pub(super) const TEST_END: u32 = u32::MAX;
 
     /// Whether the event is the end of a test.
-    #[doc(hidden)]
     pub fn is_test_end(&self) -> bool {
         self.item == EventId::new(Place::plan(), Event::TEST_END)
     }
@@ -170,28 +166,24 @@ impl Event {
 
     /// How the node started, if the event is a start.
     #[inline]
-    #[doc(hidden)]
     pub fn boot(&self) -> Option<Boot> {
         self.decode_detail(EventKind::Started, &[Boot::First, Boot::WithDisk, Boot::EmptyDisk])
     }
 
     /// Whether a node starts again, with or without its disk.
     #[inline]
-    #[doc(hidden)]
     pub fn is_restart(&self) -> bool {
         matches!(self.boot(), Some(Boot::WithDisk | Boot::EmptyDisk))
     }
 
     /// Why the process ended, if the event is a crash.
     #[inline]
-    #[doc(hidden)]
     pub fn crash_cause(&self) -> Option<CrashCause> {
         self.decode_detail(EventKind::Crashed, &[CrashCause::Action, CrashCause::Exit, CrashCause::Violation])
     }
 
     /// Why the message was lost, if the event is a loss.
     #[inline]
-    #[doc(hidden)]
     pub fn loss(&self) -> Option<Loss> {
         self.decode_detail(EventKind::Lost, &Loss::ALL)
     }
@@ -208,40 +200,34 @@ impl Event {
     /// The [number that summarizes](netsplit_node::Message::figure) a delivered message or a written record, such as a key or an
     /// index. Other events use `detail` differently, so the caller checks the event's kind.
     #[inline]
-    #[doc(hidden)]
     pub fn figure(&self) -> u32 {
         self.detail
     }
 
     /// Whether a message arrives whose figure means yes. A rejection or an empty reply has the figure 0.
     #[inline]
-    #[doc(hidden)]
     pub fn says_yes(&self) -> bool {
         self.kind == EventKind::Delivered && self.detail != 0
     }
 
     /// Whether a message of this kind arrives. The kind must belong to the system that ran the event.
     #[inline]
-    #[doc(hidden)]
     pub fn delivers(&self, kind: impl Into<u8>) -> bool {
         self.kind == EventKind::Delivered && self.sub == kind.into()
     }
 
     /// Whether this timer fires. The timer must belong to the system that ran the event.
     #[inline]
-    #[doc(hidden)]
     pub fn fires(&self, timer: impl TimerName) -> bool {
         self.kind == EventKind::TimerFired && self.sub == timer.index()
     }
 
     /// Whether the event is an [`Action::Redraw`].
-    #[doc(hidden)]
     pub fn is_redraw(&self) -> bool {
         self.kind == EventKind::Acted && self.detail == Action::Redraw(0).number()
     }
 
     /// Whether the event is an [`Action::StopDrawing`].
-    #[doc(hidden)]
     pub fn is_stop_drawing(&self) -> bool {
         self.kind == EventKind::Acted && self.detail == Action::StopDrawing.number()
     }
@@ -253,13 +239,11 @@ impl Event {
 
     /// Whether the event is an act of a traitor.
     #[inline]
-    #[doc(hidden)]
     pub fn is_traitor_act(&self) -> bool {
         self.kind == EventKind::Acted && self.detail == Action::TRAITOR
     }
 
     /// Whether the event is an action that only some systems accept: one of their own, or an act of a running traitor.
-    #[doc(hidden)]
     pub fn is_system_action(&self) -> bool {
         self.kind == EventKind::Acted && self.node().is_some()
     }

@@ -44,10 +44,8 @@ pub enum TraitorAct {
 
 impl TraitorAct {
     /// Catalog keys of the acts' events, indexed by the events' `sub`.
-    #[doc(hidden)]
     pub const KEYS: [&'static str; 4] = ["world.traitor", "world.traitor.split", "world.traitor.write", "world.traitor.tell"];
     /// The number of [`TraitorAct::Tell`].
-    #[doc(hidden)]
     pub const TELL: u8 = 3;
 
     /// The act's index in [`TraitorAct::KEYS`].
@@ -61,7 +59,6 @@ impl TraitorAct {
     }
 
     /// The other nodes that the act names.
-    #[doc(hidden)]
     pub fn nodes(&self) -> Vec<NodeId> {
         match self {
             TraitorAct::Behave { to: nodes, .. } | TraitorAct::Split(nodes) => nodes.clone(),
@@ -71,7 +68,6 @@ impl TraitorAct {
     }
 
     /// Checks what no state of the run can change: that the system has traitors and these lies, and that the nodes exist.
-    #[doc(hidden)]
     pub fn check(&self, node: NodeId, lies: Option<&[Lie]>, cluster: Cluster) -> Result<(), Refusal> {
         let lies = lies.ok_or_else(|| Refusal::BadOperation("this system has no traitors".to_owned()))?;
         if let Some(missing) = self.nodes().into_iter().chain([node]).find(|node| node.index() >= cluster.nodes()) {
@@ -113,13 +109,11 @@ pub enum LieKind {
 }
 
 /// The truth, a system's lies, and silence.
-#[doc(hidden)]
 pub fn all_lies(lies: &[Lie]) -> impl Iterator<Item = Lie> + '_ {
     let common = |id| [Lie { id, kind: LieKind::Behavior }];
     common(TRUTH).into_iter().chain(lies.iter().copied()).chain(common(SILENT))
 }
 
-#[doc(hidden)]
 pub fn find_lie(id: &str, lies: &[Lie]) -> Result<Lie, Refusal> {
     all_lies(lies).find(|lie| lie.id == id).ok_or_else(|| {
         let known: Vec<&str> = all_lies(lies).map(|lie| lie.id).collect();
@@ -153,7 +147,6 @@ pub(crate) enum Face {
 
 /// The state of a traitor, apart from its first core.
 #[derive(Clone, Debug)]
-#[doc(hidden)]
 pub struct Traitor<C: Core> {
     pub behavior: Behavior,
     /// Present while the behavior is [`Behavior::Split`].
@@ -175,7 +168,6 @@ pub(crate) struct SecondFace<C> {
 
 /// A message that waits for the traitor's choice, with all its receivers from one event.
 #[derive(Clone, Debug)]
-#[doc(hidden)]
 pub struct Draft<M> {
     pub message: M,
     pub receivers: Vec<NodeId>,
@@ -185,7 +177,6 @@ pub struct Draft<M> {
 
 /// A draft that was sent.
 #[derive(Clone, Debug)]
-#[doc(hidden)]
 pub struct SentDraft<M> {
     pub truth: M,
     pub versions: Vec<Version<M>>,
@@ -194,7 +185,6 @@ pub struct SentDraft<M> {
 
 /// What one receiver gets in place of a message.
 #[derive(Clone, Debug)]
-#[doc(hidden)]
 pub struct Version<M> {
     pub to: NodeId,
     pub lie: &'static str,
@@ -236,5 +226,3 @@ impl<C: Core> Encode for Traitor<C> {
         }
     }
 }
-
-netsplit_base::aliases! { use Conduct = crate::traitor::Behavior; }

@@ -21,6 +21,8 @@ mod platform;
 
 pub use cluster::{Cluster, Reply, Service, Time};
 pub use netsplit_drawing::layout::ViewOptions;
+pub use netsplit_drawing::scene::{Scene, Target};
+pub use netsplit_lab::playback::Playback;
 pub use netsplit_lab::testing::{Faults, Options, Request};
 
 use netsplit_lab::testing::{Case, Environment, Failure};

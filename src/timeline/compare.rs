@@ -216,5 +216,3 @@ pub struct SavedCursors {
     here: BranchCursor,
     there: Option<BranchCursor>,
 }
-
-netsplit_base::aliases! { type Elsewhere = crate::SavedCursors; }

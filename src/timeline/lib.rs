@@ -21,25 +21,16 @@ pub mod branch;
 pub mod causal_graph;
 pub mod compare;
 pub mod cone;
-#[doc(hidden)]
 pub mod halving;
-#[doc(hidden)]
 pub mod moving;
-#[doc(hidden)]
 pub mod outages;
 pub mod player;
 pub mod predicate;
-#[doc(hidden)]
-pub mod random_search;
-mod released;
 pub mod replay;
 pub mod session;
-#[doc(hidden)]
 pub mod shrink;
 pub mod spans;
-#[doc(hidden)]
 pub mod steps;
-#[doc(hidden)]
 pub mod text_values;
 pub mod trace;
 mod unprompted;

@@ -90,13 +90,11 @@ impl Player {
     }
 
     /// The intervention that the next step will carry out, if it is one.
-    #[doc(hidden)]
     pub fn next_action<'a>(&self, script: &'a [Intervention]) -> Option<&'a Intervention> {
         script.get(self.next).filter(|next| self.reaches(next, self.due_us()))
     }
 
     /// The number of executed events and the time.
-    #[doc(hidden)]
     pub fn point(&self) -> Point {
         Point { position: self.position, at_us: self.at.at_us }
     }

@@ -6,7 +6,6 @@ use netsplit_base::{NodeId, RunSide};
 use serde::{Deserialize, Serialize};
 
 /// The property of a [`Predicate::Verdict`] that asks for the state of the service.
-#[doc(hidden)]
 pub const SERVICE: &str = "service";
 
 /// What a field without a value is equal to.
@@ -84,7 +83,6 @@ impl Predicate {
     }
 
     /// The parts between `and`, `or` and `not`, each with its run and with plain names.
-    #[doc(hidden)]
     pub fn atoms(&self) -> Vec<(RunSide, Predicate)> {
         match self {
             Predicate::And(parts) | Predicate::Or(parts) => parts.iter().flat_map(Predicate::atoms).collect(),
@@ -97,7 +95,6 @@ impl Predicate {
     }
 
     /// If this is a single condition on the second run: the same condition with plain names.
-    #[doc(hidden)]
     pub fn of_second(&self) -> Option<Predicate> {
         let single = !matches!(self, Predicate::And(_) | Predicate::Or(_) | Predicate::Not(_));
         (single && self.needs_second()).then(|| self.in_run(RunSide::First))
@@ -142,12 +139,10 @@ pub struct Test {
 
 impl Test {
     /// Whether the test asks if the field has a value at all.
-    #[doc(hidden)]
     pub fn is_of_presence(&self) -> bool {
         !self.needs_order() && matches!(&self.with, Operand::Name(name) if name == MISSING)
     }
 
-    #[doc(hidden)]
     pub fn needs_order(&self) -> bool {
         !matches!(self.compare, Compare::Equal | Compare::NotEqual)
     }
@@ -183,7 +178,6 @@ pub enum Operand {
 
 impl Operand {
     /// Whether the value depends on the numbering of the nodes, as a list of them or a vector does.
-    #[doc(hidden)]
     pub fn may_name_nodes(&self) -> bool {
         match self {
             Operand::Int(_) => false,

@@ -1,19 +1,31 @@
 //! Shrinks a failure: removes interventions as long as the same property is still violated, and no later than before.
-//! Deprecated: use `search::Explorer`.
 //!
 //! It first tries removing everything, then ever smaller ranges, as in delta debugging. Each attempt is a separate run. The
 //! result is 1-minimal: no *single* intervention can be removed, but a shorter sequence may exist.
 
 use super::halving::Halving;
 use crate::player::{Player, Stepped};
-use crate::random_search::{Failure, failure, violated};
 use crate::session::Session;
 use netsplit_base::sorted;
+use netsplit_contract::inspect::Status;
 use netsplit_sim::plan::Intervention;
 use netsplit_sim::trace::NoTrace;
 
 /// Maximum number of events across all attempts.
 const EVENTS_MAX: u64 = 20_000_000;
+
+/// A run that violates a property.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Failure {
+    /// All interventions from the start of the run to the violation.
+    pub script: Vec<Intervention>,
+    /// The property's id.
+    pub property: &'static str,
+    /// Number of events up to and including the violating event.
+    pub position: u64,
+    /// Time of the violation, microseconds.
+    pub at_us: u64,
+}
 
 /// Shrinks one failure, in slices.
 pub struct Shrinker {
@@ -29,7 +41,6 @@ pub struct Shrinker {
 
 impl Session {
     /// Starts shrinking the violation of a property on the current branch. `None` if it is not violated there.
-    #[deprecated(note = "use `search::Explorer`")]
     pub fn shortest(&mut self, property: &str) -> Option<Shrinker> {
         let (property, index) = self.violation_of(property)?;
         let end = self.player_after(index)?;
@@ -111,4 +122,15 @@ impl Shrinker {
             self.best = shorter;
         }
     }
+}
+
+/// The ids of the properties that are violated at a player's position.
+fn violated(player: &Player) -> impl Iterator<Item = &'static str> {
+    player.run().verdicts().into_iter().filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.property)
+}
+
+/// The failure at a player's current position.
+fn failure(player: &Player, script: &[Intervention], property: &'static str) -> Failure {
+    let script = script.iter().take(player.next_intervention()).cloned().collect();
+    Failure { script, property, position: player.position(), at_us: player.moment().at_us }
 }

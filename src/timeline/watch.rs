@@ -115,7 +115,6 @@ impl Watch {
     }
 
     /// The operands of `and`, `or` or `not`, each with its counts of events.
-    #[doc(hidden)]
     pub fn operands(&self) -> Vec<Watch> {
         let watch = |(predicate, state): (&Predicate, &State)| Watch { state: state.clone(), ..Watch::new(predicate.clone()) };
         match (&self.predicate, &self.state) {
@@ -128,7 +127,6 @@ impl Watch {
     }
 
     /// The number of events so far, if the whole condition is a count of events.
-    #[doc(hidden)]
     pub fn events_seen(&self) -> Option<u32> {
         let state = if let State::Second(part) = &self.state { &**part } else { &self.state };
         if let State::Event { seen, .. } = state { Some(*seen) } else { None }
@@ -154,13 +152,11 @@ impl Watch {
     }
 
     /// Appends what the condition knows and a state fingerprint may lack: counts up to their thresholds, and the time.
-    #[doc(hidden)]
     pub fn encode_state(&self, run: &dyn Run, to: &mut Encoder) {
         self.state.encode(run, to);
     }
 
     /// For each node, a hash of the fields that the condition tests there. Cores leave their statistics out of the state.
-    #[doc(hidden)]
     pub fn node_marks(&self, run: &dyn Run) -> Vec<u64> {
         let mut marks = vec![0; run.cluster().nodes()];
         self.state.mark_nodes(run, &mut marks);
@@ -343,7 +339,6 @@ impl State {
 }
 
 /// Whether a node passes all tests. Those of its status come first, because they need no description of the node.
-#[doc(hidden)]
 pub fn passes(run: &dyn Run, id: NodeId, tests: &[Test]) -> bool {
     let Some(status) = run.status(id) else { return false };
     let is_of_status = |test: &&Test| test.field == "status";
@@ -372,7 +367,6 @@ pub(super) fn compares(run: &dyn Run, node: &NodeView, test: &Test) -> bool {
 }
 
 /// A node's field, by its name in conditions. Honest nodes answer no to a traitor's fields.
-#[doc(hidden)]
 pub fn field_of<'a>(node: &'a NodeView, name: &str) -> Option<Cow<'a, FieldValue>> {
     let int = |value: u64| FieldValue::Int(signed(value));
     Some(Cow::Owned(match (name, node.log) {

@@ -57,7 +57,6 @@ pub struct Mode {
 }
 
 /// Draws a view from the run at the cursor and its earlier events.
-#[doc(hidden)]
 pub type DrawPast = fn(&ViewInput<'_>, Past<'_>) -> Scene;
 
 /// The visible rows of a table, and the number of all its rows.

@@ -58,7 +58,6 @@ pub fn as_of(mut plan: Plan, behaviour: u32) -> Plan {
 }
 
 /// Spells the keys of a plan as earlier releases read them, for which `k03` was `k3`. True if that changes a key.
-#[doc(hidden)]
 pub fn respell_keys(plan: &mut Plan) -> bool {
     // The items of an order and proposed values are words, which always kept their spelling.
     let has_items = plan.system == "bus";

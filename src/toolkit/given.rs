@@ -17,34 +17,25 @@ use serde::Serialize;
 #[derive(Debug)]
 pub struct Question {
     /// The view that shows the question.
-    #[doc(hidden)]
     pub view: &'static str,
     /// The text with which the form begins.
-    #[doc(hidden)]
     pub example: &'static str,
     /// A text for `read` that depends only on the seed.
-    #[doc(hidden)]
     pub random: fn(u64) -> String,
     /// Turns typed text into the plan of a playground.
-    #[doc(hidden)]
     pub read: fn(&str, Lang) -> Result<Plan, Mistake>,
     /// A plan's starting point as text for `read`; `None` if it has none.
-    #[doc(hidden)]
     pub text: fn(&Plan) -> Option<String>,
     /// The time at which a plan's whole question is in the picture. The run opens there, after all events of that instant.
-    #[doc(hidden)]
     pub start_us: fn(&Plan) -> u64,
     /// The answer for the selection; `None` without a starting point, or once the run has left the question behind.
-    #[doc(hidden)]
     pub answer: fn(&ViewInput<'_>, Answers) -> Option<GivenAnswer>,
     /// Draws `view` for any run of the system; `None` leaves it to the usual painter.
-    #[doc(hidden)]
     pub draw: fn(&ViewInput<'_>, Past<'_>, Answers) -> Option<Scene>,
 }
 
 impl Question {
     /// The question of a plan that has a starting point.
-    #[doc(hidden)]
     pub fn of(plan: &Plan) -> Option<&'static Question> {
         super::question(&plan.system).filter(|question| (question.text)(plan).is_some())
     }

@@ -5,62 +5,40 @@
 // The unit tests need crates that are only built natively.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
-#[doc(hidden)]
 pub mod attention;
-#[doc(hidden)]
 pub mod board;
 pub mod controls;
 pub mod corrections;
-#[doc(hidden)]
 pub mod diagram;
-#[doc(hidden)]
 pub mod event_kinds;
-#[doc(hidden)]
 pub mod fault_log;
-#[doc(hidden)]
 pub mod given;
-#[doc(hidden)]
 pub mod guest;
-#[doc(hidden)]
 pub mod key_events;
-#[doc(hidden)]
 pub mod lanes;
-#[doc(hidden)]
 pub mod no_effect;
-#[doc(hidden)]
 pub mod node_kinds;
-#[doc(hidden)]
 pub mod partitions;
 pub mod past;
-#[doc(hidden)]
 pub mod playground;
-#[doc(hidden)]
 pub mod programs;
-#[doc(hidden)]
 pub mod registry;
 pub mod replicated;
-#[doc(hidden)]
 pub mod service;
 mod setting_hints;
-#[doc(hidden)]
 pub mod size;
-#[doc(hidden)]
 pub mod timeouts;
-#[doc(hidden)]
 pub mod topology;
 mod view_list;
 
 pub use registry::listed_choice;
-#[doc(hidden)]
 pub use registry::{
     below_ring, board_spec, caption_facts, design_notices, entries, event_kinds, explanations, is_always_told, is_close_up,
     is_failure, is_refusal, key_event_kinds, linked, live_logs, log_ends, majorities, node_kinds, own_cluster, playground_setup,
     program_facts, question, remove_added_servers, service_at, summary, topology_of,
 };
 pub use size::sized;
-#[doc(hidden)]
 pub use size::sized_by_name;
-#[doc(hidden)]
 pub use view_list::PastView;
 
 use crate::setting_hints::with_values;
@@ -85,21 +63,17 @@ use serde::Serialize;
 use std::fmt;
 
 /// The ids of all systems, linked or not, in the order of the registry.
-#[doc(hidden)]
 pub const IDS: &[&str] =
     &["raft", "clock", "lock", "rpc", "router", "store", "region", "paxos", "commit", "pbft", "hotstuff", "bus", "own"];
 
 /// The catalog's sections in the order of the course. A section that is not listed comes after them.
-#[doc(hidden)]
 pub const TEACHING_ORDER: [&str; 10] =
     ["agree", "lock", "order", "router", "stores", "rpc", "region", "bus", "paxos", "byzantine"];
 
 /// Variants that repeat a lesson, and that lists leave out.
-#[doc(hidden)]
 pub const DUPLICATES: [&str; 3] = ["raft/leader-crash", "raft/write-at-risk", "raft/first-election"];
 
 /// The systems whose playgrounds are offered first, in that order.
-#[doc(hidden)]
 pub const FEATURED: [&str; 4] = ["raft", "lock", "clock", "router"];
 
 /// The scenarios in another catalog section than their system's: pairs of a scenario's id and that section's id.
@@ -183,7 +157,6 @@ impl Entry {
     }
 
     /// The ids of the systems whose cores run inside this one: its base, then every other system whose notes it lists.
-    #[doc(hidden)]
     pub fn reused(&self) -> impl Iterator<Item = &'static str> {
         let (id, base, notes) = (self.id, self.rests_on, (self.info)().notes);
         let has_notes_of = move |other: &str| notes.iter().any(|note| note.key.split('.').next() == Some(other));
@@ -225,7 +198,6 @@ pub enum DefaultValue {
 }
 
 /// A value to write.
-#[doc(hidden)]
 pub const VALUE: Number = Number { key: "ask.value", usual: DefaultValue::New };
 
 /// A view that only some systems have.
@@ -268,7 +240,6 @@ pub struct ViewInput<'a> {
 }
 
 impl<'a> ViewInput<'a> {
-    #[doc(hidden)]
     pub fn actors(&self) -> Actors<'a> {
         Actors { names: self.names, now_us: self.now_us, options: self.options }
     }
@@ -291,7 +262,6 @@ pub fn entry(name: &str) -> Option<&'static Entry> {
 }
 
 /// Whether the named system exists, but is not linked into this module.
-#[doc(hidden)]
 pub fn is_left_out(name: &str) -> bool {
     IDS.contains(&name) && entry(name).is_none()
 }
@@ -302,17 +272,14 @@ pub fn runs_programs(system: &str) -> bool {
 }
 
 /// The mode of a run, if its system has modes.
-#[doc(hidden)]
 pub fn mode_of(run: &dyn Run) -> Option<&'static controls::Mode> {
     (entry(run.info().id)?.controls.mode)(run)
 }
 
 /// The last views of the store. A lesson offers them only if it opens one of them.
-#[doc(hidden)]
 pub const SPECIAL_VIEWS: &[&str] = &["quorums", "sequence"];
 
 /// The ids of the views that apply to a run.
-#[doc(hidden)]
 pub fn views_of(run: &dyn Run) -> &'static [&'static str] {
     mode_of(run).map_or(run.info().views, |mode| mode.views)
 }
@@ -358,7 +325,6 @@ fn known(name: &str, place: &str) -> Result<&'static Entry, OpenError> {
 }
 
 /// The systems of a plan's runs, given that of the first. An unknown second system is reported when the plan opens.
-#[doc(hidden)]
 pub fn beside<'a>(first: &'a SystemInfo, plan: &Plan) -> Systems<'a> {
     Systems([first, plan.other_system().and_then(info).unwrap_or(first)])
 }
@@ -421,12 +387,6 @@ fn in_second_run(error: OpenError, other: Option<&Entry>) -> OpenError {
         }
         None => OpenError::new(format!("second.{place}"), code, message, hint),
     }
-}
-
-netsplit_base::aliases! {
-    type Look<'a> = crate::ViewInput;
-    type Shelf = crate::Category;
-    use Usual = crate::DefaultValue;
 }
 
 #[cfg(test)]

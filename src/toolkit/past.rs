@@ -19,11 +19,9 @@ use std::ops::{Range, RangeInclusive};
 const EVENTS_MAX: u64 = 20_000;
 
 /// A view's reading of the first and last time of the stretch that its axis compresses.
-#[doc(hidden)]
 pub type FindIdle = fn(&ViewInput<'_>, Past<'_>) -> Option<(u64, u64)>;
 
 /// The recorded events of one run up to the cursor. In a pair, their ids do not name the run.
-#[doc(hidden)]
 pub trait Trace {
     /// The number of events up to and including a time in microseconds.
     fn position_at(&self, at_us: u64) -> u64;
@@ -72,7 +70,6 @@ impl fmt::Debug for Past<'_> {
 
 /// A message from its sending to its end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct Flight {
     pub id: EventId,
     pub from: NodeId,
@@ -89,7 +86,6 @@ pub struct Flight {
 
 /// The outcome of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum Fate {
     InFlight,
     /// The receiver handled it in this event.
@@ -99,7 +95,6 @@ pub enum Fate {
 
 /// A period in which a node does not run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct Outage {
     pub node: NodeId,
     /// True for a pause, false for a crash.
@@ -110,19 +105,16 @@ pub struct Outage {
 }
 
 impl<'a> Past<'a> {
-    #[doc(hidden)]
     pub fn of(trace: &'a dyn Trace) -> Past<'a> {
         Past(Some(trace))
     }
 
     /// See [`Trace::attention`].
-    #[doc(hidden)]
     pub fn attention(self) -> Attention {
         self.0.map(Trace::attention).unwrap_or_default()
     }
 
     /// See [`Trace::backdated`].
-    #[doc(hidden)]
     pub fn backdated(self) -> Option<Verdict> {
         self.0?.backdated()
     }
@@ -134,14 +126,12 @@ impl<'a> Past<'a> {
     }
 
     /// The number of events within these times, without reading them.
-    #[doc(hidden)]
     pub fn count(&self, times_us: RangeInclusive<u64>) -> u64 {
         let Range { start, end } = self.positions(&times_us);
         end.saturating_sub(start)
     }
 
     /// The time from which [`visit`](Past::visit) reads every event of this range. A view must not claim anything about earlier times.
-    #[doc(hidden)]
     pub fn complete_from_us(&self, times_us: RangeInclusive<u64>) -> u64 {
         let all = self.positions(&times_us);
         let mut from_us = *times_us.start();
@@ -152,7 +142,6 @@ impl<'a> Past<'a> {
     }
 
     /// Calls `visit` with each event within these times and its notes, oldest first.
-    #[doc(hidden)]
     pub fn visit(&self, times_us: RangeInclusive<u64>, mut visit: impl FnMut(&Event, &[Note])) {
         let Range { start, end } = self.positions(&times_us);
         if let Some(trace) = self.0 {
@@ -161,7 +150,6 @@ impl<'a> Past<'a> {
     }
 
     /// The messages that ended within these times, in that order, followed by those in flight.
-    #[doc(hidden)]
     pub fn flights(&self, run: &dyn Run, times_us: RangeInclusive<u64>) -> Vec<Flight> {
         let mut flights = Vec::new();
         // For each node, the numbers and times of its events so far.
@@ -195,37 +183,31 @@ impl<'a> Past<'a> {
     }
 
     /// All faults and user actions since the start, oldest first. [`Event::by_hand`] tells them apart.
-    #[doc(hidden)]
     pub fn actions(&self) -> Vec<(Event, Action)> {
         self.fault_log().map(|log| log.actions()).unwrap_or_default()
     }
 
     /// The nodes that the open lesson chooses for the lane view.
-    #[doc(hidden)]
     pub fn lanes(&self) -> Vec<NodeId> {
         self.0.map(Trace::lanes).unwrap_or_default()
     }
 
     /// The name of the key that the open lesson's first request is about.
-    #[doc(hidden)]
     pub fn first_key(&self) -> Option<&'a str> {
         self.0?.first_key()
     }
 
     /// The open lesson's fixed axis, for a view that cannot be panned and so gets no span in its options.
-    #[doc(hidden)]
     pub fn lesson_span(&self) -> Option<(u64, u64)> {
         self.0?.lesson_span()
     }
 
     /// The stretch that the open lesson's axis compresses from its start, so that the picture holds still while the run plays.
-    #[doc(hidden)]
     pub fn lesson_idle_us(&self, find: FindIdle) -> Option<(u64, u64)> {
         self.0?.lesson_idle_us(find)
     }
 
     /// Whether the run comes from moving an action. An axis must then stay as it was.
-    #[doc(hidden)]
     pub fn is_moved(&self) -> bool {
         self.0.is_some_and(|trace| trace.is_moved())
     }
@@ -249,19 +231,16 @@ impl<'a> Past<'a> {
     }
 
     /// The pauses and crashes in a span, and each node's last one before it, oldest first. Their cost does not grow with the run.
-    #[doc(hidden)]
     pub fn outages_around(&self, run: &dyn Run, span_us: (u64, u64)) -> Vec<Outage> {
         self.read_faults(run, |log| log.outages_around(span_us))
     }
 
     /// All elections and commits since the start, each with its node, newest first.
-    #[doc(hidden)]
     pub fn milestones(self) -> impl Iterator<Item = (NodeId, &'a Note)> {
         self.0.into_iter().flat_map(Trace::milestones)
     }
 
     /// All pauses and crashes since the start, oldest first.
-    #[doc(hidden)]
     pub fn outages(&self) -> Vec<Outage> {
         self.fault_log().map(|log| log.outages()).unwrap_or_default()
     }

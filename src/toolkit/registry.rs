@@ -27,15 +27,11 @@ use std::sync::LazyLock;
 /// A system with all that belongs to it.
 #[derive(Debug)]
 pub struct Package {
-    #[doc(hidden)]
     pub entry: &'static Entry,
     /// Its scenarios, as its build script encoded them.
-    #[doc(hidden)]
     pub scenarios: &'static [u8],
     /// Its free play and its playground, in the same form.
-    #[doc(hidden)]
     pub free_play: &'static [u8],
-    #[doc(hidden)]
     pub hooks: Hooks,
 }
 
@@ -124,11 +120,9 @@ impl Hooks {
 }
 
 /// Declares a system's rows of the linked table, from its `ENTRY`, its `HOOKS`, its `words.rs`, and the files that its build script has gathered.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! rows {
     () => {
-        #[doc(hidden)]
         pub mod rows {
             use netsplit_words::{index::Texts, lang::Translations};
             use $crate::registry::{Cards, Package};
@@ -149,14 +143,12 @@ macro_rules! rows {
 }
 
 /// The systems of this program or module.
-#[doc(hidden)]
 pub fn linked() -> &'static [&'static Package] {
     static PACKAGES: LazyLock<Vec<&Package>> = LazyLock::new(|| linked::all().collect());
     &PACKAGES
 }
 
 /// The entries of the linked systems.
-#[doc(hidden)]
 pub fn entries() -> impl Iterator<Item = &'static Entry> {
     linked().iter().map(|package| package.entry)
 }
@@ -177,67 +169,56 @@ fn hooks() -> impl Iterator<Item = &'static Hooks> {
 }
 
 /// The logs and majorities for the cluster view, if the run's system reports them.
-#[doc(hidden)]
 pub fn majorities(run: &dyn Run, past: Past<'_>) -> Option<Majorities> {
     (hooks_of(run.info().id).majorities)(run, past)
 }
 
 /// A single run's state and its system's choices for the board of faults.
-#[doc(hidden)]
 pub fn board_spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
     (hooks_of(run.info().id).board)(run, lang)
 }
 
 /// The logs for a grid of this many columns beside the ring, if the run's system has such a picture.
-#[doc(hidden)]
 pub fn live_logs(input: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], columns: Columns) -> Option<LiveLogs> {
     (hooks_of(input.run.info().id).live_logs)(input, past, nodes, columns)
 }
 
 /// Reverses what [`Controls::plan_for_command`](super::controls::Controls::plan_for_command) did to a plan for these actions.
-#[doc(hidden)]
 pub fn remove_added_servers(plan: &mut Plan, actions: &[&Action]) {
     (hooks_of(&plan.system).remove_added_servers)(plan, actions);
 }
 
 /// The ends of these servers' logs, if the run's system reports them.
-#[doc(hidden)]
 pub fn log_ends(run: &dyn Run, servers: &[NodeId]) -> Vec<LogEnd> {
     (hooks_of(run.info().id).log_ends)(run, servers)
 }
 
 /// The groups of a single run's nodes, and which nodes talk.
-#[doc(hidden)]
 pub fn topology_of(run: &dyn Run) -> Topology {
     (hooks_of(run.info().id).topology)(run).unwrap_or_else(|| Topology::peers(run.cluster()))
 }
 
 /// The view that replaces the shared cluster view for this run on this stage, if its system has one.
-#[doc(hidden)]
 pub fn own_cluster(input: &ViewInput<'_>) -> Option<DrawCluster> {
     (hooks_of(input.run.info().id).cluster)(input)
 }
 
 /// The strip that a playground shows below the shared cluster view, if its system has one and this stage has room.
-#[doc(hidden)]
 pub fn below_ring(input: &ViewInput<'_>) -> Option<Scene> {
     (hooks_of(input.run.info().id).below_ring)(input)
 }
 
 /// The output and state of a run's program; `None` if it has none.
-#[doc(hidden)]
 pub fn program_facts(run: &dyn Run) -> Option<&dyn ProgramFacts> {
     (hooks_of(run.info().id).program_facts)(run)
 }
 
 /// The notes on a step whose words depend on the run. `run` has executed the step.
-#[doc(hidden)]
 pub fn explanations(run: &dyn Run, step: &Event, lang: Lang) -> Vec<Explanation> {
     (hooks_of(run.info().id).explanations)(run, step, lang)
 }
 
 /// The values that a playground's caption adds to a note; `None` unless `run` has executed the step and still knows them.
-#[doc(hidden)]
 pub fn caption_facts(run: &dyn Run, step: &Event, note: &Note, lang: Lang) -> Option<CaptionFacts> {
     // A run does not know that it is in a pair, so its journal always has the ids of a first run.
     let step = Event { id: step.id.in_run(RunSide::First), ..*step };
@@ -245,79 +226,66 @@ pub fn caption_facts(run: &dyn Run, step: &Event, note: &Note, lang: Lang) -> Op
 }
 
 /// Whether a note with this key gets a line even if another note gives its step the main sentence.
-#[doc(hidden)]
 pub fn is_always_told(key: &str) -> bool {
     hooks().any(|hooks| (hooks.is_always_told)(key))
 }
 
 /// Whether a note with this key reports a failure that the earlier notes of its event explain.
-#[doc(hidden)]
 pub fn is_failure(key: &str) -> bool {
     hooks().any(|hooks| hooks.failures.contains(&key))
 }
 
 /// The system's own account of a run's requests, if it has one.
-#[doc(hidden)]
 pub fn summary(run: &dyn Run, lang: Lang) -> Option<Summary> {
     (hooks_of(run.info().id).summary)(run, lang)
 }
 
 /// Whether a view fits its time axis to the latest events.
-#[doc(hidden)]
 pub fn is_close_up(view: &str) -> bool {
     hooks().any(|hooks| hooks.close_ups.contains(&view))
 }
 
 /// Whether a note with this key, on an action or a client's command, says that the node does not carry it out.
-#[doc(hidden)]
 pub fn is_refusal(key: &str) -> bool {
     hooks().any(|hooks| (hooks.is_refusal)(key))
 }
 
 /// The notices about a plan's design, each with its path in a scenario file.
-#[doc(hidden)]
 pub fn design_notices(plan: &Plan, lang: Lang) -> Vec<(String, String)> {
     (hooks_of(&plan.system).design_notices)(plan, lang)
 }
 
 /// The controls of a system's playground, if it has one.
-#[doc(hidden)]
 pub fn playground_setup(system: &str) -> Option<&'static Setup> {
     hooks_of(system).playground
 }
 
 /// A system's starting point, if it has one in this module.
-#[doc(hidden)]
 pub fn question(system: &str) -> Option<&'static Question> {
     (hooks_of(system).question)()
 }
 
 /// What a system's nodes can come to have, and what changes without an event at them.
-#[doc(hidden)]
 pub fn node_kinds(system: &str) -> &'static NodeKinds {
     hooks_of(system).node_kinds
 }
 
 /// When and where a system's events can occur, and which of them each check judges.
-#[doc(hidden)]
 pub fn event_kinds(system: &str) -> &'static EventKinds {
     hooks_of(system).event_kinds
 }
 
 /// The kinds of events at which a system's playground slows down.
-#[doc(hidden)]
 pub fn key_event_kinds(system: &str) -> &'static [KeyEventKind] {
     hooks_of(system).key_events
 }
 
 /// What a run's clients get at a time between its last event and its next one.
-#[doc(hidden)]
 pub fn service_at(run: &dyn Run, at_us: u64) -> Option<Service> {
     (hooks_of(run.info().id).service)(run, at_us)
 }
 
 /// A setting's value as its list of choices spells it: `Virginia` for `us-east-1`. Any other word stays as it is.
-#[doc(hidden)]
 pub fn listed_choice(word: &str) -> &str {
     hooks().find_map(|hooks| (hooks.listed_choice)(word)).unwrap_or(word)
 }

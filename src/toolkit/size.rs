@@ -26,7 +26,6 @@ pub fn sized(plan: Plan) -> Plan {
 }
 
 /// Like [`sized`], for a plan whose settings have changed: each node follows its name, and one whose name is gone is dropped.
-#[doc(hidden)]
 pub fn sized_by_name(plan: Plan, before: NodeNames) -> Plan {
     let Some(servers) = servers_for(&plan).filter(|servers| *servers != plan.cluster.servers) else { return plan };
     let cluster = Cluster { servers, ..plan.cluster };

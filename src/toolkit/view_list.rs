@@ -6,7 +6,6 @@ use super::{Axis, Entry, View, ViewInput};
 use netsplit_drawing::scene::Scene;
 
 /// Like a [`View`], but it also reads the trace.
-#[doc(hidden)]
 pub struct PastView {
     pub id: &'static str,
     pub axis: Axis,
@@ -20,14 +19,12 @@ impl PastView {
 }
 
 impl View {
-    #[doc(hidden)]
     pub fn scene(&self, input: &ViewInput<'_>, _: Past<'_>) -> Scene {
         (self.draw)(input)
     }
 }
 
 /// The argument of [`Entry::with_views`], from constants of both types. After a `;` may come a painter for another system's run.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! view_list {
     ($($view:path),+ $(; $lent:expr)?) => {(
@@ -37,7 +34,6 @@ macro_rules! view_list {
 }
 
 impl Entry {
-    #[doc(hidden)]
     pub const fn with_views(mut self, lists: (&'static [View], &'static [(&'static str, DrawPast)])) -> Entry {
         (self.views, self.controls.draw_past) = lists;
         self

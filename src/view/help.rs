@@ -39,7 +39,6 @@ pub struct GlossaryRow {
 }
 
 impl HelpText {
-    #[doc(hidden)]
     pub fn of_rows(legend: Vec<LegendRow>, glossary: Vec<GlossaryRow>) -> HelpText {
         HelpText { legend, glossary }
     }

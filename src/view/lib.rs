@@ -5,7 +5,6 @@
 
 // The unit tests need crates that are only built natively.
 #![cfg(not(all(test, target_arch = "wasm32")))]
-#![doc(hidden)]
 
 pub mod cluster;
 pub mod findings;
@@ -16,7 +15,6 @@ pub mod pattern_match;
 pub mod problem;
 pub mod rows;
 pub mod sentences;
-#[doc(hidden)] // Public only for the command line.
 pub mod skipped;
 pub mod space_time;
 pub mod trace_checks;

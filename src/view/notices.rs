@@ -35,7 +35,6 @@ pub struct NoticeRow {
 
 impl NoticeRow {
     /// A notice without a name.
-    #[doc(hidden)]
     pub fn new(path: String, text: String, hint: String) -> NoticeRow {
         NoticeRow { path, name: None, text, hint, is_flaw: false }
     }

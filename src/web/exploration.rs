@@ -78,7 +78,7 @@ impl Exploration {
     #[wasm_bindgen(js_name = isBranch)]
     pub fn is_branch(&self) -> bool {
         let Ok(finding) = self.found() else { return false };
-        with(&self.lab, |opened, _| Ok(opened.playback.is_branch(&finding.plan))).unwrap_or(false)
+        with(&self.lab, |opened, _| Ok(opened.playback.run().is_branch(&finding.plan))).unwrap_or(false)
     }
 
     /// Adds the finding to the lab as a branch, unless the current branch leads to it. The cursor does not move.
@@ -133,7 +133,7 @@ impl Exploration {
         let read = opened.read();
         let dispatcher = Dispatcher::new(query).map_err(|error| Problem::of_plan(read.lang, error))?;
         // The lesson of a pair is about both runs.
-        let keeps_lesson = !opened.playback.is_pair();
+        let keeps_lesson = !opened.playback.run().is_pair();
         Ok(Exploration {
             dispatcher: Rc::new(RefCell::new(Some(dispatcher))),
             lab: Rc::clone(&lab.opened),
@@ -179,7 +179,7 @@ impl Exploration {
     fn begin_graft(&self) -> Fallible<(Option<Graft>, u64)> {
         let Finding { plan, property, position, moment, .. } = self.found()?;
         with(&self.lab, |opened, read| {
-            if !opened.playback.is_branch(&plan) {
+            if !opened.playback.run().is_branch(&plan) {
                 return Err(read.problem("other-run", "", &[]));
             }
             match opened.playback.graft_finding(&plan.interventions, moment.at_us, property.as_deref()) {

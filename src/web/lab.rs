@@ -5,7 +5,6 @@ use super::arguments::{Arguments, is_absent};
 use super::entropy;
 use super::lab_files::OwnLesson;
 use super::lab_lesson::{no_steps, perform_steps};
-use super::lab_search::Searching;
 use super::lab_source::{KEYS, KEYS_OF_LINK, overridden, warn_of_ignored_keys};
 use super::panic::{self, PanicContext};
 use super::tools::unpack_link;
@@ -74,10 +73,6 @@ pub fn fresh_seed() -> String {
     entropy::fresh_seed().unwrap_or_default().to_string()
 }
 
-/// Does nothing, for pages that still call it: the module needs no preparation.
-#[wasm_bindgen]
-pub fn prepare() {}
-
 /// A laboratory: one run with its past and its forks.
 ///
 /// Each call returns `{ok: true, value}` or `{ok: false, error}`, and changes nothing on error. Reads return empty values after
@@ -85,8 +80,6 @@ pub fn prepare() {}
 #[wasm_bindgen]
 pub struct Lab {
     pub(super) opened: Rc<RefCell<Option<OpenLab>>>,
-    /// The last search for a failure.
-    pub(super) searching: Searching,
 }
 
 /// What a handle that was not freed holds.
@@ -163,15 +156,12 @@ impl Lab {
         if let Ok(mut opened) = self.opened.try_borrow_mut() {
             *opened = None;
         }
-        if let Ok(mut searching) = self.searching.try_borrow_mut() {
-            *searching = None;
-        }
     }
 }
 
 impl From<OpenLab> for Lab {
     fn from(opened: OpenLab) -> Lab {
-        Lab { opened: Rc::new(RefCell::new(Some(opened))), searching: Searching::default() }
+        Lab { opened: Rc::new(RefCell::new(Some(opened))) }
     }
 }
 
@@ -253,32 +243,32 @@ impl OpenLab {
 
     /// The handle of a run whose link or file names this engine.
     fn made_with(mut self, engine: Option<&str>) -> Lab {
-        self.playback.set_original_engine(engine);
+        self.playback.run_mut().set_original_engine(engine);
         self.into()
     }
 
     /// Saves the plan for the panic report. Call it after every change to the interventions.
     pub(super) fn remember_plan(&self) {
-        self.panic_context.plan.replace(row(&self.saved(self.playback.session().plan())));
+        self.panic_context.plan.replace(row(&self.saved(self.playback.run().session().plan())));
     }
 
     fn remember_moment(&self) {
-        let cursor = self.playback.session().cursor();
+        let cursor = self.playback.run().session().cursor();
         self.panic_context.event.set(cursor.position);
         self.panic_context.at_us.set(cursor.moment.at_us);
     }
 
     pub(super) fn read(&self) -> Arguments {
-        Arguments { lang: self.playback.row_context().lang }
+        Arguments { lang: self.playback.run().row_context().lang }
     }
 
     /// Fails for a recording, which has only one timeline.
     pub(super) fn check_can_branch(&self) -> Fallible<()> {
-        if self.playback.is_recording() { Err(Problem::of_plan(self.read().lang, unchangeable())) } else { Ok(()) }
+        if self.playback.run().is_recording() { Err(Problem::of_plan(self.read().lang, unchangeable())) } else { Ok(()) }
     }
 
     pub(super) fn problem(&self, error: &timeline::Error) -> Problem {
-        let context = self.playback.row_context();
+        let context = self.playback.run().row_context();
         Problem::of_session(context.lang, error, &context.names)
     }
 }
@@ -314,7 +304,7 @@ pub(super) fn with<T>(
 
 /// A link's bytes, as JavaScript has them.
 pub(super) fn packed(link: &Link, opened: &OpenLab) -> Fallible<JsValue> {
-    let attached = Attachments { lesson: opened.own_text().map(str::to_owned), engine: opened.playback.engine_version() };
+    let attached = Attachments { lesson: opened.own_text().map(str::to_owned), engine: opened.playback.run().engine_version() };
     let packed = link.pack_all(attached).map_err(|error| Problem::of_link("link", &error))?;
     Ok(js_sys::Uint8Array::from(packed.as_slice()).into())
 }
@@ -334,14 +324,14 @@ impl Lab {
     /// The code that the servers run; null if the system takes none.
     #[wasm_bindgen(unchecked_return_type = "ProgramRow | null")]
     pub fn program(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.program())
+        self.get(JsValue::NULL, |opened| opened.playback.run().program())
     }
 
     /// Switches to a language that was added with `addLanguage`.
     #[wasm_bindgen(js_name = setLanguage, unchecked_return_type = "Result<null>")]
     pub fn set_language(&self, #[wasm_bindgen(unchecked_param_type = "Lang")] lang: JsValue) -> JsValue {
         answer(self.with(|opened, read| {
-            opened.playback.set_lang(read.lang(&lang, "lang")?);
+            opened.playback.run_mut().set_lang(read.lang(&lang, "lang")?);
             Ok(JsValue::NULL)
         }))
     }
@@ -349,31 +339,31 @@ impl Lab {
     /// The static description of the system.
     #[wasm_bindgen(unchecked_return_type = "SystemText")]
     pub fn system(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.system())
+        self.get(JsValue::NULL, |opened| opened.playback.run().system())
     }
 
     /// The legends of the system's views, and its glossary.
     #[wasm_bindgen(unchecked_return_type = "HelpText")]
     pub fn help(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.help())
+        self.get(JsValue::NULL, |opened| opened.playback.run().help())
     }
 
     /// The operations that clients support in this run, with their arguments.
     #[wasm_bindgen(unchecked_return_type = "Ask[]")]
     pub fn asks(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.asks())
+        self.get(empty_list(), |opened| opened.playback.run().asks())
     }
 
     /// The names of the servers that an operation accepts as its key.
     #[wasm_bindgen(js_name = serversFor, unchecked_return_type = "string[]")]
     pub fn servers_for(&self, #[wasm_bindgen(unchecked_param_type = "string")] verb: JsValue) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.servers_for(&verb.as_string().unwrap_or_default()))
+        self.get(empty_list(), |opened| opened.playback.run().servers_for(&verb.as_string().unwrap_or_default()))
     }
 
     /// The request form's contents for an operation; null if the clients do not accept it.
     #[wasm_bindgen(js_name = formFor, unchecked_return_type = "RequestForm | null")]
     pub fn form_for(&self, #[wasm_bindgen(unchecked_param_type = "string")] verb: JsValue) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.form_for(&verb.as_string().unwrap_or_default()))
+        self.get(JsValue::NULL, |opened| opened.playback.run().form_for(&verb.as_string().unwrap_or_default()))
     }
 
     /// What stands between a client and a server that its request names; null if they are not a client and a server.
@@ -385,32 +375,32 @@ impl Lab {
     ) -> JsValue {
         let node =
             |value: &JsValue| value.as_f64().filter(|n| f64::from(*n as u16) == *n).map(|n| netsplit_base::NodeId(n as u16));
-        self.get(JsValue::NULL, |opened| opened.playback.route(node(&client)?, node(&server)?))
+        self.get(JsValue::NULL, |opened| opened.playback.run().route(node(&client)?, node(&server)?))
     }
 
     /// The system's lists of switches.
     #[wasm_bindgen(unchecked_return_type = "Board[]")]
     pub fn boards(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.boards())
+        self.get(empty_list(), |opened| opened.playback.run().boards())
     }
 
     /// The switches of a board at the cursor; none for an unknown id.
     #[wasm_bindgen(unchecked_return_type = "SwitchGroup[]")]
     pub fn switches(&self, #[wasm_bindgen(unchecked_param_type = "string")] board: JsValue) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.switches(&board.as_string().unwrap_or_default()))
+        self.get(empty_list(), |opened| opened.playback.run().switches(&board.as_string().unwrap_or_default()))
     }
 
     /// The system's commands at the cursor, in groups.
     #[wasm_bindgen(unchecked_return_type = "CommandGroup[]")]
     pub fn commands(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.commands())
+        self.get(empty_list(), |opened| opened.playback.run().commands())
     }
 
     /// The plan that a command's action needs, such as one with a further node; null if the run's own plan serves.
     #[wasm_bindgen(js_name = planForCommand, unchecked_return_type = "object | null")]
     pub fn plan_for_command(&self, #[wasm_bindgen(unchecked_param_type = "Action")] action: JsValue) -> JsValue {
         let plan = self.with(|opened, read| {
-            let plan = opened.playback.plan_for_command(&read.data(&action, "action")?);
+            let plan = opened.playback.run().plan_for_command(&read.data(&action, "action")?);
             Ok(plan.map_or(JsValue::NULL, |plan| row(&opened.saved(plan))))
         });
         plan.unwrap_or(JsValue::NULL)
@@ -419,13 +409,13 @@ impl Lab {
     /// The least and the greatest number of servers that the system allows with the run's settings.
     #[wasm_bindgen(js_name = serverRange, unchecked_return_type = "number[]")]
     pub fn server_range(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.server_range().to_vec())
+        self.get(empty_list(), |opened| opened.playback.run().server_range().to_vec())
     }
 
     /// For each node, the names of the settings that it can override.
     #[wasm_bindgen(js_name = nodeSettings, unchecked_return_type = "string[][]")]
     pub fn node_settings(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.node_settings())
+        self.get(empty_list(), |opened| opened.playback.run().node_settings())
     }
 
     /// The settings, broken rules and faults that have no effect. In a pair: in the focused run, or with `both` in all that have them.
@@ -433,15 +423,15 @@ impl Lab {
     #[wasm_bindgen(unchecked_return_type = "NoticeRow[]")]
     pub fn notices(&self, #[wasm_bindgen(unchecked_optional_param_type = "boolean")] both: JsValue) -> JsValue {
         self.get(empty_list(), |opened| match both.is_truthy() {
-            true => opened.playback.all_notices(),
-            false => opened.playback.notices(),
+            true => opened.playback.run().all_notices(),
+            false => opened.playback.run().notices(),
         })
     }
 
     /// The system's breakable rules, settings and properties.
     #[wasm_bindgen(unchecked_return_type = "RulesText")]
     pub fn rules(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.rules())
+        self.get(JsValue::NULL, |opened| opened.playback.run().rules())
     }
 
     /// This run's plan for a different number of servers and clients; null if the numbers are invalid. A number of servers that
@@ -455,7 +445,7 @@ impl Lab {
         let plan = self.with(|opened, read| {
             let [servers, clients] =
                 [("servers", &servers), ("clients", &clients)].map(|(name, n)| read.whole(n, name, MAX_NODES as u64));
-            let plan = opened.playback.session().plan();
+            let plan = opened.playback.run().session().plan();
             let cluster =
                 Cluster { servers: systems::size::servers_for(&plan).unwrap_or(servers? as u16), clients: clients? as u16 };
             Ok(row(&opened.saved(resized(&plan, cluster))))
@@ -476,7 +466,7 @@ impl Lab {
 
     /// Fingerprint of all events before the cursor: 32 hexadecimal digits.
     pub fn fingerprint(&self) -> String {
-        self.with(|opened, _| Ok(opened.playback.session().fingerprint().to_string())).unwrap_or_default()
+        self.with(|opened, _| Ok(opened.playback.run().session().fingerprint().to_string())).unwrap_or_default()
     }
 
     /// The whole input of the run, including your actions on this branch. `open({plan})` reproduces the run, even in later
@@ -484,7 +474,7 @@ impl Lab {
     /// release; `behaviour: "latest"` selects the current ones. A lesson from a file is included as `lesson`.
     #[wasm_bindgen(unchecked_return_type = "object")]
     pub fn plan(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.saved(opened.playback.session().plan()))
+        self.get(JsValue::NULL, |opened| opened.saved(opened.playback.run().session().plan()))
     }
 
     /// Packs this run and the cursor. `open({link})` replays it to that point and checks that it matches. URLs carry it
@@ -493,7 +483,7 @@ impl Lab {
     pub fn link(&self) -> JsValue {
         answer(self.with(|opened, _| {
             let scenario = opened.built_in_id().map(str::to_owned);
-            let link = opened.playback.link(scenario.as_deref());
+            let link = opened.playback.run_mut().link(scenario.as_deref());
             packed(&link, opened)
         }))
     }
@@ -501,7 +491,7 @@ impl Lab {
     /// Whether this run matches the link it was opened from; null if it was not opened from a link.
     #[wasm_bindgen(unchecked_return_type = "Provenance | null")]
     pub fn provenance(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.provenance())
+        self.get(JsValue::NULL, |opened| opened.playback.run().provenance())
     }
 
     /// Waits until the lab reaches its link's cursor. Resolves at once if it is already there or was not opened from a link.

@@ -18,7 +18,7 @@ impl Lab {
     /// All branches, by number.
     #[wasm_bindgen(unchecked_return_type = "Branch[]")]
     pub fn branches(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.branches())
+        self.get(empty_list(), |opened| opened.playback.run().branches())
     }
 
     /// A new branch from the cursor; the value is its number.
@@ -54,7 +54,7 @@ impl Lab {
         answer(self.with(|opened, read| {
             let id = read.whole(&id, "id", u32::MAX.into())? as u32;
             let name = read.text(&name, "name")?;
-            opened.playback.rename_branch(id, name).map_err(|error| opened.problem(&error))?;
+            opened.playback.run_mut().rename_branch(id, name).map_err(|error| opened.problem(&error))?;
             Ok(JsValue::NULL)
         }))
     }
@@ -94,7 +94,7 @@ impl Lab {
             let client = NodeId(read.whole(&client, "client", u16::MAX.into())? as u16);
             let operation: Operation = if operation.is_string() {
                 let parsed =
-                    compile::operation(&read.text(&operation, "operation")?, None, opened.playback.session().run().info());
+                    compile::operation(&read.text(&operation, "operation")?, None, opened.playback.run().session().run().info());
                 parsed.map_err(|wrong| Problem::of_text("bad-data", "operation", &wrong))?
             } else {
                 read.data(&operation, "operation")?
@@ -113,11 +113,11 @@ impl Lab {
         answer(self.with(|opened, read| {
             let id = read.text(&id, "id")?;
             let on = read.flag(&on, "on")?;
-            let mut plan = opened.playback.session().plan();
-            let focus = opened.playback.focus();
+            let mut plan = opened.playback.run().session().plan();
+            let focus = opened.playback.run().focus();
             let mut own = plan.alone(focus);
             own.mutants.retain(|mutant| *mutant != id);
-            let known = opened.playback.session().run().info().mutants.iter().any(|mutant| mutant.id == id);
+            let known = opened.playback.run().session().run().info().mutants.iter().any(|mutant| mutant.id == id);
             if !known {
                 return Err(read.problem("no-such-mutant", "id", &[("mutant", &id)]));
             }
@@ -128,11 +128,11 @@ impl Lab {
             let (cursor, pauses) = (opened.playback.cursor(), opened.playback.pause_on());
             let lesson = lesson_for(read, opened.built_in_id(), opened.own.as_deref())?;
             let mut fresh = OpenLab::open(read.lang, plan, lesson, opened.own.clone())?;
-            fresh.playback.set_focus(focus);
+            fresh.playback.run_mut().set_focus(focus);
             fresh.playback.set_playing(cursor.playing);
             fresh.playback.set_speed(cursor.speed);
             fresh.playback.set_pause_on(pauses);
-            fresh.playback.hide_answers(opened.playback.hides_answers());
+            fresh.playback.hide_answers(opened.playback.run().hides_answers());
             *opened = fresh;
             Ok(JsValue::NULL)
         }))
@@ -147,7 +147,7 @@ impl OpenLab {
             Err(problem) => problem,
         };
         let Some(tools) = tools() else { return Err(problem) };
-        (tools.read_action)(action, self.playback.session().whole()).map_err(|wrong| {
+        (tools.read_action)(action, self.playback.run().session().whole()).map_err(|wrong| {
             let message = format!("{} As an action of a scenario file: {}.", problem.message, wrong.message);
             Problem { message, hint: if wrong.hint.is_empty() { problem.hint } else { wrong.hint }, ..problem }
         })
@@ -155,7 +155,7 @@ impl OpenLab {
 
     /// Acts on the current and the compared branch. Success on either one counts as success.
     pub(super) fn act_all(&mut self, actions: Vec<Action>) -> Fallible<Acted> {
-        let (here, there) = if self.playback.session().compared().is_some() {
+        let (here, there) = if self.playback.run().session().compared().is_some() {
             let acted = self.playback.act_in_both(actions);
             let ActedInBoth { here, there } = acted.map_err(|error| self.problem(&error))?;
             (here, Some(there))
@@ -181,8 +181,8 @@ impl OpenLab {
         Ok(Acted {
             done: done.len(),
             branched: done.iter().any(|acted| acted.branched),
-            branch: self.playback.session().cursor().branch.0,
-            event: done.last().and_then(|acted| self.playback.event(acted.position)),
+            branch: self.playback.run().session().cursor().branch.0,
+            event: done.last().and_then(|acted| self.playback.run().event(acted.position)),
             refused,
             there,
         })

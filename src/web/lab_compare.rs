@@ -43,7 +43,7 @@ impl Lab {
     pub fn link_there(&self) -> JsValue {
         let link = self.with(|opened, _| {
             let scenario = opened.built_in_id().map(str::to_owned);
-            opened.playback.on_other(|lab| lab.link(scenario.as_deref())).map(|link| packed(&link, opened)).transpose()
+            opened.playback.on_other(|lab| lab.run_mut().link(scenario.as_deref())).map(|link| packed(&link, opened)).transpose()
         });
         link.ok().flatten().unwrap_or(JsValue::NULL)
     }
@@ -86,7 +86,7 @@ impl Lab {
         answer(self.with(|opened, read| {
             let a = read.whole(&a, "a", u32::MAX.into())? as u32;
             let b = read.whole(&b, "b", u32::MAX.into())? as u32;
-            opened.playback.divergence(a, b).map(|found| row(&found)).map_err(|error| opened.problem(&error))
+            opened.playback.run_mut().divergence(a, b).map(|found| row(&found)).map_err(|error| opened.problem(&error))
         }))
     }
 
@@ -101,8 +101,9 @@ impl Lab {
         answer(self.with(|opened, read| {
             let branch = read.whole(&branch, "branch", SAFE_INTEGER_MAX)?.min(u32::MAX.into()) as u32;
             let (view, theme, dpr) = view_options(read, &options, Naming::None)?;
-            let seen =
-                opened.playback.glance(branch, |lab| (lab.bare_scene("cluster", &view), lab.recent(Level::Story, 1).pop()));
+            let seen = opened
+                .playback
+                .glance(branch, |lab| (lab.stage().bare_scene("cluster", &view), lab.run().recent(Level::Story, 1).pop()));
             let (scene, latest) = seen.map_err(|error| opened.problem(&error))?;
             if let Some(scene) = scene {
                 Picture { scene, theme, dpr }.paint(read, &canvas)?;
@@ -119,7 +120,7 @@ pub(super) fn grafting(lab: &Rc<RefCell<Option<OpenLab>>>, begun: Fallible<(Opti
         with(&lab, |opened, _| {
             let branch = match graft {
                 Some(graft) => opened.playback.graft_work(graft, &mut |_| spent()).map_err(|error| opened.problem(&error))?,
-                None => Some(opened.playback.session().cursor().branch.0),
+                None => Some(opened.playback.run().session().cursor().branch.0),
             };
             Ok(branch.map(|branch| row(&Grafted { branch, event: *event })))
         })
@@ -130,6 +131,6 @@ impl OpenLab {
     /// The argument `link`, whose plan may differ from this run's only in the user's actions.
     fn link_of_this_run(&self, read: Arguments, link: &JsValue) -> Fallible<Link> {
         let (link, _) = unpack_link(&read.bytes(link, "link")?, "link")?;
-        if self.playback.is_branch(&link.plan) { Ok(link) } else { Err(read.problem("other-run", "link", &[])) }
+        if self.playback.run().is_branch(&link.plan) { Ok(link) } else { Err(read.problem("other-run", "link", &[])) }
     }
 }

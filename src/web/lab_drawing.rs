@@ -74,7 +74,7 @@ impl Lab {
     #[wasm_bindgen(js_name = brokenRuleChips, unchecked_return_type = "[number, number] | null")]
     pub fn broken_rule_chips(&self, #[wasm_bindgen(unchecked_param_type = "number")] width: JsValue) -> JsValue {
         let width = width.as_f64().filter(|width| (1.0..=SIDE_MAX).contains(width));
-        self.get(JsValue::NULL, |opened| opened.playback.broken_rule_chips(width?))
+        self.get(JsValue::NULL, |opened| opened.playback.stage().broken_rule_chips(width?))
     }
 
     /// Paints a view onto a canvas, whose bitmap is made to fit.
@@ -161,7 +161,7 @@ impl Picture {
 
 impl OpenLab {
     pub(super) fn view_named(&self, read: Arguments, view: &JsValue) -> Fallible<&'static str> {
-        let views = self.playback.views();
+        let views = self.playback.run().views();
         let choices: Vec<(&str, &str)> = views.iter().map(|view| (*view, *view)).collect();
         read.choice(view, "view", &choices)
     }
@@ -169,7 +169,7 @@ impl OpenLab {
     /// The option `span`, if this view has a time axis.
     pub(super) fn span_for(&self, read: Arguments, view: &str, options: &JsValue) -> Fallible<Option<(f64, f64)>> {
         let timed = |own: &systems::View| own.id == view && matches!(own.axis, Axis::Time(_) | Axis::Ahead);
-        let entries = self.playback.session().systems().0.map(|info| systems::entry(info.id));
+        let entries = self.playback.run().session().systems().0.map(|info| systems::entry(info.id));
         let takes_span = systems::is_close_up(view) || entries.iter().flatten().any(|entry| entry.views.iter().any(timed));
         if takes_span { span_of(read, options) } else { Ok(None) }
     }
@@ -184,9 +184,9 @@ impl OpenLab {
         let (options, theme, dpr) = view_options(read, options, naming)?;
         let options = ViewOptions { span, ..options };
         let draw = |lab: &Playback, options: &ViewOptions| match &history {
-            Some(_) if lab.lacks_view(view) => lab.scene(view, options),
-            Some(look) if look.lanes_only => Some(lab.history(look.model).lanes(look.position, options)),
-            Some(look) => Some(lab.history_scene(look.model, look.position, options)),
+            Some(_) if lab.run().lacks_view(view) => lab.scene(view, options),
+            Some(look) if look.lanes_only => Some(lab.stage().history(look.model).lanes(look.position, options)),
+            Some(look) => Some(lab.stage().history_scene(look.model, look.position, options)),
             None => lab.scene(view, options),
         };
         let draw = |lab: &mut Playback| {
@@ -197,7 +197,8 @@ impl OpenLab {
             }
         };
         let scene = if there { self.playback.on_other(draw).flatten() } else { draw(&mut self.playback) };
-        let scene = scene.ok_or_else(|| read.problem("bad-choice", "view", &[("choices", &self.playback.views().join(", "))]))?;
+        let scene =
+            scene.ok_or_else(|| read.problem("bad-choice", "view", &[("choices", &self.playback.run().views().join(", "))]))?;
         Ok(Picture { scene, theme, dpr })
     }
 }

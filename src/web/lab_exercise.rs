@@ -41,7 +41,7 @@ impl Lab {
     /// The exercise's task, starting code and tests, whatever the code and faults of this run; null in any other scenario.
     #[wasm_bindgen(unchecked_return_type = "Exercise | null")]
     pub fn exercise(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.row_context().exercise(opened.playback.exercise()?))
+        self.get(JsValue::NULL, |opened| opened.playback.run().row_context().exercise(opened.playback.run().exercise()?))
     }
 
     /// Runs all tests of the exercise with this code. The settings, faults and actions of the open run play no part.
@@ -112,7 +112,7 @@ impl Lab {
 
 /// The exercise, and the names of its own nodes: the open run may have others.
 fn exercise_of(opened: &OpenLab) -> Fallible<(&Compiled, RowContext)> {
-    let scenario = opened.playback.exercise().ok_or_else(|| problem(opened.read(), Untestable::NoTest))?;
+    let scenario = opened.playback.run().exercise().ok_or_else(|| problem(opened.read(), Untestable::NoTest))?;
     Ok((scenario, RowContext { lang: opened.read().lang, names: Names::of(&*systems::open(&scenario.plan)?) }))
 }
 

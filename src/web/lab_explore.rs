@@ -20,7 +20,7 @@ impl Lab {
     /// The choices for `explore` in this run, and the default bounds.
     #[wasm_bindgen(unchecked_return_type = "Explorable")]
     pub fn explorable(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.explorable())
+        self.get(JsValue::NULL, |opened| opened.playback.run().explorable())
     }
 
     /// Prepares a search for a run that violates a property or reaches a condition; `run` on the result carries it out. In a pair,
@@ -31,7 +31,7 @@ impl Lab {
         answer(self.with(|opened, read| {
             let options = Given { read, options: &options }.options(opened)?;
             opened.playback.settle();
-            let query = opened.playback.query(options)?;
+            let query = opened.playback.run().query(options)?;
             Exploration::new(self, opened, &query).map(JsValue::from)
         }))
     }
@@ -48,7 +48,7 @@ impl Given<'_> {
     fn options(self, opened: &OpenLab) -> Fallible<Options> {
         let (bounds, seeds) = (self.bounds()?, self.seeds()?);
         let is_systematic = self.choice("method", &[("guided", false), ("systematic", true)])?.unwrap_or(false);
-        let run = opened.playback.session().part(opened.playback.focus());
+        let run = opened.playback.run().session().part(opened.playback.run().focus());
         let properties: Vec<_> = run.info().properties.iter().map(|id| (*id, *id)).collect();
         Ok(Options {
             method: if is_systematic { Method::Systematic(bounds) } else { Method::Guided(seeds) },

@@ -101,7 +101,7 @@ impl Lab {
     pub fn scenario_file(&self) -> JsValue {
         answer(self.with(|opened, _| {
             let story = opened.own.as_ref().map(|own| &own.scenario).or_else(|| library::find(opened.built_in_id()?));
-            let session = opened.playback.session();
+            let session = opened.playback.run().session();
             let text = write::run(&session.plan(), story, session.cursor().moment.at_us);
             text.map(JsValue::from).map_err(|wrong| Problem::of_text("bad-scenario", "", &wrong))
         }))
@@ -121,7 +121,7 @@ impl OpenLab {
         RunWithLesson {
             run: SavedRun::new(plan),
             lesson: self.own_text().map(str::to_owned),
-            engine: self.playback.engine_version(),
+            engine: self.playback.run().engine_version(),
         }
     }
 }

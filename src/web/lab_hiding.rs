@@ -20,6 +20,6 @@ impl Lab {
     /// The views of this run that can hide their answers.
     #[wasm_bindgen(js_name = questionViews, unchecked_return_type = "ViewName[]")]
     pub fn question_views(&self) -> JsValue {
-        self.list(|opened, _| Ok(row(&opened.playback.question_views())))
+        self.list(|opened, _| Ok(row(&opened.playback.stage().question_views())))
     }
 }

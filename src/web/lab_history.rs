@@ -55,7 +55,7 @@ impl Lab {
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "{ there?: boolean; run?: Which }")] options: JsValue,
     ) -> JsValue {
-        self.list(|opened, read| opened.on_branch(read, &options, |lab| row(&standings(lab.judged_run(), read.lang))))
+        self.list(|opened, read| opened.on_branch(read, &options, |lab| row(&standings(lab.run().judged_run(), read.lang))))
     }
 
     /// The verdict that the History view shows instead of `standings`, in a run of your own nodes; otherwise null.
@@ -65,7 +65,9 @@ impl Lab {
         #[wasm_bindgen(unchecked_optional_param_type = "{ there?: boolean; run?: Which }")] options: JsValue,
     ) -> JsValue {
         answer(
-            self.with(|opened, read| opened.on_branch(read, &options, |lab| row(&workload_check(lab.judged_run(), read.lang)))),
+            self.with(|opened, read| {
+                opened.on_branch(read, &options, |lab| row(&workload_check(lab.run().judged_run(), read.lang)))
+            }),
         )
     }
 
@@ -74,7 +76,7 @@ impl Lab {
     pub fn history_page(&self, #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue) -> JsValue {
         answer(self.with(|opened, read| {
             let (look, (size, ..)) = (HistoryLook::read(read, &options)?, view_options(read, &options, Naming::None)?);
-            opened.on_branch(read, &options, |lab| row(&lab.history(look.model).page(look.position, &size)))
+            opened.on_branch(read, &options, |lab| row(&lab.stage().history(look.model).page(look.position, &size)))
         }))
     }
 }

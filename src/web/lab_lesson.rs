@@ -19,13 +19,7 @@ impl Lab {
     /// The kind of this run, which never changes. Later versions may add kinds.
     #[wasm_bindgen(unchecked_return_type = "RunKind")]
     pub fn kind(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.kind())
-    }
-
-    /// The `introduction` of `kind()`, or null if it has none.
-    #[wasm_bindgen(js_name = freePlay, unchecked_return_type = "Introduction | null")]
-    pub fn free_play(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.introduction())
+        self.get(JsValue::NULL, |opened| opened.playback.run().kind())
     }
 
     /// The lesson's explanation in paragraphs, its takeaway, fix and switches; null if a bare plan was opened.
@@ -33,7 +27,7 @@ impl Lab {
     pub fn lesson_parts(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| {
             let lesson = opened.lesson.as_ref()?;
-            Some(LessonParts::new(opened.read().lang, lesson, &opened.playback.session().plan()))
+            Some(LessonParts::new(opened.read().lang, lesson, &opened.playback.run().session().plan()))
         })
     }
 
@@ -46,7 +40,7 @@ impl Lab {
     /// The reader's place in a walkthrough; null in any other run.
     #[wasm_bindgen(unchecked_return_type = "Walkthrough | null")]
     pub fn walkthrough(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.walkthrough())
+        self.get(JsValue::NULL, |opened| opened.playback.run().walkthrough())
     }
 
     /// Pauses at a walkthrough's stop, from 0, on a branch with only the steps' actions. The value is false if there is no such
@@ -65,7 +59,7 @@ impl Lab {
     /// run, and if the system has no playground.
     #[wasm_bindgen(js_name = planFromStop, unchecked_return_type = "Plan | null")]
     pub fn plan_from_stop(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| Some(opened.saved(opened.playback.plan_from_stop()?)))
+        self.get(JsValue::NULL, |opened| Some(opened.saved(opened.playback.run().plan_from_stop()?)))
     }
 
     /// The reader's actions that no step of the lesson asks for, with their result and repair; null if there are none.
@@ -88,14 +82,14 @@ impl Lab {
     /// The times that a view over time shows in this lesson without `options.span`, in microseconds. Null if the view chooses them.
     #[wasm_bindgen(js_name = lessonSpan, unchecked_return_type = "[number, number] | null")]
     pub fn lesson_span(&self, #[wasm_bindgen(unchecked_param_type = "ViewName")] view: JsValue) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.lesson_span(&view.as_string()?))
+        self.get(JsValue::NULL, |opened| opened.playback.stage().lesson_span(&view.as_string()?))
     }
 
     /// Sets whether playing and stepping stop when they arrive where a step's action is due (off by default).
     #[wasm_bindgen(js_name = pauseWhenDue, unchecked_return_type = "Result<null>")]
     pub fn pause_when_due(&self, #[wasm_bindgen(unchecked_param_type = "boolean")] on: JsValue) -> JsValue {
         answer(self.with(|opened, read| {
-            opened.playback.pause_when_due(read.flag(&on, "on")?);
+            opened.playback.run_mut().pause_when_due(read.flag(&on, "on")?);
             Ok(JsValue::NULL)
         }))
     }
@@ -120,7 +114,8 @@ impl Lab {
         let run = self.with(|opened, read| {
             let (index, option) = (read.whole(&index, "index", 1_000)?, read.whole(&option, "option", 1_000)?);
             let scenario = lesson_for(read, opened.built_in_id(), opened.own.as_deref())?;
-            let session = scenario.and_then(|scenario| opened.playback.switched(&scenario, index as usize, option as usize));
+            let session =
+                scenario.and_then(|scenario| opened.playback.run().switched(&scenario, index as usize, option as usize));
             let run = session.map(|session| (opened.saved(session.plan()), session.point()));
             Ok(row(&run.map(|(plan, point)| SwitchedRun { plan, event: point.position, at_us: point.at_us })))
         });
@@ -130,7 +125,7 @@ impl Lab {
     /// The challenge's rules and hints, and its result at the cursor; null if the scenario is not a challenge.
     #[wasm_bindgen(unchecked_return_type = "Challenge | null")]
     pub fn challenge(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.challenge())
+        self.get(JsValue::NULL, |opened| opened.playback.run_mut().challenge())
     }
 
     /// The plan of a built-in challenge's solution, with its switches and actions; null in any other run.
@@ -159,7 +154,7 @@ impl Lab {
     /// Null in other runs.
     #[wasm_bindgen(js_name = fixStart, unchecked_return_type = "number | null")]
     pub fn fix_start(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.fix_start_us())
+        self.get(JsValue::NULL, |opened| opened.playback.run().fix_start_us())
     }
 
     /// Like `plan()`, with one of the lesson's switches set to an option; null if there is none with these indexes.
@@ -172,7 +167,7 @@ impl Lab {
         let plan = self.with(|opened, read| {
             let (index, option) = (read.whole(&index, "index", 1_000)?, read.whole(&option, "option", 1_000)?);
             let switch = opened.lesson.as_ref().and_then(|lesson| lesson.switches.get(index as usize));
-            let plan = switch.and_then(|switch| switch.switched(option as usize, opened.playback.session().plan()));
+            let plan = switch.and_then(|switch| switch.switched(option as usize, opened.playback.run().session().plan()));
             Ok(row(&plan.map(|plan| opened.saved(plan))))
         });
         plan.unwrap_or(JsValue::NULL)

@@ -13,7 +13,7 @@ impl Lab {
     /// The run that rows and pictures describe; null if the plan has no second run.
     #[wasm_bindgen(unchecked_return_type = "Which | null")]
     pub fn focus(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.is_pair().then(|| opened.playback.focus()))
+        self.get(JsValue::NULL, |opened| opened.playback.run().is_pair().then(|| opened.playback.run().focus()))
     }
 
     /// Chooses the run that rows and pictures describe. Actions on nodes and links still reach both.
@@ -21,7 +21,7 @@ impl Lab {
     pub fn set_focus(&self, #[wasm_bindgen(unchecked_param_type = "Which")] run: JsValue) -> JsValue {
         answer(self.with(|opened, read| {
             let run = opened.which(read, &run, "run")?;
-            opened.playback.set_focus(run);
+            opened.playback.run_mut().set_focus(run);
             Ok(JsValue::NULL)
         }))
     }
@@ -29,44 +29,46 @@ impl Lab {
     /// Each run's name and results at the cursor. Empty for a single run that its system gives no name.
     #[wasm_bindgen(unchecked_return_type = "RunSummary[]")]
     pub fn summaries(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.summaries())
+        self.get(empty_list(), |opened| opened.playback.stage().summaries())
     }
 
     /// The other systems that can run beside the first run, each with the value for the plan's `second`.
     #[cfg(feature = "tools")]
     #[wasm_bindgen(unchecked_return_type = "Partner[]")]
     pub fn partners(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.partners())
+        self.get(empty_list(), |opened| opened.playback.run().partners())
     }
 
     /// Like `plan()`, for the first run by itself: without the second run and the actions that reached only that one.
     #[wasm_bindgen(js_name = firstPlan, unchecked_return_type = "object | null")]
     pub fn first_plan(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.saved(systems::alone(&opened.playback.session().plan(), RunSide::First)))
+        self.get(JsValue::NULL, |opened| opened.saved(systems::alone(&opened.playback.run().session().plan(), RunSide::First)))
     }
 
     /// The first difference between the two runs that a client noticed; null if there is none up to the cursor.
     #[wasm_bindgen(js_name = firstDifference, unchecked_return_type = "Difference | null")]
     pub fn first_difference(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.pair()?.difference)
+        self.get(JsValue::NULL, |opened| opened.playback.run().pair()?.difference)
     }
 
     /// Like `verdicts()`, for either run.
     #[wasm_bindgen(js_name = verdictsOf, unchecked_return_type = "VerdictRow[]")]
     pub fn verdicts_of(&self, #[wasm_bindgen(unchecked_param_type = "Which")] run: JsValue) -> JsValue {
-        self.list(|opened, read| Ok(opened.playback.with_focus(opened.which(read, &run, "run")?, |lab| row(&lab.verdicts()))))
+        self.list(|opened, read| {
+            Ok(opened.playback.with_focus(opened.which(read, &run, "run")?, |lab| row(&lab.run().verdicts())))
+        })
     }
 }
 
 impl OpenLab {
     pub(super) fn which(&self, read: Arguments, name: &JsValue, place: &str) -> Fallible<RunSide> {
         let choices = [("first", RunSide::First), ("second", RunSide::Second)];
-        read.choice(name, place, &choices[..=usize::from(self.playback.is_pair())])
+        read.choice(name, place, &choices[..=usize::from(self.playback.run().is_pair())])
     }
 
     /// The option `run`, or else the run with the focus.
     pub(super) fn run_in(&self, read: Arguments, options: &JsValue) -> Fallible<RunSide> {
         let name = read.property(options, "run", "options")?;
-        if is_absent(&name) { Ok(self.playback.focus()) } else { self.which(read, &name, "options.run") }
+        if is_absent(&name) { Ok(self.playback.run().focus()) } else { self.which(read, &name, "options.run") }
     }
 }

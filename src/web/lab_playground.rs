@@ -17,7 +17,7 @@ impl Lab {
     /// The playground's texts, and the controls that start a new run; null if the run is no playground.
     #[wasm_bindgen(unchecked_return_type = "Playground | null")]
     pub fn playground(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.playground())
+        self.get(JsValue::NULL, |opened| opened.playback.run().playground())
     }
 
     /// The playground's plan without your actions. Given a control's id and the index of an option, it has that change. Fails
@@ -33,7 +33,7 @@ impl Lab {
         answer(self.with(|opened, read| {
             let mut plan = requested_plan(&opened.playback, read, &control, &option)?;
             if read.flag_or_not(&keep_actions, "keep_actions")? {
-                plan = opened.playback.with_actions(plan);
+                plan = opened.playback.run().with_actions(plan);
             }
             systems::open(&plan).map_err(|error| Problem::of_plan(read.lang, error))?;
             Ok(row(&opened.saved(plan)))
@@ -49,7 +49,7 @@ impl Lab {
     ) -> JsValue {
         answer(self.with(|opened, read| {
             let no_playground = || read.problem("no-playground", "", &[]);
-            let system = opened.playback.playground_plan().ok_or_else(no_playground)?.system;
+            let system = opened.playback.run().playground_plan().ok_or_else(no_playground)?.system;
             let file = library::find(&format!("{system}/play")).ok_or_else(no_playground)?;
             let choices: Vec<_> = suggestions(file).iter().map(|suggestion| (suggestion.id.as_str(), suggestion)).collect();
             let suggestion = read.choice(&id, "id", &choices)?;
@@ -66,11 +66,11 @@ impl Lab {
 fn requested_plan(playback: &Playback, read: Arguments, control: &JsValue, option: &JsValue) -> Fallible<Plan> {
     let no_playground = || read.problem("no-playground", "", &[]);
     if is_absent(control) {
-        return playback.playground_plan().ok_or_else(no_playground);
+        return playback.run().playground_plan().ok_or_else(no_playground);
     }
-    let controls = playback.playground().ok_or_else(no_playground)?.controls;
+    let controls = playback.run().playground().ok_or_else(no_playground)?.controls;
     let choices: Vec<_> = controls.iter().map(|control| (control.id, control)).collect();
     let control = read.choice(control, "control", &choices)?;
     let option = read.whole(option, "option", control.options.len() as u64 - 1)?;
-    playback.playground_plan_with(control.id, option as usize).ok_or_else(no_playground)
+    playback.run().playground_plan_with(control.id, option as usize).ok_or_else(no_playground)
 }

@@ -20,7 +20,7 @@ impl Lab {
     /// All nodes, by number.
     #[wasm_bindgen(unchecked_return_type = "NodeRow[]")]
     pub fn nodes(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.nodes())
+        self.get(empty_list(), |opened| opened.playback.run().nodes())
     }
 
     /// A node as it was just before an event of this branch; null if that has not been played, or there is no such node.
@@ -33,7 +33,7 @@ impl Lab {
         let begun = self.with(|opened, read| {
             let id = NodeId(read.whole(&id, "id", u16::MAX.into())? as u16);
             let n = read.whole(&n, "n", SAFE_INTEGER_MAX)?;
-            Ok(opened.playback.session().before(n).map(|before| (id, before)))
+            Ok(opened.playback.run().session().before(n).map(|before| (id, before)))
         });
         let (id, mut before) = match begun {
             Ok(Some(begun)) => begun,
@@ -42,7 +42,7 @@ impl Lab {
         };
         let opened = Rc::clone(&self.opened);
         promise(move |spent| {
-            let worked = with(&opened, |opened, _| Ok(opened.playback.node_before(id, &mut before, spent)));
+            let worked = with(&opened, |opened, _| Ok(opened.playback.run().node_before(id, &mut before, spent)));
             worked.transpose().map(|found| answer(found.map(|found| row(&found))))
         })
     }
@@ -50,31 +50,31 @@ impl Lab {
     /// Messages in flight.
     #[wasm_bindgen(unchecked_return_type = "MessageRow[]")]
     pub fn messages(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.messages())
+        self.get(empty_list(), |opened| opened.playback.run().messages())
     }
 
     /// The groups of nodes with the same job, such as clients or regions. Every node is in one of them.
     #[wasm_bindgen(unchecked_return_type = "GroupRow[]")]
     pub fn groups(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.groups())
+        self.get(empty_list(), |opened| opened.playback.run().groups())
     }
 
     /// Links that currently have a fault.
     #[wasm_bindgen(unchecked_return_type = "LinkRow[]")]
     pub fn links(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.links())
+        self.get(empty_list(), |opened| opened.playback.run().links())
     }
 
     /// Nodes that are down or paused, traitors, faults in the system's own terms, and cuts, each in a sentence.
     #[wasm_bindgen(unchecked_return_type = "FaultRow[]")]
     pub fn faults(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.faults())
+        self.get(empty_list(), |opened| opened.playback.run().faults())
     }
 
     /// Active partitions.
     #[wasm_bindgen(unchecked_return_type = "CutRow[]")]
     pub fn cuts(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.cuts())
+        self.get(empty_list(), |opened| opened.playback.run().cuts())
     }
 
     /// Entries of a node's log from position `first` to `last`, as far as they exist; at most ten thousand.
@@ -89,7 +89,7 @@ impl Lab {
             let node = NodeId(read.whole(&node, "node", u16::MAX.into())? as u16);
             let first = read.whole(&first, "first", SAFE_INTEGER_MAX)?;
             let last = read.whole(&last, "last", SAFE_INTEGER_MAX)?;
-            Ok(row(&opened.playback.log(node, first, last)))
+            Ok(row(&opened.playback.run().log(node, first, last)))
         })
     }
 
@@ -103,14 +103,14 @@ impl Lab {
         self.list(|opened, read| {
             let from = read.whole(&from, "from", SAFE_INTEGER_MAX)?;
             let to = read.whole(&to, "to", SAFE_INTEGER_MAX)?;
-            Ok(row(&opened.playback.events(from..to)))
+            Ok(row(&opened.playback.run_mut().events(from..to)))
         })
     }
 
     /// The event with this id; null if it lies after the cursor, or is no longer in memory.
     #[wasm_bindgen(js_name = eventById, unchecked_return_type = "EventRow | null")]
     pub fn event_by_id(&self, #[wasm_bindgen(unchecked_param_type = "Id")] id: JsValue) -> JsValue {
-        self.with(|opened, read| Ok(row(&opened.playback.event_by_id(read.data(&id, "id")?)))).unwrap_or(JsValue::NULL)
+        self.with(|opened, read| Ok(row(&opened.playback.run().event_by_id(read.data(&id, "id")?)))).unwrap_or(JsValue::NULL)
     }
 
     /// The outcome of the message with this id; null if it has not been delivered or lost before the cursor.
@@ -118,7 +118,7 @@ impl Lab {
     pub fn fate(&self, #[wasm_bindgen(unchecked_param_type = "Id")] message: JsValue) -> JsValue {
         let fate = self.with(|opened, read| {
             let message = read.data(&message, "message")?;
-            Ok(row(&opened.playback.fate(message)))
+            Ok(row(&opened.playback.run().fate(message)))
         });
         fate.unwrap_or(JsValue::NULL)
     }
@@ -126,7 +126,7 @@ impl Lab {
     /// Number of events executed on this branch.
     #[wasm_bindgen(js_name = eventCount)]
     pub fn event_count(&self) -> f64 {
-        self.with(|opened, _| Ok(opened.playback.session().event_count() as f64)).unwrap_or_default()
+        self.with(|opened, _| Ok(opened.playback.run().session().event_count() as f64)).unwrap_or_default()
     }
 
     /// The last events of a level up to the cursor, newest last; at most ten thousand.
@@ -140,20 +140,20 @@ impl Lab {
             let levels = [("story", Level::Story), ("protocol", Level::Protocol), ("everything", Level::Everything)];
             let level = read.choice(&level, "level", &levels)?;
             let most = read.whole(&most, "most", u32::MAX.into())?;
-            Ok(row(&opened.playback.recent(level, most as usize)))
+            Ok(row(&opened.playback.run().recent(level, most as usize)))
         })
     }
 
     /// The marks of this branch, in order.
     #[wasm_bindgen(unchecked_return_type = "Mark[]")]
     pub fn marks(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.marks())
+        self.get(empty_list(), |opened| opened.playback.run().marks())
     }
 
     /// The leaders, lock holders, partitions, commits, faults and violations of this branch.
     #[wasm_bindgen(js_name = timeBar, unchecked_return_type = "TimeBar")]
     pub fn time_bar(&self) -> JsValue {
-        self.get(row(&TimeBarRow::default()), |opened| opened.playback.time_bar())
+        self.get(row(&TimeBarRow::default()), |opened| opened.playback.run().time_bar())
     }
 
     /// The last operations of clients, oldest first; at most ten thousand.
@@ -161,14 +161,14 @@ impl Lab {
     pub fn operations(&self, #[wasm_bindgen(unchecked_param_type = "number")] most: JsValue) -> JsValue {
         self.list(|opened, read| {
             let most = read.whole(&most, "most", u32::MAX.into())?;
-            Ok(row(&opened.playback.operations(most as usize)))
+            Ok(row(&opened.playback.run().operations(most as usize)))
         })
     }
 
     /// Every property, in the current state at the cursor.
     #[wasm_bindgen(unchecked_return_type = "VerdictRow[]")]
     pub fn verdicts(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.verdicts())
+        self.get(empty_list(), |opened| opened.playback.run().verdicts())
     }
 
     /// The scenario's steps: done or not, and the action that does them in the current state.
@@ -176,17 +176,17 @@ impl Lab {
     pub fn steps(&self) -> JsValue {
         self.get(empty_list(), |opened| {
             let Some(lesson) = &opened.lesson else { return Vec::new() };
-            let run = opened.playback.session().whole();
+            let run = opened.playback.run().session().whole();
             let cluster = &run.naming();
-            let done = opened.playback.steps_done();
-            let (open, ends) = (done.iter().position(|done| !done), opened.playback.step_ends());
+            let done = opened.playback.run().steps_done();
+            let (open, ends) = (done.iter().position(|done| !done), opened.playback.run().step_ends());
             let step = |(i, done): (usize, bool)| StepState {
                 done,
                 text: rows::step_text(opened.read().lang, lesson, i),
                 until: lesson.steps.get(i).map(|step| Shown { predicate: &step.until, cluster }.to_string()).unwrap_or_default(),
                 action: lesson.action(i, run).and_then(Result::ok),
-                actions: if open == Some(i) { opened.playback.due_actions() } else { Vec::new() },
-                due: open == Some(i) && opened.playback.due_action().is_some(),
+                actions: if open == Some(i) { opened.playback.run().due_actions() } else { Vec::new() },
+                due: open == Some(i) && opened.playback.run().due_action().is_some(),
                 missed_us: ends[i].filter(|end| !end.met).map(|end| end.at_us),
             };
             done.into_iter().enumerate().map(step).collect()
@@ -195,61 +195,61 @@ impl Lab {
 
     /// The scenario's goal was reached, at or before the cursor.
     pub fn goal(&self) -> bool {
-        self.with(|opened, _| Ok(opened.playback.goal_reached())).unwrap_or_default()
+        self.with(|opened, _| Ok(opened.playback.run().goal_reached())).unwrap_or_default()
     }
 
     /// Whether a step or the goal did not come true in time, so that the scenario's explanation does not describe this run.
     pub fn missed(&self) -> bool {
-        self.with(|opened, _| Ok(opened.playback.step_ends().iter().flatten().any(|end| !end.met))).unwrap_or_default()
+        self.with(|opened, _| Ok(opened.playback.run().step_ends().iter().flatten().any(|end| !end.met))).unwrap_or_default()
     }
 
     /// The settings and rules in which this run differs from its scenario or, without one, from free play or the empty cluster.
     #[wasm_bindgen(unchecked_return_type = "Change[]")]
     pub fn changes(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.changes())
+        self.get(empty_list(), |opened| opened.playback.run().changes())
     }
 
     /// The results at the cursor, as sentences: all violations, and the verdicts and fields that the scenario's conditions name.
     #[wasm_bindgen(unchecked_return_type = "string[]")]
     pub fn measured(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.measured())
+        self.get(empty_list(), |opened| opened.playback.run().measured())
     }
 
     /// The pending events. `act({choose: item})` triggers one now.
     #[wasm_bindgen(unchecked_return_type = "EnabledRow[]")]
     pub fn enabled(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.enabled())
+        self.get(empty_list(), |opened| opened.playback.run().enabled())
     }
 
     /// Whether all links hold their messages, so that the user delivers them; null if the run does not offer that. While they do
     /// and the run is paused, `act` also completes the disk writes that follow.
     #[wasm_bindgen(js_name = byHand, unchecked_return_type = "boolean | null")]
     pub fn by_hand(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.by_hand())
+        self.get(JsValue::NULL, |opened| opened.playback.run().by_hand())
     }
 
     /// What a traitor can do to a message, including `truth` and `silent`; null if the system has no traitors.
     #[wasm_bindgen(unchecked_return_type = "Lie[] | null")]
     pub fn lies(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.lies())
+        self.get(JsValue::NULL, |opened| opened.playback.run().lies())
     }
 
     /// The traitors at the cursor, by node, with their behavior and the messages that convict them.
     #[wasm_bindgen(unchecked_return_type = "Traitor[]")]
     pub fn traitors(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.traitors())
+        self.get(empty_list(), |opened| opened.playback.run().traitors())
     }
 
     /// The next draft of a traitor that writes its messages; null if there is none. `act({traitor: {node, act: {tell}}})` sends it.
     #[wasm_bindgen(unchecked_return_type = "Turn | null")]
     pub fn turn(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.turn())
+        self.get(JsValue::NULL, |opened| opened.playback.run().turn())
     }
 
     /// The words of the run's mode for a term of the page, such as `clients`; null if the usual words apply.
     #[wasm_bindgen(unchecked_return_type = "string | null")]
     pub fn term(&self, #[wasm_bindgen(unchecked_param_type = "string")] term: JsValue) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.term(&term.as_string().unwrap_or_default()))
+        self.get(JsValue::NULL, |opened| opened.playback.run().term(&term.as_string().unwrap_or_default()))
     }
 
     /// The list that a call returns, or an empty one after an error.

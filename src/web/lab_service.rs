@@ -13,8 +13,8 @@ impl Lab {
     #[wasm_bindgen(unchecked_return_type = "Service | null")]
     pub fn service(&self, #[wasm_bindgen(unchecked_optional_param_type = "Which")] run: JsValue) -> JsValue {
         let found = self.with(|opened, read| {
-            let run = if is_absent(&run) { opened.playback.focus() } else { opened.which(read, &run, "run")? };
-            Ok(row(&opened.playback.service(run)))
+            let run = if is_absent(&run) { opened.playback.run().focus() } else { opened.which(read, &run, "run")? };
+            Ok(row(&opened.playback.run().service(run)))
         });
         found.unwrap_or(JsValue::NULL)
     }
@@ -29,7 +29,7 @@ impl Lab {
         self.list(|opened, read| {
             let from_us = read.whole_or(&from_us, "from_us", SAFE_INTEGER_MAX, 0)?;
             let to_us = read.whole_or(&to_us, "to_us", SAFE_INTEGER_MAX, SAFE_INTEGER_MAX)?;
-            Ok(row(&opened.playback.outages(opened.playback.focus(), from_us, to_us)))
+            Ok(row(&opened.playback.run().outages(opened.playback.run().focus(), from_us, to_us)))
         })
     }
 }

@@ -237,7 +237,7 @@ impl Wait {
         if fails_at_limit {
             limit_us = limit_us.min(opened.playback.cursor().at_us + far_us);
         }
-        let run = opened.playback.session().whole();
+        let run = opened.playback.run().session().whole();
         let bad = |wrong| Problem::of_text("bad-predicate", "predicate", &wrong);
         let condition = if predicate.is_string() {
             scenario::predicate::parse_in(&read.text(predicate, "predicate")?, run).map_err(bad)?
@@ -251,7 +251,7 @@ impl Wait {
 
     fn result(&self, opened: &OpenLab, stop: Stop) -> Fallible<JsValue> {
         let reached = stop == Stop::Reached;
-        let hint = tools().and_then(|tools| (tools.role_hint)(&self.condition, opened.playback.session().whole()));
+        let hint = tools().and_then(|tools| (tools.role_hint)(&self.condition, opened.playback.run().session().whole()));
         if self.fails_at_limit && !reached {
             let problem = opened.read().problem("not-reached", "predicate", &[]);
             return Err(Problem { hint: hint.unwrap_or(problem.hint), ..problem });
@@ -265,7 +265,7 @@ impl OpenLab {
     fn limit(&mut self, read: Arguments, options: &JsValue, far_us: u64) -> Fallible<u64> {
         let limit = read.property(options, "limit_us", "options")?;
         self.playback.settle();
-        let now_us = self.playback.session().cursor().moment.at_us;
+        let now_us = self.playback.run().session().cursor().moment.at_us;
         read.whole_or(&limit, "options.limit_us", SAFE_INTEGER_MAX, now_us.saturating_add(far_us))
     }
 }

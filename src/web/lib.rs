@@ -63,9 +63,7 @@ mod record;
 pub mod stage;
 mod stills;
 #[cfg(feature = "tools")]
-#[doc(hidden)]
 pub mod testing;
-#[doc(hidden)]
 pub mod tools;
 mod types;
 

@@ -2273,31 +2273,6 @@ export type SearchEnd = "found" | "exhausted" | "depth" | "memory" | "seeds";
 /** A reason why a systematic search of one plan may miss a run. A search with a gap is not complete, and its finding may not be the shortest. */
 export type SearchGap = "drafts" | "duplicates" | "partial-writes" | "clocks" | "later-actions" | "timing" | "own-run";
 
-/** The progress of a random search. */
-export interface Searched {
-  /** The number of finished trials. */
-  runs: number;
-  /** The number of events executed in all trials. */
-  events: number;
-  /** The faults that were injected. */
-  tried: {
-    /** Nodes crashed. */
-    crashes: number;
-    /** Nodes paused or slowed down. */
-    pauses: number;
-    /** Partitions of any shape. */
-    partitions: number;
-    /** Changes that make links lose, delay, duplicate, reorder or hold messages. */
-    link_faults: number;
-    /** Disk faults; zero unless the run has some of its own. */
-    disk_faults: number;
-    /** The length of the longest trial in virtual time, microseconds. */
-    ahead_us: Microseconds;
-  };
-  /** The violation, once one is found. */
-  found: Failure | null;
-}
-
 /** The system, settings and broken rules that replace the plan's in its second run. */
 export interface SecondRun {
   /** The second run's settings. An unlisted setting has its default, whatever the first run uses. */

@@ -36,7 +36,7 @@ impl Lab {
     pub fn node(&self, #[wasm_bindgen(unchecked_param_type = "number")] id: JsValue) -> JsValue {
         let node = self.with(|opened, read| {
             let id = NodeId(read.whole(&id, "id", u16::MAX.into())? as u16);
-            Ok(row(&opened.playback.node(id)))
+            Ok(row(&opened.playback.run().node(id)))
         });
         node.unwrap_or(JsValue::NULL)
     }
@@ -44,7 +44,7 @@ impl Lab {
     /// How many nodes are running, down or paused, and whether the network is partitioned.
     #[wasm_bindgen(unchecked_return_type = "Census")]
     pub fn census(&self) -> JsValue {
-        self.get(row(&Census::default()), |opened| opened.playback.census())
+        self.get(row(&Census::default()), |opened| opened.playback.run().census())
     }
 
     /// Which part of the logs the log view shows with these options; null if there is no such view.
@@ -52,7 +52,7 @@ impl Lab {
     pub fn log_part(&self, #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue) -> JsValue {
         let part = self.with(|opened, read| {
             let (size, ..) = view_options(read, &options, Naming::None)?;
-            opened.on_branch(read, &options, |lab| row(&lab.log_part(&size)))
+            opened.on_branch(read, &options, |lab| row(&lab.stage().log_part(&size)))
         });
         part.unwrap_or(JsValue::NULL)
     }

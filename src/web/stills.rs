@@ -37,7 +37,7 @@ impl Lab {
             };
             match still {
                 Some(still) => Ok(row(&still)),
-                None => Err(read.problem("bad-choice", "view", &[("choices", &opened.playback.views().join(", "))])),
+                None => Err(read.problem("bad-choice", "view", &[("choices", &opened.playback.run().views().join(", "))])),
             }
         }))
     }
@@ -96,8 +96,8 @@ impl OpenLab {
 }
 
 fn diagram_scene(lab: &mut Playback, look: &DiagramOptions, stage: &ViewOptions) -> Option<Scene> {
-    if lab.is_pair() {
-        return lab.stage().side_by_side("space-time", stage, &|half| Some(lab.space_time_scene(&on_stage(look, half))));
+    if lab.run().is_pair() {
+        return lab.stage().side_by_side("space-time", stage, &|half| Some(lab.stage().space_time_scene(&on_stage(look, half))));
     }
     let look = on_stage(look, stage);
     lab.read_space_time_through(u32::MAX);

@@ -133,7 +133,7 @@ fn read_options(options: &JsValue) -> Fallible<Options> {
 }
 
 fn perform(mut driver: Driver<'_>, call: Call) -> Tested<JsValue> {
-    let names = driver.playback.session().run().naming();
+    let names = driver.playback.run().session().run().naming();
     let name = |node: NodeId| names.name(node);
     Ok(match call {
         Call::Start => row(&driver.start()?),
@@ -143,7 +143,7 @@ fn perform(mut driver: Driver<'_>, call: Call) -> Tested<JsValue> {
         Call::One(role) => row(&name(driver.one(&role)?)),
         Call::Ask(text, Asker { client, of }) => {
             let operation = driver.ask(Request { text: &text, client: client.as_deref(), of: of.as_deref() })?;
-            row(&driver.playback.row_context().operation(&operation))
+            row(&driver.playback.run().row_context().operation(&operation))
         }
         Call::Nemesis(time, kinds) => {
             let kinds = kinds.as_ref().map(|kinds| Vec::from_iter(kinds.iter().map(String::as_str)));

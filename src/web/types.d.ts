@@ -141,8 +141,6 @@ export interface SlidesOptions extends JobOptions {
 /** A run that fails a test of an exercise, and the point at which it has failed. */
 export interface FailingRun { plan: object; event: number; at_us: Microseconds; reason: string; line: number | null; error: string | null }
 export interface RunUntilOptions extends JobOptions { limit_us?: Microseconds }
-/** Limits on how many more timelines to try and how many more events to execute. With `property`, other violations are ignored. */
-export interface SearchOptions extends JobOptions { runs?: number; events?: number; property?: string }
 
 /** What `explore` searches for, and how. Without `property` and `until`, any new violation counts. */
 export interface ExploreOptions {

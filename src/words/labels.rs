@@ -7,7 +7,6 @@ use netsplit_contract::inspect::{EntryState, EntryView, Field, FieldValue, Fill,
 use netsplit_sim::trace::{Event, EventKind};
 
 /// The key of a field that names a message in place of its kind.
-#[doc(hidden)]
 pub const MESSAGE_TYPE: &str = "program.message-type";
 
 /// The outcome of a message, where and when: `AppendEntries from S1, delivered to S3 at 1.204 s.` `None` for other events.
@@ -16,7 +15,6 @@ pub fn fate(lang: Lang, event: &Event, names: &Names) -> Option<String> {
 }
 
 /// Like [`fate`], for a message with this name.
-#[doc(hidden)]
 pub fn fate_of(lang: Lang, event: &Event, message: &str, names: &Names) -> Option<String> {
     let place = event.item.place();
     let key = match event.kind {
@@ -40,7 +38,6 @@ pub fn epoch(lang: Lang, system: &str, epoch: u64) -> String {
 }
 
 /// A node's epoch, in the words of its role if that has its own: `promised 3`.
-#[doc(hidden)]
 pub fn node_epoch(lang: Lang, system: &str, node: &NodeView) -> Option<String> {
     let n = node.epoch?;
     let own = text(lang, &format!("{}.epoch", node.role.key));
@@ -178,7 +175,6 @@ pub fn node_remarks(lang: Lang, node: &NodeView, names: &Names) -> Vec<String> {
 }
 
 /// The number of servers that a node counts as voters: those in its fields `voters` and `old-voters`, or else all.
-#[doc(hidden)]
 pub fn voter_count(node: &NodeView, names: &Names) -> u64 {
     let set = |name: &str| match node.fields.iter().find(|field| field.key.rsplit('.').next() == Some(name)) {
         Some(Field { value: FieldValue::Nodes(nodes), .. }) => &nodes[..],
@@ -191,7 +187,6 @@ pub fn voter_count(node: &NodeView, names: &Names) -> u64 {
 }
 
 /// The number of entries that a message carries, by its field `batch`; 1 without that field.
-#[doc(hidden)]
 pub fn batch_size(message: &MessageView) -> u64 {
     match message.fields.iter().find(|field| field.key.ends_with(".batch")) {
         Some(Field { value: FieldValue::Int(size), .. }) => size.unsigned_abs(),
@@ -263,7 +258,6 @@ pub fn message_short(lang: Lang, message: &MessageView, names: &Names) -> String
 }
 
 /// The `stamp` field of a node or message, if it is short enough for a label.
-#[doc(hidden)]
 pub fn stamp(fields: &[Field]) -> Option<String> {
     const LONGEST: usize = 44;
     let stamp = fields.iter().find(|field| field.key.ends_with(".stamp"))?;
@@ -366,7 +360,6 @@ pub fn link_fault(lang: Lang, link: &LinkView, _names: &Names) -> String {
 }
 
 /// A range of delays, given in microseconds: `1 ms to 5 ms delay`, or if they are equal, `5 ms delay`.
-#[doc(hidden)]
 pub fn delay(lang: Lang, min: u64, max: u64) -> String {
     let key = if min == max { "link.delay.fixed" } else { "link.delay" };
     let ends = [("min", render::duration(lang, min).into()), ("max", render::duration(lang, max).into())];
@@ -390,7 +383,6 @@ pub fn side_letter(lang: Lang, number: usize) -> String {
 }
 
 /// A side's letter alone: `A`.
-#[doc(hidden)]
 pub fn bare_side_letter(number: usize) -> String {
     char::from(b'A' + (number % 26) as u8).to_string()
 }

@@ -50,7 +50,6 @@ impl Lang {
     }
 
     /// The contents of the language's linked files.
-    #[doc(hidden)]
     pub fn files(self) -> Vec<&'static str> {
         let all = linked::all::<Translations>().flat_map(|translations| translations.0);
         all.filter(|(code, _)| *code == self.code()).map(|(_, text)| *text).collect()

@@ -6,20 +6,15 @@
 
 mod common;
 mod errors;
-#[doc(hidden)]
 pub mod index;
 mod judge;
 mod labels;
-#[doc(hidden)]
 pub mod lang;
 mod names;
 mod notes;
-#[doc(hidden)]
 pub mod operations;
-#[doc(hidden)]
 pub mod render;
 mod rules;
-#[doc(hidden)]
 pub mod stage;
 
 use netsplit_base::NodeId;
@@ -104,7 +99,6 @@ pub fn source(lang: Lang, written: &str) -> String {
 }
 
 /// Key of the space-separated list of words to translate in citations.
-#[doc(hidden)]
 pub const SOURCE_WORDS: &str = "source.words";
 
 /// The name of one of a system's timers. English has the system's own, and other languages a text for each: `timer.heartbeat`.
@@ -118,7 +112,6 @@ pub fn timer_name(lang: Lang, own: &'static str) -> &'static str {
 }
 
 /// A lie's `name`, `about` or `behavior`: the system's `pbft.lie.ID.name` if there is one, otherwise `lie.ID.name`.
-#[doc(hidden)]
 pub fn lie_text(lang: Lang, system: &str, lie: &str, part: &str) -> Option<&'static str> {
     text(lang, &own_key(system, &format!("lie.{lie}.{part}")))
 }
@@ -141,14 +134,12 @@ pub fn word(lang: Lang, key: &str) -> &str {
 }
 
 /// The key of a system's own wording of a common text, such as `paxos.entry.label`; the common key if it has none.
-#[doc(hidden)]
 pub fn own_key(system: &str, key: &str) -> String {
     let own = format!("{system}.{key}");
     if index::text(&own).is_some() { own } else { key.to_owned() }
 }
 
 /// The texts whose keys start with `prefix`, in table order, each with the rest of its key.
-#[doc(hidden)]
 pub fn with_prefix(lang: Lang, prefix: &str) -> Vec<(&'static str, &'static str)> {
     index::all().filter_map(|(key, _)| Some((key.strip_prefix(prefix)?, word(lang, key)))).collect()
 }

@@ -11,7 +11,6 @@ use netsplit_contract::inspect::{Status, Verdict};
 use netsplit_sim::traitor::notes::{LIES, is_tells, lie_number, told_labels};
 
 /// What a playground's picture shows of a note's subject, beyond the note's own arguments.
-#[doc(hidden)]
 pub struct CaptionFacts {
     /// The last part of the template's key, such as `write` in `raft.commits.play.write`.
     pub form: &'static str,
@@ -21,7 +20,6 @@ pub struct CaptionFacts {
 /// A note's sentence in a playground, if that differs from the usual one. It names only what the picture shows.
 ///
 /// Its key is the usual one with the ending `.play`, followed by the form of the facts if there is such a text.
-#[doc(hidden)]
 pub fn playground_sentence(
     lang: Lang,
     note: &Note,
@@ -44,7 +42,6 @@ pub fn sentence(lang: Lang, note: &Note, node: Option<NodeId>, names: &Names) ->
 }
 
 /// Fills a template with a note's arguments. `{me}` is the node that made the note.
-#[doc(hidden)]
 pub fn fill_note(lang: Lang, template: &str, note: &Note, node: Option<NodeId>, names: &Names) -> String {
     capital_unless_name(fill_arguments(lang, template, note, node, names), names)
 }
@@ -85,14 +82,12 @@ fn template_key(lang: Lang, note: &Note, me: Option<NodeId>, names: &Names) -> S
 }
 
 /// The key of the sentence that replaces one which a broken rule of the run makes untrue: `paxos.adopts.under.first_reported`.
-#[doc(hidden)]
 pub fn key_under_broken_rule(key: &str, names: &Names) -> Option<String> {
     let mut keys = names.nodes.broken_rules().iter().map(|rule| format!("{key}.under.{rule}"));
     keys.find(|key| index::text(key).is_some())
 }
 
 /// Whether a broken rule of the run changes a note's sentence.
-#[doc(hidden)]
 pub fn is_reworded(note: &Note, names: &Names) -> bool {
     key_under_broken_rule(&variant_key(Lang::En, note, None, names), names).is_some()
 }
@@ -131,7 +126,6 @@ pub fn verdict_sentence(lang: Lang, verdict: &Verdict, names: &Names) -> String 
 }
 
 /// Like [`verdict_sentence`], for a run that has ended. It leaves out the words that are marked like `{~ so far}`.
-#[doc(hidden)]
 pub fn final_verdict_sentence(lang: Lang, verdict: &Verdict, names: &Names) -> String {
     let node = subject(verdict);
     if let Some(template) = template(lang, &verdict.note, node, names)
@@ -144,14 +138,12 @@ pub fn final_verdict_sentence(lang: Lang, verdict: &Verdict, names: &Names) -> S
 }
 
 /// A headline without a final period, and the sentences that go with it.
-#[doc(hidden)]
 pub struct Report {
     pub headline: String,
     pub details: String,
 }
 
 /// A verdict in the two parts that its template marks: `Headline{.} Details.` or `Details{:} headline{.}`. `None` without marks.
-#[doc(hidden)]
 pub fn verdict_report(lang: Lang, verdict: &Verdict, names: &Names) -> Option<Report> {
     let node = subject(verdict);
     let filled = |part: &str| with_property(lang, &fill_arguments(lang, part, &verdict.note, node, names), verdict);

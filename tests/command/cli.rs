@@ -3,9 +3,9 @@
 use crate::support::cases::scenario_sample;
 use crate::support::command::netsplit_command;
 use crate::support::lab::{lab_of, seek};
-use netsplit::scenario::{compile, library};
-use netsplit::share::link_text;
-use netsplit::systems::info;
+use netsplit_scenario::{compile, library};
+use netsplit_share::link_text;
+use netsplit_toolkit::info;
 use serde_json::Value;
 use std::process::Output;
 
@@ -236,7 +236,7 @@ fn link_at(at_us: u64) -> String {
     let plan = compile(scenario, info(&scenario.system).expect("its system")).expect("it compiles").plan;
     let mut lab = lab_of(plan);
     seek(&mut lab, at_us);
-    link_text::write(&lab.link(Some(&scenario.id))).expect("short enough")
+    link_text::write(&lab.run_mut().link(Some(&scenario.id))).expect("short enough")
 }
 
 #[test]
@@ -244,10 +244,10 @@ fn a_changed_partition_is_one_line_unless_all_sentences_are_asked_for() {
     let mut lab = lab_of(crate::support::scenarios::built_in("raft/play").plan);
     for (at_us, node) in [(1_000_000, 0), (1_100_000, 1), (1_200_000, 0)] {
         seek(&mut lab, at_us);
-        let row = lab.fault_board(None).unwrap().rows.into_iter().find(|row| row.name == "Cut off").unwrap();
+        let row = lab.run().fault_board(None).unwrap().rows.into_iter().find(|row| row.name == "Cut off").unwrap();
         lab.act_all(row.switches[node].press.actions.clone()).unwrap();
     }
-    let link = link_text::write(&lab.link(None)).expect("short enough");
+    let link = link_text::write(&lab.run_mut().link(None)).expect("short enough");
     let told = String::from_utf8(netsplit(&["run", "--link", &link]).stdout).unwrap();
     assert!(told.contains("S1 rejoins the majority. S2 is still cut off.") && !told.contains("You heal"), "{told}");
     assert!(String::from_utf8(netsplit(&["run", "--all", "--link", &link]).stdout).unwrap().contains("You heal"));

@@ -1,8 +1,8 @@
 //! No command replaces a file that someone has written or changed, and the commands read saved runs.
 
 use crate::support::command::{netsplit_command, output_for};
-use netsplit::base::json::to_json;
-use netsplit::share::SavedRun;
+use netsplit_base::json::to_json;
+use netsplit_share::SavedRun;
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;

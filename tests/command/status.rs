@@ -65,7 +65,7 @@ fn many_runs_report_the_mean_of_the_outages_of_single_runs() {
 
 #[test]
 fn every_playground_ends_with_its_card_and_without_an_outage() {
-    for scenario in netsplit::scenario::library::playgrounds() {
+    for scenario in netsplit_scenario::library::playgrounds() {
         let text = netsplit(&format!("run {} --until 8s", scenario.id), "");
         assert!(text.contains("   status  ") && !text.contains("   outage  "), "{text}");
     }

@@ -1,12 +1,12 @@
 //! Two executions compared: what is in both, what in one only, what heard otherwise, and which difference comes first.
 
 use crate::foreign::shiviz;
-use netsplit::import::traces::compare::{Comparison, Mark, Side};
-use netsplit::import::traces::{Imported, Trace};
-use netsplit::timeline::causal_graph::Axis;
-use netsplit::view::space_time::beside::BesideGraph;
-use netsplit::view::trace_diff::Sentences;
-use netsplit::words::Lang;
+use netsplit_import::traces::compare::{Comparison, Mark, Side};
+use netsplit_import::traces::{Imported, Trace};
+use netsplit_timeline::causal_graph::Axis;
+use netsplit_view::space_time::beside::BesideGraph;
+use netsplit_view::trace_diff::Sentences;
+use netsplit_words::Lang;
 use proptest::prelude::*;
 
 const HEAD: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n^=== (?<trace>.*) ===$\n";

@@ -1,9 +1,9 @@
 //! What is wrong with a file is told with line and column, what was expected, in both languages; and the rest is read.
 
 use crate::foreign::{found, jsonl, read, shiviz};
-use netsplit::import::traces::{Format, Imported, Importer, Options};
-use netsplit::view::findings;
-use netsplit::words::Lang;
+use netsplit_import::traces::{Format, Imported, Importer, Options};
+use netsplit_view::findings;
+use netsplit_words::Lang;
 
 const GO: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
 

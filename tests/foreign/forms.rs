@@ -1,9 +1,9 @@
 //! Logs open as programs left them, and every assumption is reported.
 
-use netsplit::import::traces::shiviz::{PARSER, PARSER_GO, PARSER_TIMES};
-use netsplit::import::traces::{Event, Imported, Importer, Options};
-use netsplit::view::findings;
-use netsplit::words::Lang;
+use netsplit_import::traces::shiviz::{PARSER, PARSER_GO, PARSER_TIMES};
+use netsplit_import::traces::{Event, Imported, Importer, Options};
+use netsplit_view::findings;
+use netsplit_words::Lang;
 
 const DETECT: Options = Options { format: None, parser: None, delimiter: None };
 const A: &str = r#"a {"a":1}"#;

@@ -2,7 +2,7 @@
 
 use crate::foreign::{found, read, shiviz};
 use crate::support::cases::case_count;
-use netsplit::import::traces::{Format, Imported, Importer, Options, Progress};
+use netsplit_import::traces::{Format, Imported, Importer, Options, Progress};
 use proptest::prelude::*;
 
 /// Bytes of a large log: a search for a hostile pattern that tried everything anew would take millions of slices for it.

@@ -1,10 +1,10 @@
 //! JSON Lines: what a line may say besides its event, and what happens to one that cannot be used.
 
 use crate::foreign::{found, jsonl};
-use netsplit::import::traces::trace::FIELDS_MAX;
-use netsplit::import::traces::{Format, Imported, Importer, Options, Trace};
-use netsplit::view::findings;
-use netsplit::words::Lang;
+use netsplit_import::traces::trace::FIELDS_MAX;
+use netsplit_import::traces::{Format, Imported, Importer, Options, Trace};
+use netsplit_view::findings;
+use netsplit_words::Lang;
 
 fn only(imported: &Imported) -> &Trace {
     assert_eq!(imported.traces.len(), 1);
@@ -13,7 +13,7 @@ fn only(imported: &Imported) -> &Trace {
 
 /// Each event's host, count, and the host and count of those that it heard of.
 fn heard(trace: &Trace) -> Vec<(String, Vec<String>)> {
-    let name = |event: &netsplit::import::traces::Event| format!("{}{}", trace.host(event), event.n);
+    let name = |event: &netsplit_import::traces::Event| format!("{}{}", trace.host(event), event.n);
     let parents = |event| trace.parents(event).iter().map(|at| name(&trace.events[*at as usize])).collect();
     trace.events.iter().map(|event| (name(event), parents(event))).collect()
 }

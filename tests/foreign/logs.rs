@@ -1,9 +1,9 @@
 //! Whole logs in the layouts that real systems write. The executions are drawn at random, so every event and clock is known.
 
 use crate::foreign::{found, jsonl, read, shiviz};
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::import::traces::shiviz::{DELIMITER, PARSER, PARSER_GO};
-use netsplit::import::traces::{Format, Imported, Importer, Options, Trace, write};
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_import::traces::shiviz::{DELIMITER, PARSER, PARSER_GO};
+use netsplit_import::traces::{Format, Imported, Importer, Options, Trace, write};
 use std::collections::BTreeMap;
 
 const ACCESS_LOG: &str =

@@ -21,7 +21,7 @@ mod strange;
 #[path = "../../examples/trace_writer.rs"]
 mod trace_writer;
 
-use netsplit::import::traces::{Format, Imported, Importer, Options};
+use netsplit_import::traces::{Format, Imported, Importer, Options};
 
 pub(crate) fn shiviz(text: &str) -> Imported {
     read(Format::Shiviz, text.as_bytes())

@@ -4,11 +4,11 @@ use crate::foreign::{jsonl, shiviz};
 use crate::support::generated::assert_current;
 use crate::support::lab::{lab_at, seek};
 use crate::support::scenarios::built_in;
-use netsplit::base::ids::PlaceKind;
-use netsplit::base::{EventId, NodeId};
-use netsplit::import::traces::{Imported, Trace, write};
-use netsplit::lab::playback::Playback;
-use netsplit::lab::recorder::Recorder;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, NodeId};
+use netsplit_import::traces::{Imported, Trace, write};
+use netsplit_lab::playback::Playback;
+use netsplit_lab::recorder::Recorder;
 use std::collections::BTreeMap;
 
 type Writer = fn(&[&Trace], &mut dyn std::io::Write) -> std::io::Result<()>;
@@ -29,8 +29,8 @@ fn recorded(playback: &mut Playback) -> Recorder {
 
 /// The vector of each event at a node, by the run's two edges: the event before at the same node, and the cause.
 fn vectors(playback: &Playback) -> Vec<(NodeId, Vec<u32>)> {
-    let nodes = playback.row_context().names.cluster.nodes();
-    let session = playback.session();
+    let nodes = playback.run().row_context().names.cluster.nodes();
+    let session = playback.run().session();
     let mut latest = vec![vec![0_u32; nodes]; nodes];
     let mut known: BTreeMap<EventId, Vec<u32>> = BTreeMap::new();
     let mut all = Vec::new();

@@ -1,7 +1,7 @@
 //! The dialect, and that the matches are those of a crate.
 
 use crate::support::cases::case_count;
-use netsplit::import::regex::{Outcome, Program, Search};
+use netsplit_import::regex::{Outcome, Program, Search};
 use proptest::prelude::*;
 
 type Groups = Vec<Option<String>>;

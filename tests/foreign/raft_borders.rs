@@ -1,8 +1,8 @@
 //! Raft logs: which lines belong to one run, and that no guess about it gives a pass. All lines are invented.
 
-use netsplit::import::traces::{Imported, Importer, Options, write};
-use netsplit::view::trace_checks::{Meaning, Wording, checks, verdict};
-use netsplit::words::Lang;
+use netsplit_import::traces::{Imported, Importer, Options, write};
+use netsplit_view::trace_checks::{Meaning, Wording, checks, verdict};
+use netsplit_words::Lang;
 
 fn import(files: &[&str], parser: Option<&str>) -> Imported {
     let mut importer = Importer::new(Options { format: None, parser: parser.map(str::to_owned), delimiter: None });

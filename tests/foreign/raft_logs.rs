@@ -1,8 +1,8 @@
 //! Raft homework: what its lines state, and what they do and do not prove.
 
-use netsplit::import::traces::{Importer, Options, Trace};
-use netsplit::view::trace_checks::checks;
-use netsplit::words::Lang;
+use netsplit_import::traces::{Importer, Options, Trace};
+use netsplit_view::trace_checks::checks;
+use netsplit_words::Lang;
 
 const EXAMPLE: &str = include_str!("../../examples/traces/raft-homework.log");
 

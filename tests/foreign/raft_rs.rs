@@ -1,9 +1,9 @@
 //! Logs of the crate `raft` and of TiKV. All lines are invented.
 
 use crate::foreign::forms::{open, open_all};
-use netsplit::import::traces::{Imported, Trace};
-use netsplit::view::trace_checks::{Meaning, Wording, verdict};
-use netsplit::words::Lang;
+use netsplit_import::traces::{Imported, Trace};
+use netsplit_view::trace_checks::{Meaning, Wording, verdict};
+use netsplit_words::Lang;
 
 /// A server, a message, and its keys as `key=value;…`.
 type Line = (u8, &'static str, &'static str);

@@ -1,8 +1,8 @@
 //! The many wordings of Raft homework: what is understood, what keeps a log from passing, and the user's own patterns.
 
-use netsplit::import::traces::{Importer, Options, Trace};
-use netsplit::view::trace_checks::{Meaning, Wording, verdict};
-use netsplit::words::Lang;
+use netsplit_import::traces::{Importer, Options, Trace};
+use netsplit_view::trace_checks::{Meaning, Wording, verdict};
+use netsplit_words::Lang;
 
 fn import(log: &str, parser: Option<&str>) -> Trace {
     let mut importer = Importer::new(Options { format: None, parser: parser.map(str::to_owned), delimiter: None });

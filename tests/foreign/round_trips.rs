@@ -2,7 +2,7 @@
 
 use crate::foreign::{found, jsonl, shiviz};
 use crate::support::cases::case_count;
-use netsplit::import::traces::{Event, Format, Imported, Importer, Options, Trace, write};
+use netsplit_import::traces::{Event, Format, Imported, Importer, Options, Trace, write};
 use proptest::prelude::*;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,10 +1,10 @@
 //! Times, names and order as a reader sees them.
 
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::svg::to_svg;
-use netsplit::view::space_time::foreign::{TraceGraph, TraceTexts};
-use netsplit::view::space_time::{Diagram, DiagramOptions};
-use netsplit::words::Lang;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::svg::to_svg;
+use netsplit_view::space_time::foreign::{TraceGraph, TraceTexts};
+use netsplit_view::space_time::{Diagram, DiagramOptions};
+use netsplit_words::Lang;
 
 #[test]
 fn the_axis_begins_at_the_first_event_and_its_unit_fits() {

@@ -1,8 +1,8 @@
 //! Spans of Jaeger, Zipkin and OpenTelemetry.
 
 use crate::foreign::forms::{check, open, open_all, times};
-use netsplit::import::histories::looks_like_history;
-use netsplit::import::traces::{Imported, write};
+use netsplit_import::histories::looks_like_history;
+use netsplit_import::traces::{Imported, write};
 use serde_json::{Value, json};
 
 /// The shop asks for a price: id, parent, service, kind, name, start and duration.

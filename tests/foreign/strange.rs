@@ -1,9 +1,9 @@
 //! Malformed files: each error has a position and a hint, and everything readable is still read.
 
 use crate::foreign::{found, read, shiviz};
-use netsplit::import::traces::{Format, Imported, Importer, Options};
-use netsplit::view::findings;
-use netsplit::words::Lang;
+use netsplit_import::traces::{Format, Imported, Importer, Options};
+use netsplit_view::findings;
+use netsplit_words::Lang;
 
 const PARSER: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)";
 /// Two events of two hosts.

@@ -6,13 +6,13 @@ use crate::support::lab::{lab_of, seek};
 use crate::support::legibility::{Fault, assert_legible_except};
 use crate::support::scenarios::built_in;
 use crate::support::scenes::texts;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::scene::{Role, Scene};
-use netsplit::scenario::library;
-use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::sim::plan::{Cluster, Generator, Plan};
-use netsplit::words::Lang;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_scenario::library;
+use netsplit_scenario::verify::{ends_us, with_steps};
+use netsplit_sim::plan::{Cluster, Generator, Plan};
+use netsplit_words::Lang;
 
 const SIZES: [(f64, f64); 6] = [(1100.0, 600.0), (940.0, 440.0), (640.0, 300.0), (360.0, 280.0), (320.0, 220.0), (288.0, 180.0)];
 
@@ -39,8 +39,11 @@ fn assert_always_legible(plan: Plan, until_us: u64, what: &str) {
             let scene = lab.scene("ballots", &options).expect("Paxos has this view");
             assert_legible_except(&[Fault::CrossesEdge], &scene, &format!("{what} at {at_us} us"));
             let is_red = scene.shapes.iter().any(|shape| shape.fill == Some(Role::Violated));
-            assert!(!is_red || lab.session().run().violation_count() > 0, "{what} at {at_us} us is red without a violation");
-            let ids = lab.session().run().nodes().into_iter().map(|node| format!("node:{}", node.id.0));
+            assert!(
+                !is_red || lab.run().session().run().violation_count() > 0,
+                "{what} at {at_us} us is red without a violation"
+            );
+            let ids = lab.run().session().run().nodes().into_iter().map(|node| format!("node:{}", node.id.0));
             ids.for_each(|id| assert!(scene.find(&id).is_some(), "{what}: {id} is missing"));
         }
     }

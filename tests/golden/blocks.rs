@@ -6,17 +6,17 @@ use crate::support::lab::{lab_of, seek};
 use crate::support::legibility::{Fault, assert_legible_except};
 use crate::support::scenarios::built_in;
 use crate::support::scenes::{label_of, texts};
-use netsplit::base::NodeId;
-use netsplit::contract::inspect::{FieldValue, Status};
-use netsplit::contract::run::Run;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::scene::{Role, Scene};
-use netsplit::scenario::library;
-use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::sim::plan::{Action, Generator, Plan, PlannedAction};
-use netsplit::sim::traitor::TraitorAct;
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{FieldValue, Status};
+use netsplit_contract::run::Run;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_scenario::library;
+use netsplit_scenario::verify::{ends_us, with_steps};
+use netsplit_sim::plan::{Action, Generator, Plan, PlannedAction};
+use netsplit_sim::traitor::TraitorAct;
+use netsplit_words::Lang;
 
 const SIZES: [(f64, f64); 6] = [(1100.0, 600.0), (940.0, 440.0), (550.0, 440.0), (640.0, 300.0), (360.0, 280.0), (288.0, 180.0)];
 
@@ -55,8 +55,8 @@ fn assert_always_right(plan: Plan, until_us: u64, what: &str) {
             let options = ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
             let (scene, what) = (lab.scene("blocks", &options).expect("HotStuff has this view"), format!("{what} at {at_us} us"));
             assert_legible_except(&[Fault::Shortened], &scene, &what);
-            if lang == Lang::En && !lab.is_pair() {
-                assert_agrees(&scene, lab.session().run(), &what);
+            if lang == Lang::En && !lab.run().is_pair() {
+                assert_agrees(&scene, lab.run().session().run(), &what);
             }
         }
     }

@@ -5,15 +5,15 @@ use crate::support::lab::lab_at;
 use crate::support::legibility::{Fault, assert_legible_except};
 use crate::support::scenarios::{built_in, from_toml};
 use crate::support::scenes::texts;
-use netsplit::base::{Level, NodeId};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::library;
-use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::sim::plan::{Action, Plan, PlannedAction};
-use netsplit::words::Lang;
+use netsplit_base::{Level, NodeId};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::library;
+use netsplit_scenario::verify::{ends_us, with_steps};
+use netsplit_sim::plan::{Action, Plan, PlannedAction};
+use netsplit_words::Lang;
 
 /// A scenario after its last step.
 fn ended(id: &str) -> Playback {
@@ -111,7 +111,8 @@ fn correct_clocks_agree_with_the_true_order_of_every_pair() {
 
 #[test]
 fn a_command_is_described_in_the_words_of_the_lesson() {
-    let told: Vec<String> = ended("clock/vectors-tell").recent(Level::Story, 100).into_iter().map(|event| event.text).collect();
+    let told: Vec<String> =
+        ended("clock/vectors-tell").run().recent(Level::Story, 100).into_iter().map(|event| event.text).collect();
     for wanted in ["You added a local event at S3.", "You told S1 to send a message to S3."] {
         assert_says(&told.join(" "), wanted);
     }

@@ -6,9 +6,9 @@ use crate::support::lab::lab_at;
 use crate::support::legibility::{Fault, assert_legible_except};
 use crate::support::scenarios::{plan_of, plan_with_steps};
 use crate::support::scenes::assert_shows;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::words::Lang;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_words::Lang;
 
 const SECOND: u64 = 1_000_000;
 
@@ -96,7 +96,7 @@ faults = [
     { at = "2 s", do = { system = { verb = "edit-rule", node = "Bus", args = [3], text = '{"source": ["orders"]}' } } },
 ]
 "#;
-    let plan = netsplit::scenario::file::read("edit.toml", text).expect("it compiles").1.plan;
+    let plan = netsplit_scenario::file::read("edit.toml", text).expect("it compiles").1.plan;
     assert_shows(
         &lab_at(plan, 3 * SECOND).scene("flow", &wide()).expect("it has the view"),
         &["matched", "match", "would match"],
@@ -107,7 +107,7 @@ faults = [
 fn the_ledger_scrolls_to_the_oldest_order() {
     let (lab, mut options) = (lab_at(plan_with_steps("bus/target-down"), 120 * SECOND), wide());
     let has = |options: &ViewOptions, id| lab.scene("ledger", options).expect("it has the view").find(id).is_some();
-    assert_eq!((has(&options, "item:100"), has(&options, "item:1"), lab.log_part(&options).of), (true, false, 100));
+    assert_eq!((has(&options, "item:100"), has(&options, "item:1"), lab.stage().log_part(&options).of), (true, false, 100));
     options.log.row = 1_000;
     assert_eq!((has(&options, "item:100"), has(&options, "item:1")), (false, true));
 }

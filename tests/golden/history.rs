@@ -3,12 +3,12 @@
 use super::pictures::golden;
 use super::stage::run;
 use crate::support::scenes::texts;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::judge::Model::Linearizable;
-use netsplit::judge::{Budget, Call, History, Labels, Model, Operation, Outcome, Value, judge};
-use netsplit::view::history::{Judged, Position};
-use netsplit::words::Lang;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_judge::Model::Linearizable;
+use netsplit_judge::{Budget, Call, History, Labels, Model, Operation, Outcome, Value, judge};
+use netsplit_view::history::{Judged, Position};
+use netsplit_words::Lang;
 
 /// Operations that follow each other, as `client verb number`. A trailing `y` is the second key, `!` a refusal, `?` no answer.
 fn history(script: &str) -> History {
@@ -196,6 +196,6 @@ fn a_run_shows_its_stale_read() {
 
 #[test]
 fn a_model_that_is_not_promised_is_only_measured() {
-    let standing = run("lock/clock-jump-unfenced", 8_000, &[]).history(Linearizable).standing();
+    let standing = run("lock/clock-jump-unfenced", 8_000, &[]).stage().history(Linearizable).standing();
     assert_eq!((standing.promised, &*standing.verdict), (false, "not linearizable; Lock does not promise it"));
 }

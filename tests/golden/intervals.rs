@@ -5,15 +5,15 @@ use crate::support::lab::lab_at;
 use crate::support::legibility::assert_legible;
 use crate::support::scenarios::plan_with_steps;
 use crate::support::scenes::texts;
-use netsplit::base::NodeId;
-use netsplit::base::time::MS;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::scene::{Role, Scene};
-use netsplit::lab::playback::Playback;
-use netsplit::sim::plan::{Action, ClockAct, ClockPlan, Generator, Plan, PlannedAction, Setting};
-use netsplit::sim::trace::NoTrace;
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_base::time::MS;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_lab::playback::Playback;
+use netsplit_sim::plan::{Action, ClockAct, ClockPlan, Generator, Plan, PlannedAction, Setting};
+use netsplit_sim::trace::NoTrace;
+use netsplit_words::Lang;
 
 /// A scenario's plan, with its steps performed.
 fn performed(name: &str) -> Plan {
@@ -103,10 +103,10 @@ fn an_interval_that_misses_the_true_time_says_so() {
 #[test]
 fn a_crowd_shows_the_two_commits_of_the_violation() {
     let plan = Plan { mutants: vec!["no_commit_wait".to_owned()], ..crowd("truetime", "commit") };
-    let mut run = netsplit::systems::open(&plan).expect("it opens");
+    let mut run = netsplit_toolkit::open(&plan).expect("it opens");
     while run.violation_count() == 0 && run.step(&mut NoTrace).is_some() {}
     let verdict = run.verdicts().into_iter().find(|verdict| verdict.witness.is_some()).expect("a violation");
-    let earlier = format!("{} earlier", netsplit::words::duration(Lang::En, verdict.note.args[3]));
+    let earlier = format!("{} earlier", netsplit_words::duration(Lang::En, verdict.note.args[3]));
     let scene = draw(&at(&plan, run.now_us()), &ViewOptions::sized(1100.0, 600.0));
     assert_shows(&scene, &[&earlier, "Wrong order", "2 of "]);
     assert!(desktop(&plan, 800).shapes.len() < 150);

@@ -4,11 +4,11 @@ use super::leases::last_picture;
 use super::pictures::golden;
 use crate::support::lab::lab_at;
 use crate::support::scenarios::plan_of;
-use netsplit::base::NodeId;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::sim::plan::{Action, Cut, PlannedAction};
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_sim::plan::{Action, Cut, PlannedAction};
+use netsplit_words::Lang;
 
 #[test]
 fn two_clients_hold_one_lock() {

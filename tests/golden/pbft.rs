@@ -7,16 +7,16 @@ use crate::support::lab::{lab_of, seek};
 use crate::support::legibility::{Fault, assert_legible_except};
 use crate::support::scenarios::built_in;
 use crate::support::scenes::{assert_shows, label_of};
-use netsplit::base::NodeId;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::scene::{Role, Scene};
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::scenario::{compile, library, toml};
-use netsplit::sim::plan::Plan;
-use netsplit::systems::entry;
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::verify::{ends_us, with_steps};
+use netsplit_scenario::{compile, library, toml};
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit::entry;
+use netsplit_words::Lang;
 
 const SIZES: [(f64, f64); 7] =
     [(1100.0, 590.0), (940.0, 410.0), (770.0, 330.0), (550.0, 560.0), (470.0, 380.0), (360.0, 280.0), (288.0, 180.0)];
@@ -151,7 +151,7 @@ fn assert_always_legible(plan: Plan, until_us: u64, what: &str) {
         for ((width, height), lang) in SIZES.into_iter().flat_map(|size| [(size, Lang::En), (size, Lang::De)]) {
             let options = ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
             for view in ["replicas", "phases", "numbers"] {
-                let (scene, run) = (lab.scene(view, &options).expect("PBFT has this view"), lab.session().run());
+                let (scene, run) = (lab.scene(view, &options).expect("PBFT has this view"), lab.run().session().run());
                 assert_legible_except(
                     &[Fault::Shortened, Fault::CrossesEdge],
                     &scene,

@@ -2,27 +2,27 @@
 
 use crate::support::generated::assert_current;
 use crate::support::lab::{lab_at, session_of};
-use netsplit::base::ids::PlaceKind;
-use netsplit::base::{EventId, NodeId, Place};
-use netsplit::contract::inspect::{
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{EventId, NodeId, Place};
+use netsplit_contract::inspect::{
     EntryState, EntryView, Fill, LinkView, LogSummary, MessageView, NodeStatus, NodeView, PeerView, RoleView, TimerView,
     ViolationEvidence,
 };
-use netsplit::drawing::layout::{Camera, LayoutKind, LogPart, Naming, ViewOptions};
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::scene::Scene;
-use netsplit::drawing::scene::{Form, Role, Shape};
-use netsplit::drawing::svg::{to_inline_svg, to_svg};
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::node::{Class, MessageKind, Shape as Glyph};
-use netsplit::scenario::schema::Scenario;
-use netsplit::scenario::{Lesson, compile, library};
-use netsplit::sim::plan::{Action, Cluster, Cut, PlannedAction};
-use netsplit::systems::replicated::log_grid::{LogGridInput, log_rows, log_scene, log_window};
-use netsplit::systems::rpc::requests::LoadSecond;
-use netsplit::systems::rpc::views::plot::{PlotInput, plot_scene};
-use netsplit::view::{Chip, ClusterInput, cluster_scene};
-use netsplit::words::{Lang, Names};
+use netsplit_drawing::layout::{Camera, LayoutKind, LogPart, Naming, ViewOptions};
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::scene::Scene;
+use netsplit_drawing::scene::{Form, Role, Shape};
+use netsplit_drawing::svg::{to_inline_svg, to_svg};
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_node::{Class, MessageKind, Shape as Glyph};
+use netsplit_rpc::requests::LoadSecond;
+use netsplit_rpc::views::plot::{PlotInput, plot_scene};
+use netsplit_scenario::schema::Scenario;
+use netsplit_scenario::{Lesson, compile, library};
+use netsplit_sim::plan::{Action, Cluster, Cut, PlannedAction};
+use netsplit_toolkit::replicated::log_grid::{LogGridInput, log_rows, log_scene, log_window};
+use netsplit_view::{Chip, ClusterInput, cluster_scene};
+use netsplit_words::{Lang, Names};
 
 static KINDS: &[MessageKind] = &[
     MessageKind { name: "RequestVote", class: Class::Request, shape: Glyph::Election },
@@ -308,7 +308,7 @@ fn log_grid(options: &ViewOptions) -> Scene {
 /// The router 50 s after a region went down.
 fn region_down(view: &str, options: &ViewOptions) -> Scene {
     let scenario = library::find("router/region-down").expect("it is there");
-    let mut plan = compile(scenario, netsplit::systems::info("router").expect("it is there")).expect("it compiles").plan;
+    let mut plan = compile(scenario, netsplit_toolkit::info("router").expect("it is there")).expect("it compiles").plan;
     plan.faults = vec![PlannedAction { at_us: 60_000_000, action: Action::Crash(NodeId(2)) }];
     lab_at(plan, 110_000_000).scene(view, options).expect("there is such a view")
 }
@@ -483,7 +483,7 @@ fn opening() -> &'static Scenario {
 #[test]
 fn the_page_holds_a_picture_of_its_opening_moment() {
     let scenario = opening();
-    let compiled = compile(scenario, netsplit::systems::info(&scenario.system).expect("it is there")).expect("it compiles");
+    let compiled = compile(scenario, netsplit_toolkit::info(&scenario.system).expect("it is there")).expect("it compiles");
     let mut session = session_of(compiled.plan);
     session.seek_time(compiled.lesson.start_us);
     let playback = Playback::new(session, Lang::En, Goals::default(), compiled.lesson.pace_us_per_ms as f64);
@@ -500,8 +500,8 @@ fn the_page_holds_a_picture_of_its_opening_moment() {
 #[test]
 fn the_page_holds_the_beginning_of_its_story() {
     let scenario = opening();
-    let compiled = compile(scenario, netsplit::systems::info(&scenario.system).expect("it is there")).expect("it compiles");
-    let mut parts = serde_json::json!(netsplit::view::rows::LessonParts::new(Lang::En, &compiled.lesson, &compiled.plan));
+    let compiled = compile(scenario, netsplit_toolkit::info(&scenario.system).expect("it is there")).expect("it compiles");
+    let mut parts = serde_json::json!(netsplit_view::rows::LessonParts::new(Lang::En, &compiled.lesson, &compiled.plan));
     assert_eq!(parts["asks_after"], 0, "it asks before the first step");
     let order: Vec<usize> = serde_json::from_value(parts["answer_order"].take()).expect("they are indexes");
     let Lesson { question, about, steps, prediction, .. } = compiled.lesson;

@@ -3,12 +3,12 @@
 use super::pictures::golden;
 use crate::support::lab::session_of;
 use crate::support::scenarios::built_in;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::words::Lang;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_scenario::verify::{ends_us, with_steps};
+use netsplit_words::Lang;
 
 fn last_picture(id: &str, lang: Lang, (width, height): (f64, f64)) -> Scene {
     let lesson = built_in(id);

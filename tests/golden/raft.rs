@@ -6,12 +6,12 @@ use crate::support::lab::session_of;
 use crate::support::legibility::{Fault, assert_legible_except};
 use crate::support::scenarios::built_in;
 use crate::support::scenes::texts;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::words::Lang;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_scenario::verify::{ends_us, with_steps};
+use netsplit_words::Lang;
 
 const STEP_US: usize = 10_000;
 

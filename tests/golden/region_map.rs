@@ -2,8 +2,8 @@
 
 use super::leases::last_picture;
 use super::pictures::golden;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
 
 #[test]
 fn the_lanes_of_a_double_sale() {

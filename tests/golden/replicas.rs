@@ -5,19 +5,19 @@ use super::stage::run;
 use crate::support::lab::lab_at;
 use crate::support::legibility::assert_legible;
 use crate::support::scenarios::built_in;
-use netsplit::base::NodeId;
-use netsplit::drawing::layout::{LogPart, ViewOptions};
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::Playback;
-use netsplit::sim::plan::{Action, PlannedAction};
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_drawing::layout::{LogPart, ViewOptions};
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::Playback;
+use netsplit_sim::plan::{Action, PlannedAction};
+use netsplit_words::Lang;
 
 /// A scenario's first run at a time, after the actions of its first steps, one per second.
 fn after(id: &str, steps: usize, at_ms: u64) -> Playback {
     let compiled = built_in(id);
-    let (mut plan, lesson) = (compiled.plan.alone(netsplit::base::RunSide::First), compiled.lesson);
-    let run = netsplit::systems::open(&plan).expect("it opens");
+    let (mut plan, lesson) = (compiled.plan.alone(netsplit_base::RunSide::First), compiled.lesson);
+    let run = netsplit_toolkit::open(&plan).expect("it opens");
     for step in 0..steps {
         let action = lesson.action(step, &*run).expect("an action").expect("it compiles");
         plan.faults.push(PlannedAction { at_us: lesson.start_us + step as u64 * 1_000_000, action });
@@ -49,7 +49,7 @@ fn versions_siblings_tombstones_and_hints_are_drawn_and_read_out() {
 fn scrolling_reaches_the_last_row() {
     let run = after("store/sibling-explosion", 0, 3_000);
     let from = |row| ViewOptions { log: LogPart { first: None, row }, ..ViewOptions::sized(360.0, 180.0) };
-    let part = run.log_part(&from(usize::MAX));
+    let part = run.stage().log_part(&from(usize::MAX));
     assert!(part.row > 0 && part.row + part.rows == part.of, "{part:?}");
     assert!(table(&run, &from(0)).find("node:2").is_none());
     assert!(table(&run, &from(part.row)).find("node:2").is_some());

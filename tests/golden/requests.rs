@@ -3,11 +3,11 @@
 use super::pictures::golden;
 use crate::support::lab::session_of;
 use crate::support::scenarios::built_in;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::verify::with_steps;
-use netsplit::words::Lang;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_scenario::verify::with_steps;
+use netsplit_words::Lang;
 
 #[test]
 fn a_lost_reply_and_a_herd_are_drawn() {

@@ -4,12 +4,12 @@ use super::leases::last_picture;
 use super::pictures::golden;
 use crate::support::lab::session_of;
 use crate::support::scenarios::built_in;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::verify::with_steps;
-use netsplit::words::Lang;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_scenario::verify::with_steps;
+use netsplit_words::Lang;
 
 /// Slot 3 is chosen, and only the leader has slot 2.
 fn hole(options: &ViewOptions) -> Scene {

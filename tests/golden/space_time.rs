@@ -4,16 +4,16 @@
 use crate::support::generated::assert_current;
 use crate::support::lab::lab_at;
 use crate::support::scenarios::built_in;
-use netsplit::base::{Level, NodeId};
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::svg::to_svg;
-use netsplit::import::traces::{Format, Importer, Options};
-use netsplit::lab::playback::{JobState, Playback};
-use netsplit::sim::plan::{Action, Operation};
-use netsplit::timeline::causal_graph::diff::Side;
-use netsplit::timeline::causal_graph::{Axis, Kind};
-use netsplit::view::space_time::{Detail, DiagramOptions, Hit, beside, foreign};
-use netsplit::words::Lang;
+use netsplit_base::{Level, NodeId};
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::svg::to_svg;
+use netsplit_import::traces::{Format, Importer, Options};
+use netsplit_lab::playback::{JobState, Playback};
+use netsplit_sim::plan::{Action, Operation};
+use netsplit_timeline::causal_graph::diff::Side;
+use netsplit_timeline::causal_graph::{Axis, Kind};
+use netsplit_view::space_time::{Detail, DiagramOptions, Hit, beside, foreign};
+use netsplit_words::Lang;
 
 fn playback(id: &str, until_us: u64) -> Playback {
     let compiled = built_in(id);
@@ -56,7 +56,7 @@ fn cones_and_the_shortest_chain_are_drawn() {
     let mut playback = playback("clock/vectors-tell", 5_000_000);
     playback.space_time_follow(u32::MAX);
     let (first, last) = playback.with_space_time(|graph, _, _, _| {
-        let cones = |event| netsplit::timeline::causal_graph::cone::Cones::of(graph, event);
+        let cones = |event| netsplit_timeline::causal_graph::cone::Cones::of(graph, event);
         let last = (0..graph.len()).max_by_key(|event| cones(*event).map(|cones| cones.sizes(graph).0)).expect("events");
         (graph.edges().incoming(last).filter_map(|n| graph.edges().get(n)).map(|edge| edge.from).next().unwrap_or(0), last)
     });
@@ -77,7 +77,7 @@ fn two_branches_are_compared() {
     let job = playback.seek_time(700_000);
     playback.work(&mut |_| false);
     assert!(!matches!(playback.job(job), JobState::Working));
-    let others: Vec<u32> = playback.branches().iter().filter(|row| !row.current).map(|row| row.id).collect();
+    let others: Vec<u32> = playback.run().branches().iter().filter(|row| !row.current).map(|row| row.id).collect();
     assert_eq!(others.len(), 1, "the old future is kept");
     playback.space_time_follow(u32::MAX);
     playback.space_time_compare(others.first().copied());
@@ -135,7 +135,10 @@ fn branches_are_compared_in_slices_as_in_one_piece_and_go_on_where_they_stood() 
         let mut playback = forked();
         playback.space_time_compare(Some(0));
         let (found, slices) = compared_in_slices(&mut playback, budget);
-        assert!(found == early && slices > playback.session().event_count() as u32 / 4 / budget, "{slices} slices of {budget}");
+        assert!(
+            found == early && slices > playback.run().session().event_count() as u32 / 4 / budget,
+            "{slices} slices of {budget}"
+        );
         // The run goes on: what was found stays and is added to.
         seek(&mut playback, 1_100_000);
         assert_eq!(differences(&mut playback), Some(found), "what was known is kept");
@@ -171,7 +174,7 @@ fn branches_that_differ_only_in_what_messages_carry_are_told_apart() {
         seek(&mut playback, 1_000_000);
     }
     playback.space_time_follow(u32::MAX);
-    let other = playback.branches().iter().filter(|row| !row.current).map(|row| row.id).max();
+    let other = playback.run().branches().iter().filter(|row| !row.current).map(|row| row.id).max();
     playback.space_time_compare(other);
     playback.space_time_follow(u32::MAX);
     let (first, [here, there]) = differences(&mut playback).expect("both are read");
@@ -286,7 +289,7 @@ looks on
 
 #[test]
 fn two_executions_stand_beside_each_other_and_what_differs_is_marked() {
-    use netsplit::view::trace_diff::Sentences;
+    use netsplit_view::trace_diff::Sentences;
     let options = Options { format: Some(Format::Shiviz), parser: None, delimiter: None };
     let imported = Importer::read(options, TWO.as_bytes());
     let named = |name: &str| imported.traces.iter().find(|trace| trace.name == name).expect("the execution");

@@ -5,14 +5,14 @@ use crate::support::lab::{lab_at, seek};
 use crate::support::legibility::{Fault, assert_legible_except};
 use crate::support::scenarios::built_in;
 use crate::support::scenes::texts;
-use netsplit::base::NodeId;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::{compile, library};
-use netsplit::sim::plan::{Action, Cut, Operation, PlannedAction};
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::{compile, library};
+use netsplit_sim::plan::{Action, Cut, Operation, PlannedAction};
+use netsplit_words::Lang;
 
 const PARTITION: &str = "raft/minority-partition";
 
@@ -20,12 +20,12 @@ const PARTITION: &str = "raft/minority-partition";
 pub(super) fn run(id: &str, at_ms: u64, faults: &[Action]) -> Playback {
     let scenario = library::find(id).expect("the scenario exists");
     let mut plan =
-        compile(scenario, netsplit::systems::info(&scenario.system).expect("its system exists")).expect("it compiles").plan;
+        compile(scenario, netsplit_toolkit::info(&scenario.system).expect("its system exists")).expect("it compiles").plan;
     if id == PARTITION {
         // These pictures need writes that are under way when the faults begin.
         let writes = "system = 'raft'\n[plan]\ncluster = { servers = 5, clients = 2 }\nend = '5 s'\n\
                       generator = { from = '300 ms', until = '60 s', every = '120 ms to 200 ms', keys = 2, mix = { put = 1 } }";
-        let (_, busy) = netsplit::scenario::file::read("busy.toml", writes).expect("it compiles");
+        let (_, busy) = netsplit_scenario::file::read("busy.toml", writes).expect("it compiles");
         (plan.seed, plan.workload) = (11, busy.plan.workload);
     }
     plan.faults.extend(faults.iter().map(|action| PlannedAction { at_us: 600_000, action: action.clone() }));
@@ -128,8 +128,8 @@ fn a_majority_counts_a_bridge_but_no_crashed_server() {
 fn a_failover_shows_both_majorities() {
     let mut run = run("raft/acknowledged-write", 2_752, &[]);
     let lesson = built_in("raft/acknowledged-write").lesson;
-    run.act_all(lesson.actions(0, 0, run.session().run())).expect("the leader runs");
-    while run.session().run().nodes().iter().all(|node| node.role.name() != "leader" || node.epoch == Some(1)) {
+    run.act_all(lesson.actions(0, 0, run.run().session().run())).expect("the leader runs");
+    while run.run().session().run().nodes().iter().all(|node| node.role.name() != "leader" || node.epoch == Some(1)) {
         run.step().expect("a new leader is elected");
     }
     golden("stage-majorities", &cluster(&run, &ViewOptions::sized(1026.0, 434.0)), Theme::Light);

@@ -6,17 +6,17 @@ use crate::support::lab::lab_at;
 use crate::support::legibility::assert_legible;
 use crate::support::scenarios::{built_in, plan_with_steps};
 use crate::support::scenes::{text_of, texts};
-use netsplit::base::RunSide;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::scene::{Form, Scene};
-use netsplit::judge::Model;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::file;
-use netsplit::scenario::verify::with_steps;
-use netsplit::sim::plan::{Plan, Setting};
-use netsplit::view::history::Position;
-use netsplit::words::Lang;
+use netsplit_base::RunSide;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::scene::{Form, Scene};
+use netsplit_judge::Model;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::file;
+use netsplit_scenario::verify::with_steps;
+use netsplit_sim::plan::{Plan, Setting};
+use netsplit_view::history::Position;
+use netsplit_words::Lang;
 
 const LESSONS: [&str; 5] = ["one-partition", "latency", "sloppy-quorum", "conflict-rule", "shopping-cart"];
 
@@ -39,7 +39,7 @@ fn bold_texts(scene: &Scene) -> Vec<&str> {
 }
 
 fn lost(lab: &Playback) -> Option<u64> {
-    lab.tally().into_iter().find(|figure| figure.id == "lost").expect("stores count lost writes").value
+    lab.run().tally().into_iter().find(|figure| figure.id == "lost").expect("stores count lost writes").value
 }
 
 /// Seven requests to both stores, of which the fourth is the first stale read.
@@ -49,7 +49,8 @@ fn seven_requests() -> Playback {
 }
 
 fn shown(lab: &Playback, width: f64, height: f64) -> [Vec<u32>; 2] {
-    let page = |lab: &Playback| lab.history(Model::Linearizable).page(Position::Evidence, &ViewOptions::sized(width, height));
+    let page =
+        |lab: &Playback| lab.stage().history(Model::Linearizable).page(Position::Evidence, &ViewOptions::sized(width, height));
     RunSide::BOTH.map(|run| lab.with_focus(run, page).shown.iter().map(|operation| operation.index).collect())
 }
 
@@ -61,7 +62,11 @@ fn a_partition_ends_with_a_bold_refusal_and_a_bold_stale_read() {
         assert!(bold_texts(&cp).contains(&"Refused") && !bold_texts(&cp).contains(&"Stale"), "{:?}", texts(&cp));
         assert!(bold_texts(&ap).contains(&"Done") && bold_texts(&ap).contains(&"Stale"), "{:?}", texts(&ap));
     }
-    golden("stores-partition", &lab.whole_scene("cluster", &ViewOptions::sized(1100.0, 640.0)).expect("a view"), Theme::Light);
+    golden(
+        "stores-partition",
+        &lab.stage().whole_scene("cluster", &ViewOptions::sized(1100.0, 640.0)).expect("a view"),
+        Theme::Light,
+    );
 }
 
 #[test]
@@ -150,7 +155,7 @@ fn a_set_is_a_cart_with_goods_in_every_view() {
         ("replicas", &["{tea, oil}"]),
         ("history", &["add x: rice", "read x = {tea oil}"]),
     ] {
-        let scene = lab.whole_scene(view, &ViewOptions::sized(1100.0, 640.0)).expect("a view");
+        let scene = lab.stage().whole_scene(view, &ViewOptions::sized(1100.0, 640.0)).expect("a view");
         wanted.iter().for_each(|text| assert_shows(&scene, text));
     }
     let phone = stage(&lab, RunSide::First, &ViewOptions::sized(360.0, 240.0));
@@ -159,14 +164,14 @@ fn a_set_is_a_cart_with_goods_in_every_view() {
 
 #[test]
 fn a_history_explains_linearizable_and_says_that_its_bars_are_not_to_scale() {
-    let scene = played(plan("latency")).whole_scene("history", &ViewOptions::sized(1100.0, 520.0)).expect("a view");
+    let scene = played(plan("latency")).stage().whole_scene("history", &ViewOptions::sized(1100.0, 520.0)).expect("a view");
     assert_shows(&scene, "It answers like a single, up-to-date copy.");
     assert_shows(&scene, "bars show order only");
 }
 
 #[test]
 fn a_narrow_and_tall_picture_stacks_two_stores_and_keeps_their_values() {
-    let scene = played(plan("one-partition")).whole_scene("cluster", &ViewOptions::sized(360.0, 600.0)).expect("a view");
+    let scene = played(plan("one-partition")).stage().whole_scene("cluster", &ViewOptions::sized(360.0, 600.0)).expect("a view");
     let bold = bold_texts(&scene);
     assert!(["Refused", "2", "Stale"].iter().all(|text| bold.contains(text)), "{bold:?}");
 }
@@ -178,7 +183,8 @@ fn both_histories_show_the_same_requests_with_the_stale_read() {
         let [cp, ap] = shown(&lab, width, 86.0);
         assert!(cp == ap && cp.ends_with(&[2, 3]), "{width}: {cp:?} and {ap:?}");
     }
-    let page = |lab: &Playback| lab.history(Model::Linearizable).page(Position::Evidence, &ViewOptions::sized(380.0, 86.0));
+    let page =
+        |lab: &Playback| lab.stage().history(Model::Linearizable).page(Position::Evidence, &ViewOptions::sized(380.0, 86.0));
     assert_eq!(lab.with_focus(RunSide::Second, page).caption, "2 of the evidence's 3 operations");
 }
 
@@ -186,7 +192,11 @@ fn both_histories_show_the_same_requests_with_the_stale_read() {
 fn a_high_history_wraps_and_shows_every_request() {
     let lab = seven_requests();
     assert_eq!(shown(&lab, 520.0, 300.0), [0, 1].map(|_| Vec::from_iter(0..7)));
-    golden("stores-histories", &lab.whole_scene("history", &ViewOptions::sized(1100.0, 520.0)).expect("a view"), Theme::Light);
+    golden(
+        "stores-histories",
+        &lab.stage().whole_scene("history", &ViewOptions::sized(1100.0, 520.0)).expect("a view"),
+        Theme::Light,
+    );
 }
 
 #[test]
@@ -196,7 +206,8 @@ fn no_text_of_a_last_picture_overlaps_another() {
         for (width, height) in [(1100.0, 640.0), (760.0, 420.0), (360.0, 280.0)] {
             for lang in Lang::ALL {
                 let options = ViewOptions { lang, ..ViewOptions::sized(width, height) };
-                let scene = if width > 700.0 { lab.whole_scene("cluster", &options) } else { lab.scene("cluster", &options) };
+                let scene =
+                    if width > 700.0 { lab.stage().whole_scene("cluster", &options) } else { lab.scene("cluster", &options) };
                 assert_legible(&scene.expect("a view"), name);
             }
         }

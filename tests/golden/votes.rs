@@ -2,9 +2,9 @@
 
 use super::leases::last_picture;
 use super::pictures::golden;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::words::Lang;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_words::Lang;
 
 #[test]
 fn all_participants_are_in_doubt() {

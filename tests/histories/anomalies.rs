@@ -1,10 +1,10 @@
 //! Isolation levels and Kafka's logs: their forms in files, and the sentences about them.
 
 use crate::histories::{read, script};
-use netsplit::import::histories::Loaded;
-use netsplit::judge::{Budget, Isolation, Model};
-use netsplit::view::history::{Judged, Report};
-use netsplit::words::Lang;
+use netsplit_import::histories::Loaded;
+use netsplit_judge::{Budget, Isolation, Model};
+use netsplit_view::history::{Judged, Report};
+use netsplit_words::Lang;
 
 fn report(text: &str, model: &str) -> Report {
     let Loaded { history, labels, .. } = read(text).expect(text);

@@ -1,5 +1,5 @@
 use crate::histories::{log, read};
-use netsplit::import::histories::{Limits, Options, Reader};
+use netsplit_import::histories::{Limits, Options, Reader};
 
 const CALL: &str = "{:process 0 :type :invoke :f :read}\n";
 

@@ -1,8 +1,8 @@
 //! Maelstrom's workloads and the model `eventual`.
 
 use crate::histories::{read, report, script};
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::judge::{DataType, Model};
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_judge::{DataType, Model};
 
 #[test]
 fn a_broadcast_is_an_addition_to_a_set() {

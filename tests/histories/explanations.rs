@@ -1,7 +1,7 @@
 //! The numbers, sources and likely causes in a report.
 
 use crate::histories::{read, report, script};
-use netsplit::judge::Model::{Linearizable, ReadYourWrites, Sequential};
+use netsplit_judge::Model::{Linearizable, ReadYourWrites, Sequential};
 
 #[test]
 fn the_numbers_of_a_counter_add_up_over_the_listed_operations() {

@@ -1,8 +1,8 @@
 //! Failures whose errors leave the outcome open.
 
 use crate::histories::{judged, script};
-use netsplit::view::history::Check;
-use netsplit::words::Lang;
+use netsplit_view::history::Check;
+use netsplit_words::Lang;
 
 /// The sentence and the rows of a violation.
 fn told(text: &str) -> String {

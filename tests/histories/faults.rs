@@ -1,10 +1,10 @@
 //! The faults of a history: their records, their bands, and their names in the verdict.
 
 use crate::histories::{judged, read, script};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::{Form, Scene};
-use netsplit::view::history::{Check, Position};
-use netsplit::words::Lang;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::{Form, Scene};
+use netsplit_view::history::{Check, Position};
+use netsplit_words::Lang;
 
 /// The records of the nemesis for `kill [n1] | start :all`, each written `times` times.
 fn nemesis(operations: &str, times: usize) -> String {
@@ -18,7 +18,7 @@ fn nemesis(operations: &str, times: usize) -> String {
 /// Each fault as its name and the numbers of its first and last operation.
 fn spans(text: &str, lines_each: u32) -> String {
     let faults = read(text.to_owned() + "\n").expect(text).labels.faults;
-    let end = |fault: &netsplit::judge::Fault| fault.end.map_or(String::new(), |end| end.line.div_ceil(lines_each).to_string());
+    let end = |fault: &netsplit_judge::Fault| fault.end.map_or(String::new(), |end| end.line.div_ceil(lines_each).to_string());
     let spans: Vec<String> =
         faults.iter().map(|fault| format!("{} {}-{}", fault.name, fault.start.line.div_ceil(lines_each), end(fault))).collect();
     spans.join(", ")

@@ -1,6 +1,6 @@
 use crate::histories::{log, read};
-use netsplit::import::histories::looks_like_history;
-use netsplit::judge::{Call, Operation, Outcome, Value};
+use netsplit_import::histories::looks_like_history;
+use netsplit_judge::{Call, Operation, Outcome, Value};
 
 const EDN: &str = r#"{:process 7, :type :invoke, :f :cas, :value [:ä [nil 2]]}
 {:process :nemesis, :type :info, :f :start, :value {"n1" :down, {:a \}} #{##Inf}}}

@@ -1,11 +1,11 @@
 //! No verdict rests on a guess about a file.
 
 use crate::histories::{judged, log, script};
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::import::histories::{Loaded, Options, Reader};
-use netsplit::judge::{Budget, Isolation, Model};
-use netsplit::view::history::{Check, Judged};
-use netsplit::words::Lang;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_import::histories::{Loaded, Options, Reader};
+use netsplit_judge::{Budget, Isolation, Model};
+use netsplit_view::history::{Check, Judged};
+use netsplit_words::Lang;
 
 const LINEARIZABLE: Check = Check::Model(Model::Linearizable);
 

@@ -1,10 +1,10 @@
 //! No model passes a read of a value that no client stored.
 
 use crate::histories::{judged, script};
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::judge::{Isolation, Model};
-use netsplit::view::history::Check;
-use netsplit::words::Lang;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_judge::{Isolation, Model};
+use netsplit_view::history::Check;
+use netsplit_words::Lang;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Kind {

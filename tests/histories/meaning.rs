@@ -1,6 +1,6 @@
 use crate::histories::{log, read, read_with};
-use netsplit::import::histories::{Options, Question};
-use netsplit::judge::{Budget, DataType, Judgment, Model, judge};
+use netsplit_import::histories::{Options, Question};
+use netsplit_judge::{Budget, DataType, Judgment, Model, judge};
 
 #[track_caller]
 fn passes(options: Options, text: &str) -> bool {

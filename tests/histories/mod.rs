@@ -14,12 +14,12 @@ mod meaning;
 mod packed;
 mod transactions;
 
-use netsplit::import::histories::{Loaded, Options, Reader};
-use netsplit::import::traces::Finding;
-use netsplit::judge::{Budget, Model};
-use netsplit::view::findings;
-use netsplit::view::history::{Check, Judged, Report};
-use netsplit::words::Lang;
+use netsplit_import::histories::{Loaded, Options, Reader};
+use netsplit_import::traces::Finding;
+use netsplit_judge::{Budget, Model};
+use netsplit_view::findings;
+use netsplit_view::history::{Check, Judged, Report};
+use netsplit_words::Lang;
 
 /// Reads a file at once and byte by byte, and checks what every result must satisfy.
 #[track_caller]

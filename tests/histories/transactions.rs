@@ -1,10 +1,10 @@
 //! Transactions: their forms in files, and the sentences about them.
 
 use crate::histories::{log, read};
-use netsplit::import::histories::{Loaded, Question};
-use netsplit::judge::{Budget, Model, judge};
-use netsplit::view::history::{Judged, Report};
-use netsplit::words::Lang;
+use netsplit_import::histories::{Loaded, Question};
+use netsplit_judge::{Budget, Model, judge};
+use netsplit_view::history::{Judged, Report};
+use netsplit_words::Lang;
 
 fn report_for(model: Model, text: &str) -> Report {
     let Loaded { history, labels, .. } = read(text).expect(text);

@@ -1,6 +1,6 @@
 //! The definitions of the models, tried out in every order. Shares no code with the judge.
 
-use netsplit::judge::{Call, History, Model, Operation, Outcome, Value};
+use netsplit_judge::{Call, History, Model, Operation, Outcome, Value};
 
 fn list(value: Value) -> Vec<Value> {
     if value == Value::NIL { vec![] } else { vec![value] }

@@ -3,7 +3,7 @@
 use crate::judge::brute_force::{explains, has_order, passes};
 use crate::judge::generator::{KINDS, Kind, Random, Shape, generate};
 use crate::support::cases::case_count;
-use netsplit::judge::{
+use netsplit_judge::{
     Budget, Call, History, Judgment, Model, ModelStatus, Monitor, Operation, Outcome, Search, Value, judge, search_only,
 };
 

@@ -1,7 +1,7 @@
 //! Seeded histories of a store that is correct, except that it sometimes works on an earlier state.
 
 use crate::judge::brute_force::execute;
-use netsplit::judge::{Call, History, Operation, Outcome, Value};
+use netsplit_judge::{Call, History, Operation, Outcome, Value};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Kind {

@@ -1,9 +1,9 @@
 //! The check of Kafka's logs against a search through all logs.
 
 use crate::judge::generator::Random;
-use netsplit::judge::{Batch, Call, History, Labels, Operation, Outcome, Value};
-use netsplit::view::history::Judged;
-use netsplit::words::Lang;
+use netsplit_judge::{Batch, Call, History, Labels, Operation, Outcome, Value};
+use netsplit_view::history::Judged;
+use netsplit_words::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 
 const OFFSETS: usize = 8;

@@ -1,6 +1,6 @@
 //! Histories whose verdicts follow from the literature.
 
-use netsplit::judge::{Budget, Call, History, Judgment, Model, Operation, Outcome, Reason, Value, judge};
+use netsplit_judge::{Budget, Call, History, Judgment, Model, Operation, Outcome, Reason, Value, judge};
 
 /// Operations one after another, each as client, `r` or `w`, key and value: `1wx2`. Keys start at 0.
 fn history(text: &str) -> History {

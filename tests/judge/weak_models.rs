@@ -4,7 +4,7 @@
 use crate::judge::brute_force::{execute, has_order, passes};
 use crate::judge::generator::{KINDS, Kind, Random, Shape, generate};
 use crate::support::cases::case_count;
-use netsplit::judge::{Budget, Call, History, Judgment, Model, Operation, Outcome, Value, judge};
+use netsplit_judge::{Budget, Call, History, Judgment, Model, Operation, Outcome, Value, judge};
 
 fn is_ok(operation: &Operation) -> bool {
     operation.outcome == Outcome::Ok

@@ -3,11 +3,11 @@
 //! A line there is `scenario | moment | English | German`. Texts are separated by `;`, and the moment `all` stands for every one.
 
 use crate::support::scenes::text_of;
-use netsplit::base::RunSide;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::library;
-use netsplit::words::Lang;
+use netsplit_base::RunSide;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::library;
+use netsplit_words::Lang;
 
 /// The moments that a scenario's lines name, each with one text.
 pub(super) fn listed(id: &str, lang: Lang) -> Vec<(String, String)> {

@@ -1,8 +1,8 @@
 //! The check of legibility finds each kind of fault.
 
 use crate::support::legibility::text_faults;
-use netsplit::drawing::geometry::Point;
-use netsplit::drawing::scene::{Role, Scene, Shape};
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::scene::{Role, Scene, Shape};
 
 #[test]
 fn each_fault_is_found() {

@@ -13,17 +13,18 @@ mod walkthroughs;
 
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::{built_in, is_walkthrough};
-use netsplit::base::RunSide;
-use netsplit::drawing::geometry::Point;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::scene::Scene;
-use netsplit::drawing::svg::to_svg;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::schema::{Scenario, Story};
-use netsplit::scenario::{Lesson, library};
-use netsplit::systems::{Axis, SYSTEMS, entry};
-use netsplit::words::Lang;
+use netsplit_base::RunSide;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::scene::Scene;
+use netsplit_drawing::svg::to_svg;
+use netsplit_lab::playback::Playback;
+use netsplit_registry::SYSTEMS;
+use netsplit_scenario::schema::{Scenario, Story};
+use netsplit_scenario::{Lesson, library};
+use netsplit_toolkit::{Axis, entry};
+use netsplit_words::Lang;
 use std::collections::BTreeMap;
 
 /// The sizes of the picture in one window of the page, in logical pixels. A presentation is enlarged by 5/3.
@@ -45,21 +46,21 @@ const WINDOWS: [Window; 4] = [
 
 /// The picture of each run, as the page asks for it.
 fn pictures(lab: &Playback, lesson: &Lesson, window: &Window, lang: Lang) -> Vec<Scene> {
-    let (width, height) = match lab.summaries().len() {
-        0 if lab.turn().is_some_and(|turn| turn.waits) => (window.beside_form, window.whole.1),
+    let (width, height) = match lab.stage().summaries().len() {
+        0 if lab.run().turn().is_some_and(|turn| turn.waits) => (window.beside_form, window.whole.1),
         0 => window.whole,
         1 => (window.whole.0, window.of_pair.1),
         _ => window.of_pair,
     };
     let view = entry(&lesson.system).and_then(|entry| entry.views.iter().find(|view| view.id == lesson.view));
     let span = match view.map(|view| view.axis) {
-        Some(Axis::Time(least_us @ 1..)) if lab.lesson_span(&lesson.view).is_none() => {
+        Some(Axis::Time(least_us @ 1..)) if lab.stage().lesson_span(&lesson.view).is_none() => {
             Some((0.0, lab.cursor().at_us.max(least_us) as f64))
         }
         _ => None,
     };
     let options = ViewOptions { lang, span, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
-    let runs = RunSide::BOTH.into_iter().take(1 + usize::from(lab.is_pair()));
+    let runs = RunSide::BOTH.into_iter().take(1 + usize::from(lab.run().is_pair()));
     runs.map(|run| lab.with_focus(run, |lab| lab.scene(&lesson.view, &options)).expect("the view exists")).collect()
 }
 
@@ -113,7 +114,7 @@ fn faults_of(id: &str) -> BTreeMap<String, Vec<String>> {
         assert_finite_when_tiny(lab, &scenario.lesson, id);
         unseen.retain(|line| !is_now(line));
         for (lang, code) in [(Lang::En, "en"), (Lang::De, "de")] {
-            lab.set_lang(lang);
+            lab.run_mut().set_lang(lang);
             let wanted = Vec::from_iter(decisive::listed(id, lang).into_iter().filter(is_now).map(|(_, text)| text));
             let figure = decisive::figure(lab);
             if moment == "ending" && figure.is_none() && decisive::has_figure(id) {

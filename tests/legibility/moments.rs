@@ -2,12 +2,12 @@
 //! caption that has a subject.
 
 use crate::support::lab::{seek, session_of};
-use netsplit::lab::playback::{PauseOn, Playback};
-use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::scenario::{Compiled, library};
-use netsplit::sim::plan::Plan;
-use netsplit::timeline::NextMove;
-use netsplit::words::Lang;
+use netsplit_lab::playback::{PauseOn, Playback};
+use netsplit_scenario::verify::{ends_us, with_steps};
+use netsplit_scenario::{Compiled, library};
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::NextMove;
+use netsplit_words::Lang;
 
 /// Calls `visit` with each moment's name and the lab at that moment.
 pub(super) fn walk(scenario: &Compiled, mut visit: impl FnMut(&str, &mut Playback)) {
@@ -17,7 +17,7 @@ pub(super) fn walk(scenario: &Compiled, mut visit: impl FnMut(&str, &mut Playbac
     let mut lab = ended(scenario);
     visit("ending", &mut lab);
     let (mut from_us, last_us) = (scenario.lesson.start_us, lab.cursor().at_us);
-    for (n, end) in (1..).zip(lab.step_ends().into_iter().flatten()) {
+    for (n, end) in (1..).zip(lab.run().step_ends().into_iter().flatten()) {
         if end.at_us > from_us {
             seek(&mut lab, from_us.midpoint(end.at_us));
             visit(&format!("during-{n}"), &mut lab);
@@ -42,11 +42,11 @@ pub(super) fn walk(scenario: &Compiled, mut visit: impl FnMut(&str, &mut Playbac
 
 /// Presses the lesson's main button until this many steps are over.
 pub(super) fn follow(lab: &mut Playback, steps: usize) {
-    lab.pause_when_due(true);
+    lab.run_mut().pause_when_due(true);
     lab.set_pause_on(PauseOn { violation: false, step: true, goal: true });
     while let Some(story) = lab.story().filter(|story| story.marks.len() < steps) {
         match story.next {
-            NextMove::Act => drop(lab.act_all(lab.due_actions()).expect("the step can be performed")),
+            NextMove::Act => drop(lab.act_all(lab.run().due_actions()).expect("the step can be performed")),
             NextMove::Play => {
                 lab.set_playing(true);
                 lab.tick(100.0, &mut |_| false);
@@ -75,7 +75,7 @@ fn seek_point(lab: &mut Playback, event: u64, at_us: u64) {
     lab.seek_event(event);
     lab.work(&mut |_| false);
     if lab.cursor().at_us < at_us {
-        lab.seek_moment(netsplit::sim::plan::Moment { at_us, executed: 0 });
+        lab.seek_moment(netsplit_sim::plan::Moment { at_us, executed: 0 });
         lab.work(&mut |_| false);
     }
 }

@@ -4,12 +4,12 @@ use super::moments::{follow, opened};
 use super::{WINDOWS, pictures};
 use crate::support::lab::seek;
 use crate::support::scenarios::built_in;
-use netsplit::drawing::scene::Form;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::schema::Scenario;
-use netsplit::scenario::{Compiled, Lesson, library};
-use netsplit::view::rows::{LessonParts, ScenarioText};
-use netsplit::words::Lang;
+use netsplit_drawing::scene::Form;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::schema::Scenario;
+use netsplit_scenario::{Compiled, Lesson, library};
+use netsplit_view::rows::{LessonParts, ScenarioText};
+use netsplit_words::Lang;
 use serde_json::Value;
 use std::collections::BTreeSet;
 

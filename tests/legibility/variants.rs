@@ -2,10 +2,10 @@
 
 use super::moments::ended;
 use crate::support::scenarios::built_in;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::{Form, Role};
-use netsplit::view::rows::LessonParts;
-use netsplit::words::Lang;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::{Form, Role};
+use netsplit_view::rows::LessonParts;
+use netsplit_words::Lang;
 use std::collections::BTreeSet;
 
 fn laptop() -> ViewOptions {
@@ -51,7 +51,7 @@ fn a_last_sentence_that_states_the_rule_moves_into_the_takeaway() {
         assert_eq!(parts["takeaway"], takeaway);
         assert!(takeaway.is_empty() || !parts["paragraphs"].to_string().contains(takeaway), "{id}");
         let mut lab = ended(&scenario);
-        lab.set_lang(lang);
+        lab.run_mut().set_lang(lang);
         assert_eq!(lab.story().unwrap().ending.unwrap().takeaway, takeaway);
     }
 }

@@ -7,11 +7,11 @@ use super::moments::opened;
 use super::write_sheet;
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::{from_toml, is_walkthrough};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::{library, toml};
-use netsplit::words::Lang;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::{library, toml};
+use netsplit_words::Lang;
 
 /// The picture's sizes in the page.
 const WINDOWS: [(&str, f64, f64); 4] =
@@ -37,7 +37,7 @@ fn has_subject(lab: &Playback, scene: &Scene, about: &str) -> bool {
     {
         return scene.find(&format!("node:{server}")).is_some();
     }
-    let run = lab.session().run();
+    let run = lab.run().session().run();
     let with_role = run.nodes().iter().find(|node| node.role.name().eq_ignore_ascii_case(about)).map(|node| node.id);
     let wanted = run.naming().node(about).or(with_role).map_or(about.to_owned(), |node| format!("node:{}", node.0));
     ids.any(|id| id == wanted)
@@ -62,8 +62,10 @@ fn parts_never_withheld(lab: &Playback, view: &str, about: &str) -> Vec<String> 
     let whole = ViewOptions::sized(1366.0, 436.0);
     let mut faults = Vec::new();
     for part in about.split(", ").filter_map(|subject| subject.strip_prefix('+')) {
-        let id = lab.session().run().naming().node(part).map_or(part.to_owned(), |node| format!("node:{}", node.0));
-        if lab.bare_scene(view, &ViewOptions { withheld: vec![id], ..whole.clone() }) == lab.bare_scene(view, &whole) {
+        let id = lab.run().session().run().naming().node(part).map_or(part.to_owned(), |node| format!("node:{}", node.0));
+        if lab.stage().bare_scene(view, &ViewOptions { withheld: vec![id], ..whole.clone() })
+            == lab.stage().bare_scene(view, &whole)
+        {
             faults.push(format!("the view always draws `{part}`"));
         }
     }
@@ -104,9 +106,9 @@ fn faults_of(id: &str, lines: Option<&str>) -> Vec<String> {
     for (stop, about) in story.subjects.iter().enumerate() {
         assert!(lab.go_to_stop(stop).expect("the steps can be performed"), "stop {} is reached", stop + 1);
         for lang in Lang::ALL {
-            lab.set_lang(lang);
+            lab.run_mut().set_lang(lang);
             let name = format!("{}.stop-{}.{}", id.replace('/', "."), stop + 1, lang.code());
-            let place = lab.walkthrough().expect("it is a walkthrough");
+            let place = lab.run().walkthrough().expect("it is a walkthrough");
             let text = place.text.unwrap_or_else(|| panic!("{name} has no text"));
             let options = ViewOptions { lang, verdicts_elsewhere: true, callout_elsewhere: true, ..ViewOptions::default() };
             let scenes = WINDOWS.map(|(_, width, height)| {

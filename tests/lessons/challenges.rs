@@ -3,15 +3,15 @@
 use crate::support::command::{netsplit_command, output_for};
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::{built_in, from_toml};
-use netsplit::base::NodeId;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{Compiled, file, library, verify, write};
-use netsplit::share::{Link, link_text};
-use netsplit::sim::plan::{Action, Cut, Intervention, Moment, Operation, Plan, Setting};
-use netsplit::systems;
-use netsplit::view::rows::{self, ChallengeRow};
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::verify::with_steps;
+use netsplit_scenario::{Compiled, file, library, verify, write};
+use netsplit_share::{Link, link_text};
+use netsplit_sim::plan::{Action, Cut, Intervention, Moment, Operation, Plan, Setting};
+use netsplit_toolkit as systems;
+use netsplit_view::rows::{self, ChallengeRow};
+use netsplit_words::Lang;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -54,7 +54,7 @@ fn opened(challenge: &Compiled, plan: Plan) -> Playback {
 
 fn challenge_at(lab: &mut Playback, at_us: u64) -> ChallengeRow {
     seek(lab, at_us);
-    lab.challenge().expect("a challenge")
+    lab.run_mut().challenge().expect("a challenge")
 }
 
 /// The result of a plan well after the time limit.
@@ -74,7 +74,7 @@ fn acted(plan: &Plan, actions: &[(u64, Action)]) -> Plan {
 
 fn all_challenges() -> impl Iterator<Item = Compiled> {
     let has_exercises =
-        |track: &str| netsplit::systems::SYSTEMS.iter().any(|entry| entry.runs_programs() && entry.shelf.id == track);
+        |track: &str| netsplit_registry::SYSTEMS.iter().any(|entry| entry.runs_programs() && entry.shelf.id == track);
     let tracks = rows::course(Lang::En).tracks.into_iter().filter(move |track| !has_exercises(track.id));
     let ids = tracks.map(|track| track.challenge.expect("every track ends in a challenge"));
     ids.map(|id| built_in(id))
@@ -148,11 +148,11 @@ fn an_action_before_the_start_is_not_allowed_and_choosing_a_message_counts_as_de
 
     let mut lab = opened(&challenge, challenge.plan.clone());
     challenge_at(&mut lab, 100_000);
-    while lab.session().run().messages().is_empty() {
+    while lab.run().session().run().messages().is_empty() {
         lab.step().expect("an election begins");
     }
-    lab.act(Action::Choose(lab.session().run().messages()[0].id)).expect("it is in flight");
-    assert_eq!(lab.challenge().map(|row| (row.status, row.actions)), Some(("open", 1)));
+    lab.act(Action::Choose(lab.run().session().run().messages()[0].id)).expect("it is in flight");
+    assert_eq!(lab.run_mut().challenge().map(|row| (row.status, row.actions)), Some(("open", 1)));
 }
 
 #[test]
@@ -161,11 +161,11 @@ fn the_result_follows_the_cursor_and_undo() {
     let mut lab = opened(&challenge, challenge.plan.clone());
     assert_eq!(challenge_at(&mut lab, 100_000).status, "open");
     lab.act(Action::Pause(NodeId(2))).expect("it runs");
-    assert_eq!(lab.challenge().map(|row| row.status), Some("forbidden"));
+    assert_eq!(lab.run_mut().challenge().map(|row| row.status), Some("forbidden"));
     lab.undo().expect("an action");
     challenge_at(&mut lab, 200_000);
     lab.act_all(vec![crash(0), crash(1)]).expect("they run");
-    assert_eq!(lab.challenge().map(|row| (row.status, row.actions)), Some(("solved", 2)));
+    assert_eq!(lab.run_mut().challenge().map(|row| (row.status, row.actions)), Some(("solved", 2)));
     let earlier = challenge_at(&mut lab, 150_000);
     assert_eq!((earlier.status, earlier.actions), ("open", 0));
 }
@@ -185,7 +185,7 @@ fn only_the_switches_may_change_the_plan() {
     }
     assert!(sentence(changed(&[("pre_vote", 0)], &["no_persist_vote"])).contains("changes 2 switches"));
     let mut faulty = solved.clone();
-    faulty.faults.push(netsplit::sim::plan::PlannedAction { at_us: 5, action: crash(2) });
+    faulty.faults.push(netsplit_sim::plan::PlannedAction { at_us: 5, action: crash(2) });
     let others = [
         changed(&[("heartbeat_us", 7_000)], &[]),
         changed(&[], &["even_majority"]),
@@ -515,7 +515,7 @@ fn a_replaced_partition_is_one_action_for_the_rules_and_for_undo() {
     let row = challenge_at(&mut lab, 1_000_000);
     assert_eq!((row.status, row.actions), ("solved", 2));
     lab.undo().expect("there is an action");
-    assert_eq!(lab.session().plan().interventions.len(), 1);
+    assert_eq!(lab.run().session().plan().interventions.len(), 1);
 }
 
 #[test]

@@ -4,11 +4,11 @@ use crate::support::cases::scenario_sample;
 use crate::support::command::netsplit_command;
 use crate::support::lab::session_of;
 use crate::support::scenarios::{built_in, from_toml, plan_of};
-use netsplit::scenario::schema::Scenario;
-use netsplit::scenario::{file, library, verify, write};
-use netsplit::share::{Link, link_text};
-use netsplit::sim::plan::{Action, Intervention, MessageAct, Moment, Plan, Setting};
-use netsplit::timeline::Session;
+use netsplit_scenario::schema::Scenario;
+use netsplit_scenario::{file, library, verify, write};
+use netsplit_share::{Link, link_text};
+use netsplit_sim::plan::{Action, Intervention, MessageAct, Moment, Plan, Setting};
+use netsplit_timeline::Session;
 
 const LESSON: &str = r#"start_at = "100 ms" # A private note.
 system = "raft"

@@ -3,17 +3,17 @@
 use crate::support::cases::{case_count, scenario_sample};
 use crate::support::lab::session_of;
 use crate::support::scenarios::{built_in, is_walkthrough};
-use netsplit::base::NodeId;
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::lab::playback::{PauseOn, Playback, SPEED_MAX, StoryRow};
-use netsplit::scenario::schema::Scenario;
-use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{Compiled, file, library, predicate, verify, write};
-use netsplit::sim::plan::{Action, ClockAct, Cut, Moment, Plan};
-use netsplit::sim::traitor::TraitorAct;
-use netsplit::timeline::{NextMove, StepMark};
-use netsplit::view::rows::EndingRow;
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_lab::playback::{PauseOn, Playback, SPEED_MAX, StoryRow};
+use netsplit_scenario::schema::Scenario;
+use netsplit_scenario::verify::with_steps;
+use netsplit_scenario::{Compiled, file, library, predicate, verify, write};
+use netsplit_sim::plan::{Action, ClockAct, Cut, Moment, Plan};
+use netsplit_sim::traitor::TraitorAct;
+use netsplit_timeline::{NextMove, StepMark};
+use netsplit_view::rows::EndingRow;
+use netsplit_words::Lang;
 use std::collections::BTreeSet;
 
 /// The default number of ways through a lesson. From this number onward, each condition must be false in some run.
@@ -32,7 +32,7 @@ struct Reader<'a> {
 impl<'a> Reader<'a> {
     fn new(written: &'a Scenario, scenario: &'a Compiled, plan: &Plan) -> Reader<'a> {
         let mut lab = Playback::of_lesson(session_of(plan.clone()), Lang::En, scenario.clone().for_plan(plan));
-        lab.pause_when_due(true);
+        lab.run_mut().pause_when_due(true);
         let mut reader = Reader { written, scenario, lab };
         reader.seek(scenario.lesson.start_us);
         reader
@@ -80,14 +80,14 @@ impl<'a> Reader<'a> {
                 if story.next == NextMove::Back {
                     self.lab.return_to_step();
                 }
-                self.lab.act_and_complete(self.lab.due_actions()).expect("a due action is possible");
+                self.lab.act_and_complete(self.lab.run().due_actions()).expect("a due action is possible");
             }
-            NextMove::Play => match self.lab.turn().filter(|turn| turn.waits) {
+            NextMove::Play => match self.lab.run().turn().filter(|turn| turn.waits) {
                 Some(turn) => _ = self.lab.act(Action::Traitor { node: turn.node, act: TraitorAct::Tell(Vec::new()) }),
                 None => self.play(self.scenario.lesson.end_us / 4, true),
             },
             NextMove::End if story.ending.as_ref().is_some_and(|ending| !ending.off_path) => {}
-            _ => self.reopen(&Plan { interventions: Vec::new(), ..self.lab.session().plan() }),
+            _ => self.reopen(&Plan { interventions: Vec::new(), ..self.lab.run().session().plan() }),
         }
     }
 
@@ -121,10 +121,12 @@ impl<'a> Reader<'a> {
     }
 
     fn switch(&mut self, switch: usize, option: usize) {
-        let session = self.lab.switched(self.scenario, switch, option);
+        let session = self.lab.run().switched(self.scenario, switch, option);
         let Some(session) = session else {
             let at_us = self.lab.cursor().at_us;
-            self.reopen(&self.scenario.lesson.switches[switch].switched(option, self.lab.session().plan()).expect("an option"));
+            self.reopen(
+                &self.scenario.lesson.switches[switch].switched(option, self.lab.run().session().plan()).expect("an option"),
+            );
             return self.seek(at_us);
         };
         self.reopen(&session.plan());
@@ -134,9 +136,10 @@ impl<'a> Reader<'a> {
     /// Makes one random move. A reader who `meddles` also adds faults, and takes a step's action by hand at any moment.
     fn fidget(&mut self, dice: &mut Sequence, meddles: bool) {
         let (before, cursor, lesson) = (self.story(), self.lab.cursor(), &self.scenario.lesson);
-        let is_fresh = cursor.at_end && self.lab.session().plan().interventions.iter().all(|done| done.at.at_us < cursor.at_us);
+        let is_fresh =
+            cursor.at_end && self.lab.run().session().plan().interventions.iter().all(|done| done.at.at_us < cursor.at_us);
         let span_us = dice.range(1, (lesson.end_us - lesson.start_us) / 4);
-        let node = NodeId(dice.range(0, self.lab.session().run().cluster().nodes() as u64 - 1) as u16);
+        let node = NodeId(dice.range(0, self.lab.run().session().run().cluster().nodes() as u64 - 1) as u16);
         let choice = dice.range(0, if meddles { 12 } else { 10 });
         match choice {
             0 | 1 => self.play(span_us, false),
@@ -149,7 +152,7 @@ impl<'a> Reader<'a> {
                 self.switch(switch, dice.range(0, self.written.switches[switch].options.len() as u64 - 1) as usize);
             }
             11 => drop(self.lab.act(if dice.chance(500_000) { Action::Crash(node) } else { Action::Cut(Cut::Isolate(node)) })),
-            12 => drop(self.lab.act_all(self.lab.due_actions())),
+            12 => drop(self.lab.act_all(self.lab.run().due_actions())),
             _ => self.press(),
         }
         self.work();
@@ -162,7 +165,7 @@ impl<'a> Reader<'a> {
     }
 
     fn holds(&self, condition: &str) -> bool {
-        let session = self.lab.session();
+        let session = self.lab.run().session();
         predicate::parse_in(condition, session.whole()).is_ok_and(|condition| session.holds(&condition))
     }
 
@@ -171,7 +174,7 @@ impl<'a> Reader<'a> {
     }
 
     fn untouched(&self) -> Plan {
-        Plan { interventions: Vec::new(), ..self.lab.session().plan() }
+        Plan { interventions: Vec::new(), ..self.lab.run().session().plan() }
     }
 
     /// The fingerprint of a run just before the lesson's start.
@@ -186,20 +189,24 @@ impl<'a> Reader<'a> {
         let (Scenario { id, story, fix, .. }, cursor) = (self.written, self.lab.cursor());
         assert!(!ending.measured.is_empty() && (is_explained(ending) || ending.takeaway.is_empty()), "{id}: {ending:?}");
         if is_explained(ending) {
-            assert_eq!(self.opening(&self.lab.session().plan()), self.opening(&self.untouched()), "{id} has lost its opening");
+            assert_eq!(
+                self.opening(&self.lab.run().session().plan()),
+                self.opening(&self.untouched()),
+                "{id} has lost its opening"
+            );
         }
         let Some(story) = story else { return Vec::new() };
         self.seek_point(ending.event, ending.at_us);
-        let session = self.lab.session();
+        let session = self.lab.run().session();
         let untrue: Vec<&str> = conditions(self.written).into_iter().filter(|condition| !self.holds(condition)).collect();
         let fix = fix.as_ref().filter(|_| self.scenario.clone().for_plan(&session.plan()).lesson.is_fix);
         let own = ending.as_written.then(|| fix.map_or(&story.happened_if, |fix| &fix.happened_if));
         for shown in own.into_iter().chain(ending.result.map(|n| &story.results[n].condition)) {
             assert!(!untrue.contains(&shown.as_str()), "{id} shows a text although this is false: {shown}");
         }
-        self.lab.set_lang(Lang::De);
+        self.lab.run_mut().set_lang(Lang::De);
         let german = self.story().ending.expect("an ending");
-        self.lab.set_lang(Lang::En);
+        self.lab.run_mut().set_lang(Lang::En);
         assert_eq!((german.as_written, german.result, german.harm), (ending.as_written, ending.result, ending.harm), "{id}");
         assert_ne!(german.measured, ending.measured, "{id}");
         self.seek_point(cursor.event, cursor.at_us);
@@ -251,7 +258,7 @@ fn read_at_random(written: &Scenario, scenario: &Compiled) {
         let mut reader = Reader::new(written, scenario, &plan);
         let (ending, marks) = (reader.finish(), reader.story().marks);
         assert!(is_explained(&ending) && marks.iter().all(|mark| *mark == StepMark::Done), "{id}: {marks:?}, {ending:?}");
-        assert!(!needs_story(written) || !ending.verdict.is_empty(), "{id} has no outcome for {:?}", reader.lab.changes());
+        assert!(!needs_story(written) || !ending.verdict.is_empty(), "{id} has no outcome for {:?}", reader.lab.run().changes());
         untrue.extend(reader.audit(&ending));
         orderly.push(ending);
     }
@@ -266,9 +273,9 @@ fn read_at_random(written: &Scenario, scenario: &Compiled) {
         let ending = reader.finish();
         untrue.extend(reader.audit(&ending));
         let is_orderly = orderly.contains(&ending) || reader.is_untimed() && is_explained(&ending);
-        assert!(meddles || is_orderly, "{id}, way {way}: {:?} after {:?}", reader.story(), reader.lab.branches().pop());
+        assert!(meddles || is_orderly, "{id}, way {way}: {:?} after {:?}", reader.story(), reader.lab.run().branches().pop());
         // Exactly the steps' actions at other times end like a moved run, whose main button leads on.
-        let (plan, steps) = (reader.lab.session().plan(), reader.story().marks);
+        let (plan, steps) = (reader.lab.run().session().plan(), reader.story().marks);
         let step_actions: usize = scenario.lesson.steps.iter().map(|step| step.action_count()).sum();
         if plan.interventions.len() == step_actions && steps.iter().any(|mark| *mark != StepMark::Done) && !ending.off_path {
             reader.reopen(&Plan { interventions: Vec::new(), ..plan });
@@ -332,8 +339,8 @@ fn a_step_that_is_taken_before_the_lessons_start_gets_no_explanation() {
     for (written, scenario) in [(built_in.clone(), compiled), file::read("lesson.toml", file).expect("it compiles")] {
         let mut reader = Reader::new(&written, &scenario, &scenario.plan);
         reader.seek(900_000);
-        assert_eq!((reader.story().next, reader.lab.session().run().operation_count()), (NextMove::Play, 0));
-        reader.lab.act_and_complete(reader.lab.due_actions()).expect("there is a leader");
+        assert_eq!((reader.story().next, reader.lab.run().session().run().operation_count()), (NextMove::Play, 0));
+        reader.lab.act_and_complete(reader.lab.run().due_actions()).expect("there is a leader");
         let ending = reader.finish();
         assert!(!is_explained(&ending) && ending.off_path, "{ending:?}");
         reader.press();
@@ -394,7 +401,7 @@ fn a_blocked_step_is_given_up_within_seconds_and_says_what_happened() {
     let stuck = reader.lab.experiment().expect("the crash is no step's");
     assert_eq!((&*stuck.text, &*stuck.repair_text, stuck.repair_leads_on), ("You also crashed A1.", "Restart A1", false));
     assert!(stuck.measured.starts_with("Paris is chosen"), "{stuck:?}");
-    reader.lab.set_lang(Lang::De);
+    reader.lab.run_mut().set_lang(Lang::De);
     assert_eq!(reader.lab.experiment().expect("it stays").text, "Sie haben außerdem A1 abstürzen lassen.");
 }
 
@@ -421,8 +428,16 @@ fn a_repair_is_offered_until_it_is_made_and_may_unblock_the_step() {
 fn a_fault_from_a_systems_board_is_repaired_by_its_switch() {
     let (written, scenario) = written_and_compiled("router/nearest");
     let mut reader = Reader::new(written, &scenario, &scenario.plan);
-    let change = |reader: &Reader<'_>| match reader.lab.switches(reader.lab.boards()[0].id).remove(0).switches.remove(0).change {
-        Some(netsplit::systems::controls::Change::Action(action)) => action,
+    let change = |reader: &Reader<'_>| match reader
+        .lab
+        .run()
+        .switches(reader.lab.run().boards()[0].id)
+        .remove(0)
+        .switches
+        .remove(0)
+        .change
+    {
+        Some(netsplit_toolkit::controls::Change::Action(action)) => action,
         other => panic!("{other:?} is no action"),
     };
     reader.lab.act(change(&reader)).expect("it is possible");
@@ -485,8 +500,8 @@ fn a_reader_who_plays_past_every_step_is_taken_back_to_the_verified_run() {
             }
             reader.press();
         }
-        assert_eq!(reader.lab.session().plan(), with_steps(&scenario).expect("it opens"), "{id}");
-        assert!(reader.finish().as_written && reader.lab.branches().len() > 1, "{id}");
+        assert_eq!(reader.lab.run().session().plan(), with_steps(&scenario).expect("it opens"), "{id}");
+        assert!(reader.finish().as_written && reader.lab.run().branches().len() > 1, "{id}");
     }
 }
 
@@ -495,7 +510,7 @@ fn book_late(written: &Scenario, scenario: &Compiled) -> (EndingRow, Vec<StepMar
     let mut reader = Reader::new(written, scenario, &scenario.plan);
     reader.press();
     reader.seek(2_500_000);
-    reader.lab.act_all(reader.lab.due_actions()).expect("Bob runs");
+    reader.lab.act_all(reader.lab.run().due_actions()).expect("Bob runs");
     (reader.finish(), reader.story().marks)
 }
 

@@ -2,18 +2,19 @@
 
 use crate::support::cases::scenario_sample;
 use crate::support::scenarios::is_walkthrough;
-use netsplit::base::Note;
-use netsplit::contract::inspect::{FieldKind, FieldValue, NodeView, SystemInfo};
-use netsplit::lab::file_notices::Origin;
-use netsplit::lab::verified_runs::VerifiedRuns;
-use netsplit::scenario::{self, Compiled, Diagnostic, library, schema::Scenario, toml};
-use netsplit::sim::plan::{Action, Plan, PlannedAction};
-use netsplit::sim::trace::{Event, EventKind, NoTrace, Sink};
-use netsplit::systems;
-use netsplit::timeline::{Predicate, Watch};
-use netsplit::view::rows::{About, RowContext};
-use netsplit::words;
-use netsplit::words::Lang;
+use netsplit_base::Note;
+use netsplit_contract::inspect::{FieldKind, FieldValue, NodeView, SystemInfo};
+use netsplit_lab::file_notices::Origin;
+use netsplit_lab::verified_runs::VerifiedRuns;
+use netsplit_scenario::schema::Scenario;
+use netsplit_scenario::{self as scenario, Compiled, Diagnostic, library, toml};
+use netsplit_sim::plan::{Action, Plan, PlannedAction};
+use netsplit_sim::trace::{Event, EventKind, NoTrace, Sink};
+use netsplit_timeline::{Predicate, Watch};
+use netsplit_toolkit as systems;
+use netsplit_view::rows::{About, RowContext};
+use netsplit_words as words;
+use netsplit_words::Lang;
 use proptest::prelude::*;
 use std::collections::BTreeSet;
 
@@ -387,7 +388,7 @@ fn a_lesson_has_a_prediction_actions_paragraphs_a_takeaway_switches_and_a_tested
 
 #[test]
 fn every_system_begins_with_a_walkthrough() {
-    let course = netsplit::view::rows::course(Lang::En);
+    let course = netsplit_view::rows::course(Lang::En);
     let lessons = Vec::from_iter(course.tracks.iter().flat_map(|track| track.lessons.iter().copied()));
     assert_eq!(course.playgrounds.len(), 12);
     for playground in &course.playgrounds {
@@ -418,7 +419,7 @@ fn a_search_must_reach_the_goal_of_its_lesson_and_not_that_of_the_fix() {
 
 #[test]
 fn the_course_has_eleven_tracks_with_every_lesson_once_and_a_tour_of_some_of_them() {
-    let course = netsplit::view::rows::course(Lang::En);
+    let course = netsplit_view::rows::course(Lang::En);
     let lessons: Vec<&str> = course.tracks.iter().flat_map(|track| track.lessons.iter().copied()).collect();
     let cards = library::cards();
     assert_eq!(course.tracks.len(), 11);

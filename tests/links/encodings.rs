@@ -1,22 +1,22 @@
 //! What is written down says exactly what it was written of: plans come back from both of their forms, and canonical bytes
 //! tell different things apart.
 
-use netsplit::base::ids::PlaceKind;
-use netsplit::base::{Encode, Encoder, EventId, NodeId, Place};
-use netsplit::node::Class;
-use netsplit::sim::pair::SecondRun;
-use netsplit::sim::plan::{
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{Encode, Encoder, EventId, NodeId, Place};
+use netsplit_node::Class;
+use netsplit_raft::core::{Command, Entry, HardState, Message, Record};
+use netsplit_sim::pair::SecondRun;
+use netsplit_sim::plan::{
     Action, Channel, ChannelPatch, ChannelRule, ClockAct, ClockPlan, Cluster, Cut, DiskAct, DiskSettings, Generator,
     Intervention, MessageAct, Moment, Network, NodePlan, Operation, PairPlan, Plan, PlannedAction, PlannedOperation, Selector,
     Setting, Workload,
 };
-use netsplit::sim::traitor::TraitorAct;
-use netsplit::systems::raft::core::{Command, Entry, HardState, Message, Record};
-use netsplit::systems::replicated::kv;
-use netsplit::systems::replicated::kv::Key;
-use netsplit::systems::replicated::locks::command;
-use netsplit::systems::replicated::locks::command::{Lease, Mode, QueuePosition as InQueue, Sequencer};
-use netsplit::systems::replicated::machine::{ApplyResult, Op};
+use netsplit_sim::traitor::TraitorAct;
+use netsplit_toolkit::replicated::kv;
+use netsplit_toolkit::replicated::kv::Key;
+use netsplit_toolkit::replicated::locks::command;
+use netsplit_toolkit::replicated::locks::command::{Lease, Mode, QueuePosition as InQueue, Sequencer};
+use netsplit_toolkit::replicated::machine::{ApplyResult, Op};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;

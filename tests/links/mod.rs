@@ -6,20 +6,20 @@ mod naming;
 use crate::support::cases::one_in;
 use crate::support::lab::{lab_of, seek};
 use crate::support::scenarios::{built_in, plan_of};
-use netsplit::base::NodeId;
-use netsplit::base::json::to_json;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::library;
-use netsplit::share::link::PACKED_MAX;
-use netsplit::share::{Link, SavedRun, link_text};
-use netsplit::sim::plan::{
+use netsplit_base::NodeId;
+use netsplit_base::json::to_json;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::library;
+use netsplit_share::link::PACKED_MAX;
+use netsplit_share::{Link, SavedRun, link_text};
+use netsplit_sim::plan::{
     Action, Channel, ChannelPatch, ChannelRule, ClockAct, Cut, DiskAct, Generator, Intervention, MessageAct, Moment, Operation,
     Plan, Selector, Setting,
 };
-use netsplit::systems::corrections::corrections;
-use netsplit::systems::{info, open, systems};
-use netsplit::timeline::{self, Session};
-use netsplit::words::{Lang, mutant_name};
+use netsplit_timeline::{self as timeline, Session};
+use netsplit_toolkit::corrections::corrections;
+use netsplit_toolkit::{info, open, systems};
+use netsplit_words::{Lang, mutant_name};
 use proptest::prelude::*;
 
 const SCENARIO: &str = "raft/leader-crash";
@@ -123,31 +123,32 @@ fn links() -> Vec<Link> {
     let plain = {
         let mut lab = lab_of(Plan { seed: 7, ..plan_of(SCENARIO) });
         seek(&mut lab, 1_204_000);
-        lab.link(Some(SCENARIO))
+        lab.run_mut().link(Some(SCENARIO))
     };
     let by_hand = {
         let mut lab = played(20);
-        lab.rename_branch(lab.cursor().branch, "The café's branch".into()).expect("it exists");
-        lab.link(Some(SCENARIO))
+        let branch = lab.cursor().branch;
+        lab.run_mut().rename_branch(branch, "The café's branch".into()).expect("it exists");
+        lab.run_mut().link(Some(SCENARIO))
     };
     let broken = {
         let mut plan = plan_of(SCENARIO);
         plan.mutants = vec!["even_majority".into()];
         let mut lab = lab_of(plan);
         seek(&mut lab, 900_000);
-        lab.link(Some(SCENARIO))
+        lab.run_mut().link(Some(SCENARIO))
     };
     let strange = {
         let mut lab = lab_of(strange());
         seek(&mut lab, 1_500_000);
-        lab.link(None)
+        lab.run_mut().link(None)
     };
     vec![plain, by_hand, broken, strange]
 }
 
 #[test]
 fn a_link_keeps_an_action_in_the_terms_of_a_system() {
-    let mut link = lab_of(plan_of(SCENARIO)).link(None);
+    let mut link = lab_of(plan_of(SCENARIO)).run_mut().link(None);
     let action = Action::System { verb: "failover".into(), node: NodeId(1), args: vec![3, u64::MAX], text: "<b>\"ä\"\n".into() };
     link.plan.interventions.push(Intervention { at: link.cursor, n: 0, action });
     assert_eq!(link_text::read(&link_text::write(&link).expect("short enough")).expect("it opens"), link);
@@ -161,9 +162,9 @@ fn a_link_round_trips_and_replays_the_same_run() {
         assert!(text.starts_with("#v1.") && text[4..].bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte)));
         let sent = link_text::read(&format!("https://example.org/lab/?view=log{text}")).expect("it opens");
         assert_eq!(sent, link);
-        let provenance = follow(&sent).provenance().expect("it was opened from a link");
+        let provenance = follow(&sent).run().provenance().expect("it was opened from a link");
         assert_eq!(provenance.matches, Some(true), "{provenance:?}");
-        assert_eq!(follow(&sent).link(link.scenario.as_deref()), link);
+        assert_eq!(follow(&sent).run_mut().link(link.scenario.as_deref()), link);
     }
 }
 
@@ -211,13 +212,13 @@ fn a_link_with_one_crash_can_be_pasted() {
     seek(&mut lab, 1_000_000);
     lab.act(Action::Crash(NodeId(1))).expect("it can crash");
     seek(&mut lab, 1_500_000);
-    let text = link_text::write(&lab.link(Some(SCENARIO))).expect("short enough");
+    let text = link_text::write(&lab.run_mut().link(Some(SCENARIO))).expect("short enough");
     assert!(text.len() < 500, "{} characters", text.len());
 }
 
 #[test]
 fn twenty_interventions_stay_under_900_characters() {
-    let text = link_text::write(&played(20).link(Some(SCENARIO))).expect("short enough");
+    let text = link_text::write(&played(20).run_mut().link(Some(SCENARIO))).expect("short enough");
     assert!(text.len() < 900, "{} characters", text.len());
 }
 
@@ -225,7 +226,7 @@ fn twenty_interventions_stay_under_900_characters() {
 fn sent(name: &str, text: &str) -> (Link, Playback) {
     let link = link_text::read(text).unwrap_or_else(|error| panic!("{name}: {error}"));
     let lab = follow(&link);
-    let provenance = lab.provenance().expect("it was opened from a link");
+    let provenance = lab.run().provenance().expect("it was opened from a link");
     assert_eq!(provenance.matches, Some(true), "{name}: {provenance:?}");
     (link, lab)
 }
@@ -259,7 +260,7 @@ fn a_link_of_a_scenario_gives_its_run_whatever_the_scenario_became() {
     for line in lines {
         let [scenario, fingerprint, events, text] = line.split(' ').collect::<Vec<_>>()[..] else { panic!("{line}") };
         let (link, lab) = sent(scenario, text);
-        assert_eq!(lab.session().fingerprint().to_string(), fingerprint, "{scenario}");
+        assert_eq!(lab.run().session().fingerprint().to_string(), fingerprint, "{scenario}");
         assert_eq!(lab.cursor().event.to_string(), events, "{scenario}");
         let story = built_in(scenario);
         assert!(!story.lesson_of(&link.plan).other_rules, "{scenario}: nobody changed a rule");
@@ -272,7 +273,7 @@ fn a_link_of_a_scenario_gives_its_run_whatever_the_scenario_became() {
 fn played_plan(plan: Plan) -> (usize, String) {
     let mut lab = lab_of(plan);
     seek(&mut lab, 5_000_000);
-    (lab.session().plan().interventions.len(), lab.session().fingerprint().to_string())
+    (lab.run().session().plan().interventions.len(), lab.run().session().fingerprint().to_string())
 }
 
 #[test]
@@ -343,7 +344,7 @@ fn an_old_link_keeps_its_behavior_from_before_a_correction() {
                 // What the plan sets itself stays as it is.
                 assert_eq!(link.plan.setting(name), own.setting(name).or(Some(*value)), "{correction:?}");
             }
-            let keeps = follow(&link).provenance().expect("from a link").keeps.expect("it is said");
+            let keeps = follow(&link).run().provenance().expect("from a link").keeps.expect("it is said");
             let name = match (correction.mutant, correction.settings) {
                 (Some(id), _) => mutant_name(Lang::En, system.id, id).into(),
                 (None, [("behaviour", version), ..]) => format!("version {version} of this system"),
@@ -352,7 +353,7 @@ fn an_old_link_keeps_its_behavior_from_before_a_correction() {
             assert!(keeps.contains(&name), "{keeps}");
         }
     }
-    assert_eq!(follow(&links()[0]).provenance().expect("from a link").keeps, None, "a link of today keeps nothing");
+    assert_eq!(follow(&links()[0]).run().provenance().expect("from a link").keeps, None, "a link of today keeps nothing");
 }
 
 /// The packed form of a link of today, with something in its JSON that only a newer lab knows.
@@ -422,20 +423,21 @@ fn text_after_a_link_is_ignored() {
 fn a_replay_that_diverges_from_its_link_is_detected() {
     let mut link = links().remove(0);
     link.plan.seed += 1;
-    assert_eq!(follow(&link).provenance().expect("from a link").matches, Some(false));
+    assert_eq!(follow(&link).run().provenance().expect("from a link").matches, Some(false));
 }
 
 #[test]
 fn only_a_link_of_this_version_and_one_system_is_called_damaged() {
     let mut link = links().remove(0);
     link.fingerprint.0 ^= 1;
-    let text = |link: &Link| follow(link).provenance().and_then(|found| found.text).expect("it differs");
+    let text = |link: &Link| follow(link).run().provenance().and_then(|found| found.text).expect("it differs");
     let of_version = |behaviour| text(&Link { behaviour, ..link.clone() });
     assert!(of_version(link.behaviour).ends_with("The link is damaged."));
     assert!(of_version(link.behaviour - 1).contains("A rule was corrected"));
     assert!(of_version(link.behaviour + 1).contains("this lab has version"));
     let mut plans = library::all().iter().map(|scenario| plan_of(&scenario.id));
-    let mut pair = lab_of(plans.find(|plan| plan.other_system().is_some()).expect("a scenario of two systems")).link(None);
+    let mut pair =
+        lab_of(plans.find(|plan| plan.other_system().is_some()).expect("a scenario of two systems")).run_mut().link(None);
     pair.fingerprint.0 ^= 1;
     assert!(text(&pair).contains("second system may have been corrected"));
 }
@@ -450,12 +452,12 @@ fn a_diverging_replay_reports_where_it_diverges() {
     let acted_at = lab.cursor().event;
     lab.act(Action::Crash(NodeId(3))).expect("it can crash");
     seek(&mut lab, 2_500_000);
-    let sent = lab.link(Some(SCENARIO));
+    let sent = lab.run_mut().link(Some(SCENARIO));
     let events = lab.cursor().event;
     assert!((8..=16).contains(&sent.marks.prints.len()) && sent.marks.events == events, "{:?}", sent.marks);
     let mut other = sent.clone();
     other.plan.interventions[1].action = Action::Crash(NodeId(4));
-    let provenance = follow(&other).provenance().expect("from a link");
+    let provenance = follow(&other).run().provenance().expect("from a link");
     let (same, differs) = (provenance.same_until.expect("it is told"), provenance.differs_before.expect("it is told"));
     assert!(
         same <= acted_at && acted_at < differs && differs - same <= events / 8 + 1,
@@ -465,16 +467,16 @@ fn a_diverging_replay_reports_where_it_diverges() {
     assert!(text.contains(&format!("between events {same} and {differs}")), "{text}");
     // A link of version 1 says only that it differs.
     let first = Link { marks: Default::default(), ..other };
-    let provenance = follow(&first).provenance().expect("from a link");
+    let provenance = follow(&first).run().provenance().expect("from a link");
     assert_eq!((provenance.matches, provenance.same_until), (Some(false), None));
     // A truncated list of marks is used as far as it goes.
     let mut short = sent.clone();
     short.marks.prints.truncate(3);
     short.fingerprint.0 ^= 1;
-    let provenance = follow(&short).provenance().expect("from a link");
+    let provenance = follow(&short).run().provenance().expect("from a link");
     assert_eq!(
         (provenance.same_until, provenance.differs_before),
-        (Some(3 * netsplit::share::Marks::spacing(events)), Some(events))
+        (Some(3 * netsplit_share::Marks::spacing(events)), Some(events))
     );
 }
 
@@ -485,7 +487,7 @@ fn damaged_marks_cause_no_panic() {
         let mut hostile = link.clone();
         (hostile.marks.events, hostile.marks.prints, hostile.fingerprint.0) = (events, prints, 0);
         match Link::unpack(&hostile.pack().expect("short enough")) {
-            Ok(read) => assert_eq!(follow(&read).provenance().expect("from a link").matches, Some(false)),
+            Ok(read) => assert_eq!(follow(&read).run().provenance().expect("from a link").matches, Some(false)),
             Err(error) => assert_eq!(error.code, "link-value", "{error}"),
         }
     }

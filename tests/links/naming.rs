@@ -1,14 +1,14 @@
 //! Nodes with names and settings of their own, from the scenario's text to the sentences, and through files and links.
 
-use netsplit::base::json::to_json;
-use netsplit::base::{Fingerprint, NodeId};
-use netsplit::contract::inspect::{Scope, SystemInfo};
-use netsplit::scenario::{compile, toml};
-use netsplit::share::{Link, Marks, SavedRun};
-use netsplit::sim::plan::{Moment, Plan};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems;
-use netsplit::words::{self, Lang, Names};
+use netsplit_base::json::to_json;
+use netsplit_base::{Fingerprint, NodeId};
+use netsplit_contract::inspect::{Scope, SystemInfo};
+use netsplit_scenario::{compile, toml};
+use netsplit_share::{Link, Marks, SavedRun};
+use netsplit_sim::plan::{Moment, Plan};
+use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit as systems;
+use netsplit_words::{self as words, Lang, Names};
 
 const NODES: &str = r#"
 [[plan.nodes]]
@@ -35,7 +35,7 @@ fn info() -> SystemInfo {
 }
 
 /// The scenario of a crashed leader with named nodes.
-fn scenario(nodes: &str) -> netsplit::scenario::schema::Scenario {
+fn scenario(nodes: &str) -> netsplit_scenario::schema::Scenario {
     let file = include_str!("../../src/systems/raft/scenarios/leader-crash.toml");
     let text = file.replacen("[plan.generator]", &format!("{nodes}\n[plan.generator]"), 1);
     toml::parse("named.toml", &text).expect("it is a scenario")
@@ -70,8 +70,8 @@ fn sentences_and_predicates_use_the_names() {
     assert_eq!(words::node_name(Lang::En, NodeId(1), names.nodes), "New York");
     assert_eq!(words::node_name(Lang::De, NodeId(2), names.nodes), "S3");
     let text = "New-York.role = follower and 1 of Ireland, S3 with term >= 0";
-    let predicate = netsplit::scenario::predicate::parse_for(text, run.naming(), run.info()).expect("a predicate");
-    assert_eq!(netsplit::scenario::predicate::Shown { predicate: &predicate, cluster: &run.naming() }.to_string(), text);
+    let predicate = netsplit_scenario::predicate::parse_for(text, run.naming(), run.info()).expect("a predicate");
+    assert_eq!(netsplit_scenario::predicate::Shown { predicate: &predicate, cluster: &run.naming() }.to_string(), text);
 }
 
 #[test]

@@ -6,16 +6,16 @@ use self::recount::Recount;
 use crate::nemesis::seeds::failing;
 use crate::nemesis::{SEEDS, chosen_systems, seed_count, swarm};
 use crate::support::runs::violated;
-use netsplit::base::NodeId;
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::inspect::{FieldValue, SystemInfo};
-use netsplit::contract::run::Run;
-use netsplit::sim::plan::{
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::{FieldValue, SystemInfo};
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{
     Action, Channel, ChannelPatch, ChannelRule, Cut, DiskSettings, Generator, Plan, PlannedAction, Selector, Setting,
 };
-use netsplit::sim::trace::{NoTrace, Sink};
-use netsplit::systems::{open, sized};
+use netsplit_sim::trace::{NoTrace, Sink};
+use netsplit_toolkit::{open, sized};
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU64, Ordering};
 

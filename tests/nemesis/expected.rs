@@ -1,10 +1,10 @@
 //! Expected violations: those that follow a strain beyond the property's tolerance.
 
 use crate::nemesis::raft::outruns_lease;
-use netsplit::base::NodeId;
-use netsplit::contract::run::Run;
-use netsplit::contract::tolerance::Strain;
-use netsplit::sim::plan::Plan;
+use netsplit_base::NodeId;
+use netsplit_contract::run::Run;
+use netsplit_contract::tolerance::Strain;
+use netsplit_sim::plan::Plan;
 
 /// A fault that took effect at a node.
 pub(crate) struct Fault {

@@ -25,14 +25,14 @@ mod traitors;
 
 use crate::support::cases::case_count;
 use crate::support::lab::{seek, session_of};
-use netsplit::contract::inspect::SystemInfo;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::share::link_text;
-use netsplit::sim::fault_counts::FaultKind;
-use netsplit::sim::plan::{Intervention, Moment, Plan};
-use netsplit::systems::{runs_programs, systems};
-use netsplit::timeline::Session;
-use netsplit::words::Lang;
+use netsplit_contract::inspect::SystemInfo;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_share::link_text;
+use netsplit_sim::fault_counts::FaultKind;
+use netsplit_sim::plan::{Intervention, Moment, Plan};
+use netsplit_timeline::Session;
+use netsplit_toolkit::{runs_programs, systems};
+use netsplit_words::Lang;
 use plans::{Drawn, draw};
 use play::{Complaint, Coverage, play};
 use settings::Edge;
@@ -238,7 +238,6 @@ fn replay(plan: &Plan, complaint: &Complaint) -> String {
     let shorter = violated.and_then(|(property, at_us)| {
         let mut session = session(&by_hand);
         session.seek_time(at_us + at_us / 8);
-        #[allow(deprecated)]
         let mut shortest = session.shortest(property)?;
         while !shortest.slice(100_000) && shortest.events() < SHORTEN_EVENTS_MAX {}
         let best = shortest.best();
@@ -256,7 +255,7 @@ fn session(plan: &Plan) -> Session {
 fn link(plan: &Plan, at_us: u64) -> String {
     let mut playback = Playback::new(session(plan), Lang::En, Goals::default(), 1.0);
     seek(&mut playback, at_us);
-    match link_text::write(&playback.link(None)) {
+    match link_text::write(&playback.run_mut().link(None)) {
         Ok(link) => format!("netsplit run --link '{link}'"),
         Err(wrong) => format!("no link: {wrong}"),
     }

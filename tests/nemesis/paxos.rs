@@ -4,14 +4,14 @@
 use crate::nemesis::seeds::failing;
 use crate::nemesis::{EVENTS_MAX, Tally, chosen_systems, seed_count, swarm, usual};
 use crate::support::runs::violated;
-use netsplit::base::NodeId;
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::base::time::MS;
-use netsplit::contract::inspect::{Mutant, SystemInfo};
-use netsplit::contract::run::Run;
-use netsplit::sim::plan::{Action, Channel, Cut, DiskSettings, Generator, Plan, PlannedAction, Setting};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::{info, open};
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::time::MS;
+use netsplit_contract::inspect::{Mutant, SystemInfo};
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{Action, Channel, Cut, DiskSettings, Generator, Plan, PlannedAction, Setting};
+use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit::{info, open};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 

@@ -3,18 +3,18 @@
 
 use crate::nemesis::settings::{self, Edge};
 use crate::nemesis::traitors::traitor_acts;
-use netsplit::base::NodeId;
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::inspect::SystemInfo;
-use netsplit::contract::promises::Recovery;
-use netsplit::sim::nemesis::{Spec, generate, system_actions};
-use netsplit::sim::plan::{
+use crate::support::swarm::{Spec, generate, system_actions};
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::SystemInfo;
+use netsplit_contract::promises::Recovery;
+use netsplit_sim::plan::{
     Action, Channel, ChannelPatch, ChannelRule, ClockPlan, Cut, DiskAct, DiskSettings, Generator, Operation, Plan, PlannedAction,
     PlannedOperation, Selector,
 };
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::open;
+use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit::open;
 
 /// Everything is healed at this time, unless the plan is rescaled.
 pub(crate) const FAULTS_END_US: u64 = 21 * SECOND;

@@ -1,10 +1,10 @@
 //! Draws a plan's settings: usual values, the edges of their ranges, and values equal to a related setting.
 
-use netsplit::base::NodeId;
-use netsplit::base::random::Sequence;
-use netsplit::contract::inspect::{Scope, SettingInfo, SystemInfo};
-use netsplit::sim::plan::{NodePlan, Plan, Setting};
-use netsplit::systems::{open, sized};
+use netsplit_base::NodeId;
+use netsplit_base::random::Sequence;
+use netsplit_contract::inspect::{Scope, SettingInfo, SystemInfo};
+use netsplit_sim::plan::{NodePlan, Plan, Setting};
+use netsplit_toolkit::{open, sized};
 
 /// The usual greatest number of servers.
 const SERVERS_MAX: u16 = 7;

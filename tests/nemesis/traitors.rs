@@ -2,19 +2,19 @@
 
 use crate::nemesis::seeds::failing;
 use crate::nemesis::{chosen_systems, seed_count, swarm};
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::base::{NodeId, Note};
-use netsplit::contract::byzantine::Choice;
-use netsplit::contract::inspect::{FieldValue, Mutant, NodeView, SystemInfo};
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status;
-use netsplit::sim::plan::{
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_base::{NodeId, Note};
+use netsplit_contract::byzantine::Choice;
+use netsplit_contract::inspect::{FieldValue, Mutant, NodeView, SystemInfo};
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Status;
+use netsplit_sim::plan::{
     Action, Channel, ChannelPatch, ChannelRule, Cut, DiskSettings, Generator, Operation, Plan, PlannedAction, Selector, Setting,
 };
-use netsplit::sim::trace::{Event, NoTrace, Sink};
-use netsplit::sim::traitor::{SILENT, TRUTH, TraitorAct};
-use netsplit::systems::open;
+use netsplit_sim::trace::{Event, NoTrace, Sink};
+use netsplit_sim::traitor::{SILENT, TRUTH, TraitorAct};
+use netsplit_toolkit::open;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// The end of the generated requests and of all faults except the traitors' acts.

@@ -2,10 +2,10 @@
 
 use super::kit::{self, reply};
 use crate::support::scenarios::from_toml;
-use netsplit::scenario::exercise::{Grade, Grader, Shortener, early_ends};
-use netsplit::scenario::{file, write};
-use netsplit::sim::plan::Action;
-use netsplit::systems;
+use netsplit_scenario::exercise::{Grade, Grader, Shortener, early_ends};
+use netsplit_scenario::{file, write};
+use netsplit_sim::plan::Action;
+use netsplit_toolkit as systems;
 use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::rc::Rc;

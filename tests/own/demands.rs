@@ -2,16 +2,16 @@
 
 use crate::own::kit::{engine, play, reply};
 use crate::support::lab::{lab_of, seek};
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::inspect::Status;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::exercise::{FailingRun, Grader, Shortener, Untestable};
-use netsplit::scenario::{Compiled, file};
-use netsplit::sim::plan::{Action, PlannedAction};
-use netsplit::systems::open;
-use netsplit::words::{Lang, Names, verdict_sentence};
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::Status;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::exercise::{FailingRun, Grader, Shortener, Untestable};
+use netsplit_scenario::{Compiled, file};
+use netsplit_sim::plan::{Action, PlannedAction};
+use netsplit_toolkit::open;
+use netsplit_words::{Lang, Names, verdict_sentence};
 use serde_json::{Value, json};
 
 const REQUESTS: &str = "generator = { from = '500 ms', until = '7 s', every = '250 ms', keys = 1, mix = { VERB = 1 } }";
@@ -117,13 +117,13 @@ fn the_lab_shows_too_few_successes_from_the_failed_request_onward_and_never_a_pa
     let mut lab = lab_of(failure(&all).unwrap().plan);
     let worst_at = |lab: &mut Playback, at_us| {
         seek(lab, at_us);
-        lab.verdicts().iter().map(|it| it.status).max().unwrap()
+        lab.run().verdicts().iter().map(|it| it.status).max().unwrap()
     };
     assert_eq!([at_us, 9 * SECOND, at_us].map(|us| worst_at(&mut lab, us)), ["unknown", "violated", "violated"]);
     assert!(format!("{:?}", lab.scene("cluster", &ViewOptions::default())).contains("n0 replies too late"));
-    let marks = lab.marks().into_iter().filter(|mark| mark.shape == "violation");
+    let marks = lab.run().marks().into_iter().filter(|mark| mark.shape == "violation");
     assert_eq!(Vec::from_iter(marks.map(|mark| (mark.at_us, mark.label))), [(at_us, sentence)]);
-    assert_eq!(Vec::from_iter(lab.time_bar().marks.iter().map(|mark| mark.at_us)), [at_us]);
+    assert_eq!(Vec::from_iter(lab.run().time_bar().marks.iter().map(|mark| mark.at_us)), [at_us]);
     assert_eq!(worst_at(&mut lab, at_us - 1), "unknown");
 }
 

@@ -1,9 +1,9 @@
 //! Rust closures as programs, and plans that run them.
 
-use netsplit::contract::program::{Engine, Program, set_engine};
-use netsplit::contract::run::Run;
-use netsplit::sim::plan::Plan;
-use netsplit::sim::trace::NoTrace;
+use netsplit_contract::program::{Engine, Program, set_engine};
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::Plan;
+use netsplit_sim::trace::NoTrace;
 use serde_json::{Value, json};
 use std::rc::Rc;
 

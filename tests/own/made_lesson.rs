@@ -3,12 +3,12 @@
 use crate::own::kit::{engine, plan};
 use crate::support::lab::{lab_at, seek};
 use crate::support::scenarios::from_toml;
-use netsplit::base::NodeId;
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::lab::playback::LessonForm;
-use netsplit::lab::verification::{VerifyOptions, verify_file};
-use netsplit::scenario::verify;
-use netsplit::sim::plan::{Action, Cut};
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_lab::playback::LessonForm;
+use netsplit_lab::verification::{VerifyOptions, verify_file};
+use netsplit_scenario::verify;
+use netsplit_sim::plan::{Action, Cut};
 use serde_json::{Value, json};
 
 fn ping(input: &Value) -> Value {
@@ -32,7 +32,7 @@ fn random_faults_become_a_lesson_whose_code_runs_only_on_request() {
             seek(&mut lab, at_us);
         }
         let file = lab.make_lesson(&LessonForm::default()).unwrap().file;
-        assert_eq!(verify(&from_toml(&file)).unwrap().fingerprint, lab.session().fingerprint(), "{file}");
+        assert_eq!(verify(&from_toml(&file)).unwrap().fingerprint, lab.run().session().fingerprint(), "{file}");
         assert_eq!(verify_file("", &file, VerifyOptions::default()).unwrap().skipped, Some("code"));
         let result = verify_file("", &file, VerifyOptions { run_code: true, max_events: None }).unwrap();
         assert!(result.passed && result.checks > 3, "{result:?}");

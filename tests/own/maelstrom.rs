@@ -2,12 +2,12 @@
 
 use crate::own::kit::{self, engine, play, reply};
 use crate::support::command::{netsplit_command, output_for};
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status::{self, Holds, Unknown, Violated};
-use netsplit::sim::plan::{Operation, Plan, PlannedOperation};
-use netsplit::systems::own::maelstrom::{Causes, Load, Summary, is_over, write_history};
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Status::{self, Holds, Unknown, Violated};
+use netsplit_own::maelstrom::{Causes, Load, Summary, is_over, write_history};
+use netsplit_sim::plan::{Operation, Plan, PlannedOperation};
 use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -27,7 +27,7 @@ fn plan(workload: &str, servers: u16, load: &Load) -> Plan {
 }
 
 fn finished(plan: &Plan) -> Box<dyn Run> {
-    let mut run = netsplit::systems::open(plan).unwrap();
+    let mut run = netsplit_toolkit::open(plan).unwrap();
     while !is_over(&*run) {
         let due_us = run.next_due_us().expect("a run that is not over has events");
         play(&mut run, due_us);

@@ -3,17 +3,17 @@
 use crate::own::kit;
 use crate::support::command::netsplit_command;
 use crate::support::lab::{lab_at, seek};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::base::{NodeId, digest};
-use netsplit::contract::inspect::Status;
-use netsplit::contract::program::with_code;
-use netsplit::contract::run::Run;
-use netsplit::lab::playback::Playback;
-use netsplit::share::SavedRun;
-use netsplit::sim::plan::{Action, Cut, Generator, Intervention, Moment, Plan, PlannedAction};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::open;
-use netsplit::systems::own::driver::{Command, Driver, Problem, ProblemKind, SERVERS_MAX, TooLarge};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_base::{NodeId, digest};
+use netsplit_contract::inspect::Status;
+use netsplit_contract::program::with_code;
+use netsplit_contract::run::Run;
+use netsplit_lab::playback::Playback;
+use netsplit_own::driver::{Command, Driver, Problem, ProblemKind, SERVERS_MAX, TooLarge};
+use netsplit_share::SavedRun;
+use netsplit_sim::plan::{Action, Cut, Generator, Intervention, Moment, Plan, PlannedAction};
+use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit::open;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -200,7 +200,7 @@ fn a_reply_is_caused_by_its_request_and_other_causes_are_guesses() {
         previous if kind(&previous) == "echo" => echo(&previous, held),
         _ => Vec::new(),
     };
-    let rows = playback(&drive(&plan("echo", 1), late, 0, SECOND), SECOND).events(0..1_000);
+    let rows = playback(&drive(&plan("echo", 1), late, 0, SECOND), SECOND).run_mut().events(0..1_000);
     let content = |text: &str| text.split(['{', '}']).nth(1).unwrap().to_owned();
     let replies = Vec::from_iter(rows.iter().filter(|row| row.text.contains("receives echo_ok")));
     assert!(replies.len() > 20);
@@ -218,12 +218,12 @@ fn a_violation_stands_at_its_evidence_and_stays_while_one_rewinds() {
     plan.workload.generator.as_mut().unwrap().mix[0].0 = "send".to_owned();
     let same_offset: Program = |input, _| vec![reply(input, json!({"offset": 0, "msgs": {}, "offsets": {}}))];
     let mut playback = playback(&drive(&plan, same_offset, 0, 20 * SECOND), 20 * SECOND);
-    let verdicts = playback.verdicts();
+    let verdicts = playback.run().verdicts();
     let evidence = verdicts.iter().find_map(|verdict| verdict.witness.as_ref()).unwrap();
     assert!(evidence.at_us < SECOND && evidence.events.len() == 4, "{evidence:?}");
     seek(&mut playback, 0);
-    assert_eq!((playback.time_bar().marks[0].at_us, &playback.verdicts()), (evidence.at_us, &verdicts));
-    assert_eq!(playback.marks().iter().find(|mark| mark.shape == "violation").unwrap().at_us, evidence.at_us);
+    assert_eq!((playback.run().time_bar().marks[0].at_us, &playback.run().verdicts()), (evidence.at_us, &verdicts));
+    assert_eq!(playback.run().marks().iter().find(|mark| mark.shape == "violation").unwrap().at_us, evidence.at_us);
 }
 
 #[test]
@@ -259,13 +259,14 @@ fn a_replay_shows_bodies_and_the_log_up_to_the_cursor() {
     driver.advance(2 * SECOND).unwrap();
     driver.stderr(N0, 3 * SECOND, "last words\r");
     (0..9_000).for_each(|_| driver.stderr(N1, 3 * SECOND, &body));
-    let log = |at: &Playback, node| Vec::from_iter(at.program_log(Some(node)).lines.into_iter().rev().map(|line| line.text));
+    let log =
+        |at: &Playback, node| Vec::from_iter(at.run().program_log(Some(node)).lines.into_iter().rev().map(|line| line.text));
     let end = playback(&driver, 2 * SECOND);
     assert_eq!(log(&playback(&driver, MS), "n0"), ["init"]);
     assert_eq!(log(&end, "n0")[..2], ["last words", "echo"]);
     assert_eq!((log(&end, "n1")[0].as_str(), log(&end, "n1")[1].chars().count()), ("[…]", 1_003));
     assert_eq!(end.program_message("n0>n1#0").unwrap().body, body);
-    assert_eq!(end.session().plan().interventions, []);
+    assert_eq!(end.run().session().plan().interventions, []);
 }
 
 #[test]
@@ -343,7 +344,7 @@ fn the_command_line_replays_a_recording() {
     let (sorted, mut run) = (format!("{path}.sorted"), serde_json::from_str::<Value>(&saved(&driver)).unwrap());
     run.sort_all_objects();
     std::fs::write(&sorted, format!("{run:#}")).unwrap();
-    let link = netsplit::share::link_text::write(&playback(&driver, 0).link(None)).unwrap();
+    let link = netsplit_share::link_text::write(&playback(&driver, 0).run_mut().link(None)).unwrap();
     for (arguments, status, expected) in [
         (&["run", &path][..], 0, &*driver.run().run_fingerprint().to_string()),
         (&["run", &sorted], 0, "fingerprint"),

@@ -2,15 +2,15 @@
 
 use crate::own::kit::{REFUSED, engine, plan, play, text_engine};
 use crate::support::lab::session_at;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::base::{Fingerprint, NodeId};
-use netsplit::contract::inspect::{NodeStatus, Status};
-use netsplit::contract::program::{code_of, set_engine, with_code};
-use netsplit::contract::run::Run;
-use netsplit::sim::nemesis::{self, Spec};
-use netsplit::sim::plan::{Action, ClockAct, DiskAct, Plan, PlannedAction};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::open;
+use crate::support::swarm::{self, Spec};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_base::{Fingerprint, NodeId};
+use netsplit_contract::inspect::{NodeStatus, Status};
+use netsplit_contract::program::{code_of, set_engine, with_code};
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{Action, ClockAct, DiskAct, Plan, PlannedAction};
+use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit::open;
 use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -38,7 +38,7 @@ fn watched(answer: fn(&Value, &mut u64) -> Value) -> Inputs {
 
 /// Every 100 ms, saves a hash of all its inputs and sends it to n0 and n1.
 fn chatter(input: &Value, state: &mut u64) -> Value {
-    *state = netsplit::base::digest(format!("{state}{input}").as_bytes()).into();
+    *state = netsplit_base::digest(format!("{state}{input}").as_bytes()).into();
     let wake_us = (input["now_us"].as_u64().unwrap() / (100 * MS) + 1) * 100 * MS;
     let sends = ["n0", "n1"].map(|dest| json!({"dest": dest, "body": {"type": "state", "state": state}}));
     if input["wake"] == true { json!({"send": sends, "save": [state], "wake_us": wake_us}) } else { json!({"wake_us": wake_us}) }
@@ -74,7 +74,7 @@ fn equal_plans_give_equal_runs_under_every_fault() {
     let mut seen = BTreeSet::<Fingerprint>::new();
     for seed in 0..20 {
         let mut plan = Plan { seed, ..plan("echo", 3, 1) };
-        plan.faults = nemesis::generate(&plan, &Spec { start_us: 0, end_us: 2 * SECOND, damaged_disks_max: 3, amnesia: true });
+        plan.faults = swarm::generate(&plan, &Spec { start_us: 0, end_us: 2 * SECOND, damaged_disks_max: 3, amnesia: true });
         let [first, second] = [(); 2].map(|()| played(&plan, 2 * SECOND));
         assert_eq!((first.run_fingerprint(), first.state_fingerprint()), (second.run_fingerprint(), second.state_fingerprint()));
         assert!(seen.insert(first.run_fingerprint()) && first.violation_count() == 0, "seed {seed}");

@@ -1,9 +1,9 @@
 //! The services, as a program sees them.
 
 use crate::own::kit::{engine, plan, play};
-use netsplit::base::NodeId;
-use netsplit::base::time::MS;
-use netsplit::sim::plan::{Action, PlannedAction};
+use netsplit_base::NodeId;
+use netsplit_base::time::MS;
+use netsplit_sim::plan::{Action, PlannedAction};
 use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -31,7 +31,7 @@ fn replies(service: &'static str, requests: Vec<(&'static str, Value)>) -> Vec<V
     plan.faults = [Action::Crash(node), Action::Restart { node, empty: false }]
         .map(|action| PlannedAction { at_us: 250 * MS, action })
         .into();
-    play(&mut netsplit::systems::open(&plan).unwrap(), end_us);
+    play(&mut netsplit_toolkit::open(&plan).unwrap(), end_us);
     replies.take()
 }
 

@@ -1,15 +1,15 @@
 //! Each check passes a right program and fails a wrong one.
 
 use crate::own::kit::{engine, plan, play, reply};
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::inspect::{FieldValue, Status};
-use netsplit::contract::run::Run;
-use netsplit::judge::Model;
-use netsplit::sim::plan::{Action, Cut, DiskAct, Generator, Operation, Plan, PlannedAction, PlannedOperation};
-use netsplit::systems::open;
-use netsplit::view::history::{HistoryView, standings};
-use netsplit::words::{Lang, Names, verdict_sentence};
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::{FieldValue, Status};
+use netsplit_contract::run::Run;
+use netsplit_judge::Model;
+use netsplit_sim::plan::{Action, Cut, DiskAct, Generator, Operation, Plan, PlannedAction, PlannedOperation};
+use netsplit_toolkit::open;
+use netsplit_view::history::{HistoryView, standings};
+use netsplit_words::{Lang, Names, verdict_sentence};
 use serde_json::{Value, json};
 
 const N0: NodeId = NodeId(0);
@@ -169,7 +169,7 @@ fn a_crash_after_the_final_reads_is_judged_too() {
     let mut run = played(&one_value());
     assert_eq!(sentences(&*run, Status::Unknown), "");
     for (n, action) in (0..).zip([Action::Crash(N0), RESTART]) {
-        run.act(n, &action, &mut netsplit::sim::trace::NoTrace).unwrap();
+        run.act(n, &action, &mut netsplit_sim::trace::NoTrace).unwrap();
     }
     play(&mut run, 11_900 * MS);
     assert!(run.violation_count() == 0 && sentences(&*run, Status::Unknown).contains("final reads"));

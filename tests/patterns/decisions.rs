@@ -1,8 +1,8 @@
 //! The field that decides, and the sentences about it.
 
 use super::rows;
-use netsplit::view::pattern_match::PatternMatch;
-use netsplit::words::Lang;
+use netsplit_view::pattern_match::PatternMatch;
+use netsplit_words::Lang;
 
 #[test]
 fn a_decision_names_its_field_and_its_reason() {

@@ -1,8 +1,8 @@
 //! Patterns and events inside the files of AWS's tools.
 
 use super::{list, rows};
-use netsplit::view::pattern_match::PatternMatch;
-use netsplit::words::Lang;
+use netsplit_view::pattern_match::PatternMatch;
+use netsplit_words::Lang;
 use serde_json::{Value, json};
 
 const PATTERN: &str = r#"{"source":["shop"],"detail":{"n":[1]}}"#;

@@ -1,8 +1,8 @@
 //! The likely causes of misses and syntax errors, and the notices about valid patterns.
 
 use super::{list, rows};
-use netsplit::view::pattern_match::PatternMatch;
-use netsplit::words::Lang;
+use netsplit_view::pattern_match::PatternMatch;
+use netsplit_words::Lang;
 
 #[test]
 fn a_miss_ends_with_its_likely_cause_or_with_none() {

@@ -2,7 +2,7 @@
 
 use super::{decide, list};
 use crate::support::cases::case_count;
-use netsplit::pattern::Json;
+use netsplit_pattern::Json;
 use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use std::collections::BTreeMap;

@@ -1,8 +1,9 @@
 //! Every cause of a refusal, with its place.
 
 use super::{decide, list, rows};
-use netsplit::pattern::{Cause, Pattern, Place, Refusal};
-use netsplit::words::{Lang, pattern_refusal};
+use netsplit_pattern::sentences::pattern_refusal;
+use netsplit_pattern::{Cause, Pattern, Place, Refusal};
+use netsplit_words::Lang;
 
 #[track_caller]
 fn refused(pattern: &str) -> Refusal {

@@ -1,13 +1,13 @@
 //! Messages and writes that pile up behind a fault do not make a long run quadratic. The tests count the messages that are read.
 
 use super::traffic::systems;
-use netsplit::base::time::SECOND;
-use netsplit::base::{NodeId, visits};
-use netsplit::lab::status::Monitor;
-use netsplit::scenario::library;
-use netsplit::sim::plan::{Action, DiskAct, Plan, PlannedAction};
-use netsplit::systems::open;
-use netsplit::timeline::{Config, Session};
+use netsplit_base::time::SECOND;
+use netsplit_base::{NodeId, visits};
+use netsplit_lab::status::Monitor;
+use netsplit_scenario::library;
+use netsplit_sim::plan::{Action, DiskAct, Plan, PlannedAction};
+use netsplit_timeline::{Config, Session};
+use netsplit_toolkit::open;
 
 const EVENTS: usize = 2_000;
 
@@ -38,7 +38,7 @@ fn work(plan: &Plan) -> [usize; 4] {
 
 #[test]
 fn the_work_for_an_event_does_not_grow_with_a_backlog() {
-    if !netsplit::base::SELF_CHECKS {
+    if !netsplit_base::SELF_CHECKS {
         return;
     }
     let mut growing = Vec::new();
@@ -64,7 +64,7 @@ fn the_work_for_an_event_does_not_grow_with_a_backlog() {
 
 #[test]
 fn a_delivered_backlog_leaves_nothing_to_read_or_copy() {
-    if !netsplit::base::SELF_CHECKS {
+    if !netsplit_base::SELF_CHECKS {
         return;
     }
     let mut session = session(playground_with("lock", &[(1, Action::Pause(NodeId(2))), (1_500, Action::Resume(NodeId(2)))]));
@@ -77,7 +77,7 @@ fn a_delivered_backlog_leaves_nothing_to_read_or_copy() {
 
 #[test]
 fn a_seek_into_the_future_does_not_copy_the_world_for_each_slice() {
-    if !netsplit::base::SELF_CHECKS {
+    if !netsplit_base::SELF_CHECKS {
         return;
     }
     let [whole, sliced] = [u64::MAX, 64].map(|budget| {

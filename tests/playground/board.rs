@@ -1,25 +1,25 @@
 //! The board of faults and the playground's buttons, against what the run itself reports.
 
 use crate::support::cases::case_count;
-use netsplit::base::NodeId;
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::inspect::NodeStatus;
-use netsplit::contract::run::Run;
-use netsplit::lab::playback::{FaultBoard, FaultSwitch, Goals, Playback, Press};
-use netsplit::scenario::library;
-use netsplit::sim::nemesis::{self, Spec};
-use netsplit::sim::plan::{Action, Cut, Plan, Setting};
-use netsplit::sim::traitor::{Behavior, TraitorAct};
-use netsplit::timeline::{Config, Session};
-use netsplit::words::Lang;
+use crate::support::swarm::{self, Spec};
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::run::Run;
+use netsplit_lab::playback::{FaultBoard, FaultSwitch, Goals, Playback, Press};
+use netsplit_scenario::library;
+use netsplit_sim::plan::{Action, Cut, Plan, Setting};
+use netsplit_sim::traitor::{Behavior, TraitorAct};
+use netsplit_timeline::{Config, Session};
+use netsplit_words::Lang;
 
 fn plan_of(id: &str) -> Plan {
     library::compiled(id).expect("it exists").expect("it compiles").plan
 }
 
 fn open(plan: Plan) -> Playback {
-    let session = Session::open(plan, Config::default(), netsplit::systems::open).expect("it opens");
+    let session = Session::open(plan, Config::default(), netsplit_toolkit::open).expect("it opens");
     let mut lab = Playback::new(session, Lang::En, Goals::default(), 1.0);
     play(&mut lab, SECOND);
     lab
@@ -31,7 +31,7 @@ fn play(lab: &mut Playback, for_us: u64) {
 }
 
 fn board(lab: &Playback) -> FaultBoard {
-    lab.fault_board(None).expect("every system has a board")
+    lab.run().fault_board(None).expect("every system has a board")
 }
 
 fn switches(lab: &Playback) -> Vec<FaultSwitch> {
@@ -58,7 +58,7 @@ fn flip(lab: &mut Playback, spoken: &str) {
 }
 
 fn press_quick(lab: &mut Playback, id: &str) {
-    let quick = lab.quick_press(id, None).expect(id);
+    let quick = lab.run().quick_press(id, None).expect(id);
     press(lab, &quick);
 }
 
@@ -72,7 +72,7 @@ fn is_healthy(run: &dyn Run) -> bool {
 }
 
 fn assert_agrees(lab: &Playback) {
-    let run = lab.session().run();
+    let run = lab.run().session().run();
     let all = switches(lab);
     let cut = run.cut_links();
     for switch in &all {
@@ -94,7 +94,7 @@ fn assert_agrees(lab: &Playback) {
 /// Faults of every kind that the swarm knows, and a traitor.
 fn random_faults(plan: &Plan, seed: u64) -> Vec<Action> {
     let spec = Spec { start_us: 0, end_us: 10 * SECOND, damaged_disks_max: 0, amnesia: false };
-    let planned = nemesis::generate(&Plan { seed, ..plan.clone() }, &spec);
+    let planned = swarm::generate(&Plan { seed, ..plan.clone() }, &spec);
     let mut faults = Vec::from_iter(planned.into_iter().filter(|fault| fault.at_us < spec.end_us).map(|fault| fault.action));
     faults.push(Action::Traitor { node: NodeId(1), act: TraitorAct::Behave { lie: "silent".into(), to: Vec::new() } });
     faults
@@ -128,7 +128,7 @@ fn assert_repair_and_undo(lab: &mut Playback, plan: &Plan) {
     let before = lines(lab);
     press_quick(lab, "repair");
     for &which in plan.runs() {
-        assert!(is_healthy(lab.session().part(which)), "{before:?}");
+        assert!(is_healthy(lab.run().session().part(which)), "{before:?}");
         assert_eq!(lab.with_focus(which, lines), [""; 0]);
     }
     assert!(switches(lab).iter().all(|switch| !switch.on));
@@ -146,15 +146,15 @@ fn nodes_that_are_cut_off_form_one_side_and_other_cuts_stay() {
     for name in majority {
         flip(&mut lab, name);
     }
-    assert_eq!(lab.session().run().cut_links().len(), 2 * 4 * 3 + 1);
+    assert_eq!(lab.run().session().run().cut_links().len(), 2 * 4 * 3 + 1);
     for name in majority {
         flip(&mut lab, name);
     }
-    assert_eq!(lab.session().run().cut_links(), [(NodeId(0), NodeId(1))]);
+    assert_eq!(lab.run().session().run().cut_links(), [(NodeId(0), NodeId(1))]);
     let line = board(&lab).faults.remove(0);
     assert!(!line.has_control);
     press(&mut lab, &line.repair);
-    assert!(is_healthy(lab.session().run()));
+    assert!(is_healthy(lab.run().session().run()));
 }
 
 #[test]
@@ -175,17 +175,17 @@ fn a_failing_region_is_repaired_even_while_it_is_cut_off() {
         flip(&mut lab, name);
         play(&mut lab, SECOND);
     }
-    assert_eq!(lab.faults().len(), 3);
+    assert_eq!(lab.run().faults().len(), 3);
     press_quick(&mut lab, "repair");
     play(&mut lab, SECOND);
-    assert_eq!(lab.faults(), []);
+    assert_eq!(lab.run().faults(), []);
 }
 
 #[test]
 fn the_checkers_of_a_region_have_a_switch_that_leaves_its_partition_alone() {
     let mut lab = open(plan_of("router/play"));
     flip(&mut lab, "Ireland: Cut off");
-    let partition = lab.session().run().cut_links();
+    let partition = lab.run().session().run().cut_links();
     assert!(!switch(&lab, "Ireland: Checkers cut off").on);
     for _ in 0..2 {
         for region in ["Oregon", "Virginia", "Ireland", "Tokyo"] {
@@ -193,21 +193,21 @@ fn the_checkers_of_a_region_have_a_switch_that_leaves_its_partition_alone() {
             assert!(board(&lab).faults.iter().all(|fault| fault.has_control), "{:?}", lines(&lab));
         }
     }
-    assert_eq!(lab.session().run().cut_links(), partition);
+    assert_eq!(lab.run().session().run().cut_links(), partition);
 }
 
 #[test]
 fn starting_over_drops_an_added_server_even_after_undo() {
     let usual = plan_of("raft/play");
     let add_s6 = Action::System { verb: "add-server".into(), node: NodeId(0), args: vec![6], text: String::new() };
-    let grown = open(usual.clone()).plan_for_command(&add_s6).expect("S6 is new");
+    let grown = open(usual.clone()).run().plan_for_command(&add_s6).expect("S6 is new");
     let mut lab = open(grown.clone());
-    assert_eq!(lab.playground_plan(), Some(grown), "an unused spare is a setting");
+    assert_eq!(lab.run().playground_plan(), Some(grown), "an unused spare is a setting");
     lab.act(add_s6).expect("S1 leads");
-    assert_eq!(lab.playground_plan().as_ref(), Some(&usual));
+    assert_eq!(lab.run().playground_plan().as_ref(), Some(&usual));
     lab.undo().expect("there is an action");
     lab.work(&mut |_| false);
-    assert_eq!(lab.playground_plan(), Some(usual));
+    assert_eq!(lab.run().playground_plan(), Some(usual));
 }
 
 #[test]
@@ -239,11 +239,11 @@ fn a_forced_split_vote_leaves_a_term_without_a_leader() {
 }
 
 fn assert_splits(lab: &mut Playback) {
-    let term = lab.session().run().nodes().iter().filter_map(|node| node.epoch).max().expect("a term") + 1;
+    let term = lab.run().session().run().nodes().iter().filter_map(|node| node.epoch).max().expect("a term") + 1;
     press_quick(lab, "demonstration");
     let mut rivals = 0;
     for _ in 0..5_000 {
-        let nodes = lab.session().run().node_sketches();
+        let nodes = lab.run().session().run().node_sketches();
         rivals = rivals.max(nodes.iter().filter(|node| node.role.name() == "candidate" && node.epoch == Some(term)).count());
         if let Some(leader) = nodes.iter().find(|node| node.role.name() == "leader") {
             assert!(leader.epoch > Some(term) && rivals > 1, "{rivals} candidates in term {term}, then {leader:?}");

@@ -2,20 +2,20 @@
 
 use super::service::{await_solid, plan, random_action, says, wait, with};
 use crate::support::lab::{lab_at, lab_of};
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::base::{Level, NodeId};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Form;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::library;
-use netsplit::sim::plan::{Action, Cut, Plan};
-use netsplit::words::Lang;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_base::{Level, NodeId};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Form;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::library;
+use netsplit_sim::plan::{Action, Cut, Plan};
+use netsplit_words::Lang;
 use regex_lite::Regex;
 
 /// The sentences with this key up to the cursor, oldest first.
 fn captions(lab: &Playback, key: &str) -> Vec<String> {
-    lab.recent(Level::Protocol, 1_000).into_iter().filter(|row| row.key == key).map(|row| row.text).collect()
+    lab.run().recent(Level::Protocol, 1_000).into_iter().filter(|row| row.key == key).map(|row| row.text).collect()
 }
 
 /// All texts of a picture, each between two bars.
@@ -78,7 +78,7 @@ fn each_event_of_a_process_ends_with_the_timestamp_in_the_picture() {
     let ending = Regex::new(r"(\([^()]+\)|\d+)\.$").unwrap();
     for clock in ["lamport", "vector", "hybrid"] {
         let mut lab = lab_at(with_clock(clock), 3 * SECOND);
-        for row in lab.recent(Level::Story, 20) {
+        for row in lab.run().recent(Level::Story, 20) {
             lab.seek_event(row.n + 1);
             lab.work(&mut |_| false);
             let picture = texts(&lab, "cluster");
@@ -99,8 +99,8 @@ fn under_random_faults_every_caption_is_filled_in_both_languages() {
             lab.act(random_action(&lab, &mut draws)).ok();
         }
         for lang in Lang::ALL {
-            lab.set_lang(lang);
-            for row in lab.recent(Level::Protocol, 1_000) {
+            lab.run_mut().set_lang(lang);
+            for row in lab.run().recent(Level::Protocol, 1_000) {
                 assert!(!row.text.contains('{'), "{}", row.text);
             }
         }

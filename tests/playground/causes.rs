@@ -4,11 +4,11 @@ use super::service::{plan, says};
 use crate::support::lab::{lab_at, lab_of, seek};
 use crate::support::scenarios::from_toml;
 use crate::support::scenes::texts;
-use netsplit::base::RunSide;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::lab::playback::Playback;
-use netsplit::sim::plan::Plan;
+use netsplit_base::RunSide;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::playback::Playback;
+use netsplit_sim::plan::Plan;
 
 /// A run of a system, from the lines of its `[plan]`.
 fn plan_of(system: &str, lines: &str) -> Plan {
@@ -42,7 +42,7 @@ fn outage_edges(plan: Plan, end_s: u64) -> Vec<u64> {
     let mut edges = Vec::new();
     for tenth in 0..end_s * 10 {
         seek(&mut lab, tenth * 100 * MS + 50 * MS);
-        if lab.service(RunSide::First).expect("the system is built in").harm == (edges.len() % 2 == 0) {
+        if lab.run().service(RunSide::First).expect("the system is built in").harm == (edges.len() % 2 == 0) {
             edges.push(tenth);
         }
     }

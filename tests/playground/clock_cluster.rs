@@ -5,10 +5,10 @@ use super::service::{wait, with};
 use crate::support::lab::lab_at;
 use crate::support::scenarios::{from_toml, plan_of};
 use crate::support::scenes::{assert_shows, label_of, texts};
-use netsplit::base::NodeId;
-use netsplit::contract::inspect::{FieldValue, NodeStatus};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::sim::plan::{Action, Cluster, Plan};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{FieldValue, NodeStatus};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_sim::plan::{Action, Cluster, Plan};
 
 const STEP_US: u64 = 250_000;
 
@@ -58,7 +58,7 @@ fn the_clocks_agree_with_the_run() {
         play(&plan, STEP_US, &mut |lab| {
             let scene = picture(lab);
             let numbers = Vec::from_iter(texts(&scene).into_iter().filter(|text| text.parse::<u64>().is_ok()));
-            for node in lab.session().run().nodes().iter().filter(|node| node.status != NodeStatus::Crashed) {
+            for node in lab.run().session().run().nodes().iter().filter(|node| node.status != NodeStatus::Crashed) {
                 let Some(FieldValue::Data(stamp)) = field(node, "clock.field.stamp") else { panic!("{node:?}") };
                 let spoken = label_of(&scene, &format!("node:{}", node.id.0));
                 // After a restart, the field names its entries.
@@ -81,7 +81,7 @@ fn the_callout_names_the_processes_whose_vectors_are_concurrent() {
     let options = ViewOptions { selected: Some("node:0".to_owned()), ..ViewOptions::sized(1066.0, 430.0) };
     let mut callouts = 0;
     play(&processes(4, "vector"), STEP_US, &mut |lab| {
-        let nodes = lab.session().run().nodes();
+        let nodes = lab.run().session().run().nodes();
         let Some(FieldValue::Nodes(concurrent)) = field(&nodes[0], "clock.field.concurrent") else { return };
         let label = lab.scene("cluster", &options).expect("it exists").label;
         let named = label.split_once("S1's latest event is concurrent with").map_or("", |(_, rest)| rest);

@@ -7,11 +7,11 @@ use crate::support::cases::case_count;
 use crate::support::lab::lab_at;
 use crate::support::scenarios::plan_of;
 use crate::support::scenes::texts;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::base::{Level, NodeId, RunSide};
-use netsplit::contract::inspect::FieldValue;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::lab::playback::{FaultBoard, FaultSwitch, Playback, Press};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_base::{Level, NodeId, RunSide};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::playback::{FaultBoard, FaultSwitch, Playback, Press};
 use std::collections::BTreeSet;
 
 /// A use of a button or of the board.
@@ -35,7 +35,7 @@ const SITUATIONS: [&[Use]; 6] = [
 ];
 
 fn board(lab: &Playback) -> FaultBoard {
-    lab.fault_board(None).expect("every system has a board")
+    lab.run().fault_board(None).expect("every system has a board")
 }
 
 fn switches(lab: &Playback) -> impl Iterator<Item = FaultSwitch> + use<> {
@@ -50,8 +50,8 @@ fn press(lab: &mut Playback, press: Press) {
 /// Waits for the fault's moment, as the page does.
 pub(super) fn press_main_fault(lab: &mut Playback) {
     for _ in 0..2_000 {
-        if lab.quick_actions()[0].waiting.is_none() {
-            return press(lab, lab.quick_press("fault", None).expect("every playground has one"));
+        if lab.run().quick_actions()[0].waiting.is_none() {
+            return press(lab, lab.run().quick_press("fault", None).expect("every playground has one"));
         }
         wait(lab, 20 * MS);
     }
@@ -61,7 +61,7 @@ pub(super) fn press_main_fault(lab: &mut Playback) {
 fn apply(lab: &mut Playback, used: Use) {
     let found = match used {
         Use::Button("fault") => return press_main_fault(lab),
-        Use::Button(id) => lab.quick_press(id, None),
+        Use::Button(id) => lab.run().quick_press(id, None),
         Use::Switch(kind, place) => switches(lab).filter(|switch| switch.kind == kind).nth(place).map(|switch| switch.press),
         Use::Slider(index) => board(lab).sliders.get_mut(index).map(|slider| slider.stops.remove(slider.stops.len() / 2).press),
     };
@@ -83,9 +83,9 @@ fn seen(mut lab: Playback, uses: &[Use]) -> BTreeSet<String> {
             apply(&mut lab, Use::Button("repair"));
         }
         watch(&mut lab, 1);
-        seen.extend(lab.service(RunSide::First).map(|card| card.headline));
+        seen.extend(lab.run().service(RunSide::First).map(|card| card.headline));
     }
-    let rows = lab.recent(Level::Story, 1_000).into_iter();
+    let rows = lab.run().recent(Level::Story, 1_000).into_iter();
     seen.extend(rows.filter(|row| !row.key.starts_with("world.")).map(|row| row.text));
     seen
 }
@@ -104,7 +104,7 @@ fn every_button_switch_and_slider_changes_what_the_reader_sees() {
     for system in systems() {
         let lab = playground(system);
         let undisturbed = seen(playground(system), &[]);
-        for button in lab.quick_actions() {
+        for button in lab.run().quick_actions() {
             assert_has_effect(system, &undisturbed, &[Use::Button(button.id)]);
         }
         for kind in BTreeSet::from_iter(switches(&lab).map(|switch| switch.kind)) {
@@ -121,7 +121,7 @@ fn every_setting_changes_what_the_reader_sees() {
     let mut idle = Vec::new();
     for system in systems() {
         let lab = playground(system);
-        for control in lab.playground().expect(system).controls {
+        for control in lab.run().playground().expect(system).controls {
             let other = if control.chosen == Some(0) { control.options.len() - 1 } else { 0 };
             if SITUATIONS.iter().all(|uses| seen(changed(&lab, control.id, other), uses) == seen(playground(system), uses)) {
                 idle.push((system, control.id));
@@ -146,11 +146,11 @@ fn fencing_decides_what_a_paused_holders_write_does() {
             wait(&mut lab, 30 * SECOND);
             assert_picture_says(&lab, "will still write");
             let paused = switches(&lab).find(|switch| switch.on).expect("the holder is paused");
-            let repair = if n % 2 == 0 { paused.press } else { lab.quick_press("repair", None).expect("a button") };
+            let repair = if n % 2 == 0 { paused.press } else { lab.run().quick_press("repair", None).expect("a button") };
             press(&mut lab, repair);
             wait(&mut lab, 10 * MS);
             assert_picture_says(&lab, if fencing == 1 { "was rejected" } else { "is lost" });
-            assert_eq!(lab.session().run().violation_count(), u32::from(fencing == 0));
+            assert_eq!(lab.run().session().run().violation_count(), u32::from(fencing == 0));
             assert!(board(&lab).faults.is_empty());
         }
     }
@@ -162,7 +162,7 @@ fn the_coordinators_crash_blocks_every_participant() {
         let mut lab = lab_at(plan_of("commit/play"), SECOND + n * 73 * MS);
         press_main_fault(&mut lab);
         wait(&mut lab, 5 * SECOND);
-        assert_eq!(lab.session().run().nodes().iter().filter(|node| node.role.name() == "in-doubt").count(), 3);
+        assert_eq!(lab.run().session().run().nodes().iter().filter(|node| node.role.name() == "in-doubt").count(), 3);
     }
 }
 
@@ -170,7 +170,7 @@ fn the_coordinators_crash_blocks_every_participant() {
 fn without_traffic_the_coordinators_crash_asks_for_a_request() {
     let mut lab = changed(&playground("commit"), "traffic", 0);
     wait(&mut lab, SECOND);
-    assert!(lab.quick_actions().remove(0).waiting.is_some_and(|caption| caption.contains("Press \"Write\"")));
+    assert!(lab.run().quick_actions().remove(0).waiting.is_some_and(|caption| caption.contains("Press \"Write\"")));
     apply(&mut lab, Use::Button("request"));
     press_main_fault(&mut lab);
 }
@@ -194,7 +194,7 @@ fn a_lost_reply_charges_twice_only_without_duplicate_detection() {
         let mut lab = changed(&playground("rpc"), "deduplication", detects);
         apply(&mut lab, Use::Slider(1));
         wait(&mut lab, 30 * SECOND);
-        assert_eq!(lab.session().run().violation_count() > 0, detects == 0);
+        assert_eq!(lab.run().session().run().violation_count() > 0, detects == 0);
     }
 }
 
@@ -228,8 +228,8 @@ fn a_message_arrives_before_it_was_sent_only_by_wall_clocks() {
             wait(&mut lab, 50 * MS);
             is_drawn |= texts(&picture(&lab)).join(" ").contains("Received before it was sent?");
         }
-        let is_told = lab.recent(Level::Story, 100).iter().any(|row| row.text.contains("arrives before it was sent"));
-        let receiver = lab.session().run().node(NodeId(1)).expect("S2");
+        let is_told = lab.run().recent(Level::Story, 100).iter().any(|row| row.text.contains("arrives before it was sent"));
+        let receiver = lab.run().session().run().node(NodeId(1)).expect("S2");
         let is_counted = field(&receiver, "clock.field.reversed").expect("a field") != &FieldValue::Int(0);
         assert_eq!([is_drawn, is_told, is_counted], [is_wall; 3]);
     }
@@ -238,6 +238,6 @@ fn a_message_arrives_before_it_was_sent_only_by_wall_clocks() {
 
 #[test]
 fn wall_clocks_are_legible() {
-    let plan = playground("clock").playground_plan_with("clock", 3).expect("an option");
+    let plan = playground("clock").run().playground_plan_with("clock", 3).expect("an option");
     assert_always_legible(&[plan], 500 * MS, &[]);
 }

@@ -4,9 +4,9 @@ use super::consequences::press_main_fault;
 use super::key_moments::{flip, opened, press};
 use super::service::{await_solid, plan, wait, with};
 use crate::support::lab::seek;
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::lab::playback::{DeckOptions, LessonForm, Playback};
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_lab::playback::{DeckOptions, LessonForm, Playback};
 
 const FREE_AGAIN: &str = "The lock is free again";
 const LEASE_EXPIRES: &str = "A lease expires";
@@ -56,7 +56,8 @@ fn faults_around_an_expiry_do_not_repeat_it() {
 fn a_lease_expires_only_once_that_is_committed() {
     let mut lab = opened("lock", Some(with(plan("lock/play"), "raft", 1)));
     press_main_fault(&mut lab);
-    let is_leader = |lab: &Playback, node| lab.session().run().node(NodeId(node)).is_some_and(|it| it.role.name() == "leader");
+    let is_leader =
+        |lab: &Playback, node| lab.run().session().run().node(NodeId(node)).is_some_and(|it| it.role.name() == "leader");
     let leader = (0..5).find(|node| is_leader(&lab, *node)).expect("a holder needs a leader");
     let others = Vec::from_iter((0..5).filter(|node| *node != leader).take(3));
     for node in others {

@@ -6,18 +6,18 @@ use crate::support::legibility::text_faults;
 use crate::support::runs::{restart, run, trouble, violated, workload};
 use crate::support::scenarios::from_toml;
 use crate::support::scenes::{assert_shows, label_of, texts};
-use netsplit::base::NodeId;
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::contract::system::CheckedWorld;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::{LessonForm, Playback};
-use netsplit::scenario::{file, write};
-use netsplit::sim::plan::{Action, Cut, Plan, Setting};
-use netsplit::systems::raft::Raft;
-use netsplit::systems::raft::core::Server;
-use netsplit::view::problem::Problem;
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::{LessonForm, Playback};
+use netsplit_raft::Raft;
+use netsplit_raft::core::Server;
+use netsplit_scenario::{file, write};
+use netsplit_sim::plan::{Action, Cut, Plan, Setting};
+use netsplit_view::problem::Problem;
+use netsplit_words::Lang;
 
 type Logs = Vec<Vec<u64>>;
 
@@ -26,7 +26,7 @@ const SEVEN: &str = "Leader 1 1 2 2 5 5 5 7 7 7\n(a) 1 1 2 2 5 5 5 7\n(b) 1 1 2\
     (d) 1 1 2 2 5 5 5 7 7 8 8 8\n(e) 1 1 2 2 2 2 2\n(f) 1 1 3 3 3 4 4 4 4 4 4";
 
 fn read(text: &str) -> Result<Plan, Problem> {
-    lab_of(Plan::new("raft", 3, 1)).given_plan(text)
+    lab_of(Plan::new("raft", 3, 1)).run().given_plan(text)
 }
 
 fn open(text: &str) -> Playback {
@@ -34,7 +34,7 @@ fn open(text: &str) -> Playback {
 }
 
 fn servers(lab: &Playback) -> Vec<&Server> {
-    let world = CheckedWorld::<Raft>::of(lab.session().run()).unwrap().world();
+    let world = CheckedWorld::<Raft>::of(lab.run().session().run()).unwrap().world();
     world.hosts().iter().filter_map(|host| host.core.as_server()).collect()
 }
 
@@ -58,7 +58,7 @@ fn safe_count(lab: &Playback) -> usize {
 
 /// Presses the button, and returns the caption that announced the result.
 fn stand(lab: &mut Playback, candidate: usize) -> String {
-    let answer = lab.given_answer(Some(&format!("node:{candidate}"))).unwrap();
+    let answer = lab.run().given_answer(Some(&format!("node:{candidate}"))).unwrap();
     lab.act(answer.trial.expect("the server can stand").1).unwrap();
     answer.caption
 }
@@ -87,17 +87,17 @@ fn shared(a: &[u64], b: &[u64]) -> usize {
 #[test]
 fn the_example_is_answered_and_a_loser_is_seen_to_lose() {
     let mut lab = open(EXAMPLE);
-    let answer = lab.given_answer(None).unwrap();
+    let answer = lab.run().given_answer(None).unwrap();
     assert_eq!(answer.headline, "S1, S2 or S3 can win");
     assert_eq!(answer.reason, "Entries 1 and 2 survive every election. The others can be lost.");
     assert_eq!(answer.caption, "S1 would get 4 of 5 votes. As the leader, it would replace entry 3 of S2.");
     stand(&mut lab, 4);
     seek(&mut lab, 200_000);
-    assert_eq!(lab.given_answer(Some("node:4")).unwrap().caption, "S5 got 2 of 5 votes and lost. It needs 3 to win.");
+    assert_eq!(lab.run().given_answer(Some("node:4")).unwrap().caption, "S5 got 2 of 5 votes and lost. It needs 3 to win.");
     stand(&mut lab, 0);
     seek(&mut lab, 900_000);
     assert_shows(&picture(&lab, 0), &["4 of 5 voted for S1", "committed"]);
-    assert!(picture(&lab, 0).find("deleted:1:3:3").is_some() && lab.given_answer(None).is_none());
+    assert!(picture(&lab, 0).find("deleted:1:3:3").is_some() && lab.run().given_answer(None).is_none());
 }
 
 #[test]
@@ -123,7 +123,7 @@ fn the_answers_agree_with_played_elections() {
             }
         }
         let Some(kept) = outcomes.iter().map(|log| shared(log, &outcomes[0])).min() else { continue };
-        let is_exact = fault.is_none() && !open(&text).given_answer(None).unwrap().reason.contains("later ones");
+        let is_exact = fault.is_none() && !open(&text).run().given_answer(None).unwrap().reason.contains("later ones");
         assert!(if is_exact { safe == kept } else { safe <= kept }, "{text}");
     }
 }
@@ -132,7 +132,7 @@ fn the_answers_agree_with_played_elections() {
 fn check_election(lab: &mut Playback, candidate: usize, text: &str) -> bool {
     let before = logs_of(lab);
     let forecast = picture(lab, candidate);
-    let headline = lab.given_answer(None).unwrap().headline;
+    let headline = lab.run().given_answer(None).unwrap().headline;
     let caption = stand(lab, candidate);
     seek(lab, 200_000);
     let mut votes = 0;
@@ -164,7 +164,7 @@ fn check_election(lab: &mut Playback, candidate: usize, text: &str) -> bool {
 fn an_entry_on_a_majority_is_safe_only_if_no_later_winner_lacks_it() {
     assert_eq!(safe_count(&open("1 2 4\n1 2\n1 2\n1\n1 3")), 1);
     assert_eq!(safe_count(&open("1 2 4\n1 2 4\n1 2 4\n1\n1 3")), 3);
-    let reason = open("1 2 4\n1 5\n3").given_answer(None).unwrap().reason;
+    let reason = open("1 2 4\n1 5\n3").run().given_answer(None).unwrap().reason;
     assert_eq!(reason, "Entry 1 of S2 survives the next election, but may not survive later ones. The others can be lost.");
 }
 
@@ -194,16 +194,16 @@ fn the_logs_are_on_disk_from_the_start() {
     let wipe = Action::Restart { node: NodeId(1), empty: true };
     lab.act_all(vec![Action::Crash(NodeId(0)), restart(NodeId(0)), Action::Crash(NodeId(1)), wipe]).unwrap();
     assert_eq!(logs_of(&lab), [vec![4, 4], vec![], vec![4]]);
-    assert_eq!(lab.given_answer(None).unwrap().headline, "S1 or S3 can win");
-    assert_eq!(lab.given_answer(Some("node:1")).unwrap().trial, None);
+    assert_eq!(lab.run().given_answer(None).unwrap().headline, "S1 or S3 can win");
+    assert_eq!(lab.run().given_answer(Some("node:1")).unwrap().trial, None);
 }
 
 #[test]
 fn a_broken_rule_gets_no_forecast_and_is_caught() {
     let text = "1 1\n1 1\n1";
-    let timeouts = ["node:0", "node:2"].map(|id| open(text).given_answer(Some(id)).unwrap().trial.unwrap().1);
+    let timeouts = ["node:0", "node:2"].map(|id| open(text).run().given_answer(Some(id)).unwrap().trial.unwrap().1);
     let mut lab = lab_at(Plan { mutants: vec!["no_up_to_date_check".into()], ..read(text).unwrap() }, 0);
-    assert_eq!(lab.given_answer(None), None);
+    assert_eq!(lab.run().given_answer(None), None);
     lab.act(Action::Crash(NodeId(2))).unwrap();
     lab.act(timeouts[0].clone()).unwrap();
     seek(&mut lab, 300_000);
@@ -211,7 +211,7 @@ fn a_broken_rule_gets_no_forecast_and_is_caught() {
         lab.act(action).unwrap();
     }
     seek(&mut lab, 600_000);
-    assert!(violated(lab.session().run()).contains(&"leader-completeness"));
+    assert!(violated(lab.run().session().run()).contains(&"leader-completeness"));
 }
 
 #[test]
@@ -253,7 +253,7 @@ fn text_is_read_as_people_type_it() {
     ] {
         assert_eq!(read(text).expect(text), expected, "{text}");
     }
-    assert_eq!(open("S0 1\nS1 2").given().unwrap().text.unwrap(), "Server 0: 1\nServer 1: 2");
+    assert_eq!(open("S0 1\nS1 2").run().given().unwrap().text.unwrap(), "Server 0: 1\nServer 1: 2");
 }
 
 #[test]
@@ -386,7 +386,7 @@ fn the_form_a_saved_file_and_a_made_lesson_keep_logs_and_names() {
     for text in [EXAMPLE, SEVEN, "S0 1\nS1 -\nS2 1", "S1: [123]\nS2: [123]\nS3: 120"] {
         let plan = read(text).unwrap();
         let mut lab = open(text);
-        assert_eq!(read(&lab.given().unwrap().text.unwrap()).unwrap(), plan);
+        assert_eq!(read(&lab.run().given().unwrap().text.unwrap()).unwrap(), plan);
         let saved = write::run(&plan, None, 1_000_000).unwrap();
         assert!(saved.contains(", log = [1") && !saved.contains("design"), "{saved}");
         assert_eq!(from_toml(&saved).plan, plan);
@@ -401,7 +401,7 @@ fn the_form_a_saved_file_and_a_made_lesson_keep_logs_and_names() {
 
 #[test]
 fn a_smaller_playground_keeps_the_first_logs() {
-    let plan = open(EXAMPLE).playground_plan_with("size", 0).unwrap();
+    let plan = open(EXAMPLE).run().playground_plan_with("size", 0).unwrap();
     assert_eq!(logs_of(&lab_at(plan, 0)), logs_of(&open(EXAMPLE))[..3]);
 }
 
@@ -411,7 +411,7 @@ fn hidden_answers_leave_only_the_logs() {
     lab.hide_answers(true);
     let scene = picture(&lab, 1);
     assert!(texts(&scene).iter().all(|text| text.len() <= 2));
-    let all = format!("{scene:?} {:?}", lab.given_answer(None)).to_lowercase();
+    let all = format!("{scene:?} {:?}", lab.run().given_answer(None)).to_lowercase();
     assert!(["vote", "safe", "of 5", "s3 can"].iter().all(|word| !all.contains(word)));
 }
 

@@ -5,18 +5,18 @@ use crate::support::lab::{lab_at, lab_of};
 use crate::support::legibility::assert_legible;
 use crate::support::scenarios::{plan_of, plan_with_steps};
 use crate::support::scenes::texts;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::svg::to_svg;
-use netsplit::judge::Model;
-use netsplit::lab::playback::Playback;
-use netsplit::view::history::Position;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::svg::to_svg;
+use netsplit_judge::Model;
+use netsplit_lab::playback::Playback;
+use netsplit_view::history::Position;
 
 const STALE_READ: &str = "raft/local-leader-read";
 const END_US: u64 = 4_000_000;
 
 fn picture(lab: &Playback) -> String {
-    to_svg(&lab.whole_scene("history", &ViewOptions::sized(960.0, 600.0)).unwrap(), Theme::Light.palette())
+    to_svg(&lab.stage().whole_scene("history", &ViewOptions::sized(960.0, 600.0)).unwrap(), Theme::Light.palette())
 }
 
 fn gives_away(svg: &str) -> bool {
@@ -43,10 +43,10 @@ fn hidden_lanes_are_the_same_under_every_model_and_do_not_open_at_the_evidence()
     let mut lab = lab_at(plan_with_steps(STALE_READ), END_US);
     lab.hide_answers(true);
     let phone = ViewOptions::sized(360.0, 200.0);
-    let newest = lab.history(Model::MonotonicWrites).lanes(Position::UpTo(u32::MAX), &phone);
+    let newest = lab.stage().history(Model::MonotonicWrites).lanes(Position::UpTo(u32::MAX), &phone);
     for model in Model::ALL {
-        assert_eq!(lab.history(model).lanes(Position::Evidence, &phone), newest);
-        let scene = lab.history(model).scene(Position::Evidence, &phone);
+        assert_eq!(lab.stage().history(model).lanes(Position::Evidence, &phone), newest);
+        let scene = lab.stage().history(model).scene(Position::Evidence, &phone);
         assert!(scene.label.ends_with('?') && scene.label.starts_with(texts(&scene)[0]), "{}", scene.label);
         assert_legible(&scene, model.name());
     }
@@ -63,17 +63,17 @@ fn a_hidden_violation_neither_pauses_playback_nor_marks_the_time_bar() {
             lab.tick(50.0, &mut |_| false);
         }
         assert_eq!(lab.cursor().playing, hidden);
-        assert_eq!(lab.time_bar().marks.iter().any(|mark| mark.shape == "violation"), !hidden);
+        assert_eq!(lab.run().time_bar().marks.iter().any(|mark| mark.shape == "violation"), !hidden);
     }
 }
 
 #[test]
 fn a_run_names_the_views_that_can_hide_their_answers() {
-    assert_eq!(lab_of(plan_of("raft/play")).question_views(), ["history"]);
-    assert_eq!(lab_of(plan_of("clock/play")).question_views(), ["clocks"]);
+    assert_eq!(lab_of(plan_of("raft/play")).stage().question_views(), ["history"]);
+    assert_eq!(lab_of(plan_of("clock/play")).stage().question_views(), ["clocks"]);
     let raft = lab_of(plan_of("raft/play"));
-    let given = raft.given_plan(raft.given().unwrap().example).unwrap();
-    assert_eq!(lab_of(given).question_views()[0], "log");
+    let given = raft.run().given_plan(raft.run().given().unwrap().example).unwrap();
+    assert_eq!(lab_of(given).stage().question_views()[0], "log");
 }
 
 #[test]

@@ -4,14 +4,14 @@ use super::random_play::picture;
 use crate::support::cases::case_count;
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::built_in;
-use netsplit::base::NodeId;
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::contract::inspect::NodeStatus;
-use netsplit::lab::moments::{KeyMoment, MomentKind};
-use netsplit::lab::playback::{DeckOptions, FaultSwitch, LessonForm, Playback};
-use netsplit::share::Link;
-use netsplit::sim::plan::{Action, Cut, Moment, Plan};
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_lab::moments::{KeyMoment, MomentKind};
+use netsplit_lab::playback::{DeckOptions, FaultSwitch, LessonForm, Playback};
+use netsplit_share::Link;
+use netsplit_sim::plan::{Action, Cut, Moment, Plan};
+use netsplit_words::Lang;
 use std::ops::Range;
 
 const SYSTEMS: [&str; 12] =
@@ -44,7 +44,7 @@ fn go_to(lab: &mut Playback, moment: Moment) {
 }
 
 fn switches(lab: &Playback) -> Vec<FaultSwitch> {
-    lab.fault_board(None).expect("a playground has a board").rows.into_iter().flat_map(|row| row.switches).collect()
+    lab.run().fault_board(None).expect("a playground has a board").rows.into_iter().flat_map(|row| row.switches).collect()
 }
 
 pub(super) fn flip(lab: &mut Playback, name: &str) {
@@ -53,18 +53,18 @@ pub(super) fn flip(lab: &mut Playback, name: &str) {
 }
 
 pub(super) fn press(lab: &mut Playback, button: &str) {
-    let actions = lab.quick_press(button, None).expect(button).actions;
+    let actions = lab.run().quick_press(button, None).expect(button).actions;
     lab.act_all(actions).expect(button);
 }
 
 /// A switch, a slider's stop, a button or a one-way cut. Active switches are favored, so that faults also end one by one.
 pub(super) fn random_press(lab: &Playback, draws: &mut Sequence) -> (Vec<Action>, Option<FaultSwitch>) {
     let mut all = switches(lab);
-    let sliders = lab.fault_board(None).expect("a playground has a board").sliders;
+    let sliders = lab.run().fault_board(None).expect("a playground has a board").sliders;
     let mut stops = Vec::from_iter(sliders.into_iter().flat_map(|slider| slider.stops));
     match draws.range(0, 9) {
-        0 => return (lab.quick_press("repair", None).expect("the button exists").actions, None),
-        1 => return (lab.quick_press("fault", None).map(|press| press.actions).unwrap_or_default(), None),
+        0 => return (lab.run().quick_press("repair", None).expect("the button exists").actions, None),
+        1 => return (lab.run().quick_press("fault", None).map(|press| press.actions).unwrap_or_default(), None),
         2 if !stops.is_empty() => {
             return (stops.swap_remove(draws.range(0, stops.len() as u64 - 1) as usize).press.actions, None);
         }
@@ -102,7 +102,7 @@ fn presses_of(lab: &Playback) -> Vec<KeyMoment> {
 }
 
 fn statuses(lab: &Playback, nodes: &[NodeId]) -> Vec<NodeStatus> {
-    nodes.iter().filter_map(|node| lab.session().run().status(*node)).collect()
+    nodes.iter().filter_map(|node| lab.run().session().run().status(*node)).collect()
 }
 
 /// Checks a moment's words against the state before it and in its picture. Returns the number of claims.
@@ -112,7 +112,7 @@ fn check_claims(lab: &mut Playback, moment: &KeyMoment, case: &str) -> usize {
     lab.seek_event(moment.events.start);
     lab.work(&mut |_| false);
     let before = statuses(lab, moment.subject());
-    let had_cuts = !lab.cuts().is_empty();
+    let had_cuts = !lab.run().cuts().is_empty();
     go_to(lab, moment.shown);
     let after = statuses(lab, moment.subject());
     let mut claims = 0;
@@ -127,9 +127,9 @@ fn check_claims(lab: &mut Playback, moment: &KeyMoment, case: &str) -> usize {
             claims += 1;
         }
     }
-    let cut = lab.session().run().cut_links();
+    let cut = lab.run().session().run().cut_links();
     let reaches = |a: NodeId, b: NodeId| !cut.contains(&(a, b)) || !cut.contains(&(b, a));
-    let servers = Vec::from_iter((0..lab.session().run().cluster().servers).map(NodeId));
+    let servers = Vec::from_iter((0..lab.run().session().run().cluster().servers).map(NodeId));
     if moment.title().ends_with("the majority") {
         let mut peers = servers.clone();
         peers.retain(|server| reaches(moment.subject()[0], *server));
@@ -142,12 +142,12 @@ fn check_claims(lab: &mut Playback, moment: &KeyMoment, case: &str) -> usize {
         claims += 1;
     }
     if sentence.contains("partition heals") {
-        assert!(had_cuts && lab.cuts().is_empty(), "{case}");
+        assert!(had_cuts && lab.run().cuts().is_empty(), "{case}");
         claims += 1;
     }
     if sentence.contains("Everything is repaired") {
-        let run = lab.session().run();
-        assert!(run.nodes().iter().all(|node| node.status == NodeStatus::Running) && lab.cuts().is_empty(), "{case}");
+        let run = lab.run().session().run();
+        assert!(run.nodes().iter().all(|node| node.status == NodeStatus::Running) && lab.run().cuts().is_empty(), "{case}");
         assert!(switches(lab).iter().all(|switch| !switch.on), "{case}");
         claims += 1;
     }
@@ -173,7 +173,7 @@ fn check_presses(lab: &mut Playback, made: &[MadePress], moments: &[KeyMoment], 
             // The switch flips with the order, and the picture only when that has arrived.
             let scene = picture(lab);
             let region = scene.find(&format!("node:{}", switch.node.0)).and_then(|shape| shape.label.clone()).expect("a region");
-            let is_running = lab.session().run().status(switch.node) == Some(NodeStatus::Running);
+            let is_running = lab.run().session().run().status(switch.node) == Some(NodeStatus::Running);
             assert!(!is_running || region.contains("failing") == now.on, "{case}: {} / {region}", moment.title());
         }
     }
@@ -204,7 +204,7 @@ fn no_moment_of_random_presses_says_what_the_state_denies() {
                 check_slides(&lab, &moments, &case);
             }
             // A link does not store which actions were one press.
-            let mut linked = opened(system, Some(lab.session().plan()));
+            let mut linked = opened(system, Some(lab.run().session().plan()));
             seek(&mut linked, lab.cursor().at_us);
             for moment in moments.iter().chain(&presses_of(&linked)) {
                 claims += check_claims(&mut lab, moment, &case);
@@ -241,7 +241,7 @@ fn a_link_tells_a_second_cut_beside_a_one_way_cut_as_one_press() {
         wait(&mut lab, 100);
         flip(&mut lab, switch);
     }
-    let mut linked = opened("raft", Some(lab.session().plan()));
+    let mut linked = opened("raft", Some(lab.run().session().plan()));
     seek(&mut linked, lab.cursor().at_us + 1);
     let moments = presses_of(&linked);
     assert_eq!(Vec::from_iter(moments[1..].iter().map(KeyMoment::title)), ["S1 is cut off", "S2 is cut off"]);

@@ -6,11 +6,11 @@ use crate::support::lab::{lab_at, lab_of};
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::{from_toml, plan_of};
 use crate::support::scenes::{assert_shows, label_of, texts};
-use netsplit::base::NodeId;
-use netsplit::contract::inspect::{FieldValue, NodeStatus, NodeView};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::{Role, Scene};
-use netsplit::sim::plan::{Action, Cluster, Plan};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{FieldValue, NodeStatus, NodeView};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_sim::plan::{Action, Cluster, Plan};
 
 const STEP_US: u64 = 2_500_000;
 
@@ -74,7 +74,7 @@ fn keys_queues_holders_and_values_agree_with_the_run() {
         let mut holders = 0;
         play(&plan, STEP_US, &mut |lab| {
             let scene = picture(lab);
-            let mut running = lab.session().run().nodes();
+            let mut running = lab.run().session().run().nodes();
             running.retain(|node| node.status != NodeStatus::Crashed);
             for node in &running {
                 if node.client {
@@ -149,7 +149,7 @@ fn every_message_travels_on_a_line() {
     for _ in 0..8 {
         wait(&mut lab, STEP_US);
         let scene = picture(&lab);
-        for message in lab.session().run().messages() {
+        for message in lab.run().session().run().messages() {
             let line = format!("link:{}:{}", message.from.min(message.to).0, message.from.max(message.to).0);
             assert!(scene.find(&line).is_some(), "{message:?}");
             seen += 1;

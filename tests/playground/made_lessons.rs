@@ -4,20 +4,20 @@ use super::service::{random_action, wait};
 use crate::support::cases::{case_count, scenario_sample};
 use crate::support::lab::{lab_at, lab_of, seek, session_of};
 use crate::support::scenarios::{built_in, from_toml, plan_of, plan_with_steps};
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::base::{NodeId, RunSide};
-use netsplit::lab::playback::{LessonForm, Playback};
-use netsplit::lab::verification::{VerifyOptions, verify_file};
-use netsplit::scenario::schema::Prediction;
-use netsplit::scenario::verify::ends_us;
-use netsplit::scenario::{file, library};
-use netsplit::sim::plan::{Action, Cut, MessageAct, Plan};
-use netsplit::timeline::{NextMove, StepMark};
-use netsplit::words::Lang;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::{NodeId, RunSide};
+use netsplit_lab::playback::{LessonForm, Playback};
+use netsplit_lab::verification::{VerifyOptions, verify_file};
+use netsplit_scenario::schema::Prediction;
+use netsplit_scenario::verify::ends_us;
+use netsplit_scenario::{file, library};
+use netsplit_sim::plan::{Action, Cut, MessageAct, Plan};
+use netsplit_timeline::{NextMove, StepMark};
+use netsplit_words::Lang;
 
 /// One press of a switch, a slider or a button, or an action on a message.
 fn random_press(lab: &Playback, draws: &mut Sequence) -> Option<Vec<Action>> {
-    let board = lab.fault_board(None)?;
+    let board = lab.run().fault_board(None)?;
     Some(match draws.range(0, 4) {
         0 => {
             let row = draws.pick(&board.rows)?;
@@ -27,9 +27,9 @@ fn random_press(lab: &Playback, draws: &mut Sequence) -> Option<Vec<Action>> {
             let slider = draws.pick(&board.sliders)?;
             draws.pick(&slider.stops)?.press.actions.clone()
         }
-        2 => lab.quick_press(draws.pick(&lab.quick_actions())?.id, None)?.actions,
+        2 => lab.run().quick_press(draws.pick(&lab.run().quick_actions())?.id, None)?.actions,
         3 => {
-            let message = draws.pick(&lab.session().run().message_sketches())?.id;
+            let message = draws.pick(&lab.run().session().run().message_sketches())?.id;
             let act = *draws.pick(&[MessageAct::Drop, MessageAct::Deliver, MessageAct::Duplicate, MessageAct::Delay(50_000)])?;
             vec![Action::Message { message, act }]
         }
@@ -48,11 +48,11 @@ fn open(file: &str) -> Playback {
 /// Presses the main button until the lesson ends.
 fn follow(file: &str) -> Playback {
     let mut lab = open(file);
-    lab.pause_when_due(true);
+    lab.run_mut().pause_when_due(true);
     for _ in 0..20_000 {
         match lab.story().expect("it is a lesson").next {
             NextMove::End => return lab,
-            NextMove::Act => drop(lab.act_all(lab.due_actions()).expect(file)),
+            NextMove::Act => drop(lab.act_all(lab.run().due_actions()).expect(file)),
             NextMove::Play => {
                 lab.set_playing(true);
                 lab.tick(100.0, &mut |_| false);
@@ -65,7 +65,7 @@ fn follow(file: &str) -> Playback {
 
 fn assert_becomes_lesson(mut author: Playback, case: &str) {
     let made = author.make_lesson(&LessonForm::default());
-    let made = made.unwrap_or_else(|problem| panic!("{case}: {problem:?}\n{:?}", author.session().plan().interventions));
+    let made = made.unwrap_or_else(|problem| panic!("{case}: {problem:?}\n{:?}", author.run().session().plan().interventions));
     let file = made.file.clone();
     let result = verify_file("", &file, VerifyOptions::default()).expect(case);
     assert!(result.passed && result.skipped.is_none(), "{case}: {result:?}\n{file}");
@@ -77,12 +77,12 @@ fn assert_becomes_lesson(mut author: Playback, case: &str) {
     assert_eq!(ending.at_us, author.cursor().at_us, "{case}\n{file}");
     seek(&mut author, ending.at_us);
     seek(&mut reader, ending.at_us);
-    assert_eq!(reader.session().fingerprint(), author.session().fingerprint(), "{case}\n{file}");
-    assert_eq!(reader.service(RunSide::First), author.service(RunSide::First), "{case}");
+    assert_eq!(reader.run().session().fingerprint(), author.run().session().fingerprint(), "{case}\n{file}");
+    assert_eq!(reader.run().service(RunSide::First), author.run().service(RunSide::First), "{case}");
 
     let start_us = made.stops[0].at_us;
-    let kept = reader.outages(RunSide::First, start_us, ending.at_us);
-    for outage in author.outages(RunSide::First, start_us, ending.at_us) {
+    let kept = reader.run().outages(RunSide::First, start_us, ending.at_us);
+    for outage in author.run().outages(RunSide::First, start_us, ending.at_us) {
         let span = outage.from_us..=outage.to_us.unwrap_or(u64::MAX);
         assert!(made.stops.iter().any(|stop| span.contains(&stop.at_us)), "{case}: {outage:?}\n{file}");
         assert!(kept.iter().any(|it| it.from_us == outage.from_us), "{case}: {outage:?} in {kept:?}");
@@ -107,7 +107,7 @@ fn random_play_in_each_system_becomes_a_lesson_with_the_same_run() {
                     _ => wait(&mut lab, draws.range(1, 5_000 * scenario.lesson.pace_us_per_ms)),
                 }
             }
-            assert!(!lab.session().plan().interventions.is_empty());
+            assert!(!lab.run().session().plan().interventions.is_empty());
             assert_becomes_lesson(lab, &format!("{} with seed {seed}", playground.id));
         }
     }
@@ -146,7 +146,7 @@ fn the_file_names_nodes_as_the_page_does_and_expects_the_ending() {
 fn a_partition_that_is_built_up_at_one_moment_is_named_by_its_result() {
     let mut lab = lab_at(plan_of("raft/play"), 1_000_000);
     for node in 0..2 {
-        let row = lab.fault_board(None).unwrap().rows.into_iter().find(|row| row.name == "Cut off").unwrap();
+        let row = lab.run().fault_board(None).unwrap().rows.into_iter().find(|row| row.name == "Cut off").unwrap();
         lab.act_all(row.switches[node].press.actions.clone()).unwrap();
     }
     let steps = lab.make_lesson(&LessonForm::default()).unwrap().steps;
@@ -214,7 +214,7 @@ fn after_first_button(id: &str) -> Playback {
     let start_us = scenario.lesson.start_us;
     let mut lab = Playback::of_lesson(session_of(scenario.plan.clone()), Lang::En, scenario);
     seek(&mut lab, start_us + 1);
-    lab.act_all(lab.quick_press(lab.quick_actions()[0].id, None).unwrap().actions).unwrap();
+    lab.act_all(lab.run().quick_press(lab.run().quick_actions()[0].id, None).unwrap().actions).unwrap();
     lab
 }
 
@@ -235,7 +235,7 @@ fn the_lesson_stops_where_playback_dwelt_and_names_the_outage() {
     for (event, callout) in &dwelt {
         assert!(made.stops.iter().any(|stop| stop.event == *event && stop.caption.ends_with(callout)), "{callout} {made:?}");
     }
-    let outage = format!("No writes for {}", lab.outages(RunSide::First, start_us, u64::MAX)[0].labels[1]);
+    let outage = format!("No writes for {}", lab.run().outages(RunSide::First, start_us, u64::MAX)[0].labels[1]);
     assert!(made.expected.starts_with(&outage), "{made:?}");
     assert!(follow(&made.file).story().unwrap().ending.unwrap().measured.starts_with(&outage));
 }
@@ -259,7 +259,7 @@ fn a_lesson_on_clocks_has_no_clients_and_tells_both_sides() {
     let made = lab.make_lesson(&LessonForm::default()).unwrap();
     let told = format!("{} {} {:?}", made.question, made.expected, made.stops).to_lowercase();
     assert!(!told.contains("client") && !told.contains("service"), "{told}");
-    assert!(made.stops.last().unwrap().caption.ends_with(&lab.service(RunSide::First).unwrap().reason), "{told}");
+    assert!(made.stops.last().unwrap().caption.ends_with(&lab.run().service(RunSide::First).unwrap().reason), "{told}");
 }
 
 #[test]

@@ -1,14 +1,15 @@
 //! Playback slows down at decisive events and hurries through waiting, without changing the run.
 
-use netsplit::base::NodeId;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::{Compiled, library};
-use netsplit::sim::plan::{Action, Cut, Plan};
-use netsplit::systems::{SYSTEMS, open};
-use netsplit::timeline::{Config, Session};
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_registry::SYSTEMS;
+use netsplit_scenario::{Compiled, library};
+use netsplit_sim::plan::{Action, Cut, Plan};
+use netsplit_timeline::{Config, Session};
+use netsplit_toolkit::open;
+use netsplit_words::Lang;
 
 const FRAME_MS: u32 = 50;
 const LAPTOP: (f64, f64) = (1026.0, 429.0);
@@ -56,7 +57,7 @@ impl Viewer {
     }
 
     fn press(&mut self, button: &str) {
-        let actions = self.lab.quick_press(button, None).expect(button).actions;
+        let actions = self.lab.run().quick_press(button, None).expect(button).actions;
         assert!(!self.lab.act_all(actions).expect(button).is_empty());
     }
 
@@ -88,7 +89,7 @@ impl Viewer {
                 return callout;
             }
         }
-        panic!("{} has no decisive event", self.lab.session().plan().system);
+        panic!("{} has no decisive event", self.lab.run().session().plan().system);
     }
 
     fn scene(&self, (width, height): (f64, f64)) -> Scene {
@@ -97,7 +98,7 @@ impl Viewer {
 
     /// Causes what a reader tries first.
     fn disturb(&mut self) {
-        match self.lab.session().plan().system.as_str() {
+        match self.lab.run().session().plan().system.as_str() {
             "clock" => self.press("request"),
             // A consumer's crash only lets its queue grow, and that of the coordinator has to wait for the votes.
             "bus" => self.act(Action::Crash(NodeId(0))),
@@ -144,10 +145,10 @@ fn pacing_gives_each_sentence_its_time_and_leaves_the_run_as_it_is() {
         for each in shown.iter().filter(|each| each.from_ms < 27_000) {
             assert!((1_500..=3_000).contains(&each.for_ms), "{each:?}");
         }
-        let mut plain = Viewer::with(system, |plan| *plan = viewer.lab.session().plan());
+        let mut plain = Viewer::with(system, |plan| *plan = viewer.lab.run().session().plan());
         plain.lab.seek_event(viewer.lab.cursor().event);
         plain.lab.work(&mut |_| false);
-        assert_eq!(plain.lab.session().fingerprint(), viewer.lab.session().fingerprint(), "{system}");
+        assert_eq!(plain.lab.run().session().fingerprint(), viewer.lab.run().session().fingerprint(), "{system}");
     }
 }
 
@@ -158,8 +159,8 @@ fn a_callout_is_whole_keeps_its_place_outlasts_a_pause_and_ends_with_a_step() {
             let mut viewer = Viewer::of(system);
             viewer.disturb();
             let text = viewer.play_to_callout();
-            let latest = viewer.lab.session().event(viewer.lab.cursor().event - 1).expect("an event");
-            viewer.lab.set_focus(latest.id.which());
+            let latest = viewer.lab.run().session().event(viewer.lab.cursor().event - 1).expect("an event");
+            viewer.lab.run_mut().set_focus(latest.id.which());
             let callout = viewer.scene(size).find("callout").expect(system).clone();
             assert_eq!(callout.label.as_deref(), Some(text.as_str()));
             viewer.watch(1);
@@ -185,8 +186,8 @@ fn a_leaders_crash_is_told_and_usually_overcome_within_20_seconds() {
             assert!(captions.len() < 2_000);
         }
         assert!(captions.contains(&Some("raft.times-out")));
-        let acknowledged = viewer.lab.session().run().operations_with("ok");
-        while viewer.lab.session().run().operations_with("ok") == acknowledged {
+        let acknowledged = viewer.lab.run().session().run().operations_with("ok");
+        while viewer.lab.run().session().run().operations_with("ok") == acknowledged {
             captions.push(viewer.frame());
             assert!(captions.len() < 2_000);
         }

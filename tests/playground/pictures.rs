@@ -1,15 +1,15 @@
 //! A playground's pictures and captions are about the present, and about what the reader has just done.
 
-use netsplit::base::NodeId;
-use netsplit::base::time::MS;
-use netsplit::contract::inspect::Fill;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::{Dash, Form, Scene};
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::{Compiled, file, library};
-use netsplit::sim::plan::{Action, ChannelPatch, ChannelRule, Cut, Operation, Selector};
-use netsplit::timeline::{Config, Session};
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_base::time::MS;
+use netsplit_contract::inspect::Fill;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::{Dash, Form, Scene};
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_scenario::{Compiled, file, library};
+use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, Cut, Operation, Selector};
+use netsplit_timeline::{Config, Session};
+use netsplit_words::Lang;
 
 const LAPTOP: (f64, f64) = (1066.0, 434.0);
 const PHONE: (f64, f64) = (360.0, 280.0);
@@ -21,7 +21,7 @@ struct Player {
 
 impl Player {
     fn new(Compiled { plan, lesson }: Compiled) -> Player {
-        let session = Session::open(plan, Config::default(), netsplit::systems::open).expect("the plan opens");
+        let session = Session::open(plan, Config::default(), netsplit_toolkit::open).expect("the plan opens");
         let lab = Playback::new(session, Lang::En, Goals::default(), lesson.pace_us_per_ms as f64);
         let mut player = Player { lab, view: lesson.view };
         player.wait_ms(lesson.start_us / MS);
@@ -52,11 +52,11 @@ impl Player {
     }
 
     fn client(&self) -> NodeId {
-        self.lab.session().run().cluster().client(0)
+        self.lab.run().session().run().cluster().client(0)
     }
 
     fn leader(&self) -> NodeId {
-        self.lab.session().run().node_sketches().iter().find(|node| node.role.fill == Fill::Solid).expect("a leader").id
+        self.lab.run().session().run().node_sketches().iter().find(|node| node.role.fill == Fill::Solid).expect("a leader").id
     }
 
     fn write_777(&mut self, target: Option<NodeId>) {
@@ -226,13 +226,13 @@ fn a_fault_on_all_links_is_one_label_in_every_view() {
     for system in ["raft", "lock", "clock", "router", "store", "region", "paxos", "rpc"] {
         let [mut healthy, mut lossy] = [system; 2].map(Player::free);
         lossy.change_all_links(ChannelPatch { loss_ppm: Some(300_000), ..ChannelPatch::default() });
-        for view in healthy.lab.system().views {
+        for view in healthy.lab.run().system().views {
             healthy.view = view.to_string();
             lossy.view = view.to_string();
             let texts = lossy.texts(LAPTOP);
             assert_eq!(texts.matches("All links: 30 % lost").count(), 1, "{system}, {view}: {texts}");
             // Two nodes also keep the fault on their single line.
-            if lossy.view != "space-time" && lossy.lab.session().run().cluster().nodes() > 2 {
+            if lossy.view != "space-time" && lossy.lab.run().session().run().cluster().nodes() > 2 {
                 assert!(dashed(lossy.scene(LAPTOP)) <= dashed(healthy.scene(LAPTOP)), "{system}, {view}");
             }
         }

@@ -6,15 +6,15 @@ use crate::support::lab::{lab_of, seek};
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::{built_in, plan_with_steps};
 use crate::support::scenes::text_of;
-use netsplit::base::NodeId;
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::contract::inspect::{FieldValue, NodeView};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::verify::ends_us;
-use netsplit::sim::plan::Plan;
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_contract::inspect::{FieldValue, NodeView};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::verify::ends_us;
+use netsplit_sim::plan::Plan;
+use netsplit_words::Lang;
 
 /// Left, top, right and bottom.
 type Edges = (f64, f64, f64, f64);
@@ -29,7 +29,7 @@ pub(super) fn play(plan: &Plan, step_us: u64, look: &mut dyn FnMut(&Playback)) {
         let mut draws = Sequence::new(seed, Purpose::Backoff, plan.cluster.nodes() as u64);
         for step in 1..=24 {
             seek(&mut lab, step * step_us);
-            let event_us = lab.session().run().now_us();
+            let event_us = lab.run().session().run().now_us();
             seek(&mut lab, event_us);
             look(&lab);
             if step % 3 == 0 {
@@ -65,7 +65,7 @@ pub(super) fn assert_always_legible(plans: &[Plan], step_us: u64, lessons: &[&st
 }
 
 fn illegible_texts(lab: &Playback) -> Vec<String> {
-    let cluster = lab.session().run().cluster();
+    let cluster = lab.run().session().run().cluster();
     let mut faults = Vec::new();
     for (width, height) in SIZES {
         for lang in Lang::ALL {

@@ -1,7 +1,7 @@
 //! *Random question*: every seed gives a text that the form accepts, and Raft's logs can really occur.
 
 use crate::support::lab::lab_of;
-use netsplit::scenario::library;
+use netsplit_scenario::library;
 use std::collections::BTreeSet;
 
 const SEEDS: u64 = 200;
@@ -11,9 +11,9 @@ fn accepted_texts(system: &str) -> Vec<String> {
     let lab = lab_of(library::empty_cluster(system).expect("the system exists"));
     let mut texts = Vec::new();
     for seed in 0..SEEDS {
-        let text = lab.random_given(seed).expect("the system has a form");
-        assert_eq!(lab.random_given(seed).as_ref(), Some(&text));
-        assert!(lab.given_plan(&text).is_ok(), "seed {seed}: {text}");
+        let text = lab.run().random_given(seed).expect("the system has a form");
+        assert_eq!(lab.run().random_given(seed).as_ref(), Some(&text));
+        assert!(lab.run().given_plan(&text).is_ok(), "seed {seed}: {text}");
         texts.push(text);
     }
     let distinct = BTreeSet::from_iter(&texts).len() as u64;

@@ -5,14 +5,14 @@ use crate::support::lab::{lab_at, seek};
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::built_in;
 use crate::support::scenes::{assert_shows, label_of, text_of, texts};
-use netsplit::base::NodeId;
-use netsplit::base::time::MS;
-use netsplit::contract::inspect::{EntryState, FieldValue, Fill, NodeStatus, NodeView};
-use netsplit::drawing::layout::{Naming, ViewOptions};
-use netsplit::drawing::scene::{Form, Role, Scene};
-use netsplit::lab::playback::Playback;
-use netsplit::sim::plan::{Action, Cut};
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_base::time::MS;
+use netsplit_contract::inspect::{EntryState, FieldValue, Fill, NodeStatus, NodeView};
+use netsplit_drawing::layout::{Naming, ViewOptions};
+use netsplit_drawing::scene::{Form, Role, Scene};
+use netsplit_lab::playback::Playback;
+use netsplit_sim::plan::{Action, Cut};
+use netsplit_words::Lang;
 
 const LAPTOP: (f64, f64) = (1026.0, 429.0);
 const PROJECTOR: (f64, f64) = (768.0, 317.0);
@@ -52,7 +52,7 @@ fn picture(lab: &Playback, (width, height): (f64, f64)) -> Scene {
 }
 
 fn servers(lab: &Playback) -> Vec<NodeView> {
-    lab.session().run().nodes().into_iter().filter(|node| !node.client).collect()
+    lab.run().session().run().nodes().into_iter().filter(|node| !node.client).collect()
 }
 
 fn with_role(lab: &Playback, fill: Fill) -> NodeId {
@@ -62,7 +62,7 @@ fn with_role(lab: &Playback, fill: Fill) -> NodeId {
 /// Cuts off the leader and the first client with the largest minority, before that client's next write.
 fn cut_off_leader(lab: &mut Playback) {
     wait_for(lab, |scene| scene.label.matches(": acknowledged.").count() == 2);
-    let cluster = lab.session().run().cluster();
+    let cluster = lab.run().session().run().cluster();
     let leader = with_role(lab, Fill::Solid);
     let minority = (0..(cluster.servers - 1) / 2).map(|n| NodeId((leader.0 + n) % cluster.servers));
     act(lab, Action::Cut(Cut::Islands(vec![minority.chain([cluster.client(0)]).collect()])));
@@ -108,7 +108,7 @@ fn written_on(scene: &Scene, id: &str) -> String {
 fn illegible(lab: &mut Playback, moment: &str) -> Vec<String> {
     let mut faults = Vec::new();
     for lang in [Lang::De, Lang::En] {
-        lab.set_lang(lang);
+        lab.run_mut().set_lang(lang);
         let name = format!("ring.{moment}.{}", lang.code());
         let options = WINDOWS.map(|(width, height)| ViewOptions { lang, ..ViewOptions::sized(width, height) });
         let scenes = options.map(|options| lab.scene("cluster", &options).expect("the view exists"));
@@ -124,7 +124,7 @@ fn assert_row_is_true(lab: &Playback, scene: &Scene, server: &NodeView) {
     let log = server.log.expect("a server has a log");
     let has_end = scene.find(&format!("entry:{}:{}", server.id.0, log.last)).is_some();
     assert!(has_end || written_on(scene, &format!("log:{}", server.id.0)).contains(&format!("endsatentry{}", log.last)));
-    for entry in lab.session().run().log(server.id, 1, log.last) {
+    for entry in lab.run().session().run().log(server.id, 1, log.last) {
         let id = format!("entry:{}:{}", server.id.0, entry.index);
         let Some(cell) = scene.find(&id) else { continue };
         let command = if entry.label == "-" { "no-op" } else { &entry.label };
@@ -254,7 +254,7 @@ fn neighboring_terms_of_one_hue_differ_in_shade() {
     let mut lab = at_deletion(5, 1_500);
     wait_ms(&mut lab, 10);
     let leader = with_role(&lab, Fill::Solid);
-    let entries = lab.session().run().log(leader, 1, 99);
+    let entries = lab.run().session().run().log(leader, 1, 99);
     let new = entries.iter().position(|entry| entry.epoch > 1).expect("it has a new term");
     assert_eq!(Role::epoch(entries[new].epoch), Role::epoch(1), "term {} has the hue of term 1", entries[new].epoch);
     let scenes = ["cluster", "log"].map(|view| lab.scene(view, &ViewOptions::sized(LAPTOP.0, LAPTOP.1)).expect(view));

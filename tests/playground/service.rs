@@ -2,13 +2,13 @@
 
 use crate::support::cases::case_count;
 use crate::support::lab::{lab_of, seek};
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::base::{NodeId, RunSide};
-use netsplit::contract::inspect::{Fill, NodeStatus};
-use netsplit::lab::playback::ServiceState::{Down, Idle, Partial, Up};
-use netsplit::lab::playback::{PauseOn, Playback, ServiceRow, ServiceState};
-use netsplit::scenario::library;
-use netsplit::sim::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cut, Plan, Selector, Setting};
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::inspect::{Fill, NodeStatus};
+use netsplit_lab::playback::ServiceState::{Down, Idle, Partial, Up};
+use netsplit_lab::playback::{PauseOn, Playback, ServiceRow, ServiceState};
+use netsplit_scenario::library;
+use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cut, Plan, Selector, Setting};
 
 const SECOND: u64 = 1_000_000;
 
@@ -27,7 +27,7 @@ pub(super) fn wait(lab: &mut Playback, for_us: u64) {
 }
 
 fn card(lab: &Playback) -> ServiceRow {
-    lab.service(RunSide::First).expect("the system is built in")
+    lab.run().service(RunSide::First).expect("the system is built in")
 }
 
 pub(super) fn says(lab: &Playback) -> String {
@@ -43,7 +43,7 @@ fn crash(lab: &mut Playback, nodes: std::ops::Range<u16>) {
 pub(super) fn await_solid(lab: &mut Playback) -> NodeId {
     for _ in 0..100 {
         wait(lab, SECOND / 2);
-        let mut solid = lab.session().run().nodes();
+        let mut solid = lab.run().session().run().nodes();
         solid.retain(|node| node.role.fill == Fill::Solid);
         if let [node] = &solid[..] {
             return node.id;
@@ -62,7 +62,7 @@ fn period_us(system: &str) -> u64 {
 }
 
 pub(super) fn random_action(lab: &Playback, draws: &mut Sequence) -> Action {
-    let run = lab.session().run();
+    let run = lab.run().session().run();
     let nodes: Vec<NodeId> = (0..run.cluster().nodes() as u16).map(NodeId).collect();
     let node = *draws.pick(&nodes).expect("there are nodes");
     match (run.status(node), draws.range(0, 3)) {
@@ -89,7 +89,7 @@ fn sample(lab: &mut Playback, period_us: u64) -> Vec<(u64, ServiceRow)> {
 
 /// The state that the history alone gives for the time since `from_us`; `None` if no client runs.
 fn state_by_history(lab: &Playback, from_us: u64) -> Option<ServiceState> {
-    let run = lab.session().run();
+    let run = lab.run().session().run();
     let mut successes = run.operations(200);
     successes.retain(|operation| operation.invoked_us >= from_us && operation.outcome == "ok");
     let mut clients = run.nodes();
@@ -104,7 +104,7 @@ fn state_by_history(lab: &Playback, from_us: u64) -> Option<ServiceState> {
 
 fn assert_same_on_return(lab: &mut Playback, samples: &[(u64, ServiceRow)], case: &str) {
     for (at_us, card) in samples {
-        let on_bar = lab.outages(RunSide::First, *at_us, *at_us).first().map(|outage| outage.state);
+        let on_bar = lab.run().outages(RunSide::First, *at_us, *at_us).first().map(|outage| outage.state);
         let expected = matches!(card.state, Partial | Down).then_some(card.state);
         assert_eq!(on_bar, expected, "{case} at {at_us}: {card:?}");
         assert!(card.reason.ends_with('.') && !format!("{}{}", card.headline, card.reason).contains('{'), "{case}: {card:?}");
@@ -127,7 +127,7 @@ fn under_random_faults_the_card_agrees_with_the_history_and_the_time_bar() {
             let mut lab = lab_of(plan);
             lab.set_pause_on(PauseOn { violation: false, ..lab.pause_on() });
             let mut samples = sample(&mut lab, period_us(&system));
-            assert_eq!(lab.outages(RunSide::First, 0, u64::MAX), [], "{case} is healthy");
+            assert_eq!(lab.run().outages(RunSide::First, 0, u64::MAX), [], "{case} is healthy");
             assert_eq!(card(&lab).state, Up, "{case}");
             for _ in 0..5 {
                 let from_us = lab.cursor().at_us;
@@ -138,7 +138,7 @@ fn under_random_faults_the_card_agrees_with_the_history_and_the_time_bar() {
                 }
                 samples.extend(sample(&mut lab, period_us(&system)));
                 let state = card(&lab).state;
-                let outages = lab.outages(RunSide::First, from_us, u64::MAX);
+                let outages = lab.run().outages(RunSide::First, from_us, u64::MAX);
                 let is_steady = outages.iter().all(|outage| outage.from_us <= from_us && outage.to_us.is_none());
                 // The history has neither the router's rates nor the events behind an order.
                 let is_in_history = system != "router" && (system != "bus" || state != Partial);
@@ -177,8 +177,8 @@ fn each_run_of_a_pair_has_its_own_card() {
     crash(&mut lab, 0..2);
     wait(&mut lab, 6 * SECOND);
     assert_eq!(says(&lab), "CP: No client is served. Only 1 of 3 replicas is running. A quorum needs 2.");
-    assert_eq!(lab.service(RunSide::Second).expect("it exists").headline, "AP: Clients get answers");
-    assert_eq!(lab.outages(RunSide::First, 0, u64::MAX)[0].labels, ["CP: no service for 6 s so far", "6 s"]);
+    assert_eq!(lab.run().service(RunSide::Second).expect("it exists").headline, "AP: Clients get answers");
+    assert_eq!(lab.run().outages(RunSide::First, 0, u64::MAX)[0].labels, ["CP: no service for 6 s so far", "6 s"]);
 }
 
 #[test]
@@ -201,7 +201,8 @@ fn changing_a_partition_does_not_interrupt_an_outage() {
     let side = vec![leader, NodeId((leader.0 + 1) % 5)];
     lab.act_all(vec![Action::Heal(Vec::new()), Action::Cut(Cut::Islands(vec![side]))]).expect("there is a partition");
     wait(&mut lab, SECOND / 50);
-    let periods: Vec<_> = lab.outages(RunSide::First, 0, u64::MAX).iter().map(|outage| (outage.from_us, outage.to_us)).collect();
+    let periods: Vec<_> =
+        lab.run().outages(RunSide::First, 0, u64::MAX).iter().map(|outage| (outage.from_us, outage.to_us)).collect();
     assert_eq!(periods, [(cut_us, None)]);
 }
 
@@ -295,7 +296,7 @@ fn heavy_loss_has_one_headline() {
 fn requests_succeed_without_a_healthy_region_because_dns_fails_open() {
     let mut lab = lab_of(plan("router/play"));
     wait(&mut lab, 10 * SECOND);
-    let traffic = netsplit::systems::router::traffic::traffic_of(lab.session().run()).expect("it is a router");
+    let traffic = netsplit_router::traffic::traffic_of(lab.run().session().run()).expect("it is a router");
     let regions: Vec<NodeId> = traffic.regions.iter().map(|region| region.node).collect();
     lab.act_all(regions.iter().copied().map(Action::Crash).collect()).expect("they run");
     wait(&mut lab, 130 * SECOND);

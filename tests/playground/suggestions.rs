@@ -1,15 +1,15 @@
 //! Each suggestion shows what it says, within a minute, and ends on the frame that proves it. Its remedy lessens the harm.
 
 use crate::support::lab::{lab_of, seek};
-use netsplit::base::{NodeId, RunSide};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::schema::{Scenario, Suggestion};
-use netsplit::scenario::suggestion::{rehearse, suggestions};
-use netsplit::scenario::{file, library};
-use netsplit::sim::plan::Action;
-use netsplit::timeline::{Config, Session};
-use netsplit::words::Lang;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_scenario::schema::{Scenario, Suggestion};
+use netsplit_scenario::suggestion::{rehearse, suggestions};
+use netsplit_scenario::{file, library};
+use netsplit_sim::plan::Action;
+use netsplit_timeline::{Config, Session};
+use netsplit_words::Lang;
 
 const SEEDS: u64 = 20;
 const FRAME_MS: u32 = 50;
@@ -36,9 +36,9 @@ fn check_claims_and_remedy(playground: &Scenario, suggestion: &Suggestion) -> Re
 fn watch(playground: &Scenario, suggestion: &Suggestion, with_remedy: bool) -> u32 {
     let rehearsal = rehearse(playground, suggestion, with_remedy, Lang::En).expect(&suggestion.id);
     let pace = library::compiled(&playground.id).expect("it exists").expect("it compiles").lesson.pace_us_per_ms;
-    let session = Session::open(rehearsal.plan, Config::default(), netsplit::systems::open).expect("the plan opens");
+    let session = Session::open(rehearsal.plan, Config::default(), netsplit_toolkit::open).expect("the plan opens");
     let mut lab = Playback::new(session, Lang::En, Goals::default(), pace as f64);
-    assert!(lab.playground().is_some());
+    assert!(lab.run().playground().is_some());
     lab.seek_time(rehearsal.start_us);
     lab.work(&mut |_| false);
     lab.set_pacing(true);
@@ -59,12 +59,12 @@ fn watch(playground: &Scenario, suggestion: &Suggestion, with_remedy: bool) -> u
         _ => (&suggestion.callout, &suggestion.callout_at),
     };
     if subject.starts_with("second ") {
-        lab.set_focus(RunSide::Second);
+        lab.run_mut().set_focus(RunSide::Second);
     }
     let scene = lab.scene(&rehearsal.view, &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
     assert_eq!(scene.find("callout").and_then(|shape| shape.label.as_ref()), Some(text), "{}", suggestion.id);
     assert_no_node_is_hidden(&lab, &rehearsal.view, &suggestion.id);
-    assert!(lab.branches()[0].interventions.iter().all(|action| !action.missed), "{}", suggestion.id);
+    assert!(lab.run().branches()[0].interventions.iter().all(|action| !action.missed), "{}", suggestion.id);
     shown_ms
 }
 
@@ -132,7 +132,7 @@ fn an_action_during_a_film_leaves_its_remaining_steps_and_its_callout_behind() {
     assert!(lab.act(Action::Crash(NodeId(4))).expect("it runs").branched);
     assert_eq!(lab.cursor().at_us, at_us);
     seek(&mut lab, film.end_us);
-    assert!(!lab.session().run().cuts().is_empty(), "the last step would heal the partition");
+    assert!(!lab.run().session().run().cuts().is_empty(), "the last step would heal the partition");
     assert!(lab.scene("cluster", &ViewOptions::sized(1026.0, 434.0)).expect("it exists").find("callout").is_none());
 }
 

@@ -1,16 +1,17 @@
 //! The playgrounds: their closed-loop traffic, their controls, and long play.
 
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::inspect::OperationView;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::{Compiled, file, library, verify, write};
-use netsplit::share::Link;
-use netsplit::sim::pair::SecondRun;
-use netsplit::sim::plan::{Action, Operation, Plan, Setting};
-use netsplit::systems::{SYSTEMS, open};
-use netsplit::timeline::{Config, Session};
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::OperationView;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_registry::SYSTEMS;
+use netsplit_scenario::{Compiled, file, library, verify, write};
+use netsplit_share::Link;
+use netsplit_sim::pair::SecondRun;
+use netsplit_sim::plan::{Action, Operation, Plan, Setting};
+use netsplit_timeline::{Config, Session};
+use netsplit_toolkit::open;
+use netsplit_words::Lang;
 
 /// Client 1 of Raft's playground.
 const CLIENT: NodeId = NodeId(5);
@@ -44,16 +45,16 @@ fn free_play(system: &str) -> Plan {
 }
 
 pub(super) fn changed(lab: &Playback, control: &str, option: usize) -> Playback {
-    opened(lab.playground_plan_with(control, option).expect(control))
+    opened(lab.run().playground_plan_with(control, option).expect(control))
 }
 
 fn chosen(lab: &Playback) -> Vec<Option<usize>> {
-    lab.playground().expect("a playground").controls.iter().map(|control| control.chosen).collect()
+    lab.run().playground().expect("a playground").controls.iter().map(|control| control.chosen).collect()
 }
 
 /// Asserts that a control has this option, and that no other has moved. Only one that imitates a real system sets others too.
 fn assert_only_change(before: &Playback, after: &Playback, index: usize, option: usize) {
-    let row = before.playground().expect("a playground");
+    let row = before.run().playground().expect("a playground");
     let mut expected = chosen(if row.controls[index].id.starts_with("like_") { after } else { before });
     expected[index] = Some(option);
     assert_eq!(chosen(after), expected, "{}", row.system);
@@ -70,7 +71,7 @@ pub(super) fn watch(lab: &mut Playback, seconds: u64) {
 }
 
 fn requests(lab: &Playback, client: NodeId) -> Vec<OperationView> {
-    lab.session().run().operations(usize::MAX).into_iter().filter(|operation| operation.client == client).collect()
+    lab.run().session().run().operations(usize::MAX).into_iter().filter(|operation| operation.client == client).collect()
 }
 
 fn restart(node: NodeId) -> Action {
@@ -96,7 +97,7 @@ fn every_system_has_a_playground_outside_the_course() {
         assert!(verify(&scenario).expect(system).passed(), "{system}");
         assert!(library::cards().iter().all(|card| card.id != scenario.lesson.id), "{system}");
         let mut lab = playground(system);
-        assert_eq!((lab.story(), lab.changes()), (None, Vec::new()), "{system}");
+        assert_eq!((lab.story(), lab.run().changes()), (None, Vec::new()), "{system}");
         assert!(chosen(&lab).len() <= 5 && !chosen(&lab).contains(&None), "{system}");
     }
 }
@@ -106,7 +107,7 @@ fn raft_opens_with_a_leader_and_the_lock_with_a_holder() {
     for system in ["raft", "lock"] {
         let mut lab = playground(system);
         wait(&mut lab, scenario(system).lesson.start_us);
-        assert!(lab.time_bar().roles.iter().any(|role| role.to_us.is_none()), "{system}");
+        assert!(lab.run().time_bar().roles.iter().any(|role| role.to_us.is_none()), "{system}");
     }
 }
 
@@ -116,7 +117,7 @@ fn the_lock_is_held_most_of_the_time_in_both_designs() {
         let mut lab = changed(&playground("lock"), "raft", design);
         let end_us = 120 * SECOND;
         wait(&mut lab, end_us);
-        let holders = lab.time_bar().roles.into_iter().filter(|role| role.labels[0].starts_with("client"));
+        let holders = lab.run().time_bar().roles.into_iter().filter(|role| role.labels[0].starts_with("client"));
         let held_us: u64 = holders.map(|role| role.to_us.unwrap_or(end_us) - role.from_us).sum();
         assert!(held_us > end_us / 10 * 6, "design {design}: {held_us}");
     }
@@ -130,8 +131,8 @@ fn requests_do_not_pile_up_in_either_run_of_a_pair() {
     wait(&mut lab, 5 * SECOND);
     lab.act_all((0..5).map(NodeId).map(restart).collect()).expect("they restart");
     wait(&mut lab, 3 * SECOND);
-    for run in lab.session().plan().runs() {
-        lab.session().set_focus(*run);
+    for run in lab.run().session().plan().runs() {
+        lab.run().session().set_focus(*run);
         let requests = requests(&lab, CLIENT);
         assert_pauses(&requests);
         assert!(requests.iter().any(|request| request.invoked_us > 6 * SECOND && request.outcome == "ok"));
@@ -166,14 +167,14 @@ fn a_client_goes_on_after_a_crash_a_pause_and_the_readers_requests() {
 fn undoing_a_clients_crash_gives_the_original_run() {
     let mut lab = playground("raft");
     wait(&mut lab, 3 * SECOND);
-    let original = lab.session().fingerprint();
+    let original = lab.run().session().fingerprint();
     lab.seek_time(SECOND);
     lab.work(&mut |_| false);
     assert!(lab.act(Action::Crash(CLIENT)).expect("it crashes").branched);
     wait(&mut lab, 2 * SECOND);
     lab.undo().expect("an action");
     lab.work(&mut |_| false);
-    assert_eq!(lab.session().fingerprint(), original);
+    assert_eq!(lab.run().session().fingerprint(), original);
 }
 
 #[test]
@@ -182,15 +183,15 @@ fn a_link_and_a_scenario_file_replay_a_changed_playground() {
     wait(&mut lab, SECOND);
     lab.act(Action::Crash(NodeId(0))).expect("it crashes");
     wait(&mut lab, SECOND);
-    let link = Link::unpack(&lab.link(Some("raft/play")).pack().expect("it packs")).expect("it unpacks");
+    let link = Link::unpack(&lab.run_mut().link(Some("raft/play")).pack().expect("it packs")).expect("it unpacks");
     assert_eq!(link.scenario.as_deref(), Some("raft/play"));
     let text = write::run(&link.plan, library::find("raft/play"), 2 * SECOND).expect("it can be written");
     for plan in [link.plan, file::read("run.toml", &text).expect("it compiles").1.plan] {
         let mut again = opened(plan);
         wait(&mut again, 2 * SECOND);
-        assert_eq!(again.session().fingerprint(), lab.session().fingerprint());
-        assert_eq!(again.playground(), lab.playground());
-        assert_eq!(again.playground_plan().expect("a playground").interventions, []);
+        assert_eq!(again.run().session().fingerprint(), lab.run().session().fingerprint());
+        assert_eq!(again.run().playground(), lab.run().playground());
+        assert_eq!(again.run().playground_plan().expect("a playground").interventions, []);
     }
 }
 
@@ -204,7 +205,7 @@ fn a_common_switch_is_0_or_1() {
 #[test]
 fn a_clients_values_do_not_depend_on_another_client() {
     let mut lab = playground("raft");
-    let cluster = lab.session().run().cluster();
+    let cluster = lab.run().session().run().cluster();
     watch(&mut lab, 1);
     lab.act(Action::Pause(cluster.client(0))).expect("the client is running");
     watch(&mut lab, 40);
@@ -217,7 +218,7 @@ fn a_file_with_the_setting_is_a_playground_with_its_own_title() {
     let text = "system = 'raft'\ntitle = 'Week 3'\n[plan]\ncluster.servers = 3\nend = '1 s'\nsettings.playground = 1";
     let (_, scenario) = file::read("week.toml", text).expect("it compiles");
     let lab = Playback::of_lesson(session(scenario.plan.clone()), Lang::En, scenario);
-    assert_eq!(lab.playground().expect("a playground").title, "Week 3");
+    assert_eq!(lab.run().playground().expect("a playground").title, "Week 3");
 }
 
 #[test]
@@ -225,7 +226,7 @@ fn time_goes_on_while_every_node_is_down() {
     for system in systems() {
         let mut lab = playground(system);
         watch(&mut lab, 1);
-        let nodes = lab.session().run().cluster().nodes() as u16;
+        let nodes = lab.run().session().run().cluster().nodes() as u16;
         lab.act_all((0..nodes).map(NodeId).map(Action::Crash).collect()).expect(system);
         // This plays beyond the scenario's end.
         lab.set_speed(1e6);
@@ -240,7 +241,7 @@ fn time_goes_on_while_every_node_is_down() {
 /// The combinations of all options of each choice with both ends of each stepper and slider.
 fn combinations(system: &str) -> Vec<Playback> {
     let mut labs = vec![playground(system)];
-    for (index, control) in labs[0].playground().expect(system).controls.iter().enumerate() {
+    for (index, control) in labs[0].run().playground().expect(system).controls.iter().enumerate() {
         let last = control.options.len() - 1;
         let options: Vec<usize> = if control.kind == "choice" { (0..=last).collect() } else { vec![0, last] };
         for lab in std::mem::take(&mut labs) {
@@ -259,10 +260,11 @@ fn every_combination_of_controls_serves_its_clients() {
     for system in systems() {
         for mut lab in combinations(system) {
             let name = format!("{system} {:?}", chosen(&lab));
-            let has_generator = lab.session().plan().workload.generator.is_some();
+            let has_generator = lab.run().session().plan().workload.generator.is_some();
             watch(&mut lab, if has_generator { 60 } else { 5 });
-            assert!(lab.session().violated().is_empty(), "{name}");
-            let [ok, failed, unknown] = ["ok", "fail", "unknown"].map(|outcome| lab.session().run().operations_with(outcome));
+            assert!(lab.run().session().violated().is_empty(), "{name}");
+            let [ok, failed, unknown] =
+                ["ok", "fail", "unknown"].map(|outcome| lab.run().session().run().operations_with(outcome));
             assert_eq!(failed + unknown, 0, "{name}");
             assert!(if has_generator { ok >= 3 } else { ok == 0 }, "{name}: {ok} requests succeeded");
         }
@@ -273,8 +275,8 @@ fn every_combination_of_controls_serves_its_clients() {
 fn free_play_keeps_its_plan_and_takes_every_option() {
     for system in systems() {
         let lab = opened(free_play(system));
-        assert_eq!(lab.playground_plan(), Some(free_play(system)));
-        for (index, control) in lab.playground().expect(system).controls.iter().enumerate() {
+        assert_eq!(lab.run().playground_plan(), Some(free_play(system)));
+        for (index, control) in lab.run().playground().expect(system).controls.iter().enumerate() {
             for option in 0..control.options.len() {
                 assert_only_change(&lab, &changed(&lab, control.id, option), index, option);
             }
@@ -289,8 +291,8 @@ fn steady_traffic_in_free_play_keeps_the_readers_rules_and_settings() {
     let mut lab = changed(&opened(plan), "traffic", 1);
     wait(&mut lab, 4 * SECOND);
     assert!(requests(&lab, CLIENT).len() >= 4);
-    assert_eq!(lab.session().plan().mutants, ["no_persist_vote"]);
-    assert_eq!(lab.session().plan().setting("heartbeat_us"), Some(40_000));
+    assert_eq!(lab.run().session().plan().mutants, ["no_persist_vote"]);
+    assert_eq!(lab.run().session().plan().setting("heartbeat_us"), Some(40_000));
 }
 
 #[test]
@@ -299,7 +301,7 @@ fn a_lesson_is_no_playground_even_with_its_plan() {
     let plan = scenario("raft").plan;
     let mut lab = Playback::of_lesson(session(plan.clone()), Lang::En, Compiled { plan, lesson });
     assert!(lab.story().is_some());
-    assert_eq!((lab.playground(), lab.playground_plan()), (None, None));
+    assert_eq!((lab.run().playground(), lab.run().playground_plan()), (None, None));
 }
 
 /// The router's hour has millions of events, so only the benchmark plays it.
@@ -308,11 +310,11 @@ fn a_playground_is_still_busy_and_small_after_an_hour() {
     for system in ["raft", "lock", "clock"] {
         let mut lab = playground(system);
         watch(&mut lab, 3_600);
-        let before = (lab.cursor().event, lab.session().run().operations_with("ok"));
+        let before = (lab.cursor().event, lab.run().session().run().operations_with("ok"));
         watch(&mut lab, 30);
-        assert!(lab.cursor().event > before.0 && lab.session().violated().is_empty(), "{system}");
-        assert!(system == "clock" || lab.session().run().operations_with("ok") > before.1, "{system}");
-        let memory = lab.session().memory();
+        assert!(lab.cursor().event > before.0 && lab.run().session().violated().is_empty(), "{system}");
+        assert!(system == "clock" || lab.run().session().run().operations_with("ok") > before.1, "{system}");
+        let memory = lab.run().session().memory();
         assert!(memory.trace + memory.checkpoints < 25 << 20, "{system}: {memory:?}");
     }
 }

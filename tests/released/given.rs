@@ -3,21 +3,21 @@
 
 use crate::runs::{follow, is_corrected};
 use crate::{read, rows};
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::{file, verify};
-use netsplit::share::saved::SavedRun;
-use netsplit::share::{Link, link_text};
-use netsplit::sim::plan::Plan;
-use netsplit::systems::open;
-use netsplit::timeline::{Config, Session};
-use netsplit::view::words::Lang;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_scenario::{file, verify};
+use netsplit_share::saved::SavedRun;
+use netsplit_share::{Link, link_text};
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::{Config, Session};
+use netsplit_toolkit::open;
+use netsplit_words::Lang;
 
 fn fingerprint_at_3_s(plan: Plan) -> String {
     let session = Session::open(plan, Config::default(), open).expect("the plan opens");
     let mut lab = Playback::new(session, Lang::En, Goals::default(), 1.0);
     lab.seek_time(3_000_000);
     lab.work(&mut |_| false);
-    lab.session().fingerprint().to_string()
+    lab.run().session().fingerprint().to_string()
 }
 
 #[test]

@@ -1,45 +1,21 @@
 //! What was released stays, and more may come. `README.md` describes the folders.
 
 #![cfg(feature = "cli")]
-// Old paths are what it is about.
-#![allow(deprecated)]
 
-#[macro_use]
-mod members;
-
-mod api;
-#[path = "1b2b049/api.rs"]
-mod api_1b2b049;
-#[path = "1ceee99/api.rs"]
-mod api_1ceee99;
-#[path = "4c4cfcd/api.rs"]
-mod api_4c4cfcd;
-#[path = "b5056cd/api.rs"]
-mod api_b5056cd;
-#[path = "c7c1986/api.rs"]
-mod api_c7c1986;
-#[path = "f137bcb/api.rs"]
-#[rustfmt::skip]
-mod api_f137bcb;
 mod given;
-#[path = "1b2b049/members.rs"]
-mod members_1b2b049;
-#[path = "1ceee99/members.rs"]
-mod members_1ceee99;
-#[path = "4c4cfcd/members.rs"]
-mod members_4c4cfcd;
-#[path = "b5056cd/members.rs"]
-mod members_b5056cd;
-#[path = "c7c1986/members.rs"]
-mod members_c7c1986;
 mod output;
+#[path = "cc01600/programs.rs"]
+#[rustfmt::skip]
+mod programs;
 mod runs;
 
-use netsplit::scenario::{self, library, toml};
-use netsplit::sim::plan::Action;
-use netsplit::sim::trace::Event;
-use netsplit::system::{self, inspect::NodeStatus};
-use regex_lite::Regex;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_scenario::{self as scenario, library, toml};
+use netsplit_sim::plan::Action;
+use netsplit_sim::trace::Event;
+use netsplit_toolkit as systems;
+// It links all systems.
+use netsplit as _;
 use std::collections::BTreeSet;
 
 /// The releases after the first, whose folders have files of the same names and formats.
@@ -76,7 +52,7 @@ fn systems() -> Lists {
     let mut add = |name: String, words: &mut dyn Iterator<Item = &str>| lists.push((name, words.map(str::to_owned).collect()));
     add("world events".to_owned(), &mut Event::KEYS.into_iter().chain(Action::KEYS));
     add("statuses".to_owned(), &mut NodeStatus::ALL.iter().map(|status| status.name()));
-    for info in system::systems() {
+    for info in systems::systems() {
         let of = |what: &str| format!("{} {what}", info.id);
         add(of("settings"), &mut info.settings.iter().map(|setting| setting.name));
         add(of("properties"), &mut info.properties.iter().copied());
@@ -89,7 +65,7 @@ fn systems() -> Lists {
         add(of("roles"), &mut info.roles.iter().map(|role| role.key));
         add(of("fields"), &mut info.fields.iter().map(|(key, _)| *key));
         // Each of a system's own actions has the text `<system>.action.<verb>`.
-        let (texts, prefix) = (netsplit::systems::entry(info.id).expect("a system").words, format!("{}.action.", info.id));
+        let (texts, prefix) = (systems::entry(info.id).expect("a system").words, format!("{}.action.", info.id));
         add(of("actions"), &mut texts.iter().filter_map(|(key, _)| key.strip_prefix(&prefix)).filter(|verb| !verb.contains('.')));
         for (setting, choices) in info.choices {
             add(of(&format!("choices of {setting}")), &mut choices.iter().copied());
@@ -98,45 +74,12 @@ fn systems() -> Lists {
     lists
 }
 
-/// The types that TypeScript declarations export, each with its keys and literals. The page's tests compare the classes.
-fn types(declarations: &str) -> Lists {
-    let types = Regex::new(r"/\*[^*]*\*+([^/*][^*]*\*+)*/|//.*").unwrap().replace_all(declarations, "");
-    let (name, word) = (Regex::new(r"^(?:type|interface) (\w+)").unwrap(), Regex::new(r#"(\w+)\??:|"([^"]+)""#).unwrap());
-    let declaration = |text: &str| {
-        let found = word.captures_iter(text).map(|found| found.get(1).or(found.get(2)).unwrap().as_str().to_owned());
-        Some((name.captures(text)?[1].to_owned(), found.collect()))
-    };
-    types.split("export ").filter_map(declaration).collect()
-}
-
-/// The types that JavaScript sees, and the names of all calls.
-fn lab() -> Lists {
-    let mut lists = types(concat!(include_str!("../../src/web/types.d.ts"), include_str!("../../src/web/rows.d.ts")));
-    let call = Regex::new(r"js_name = (\w+)|pub fn (\w+)").unwrap();
-    let mut calls = BTreeSet::new();
-    for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/src/web")).expect("the web's sources") {
-        let text = std::fs::read_to_string(file.expect("a file").path()).expect("text");
-        calls.extend(call.captures_iter(&text).map(|found| found.get(1).or(found.get(2)).unwrap().as_str().to_owned()));
-    }
-    lists.push(("calls".to_owned(), calls));
-    lists
-}
-
 #[test]
-fn every_name_that_was_released_is_still_there() {
-    let (systems, lab) = (systems(), lab());
-    let mut pairs = vec![(lists(&read("96ed6b2", "systems.txt")), &systems), (lists(&read("96ed6b2", "lab.txt")), &lab)];
-    for release in RELEASES {
-        let declarations = read(release, "netsplit.d.ts");
-        // The classes and the types of wasm-bindgen follow the lab's own types.
-        let (own_types, _) = declarations.split_once("export class").expect("classes");
-        pairs.extend([(lists(&read(release, "systems.txt")), &systems), (types(own_types), &lab)]);
-    }
-    assert_eq!(
-        pairs.iter().map(|(released, _)| released.len()).collect::<Vec<_>>(),
-        [42, 81, 62, 107, 139, 140, 26, 37, 10, 18, 8, 32, 10, 30]
-    );
-    for (released, now) in pairs {
+fn every_name_that_a_file_may_hold_is_still_there() {
+    let now = systems();
+    let releases = Vec::from_iter(["96ed6b2"].iter().chain(&RELEASES).map(|release| lists(&read(release, "systems.txt"))));
+    assert_eq!(Vec::from_iter(releases.iter().map(Vec::len)), [42, 62, 139, 26, 10, 8, 10]);
+    for released in releases {
         for (name, words) in released {
             let (_, known) =
                 now.iter().find(|(known, _)| *known == name).unwrap_or_else(|| panic!("there is no {name} any more"));
@@ -150,7 +93,7 @@ fn every_name_that_was_released_is_still_there() {
 fn every_scenario_is_found_by_the_id_that_it_was_released_with() {
     // The tests of the links look up the scenarios of later releases.
     for id in include_str!("96ed6b2/scenarios.txt").lines() {
-        assert!(library::compiled(id).is_some_and(|compiled| compiled.is_ok()), "{id}: if it has another id now, see RENAMED");
+        assert!(library::compiled(id).is_some_and(|compiled| compiled.is_ok()), "{id}");
     }
 }
 
@@ -165,7 +108,7 @@ fn a_scenario_with_every_field_and_every_action_is_still_one() {
         ("25 x slower", "10 x faster"),
     ] {
         let scenario = toml::parse("scenario.toml", &TEXT.replace(was, is)).unwrap_or_else(|wrong| panic!("{is}: {wrong:#?}"));
-        let compiled = scenario::compile(&scenario, system::info("raft").expect("Raft"));
+        let compiled = scenario::compile(&scenario, systems::info("raft").expect("Raft"));
         compiled.unwrap_or_else(|wrong| panic!("{is}: {wrong:#?}"));
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::runs::corrected;
 use crate::{RELEASES, lists, read, rows};
-use netsplit::systems::systems;
+use netsplit_toolkit::systems;
 use regex_lite::Regex;
 use serde_json::Value;
 use std::collections::BTreeSet;

@@ -2,16 +2,15 @@
 //! The links in `corrected.txt` give another run, and say why.
 
 use crate::{read, rows};
-use netsplit::base::NodeId;
-use netsplit::import::json::Json;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::{file, library, verify, write};
-use netsplit::share::saved::SavedRun;
-use netsplit::share::{Link, link_text};
-use netsplit::sim::plan::{Action, Plan};
-use netsplit::systems::open;
-use netsplit::timeline::{Config, Session};
-use netsplit::view::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_scenario::{file, library, verify, write};
+use netsplit_share::saved::SavedRun;
+use netsplit_share::{Link, link_text};
+use netsplit_sim::plan::{Action, Plan};
+use netsplit_timeline::{Config, Session};
+use netsplit_toolkit::open;
+use netsplit_words::Lang;
 
 fn playback(plan: Plan) -> Playback {
     Playback::new(Session::open(plan, Config::default(), open).expect("the plan opens"), Lang::En, Goals::default(), 1.0)
@@ -31,11 +30,11 @@ pub(crate) fn follow(name: &str, link: &Link) -> Playback {
     let mut lab = playback(link.plan.clone());
     lab.follow(link);
     lab.work(&mut |_| false);
-    let provenance = lab.provenance().expect("it was opened from a link");
+    let provenance = lab.run().provenance().expect("it was opened from a link");
     assert_eq!(provenance.matches, Some(!is_corrected(name)), "{name}: {provenance:?}");
     if let Some(text) = provenance.text {
         assert!(text.contains("A rule was corrected") && !text.contains("damaged"), "{name}: {text}");
-        let branch = lab.session().branches().remove(0);
+        let branch = lab.run().session().branches().remove(0);
         assert_eq!((&branch.interventions, &branch.missed[..]), (&link.plan.interventions, &[][..]), "{name}");
     }
     lab
@@ -62,7 +61,7 @@ fn the_link_of_every_scenario_gives_its_run_and_its_story() {
             let link = link(name, &text);
             let lab = follow(name, &link);
             if !is_corrected(name) {
-                assert_eq!(lab.session().fingerprint().to_string(), fingerprint, "{name}");
+                assert_eq!(lab.run().session().fingerprint().to_string(), fingerprint, "{name}");
                 assert_eq!(lab.cursor().event.to_string(), events, "{name}");
             }
             assert_eq!(link.scenario.as_ref(), Some(&scenario));
@@ -123,7 +122,7 @@ fn links_of_rough_runs_give_their_runs_also_when_shared_again_or_saved() {
     for [name, text] in &rows("c7c1986", "rough-links.txt", 32) {
         let name = &format!("c7c1986/rough-links.txt {name}");
         let sent = link(name, text);
-        let again = follow(name, &sent).link(None);
+        let again = follow(name, &sent).run_mut().link(None);
         let again = link(name, &link_text::write(&again).expect("short enough"));
         assert_eq!((&again.plan, again.fingerprint != sent.fingerprint), (&sent.plan, is_corrected(name)), "{name}");
         let saved = write::run(&sent.plan, None, 0).unwrap_or_else(|error| panic!("{name}: {error}"));
@@ -156,7 +155,7 @@ fn a_lesson_file_still_passes_and_its_link_gives_its_run_and_its_lesson() {
             let mut lab = follow(row, &link);
             lab.seek_time(compiled.lesson.end_us);
             lab.work(&mut |_| false);
-            assert_eq!(lab.session().fingerprint().to_string() != fingerprint, is_corrected(row), "{name}");
+            assert_eq!(lab.run().session().fingerprint().to_string() != fingerprint, is_corrected(row), "{name}");
         }
     }
 }
@@ -180,12 +179,11 @@ fn a_saved_run_gives_its_run() {
         for [file, end_us, fingerprint] in rows(release, "saved-runs.txt", count) {
             let name = format!("{release}/{file}");
             let text = read(release, &file);
-            let plain = Json::new(&text).plain(64).expect("it is JSON");
-            let mut lab = playback(SavedRun::read(&plain).and_then(SavedRun::today).expect("it opens"));
+            let mut lab = playback(SavedRun::from_json(&text).and_then(SavedRun::today).expect("it opens"));
             lab.seek_time(end_us.parse().expect("a time"));
             lab.work(&mut |_| false);
-            assert_eq!(lab.session().fingerprint().to_string(), fingerprint, "{name}");
-            assert!(!lab.session().plan().interventions.is_empty(), "{name}");
+            assert_eq!(lab.run().session().fingerprint().to_string(), fingerprint, "{name}");
+            assert!(!lab.run().session().plan().interventions.is_empty(), "{name}");
         }
     }
 }
@@ -199,18 +197,4 @@ fn a_link_and_a_saved_run_with_exact_keys_keep_the_key_k03() {
     let link = link("exact keys", read("f137bcb", "exact-keys-link.txt").trim());
     follow("exact keys", &link);
     assert_eq!(key(link.plan), "k03");
-}
-
-#[test]
-fn the_released_json_tree_still_parses_converts_and_compares() {
-    use netsplit::base::plain::{Plain, Wrong};
-    let tree = |json: &str| Json::new(json).plain(2);
-    let items = vec![Plain::Number(1.0), Plain::Text("2".into()), Plain::Null, Plain::Bool(true)];
-    let object = tree(r#"{"a": [1, "2", null, true]}"#).expect("it is JSON");
-    assert_eq!(object.get("a"), Some(&Plain::List(items)));
-    assert_eq!(<(u8, u8) as serde::Deserialize>::deserialize(&Plain::List(vec![Plain::Number(1.0); 2])), Ok((1, 1)));
-    let Wrong { place, why } = object.read::<std::collections::BTreeMap<String, Vec<u8>>>().expect_err("null is no number");
-    assert_eq!((place.as_str(), why.as_str()), (".a[2]", "expected u8, found nothing"));
-    assert_eq!(object.missing_in(&tree(r#"{"a": [1, 2, null, true]}"#).expect("it is JSON")).as_deref(), Some(".a[1]"));
-    assert_eq!(["[1,]", "[1 2]", "[[[]]]"].map(|json| tree(json).expect_err(json).at), [3, 3, 2]);
 }

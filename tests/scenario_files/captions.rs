@@ -1,11 +1,11 @@
 //! Captions that name their subject.
 
 use crate::support::lab::{seek, session_of};
-use netsplit::drawing::layout::{Naming, ViewOptions};
-use netsplit::drawing::scene::{Form, Scene};
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::{file, write};
-use netsplit::words::Lang;
+use netsplit_drawing::layout::{Naming, ViewOptions};
+use netsplit_drawing::scene::{Form, Scene};
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::{file, write};
+use netsplit_words::Lang;
 
 fn lesson(captions: &str) -> String {
     let head = "system = 'raft'\nstart_at = '1 s'\nsteps = [{ text = 'Wait', until = 'after 1 s' }]";
@@ -28,7 +28,7 @@ fn a_caption_stands_at_its_subject_while_playback_pauses_at_its_moment() {
     let full = scene(&lab, Naming::Full);
     let callout = full.find("callout").expect("a callout");
     assert_eq!(callout.label.as_deref(), Some("One of 3 leads. It won the election."));
-    let nodes = lab.session().run().nodes();
+    let nodes = lab.run().session().run().nodes();
     let leader = nodes.iter().find(|node| node.role.name() == "leader").unwrap();
     let (a, b) = (callout.bounds(), full.find(&format!("node:{}", leader.id.0)).unwrap().bounds());
     assert!((6.0..80.0).contains(&(a.0 - b.2).max(b.0 - a.2).max(a.1 - b.3).max(b.1 - a.3)), "{a:?} {b:?}");

@@ -2,15 +2,15 @@
 
 use super::{PLAN, errors};
 use crate::support::cases::one_in;
-use netsplit::contract::inspect::FieldValue;
-use netsplit::contract::run::Run;
-use netsplit::lab::verification::{Verification, VerifyOptions, needs_engine, verify_file};
-use netsplit::scenario::schema::Time;
-use netsplit::scenario::{compile, library, predicate};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems;
-use netsplit::timeline::Watch;
-use netsplit::words::{self, Lang, Names};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::run::Run;
+use netsplit_lab::verification::{Verification, VerifyOptions, needs_engine, verify_file};
+use netsplit_scenario::schema::Time;
+use netsplit_scenario::{compile, library, predicate};
+use netsplit_sim::trace::NoTrace;
+use netsplit_timeline::Watch;
+use netsplit_toolkit as systems;
+use netsplit_words::{self as words, Lang, Names};
 use std::collections::BTreeSet;
 
 /// S2 ends with the vector (1, 1, 0).

@@ -1,9 +1,9 @@
 //! Generates docs/scenario.schema.json.
 
 use super::reference::about_setting;
-use netsplit::contract::inspect::SystemInfo;
-use netsplit::scenario::toml::grammar::{Key, SCENARIO, Shape};
-use netsplit::systems;
+use netsplit_contract::inspect::SystemInfo;
+use netsplit_scenario::toml::grammar::{Key, SCENARIO, Shape};
+use netsplit_toolkit as systems;
 use serde_json::{Map, Value, json};
 
 pub(super) fn schema() -> Value {

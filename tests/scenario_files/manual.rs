@@ -1,8 +1,8 @@
 //! Keeps the generated parts of the manual current, and the pages of the systems complete.
 
 use super::{json_schema, reference};
-use netsplit::scenario::library;
-use netsplit::systems;
+use netsplit_scenario::library;
+use netsplit_toolkit as systems;
 use std::{env, fs};
 
 /// The line that separates a page's prose from its generated part.

@@ -2,9 +2,9 @@
 
 use crate::scenario_files::{errors, read};
 use crate::support::command::{netsplit_command, output_for};
-use netsplit::scenario::file;
-use netsplit::view::notices::notices;
-use netsplit::words::Lang;
+use netsplit_scenario::file;
+use netsplit_view::notices::notices;
+use netsplit_words::Lang;
 use regex_lite::Regex;
 
 const STORE: &str = r#"system = "store"
@@ -159,7 +159,7 @@ fn an_error_that_only_the_system_finds_points_at_its_own_line() {
     let asks = |good, bad| {
         format!(
             "operations = [\n{},\n{}, # here\n{}]",
-            ask(netsplit::scenario::schema::EACH_CLIENT, good),
+            ask(netsplit_scenario::schema::EACH_CLIENT, good),
             ask("c1", bad),
             ask("c2", good)
         )

@@ -12,9 +12,9 @@ mod verification;
 mod wrong_passes;
 
 use crate::support::command::netsplit_command;
-use netsplit::scenario::toml::grammar::{SCENARIO, Shape};
-use netsplit::scenario::{Compiled, file, library, toml, verify, verify_twin};
-use netsplit::systems;
+use netsplit_scenario::toml::grammar::{SCENARIO, Shape};
+use netsplit_scenario::{Compiled, file, library, toml, verify, verify_twin};
+use netsplit_toolkit as systems;
 use serde_json::Value;
 use std::fs;
 

@@ -1,12 +1,14 @@
 //! Generates the tables of the manual: the keys of scenario files, the names and events of the systems, and the course.
 
-use netsplit::contract::inspect::{FieldKind, NodeStatus, Scope, SystemInfo};
-use netsplit::scenario::library;
-use netsplit::scenario::toml::grammar::{Key, SCENARIO, Shape};
-use netsplit::sim::{plan::Action, trace::Event};
-use netsplit::systems;
-use netsplit::view::{rows, sentences::system_text};
-use netsplit::words::{self, Lang};
+use netsplit_contract::inspect::{FieldKind, NodeStatus, Scope, SystemInfo};
+use netsplit_scenario::library;
+use netsplit_scenario::toml::grammar::{Key, SCENARIO, Shape};
+use netsplit_sim::plan::Action;
+use netsplit_sim::trace::Event;
+use netsplit_toolkit as systems;
+use netsplit_view::rows;
+use netsplit_view::sentences::system_text;
+use netsplit_words::{self as words, Lang};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// The names that all systems share.

@@ -1,15 +1,15 @@
 //! Every part of a plan takes effect, or is named with its reason.
 
-use netsplit::base::{NodeId, RunSide};
-use netsplit::contract::inspect::NodeStatus;
-use netsplit::lab::file_notices::Origin;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::lab::verified_runs::VerifiedRuns;
-use netsplit::scenario::{Compiled, compile, file, library, verify};
-use netsplit::sim::plan::{Action, Plan, PlannedAction};
-use netsplit::systems::{info, open};
-use netsplit::timeline::Session;
-use netsplit::words::Lang;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_lab::file_notices::Origin;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::verified_runs::VerifiedRuns;
+use netsplit_scenario::{Compiled, compile, file, library, verify};
+use netsplit_sim::plan::{Action, Plan, PlannedAction};
+use netsplit_timeline::Session;
+use netsplit_toolkit::{info, open};
+use netsplit_words::Lang;
 
 fn scenario(system: &str, rest: &str) -> Compiled {
     let servers = match system {
@@ -32,7 +32,7 @@ fn session(plan: Plan) -> Session {
 fn notices(system: &str, rest: &str) -> Vec<String> {
     let scenario = scenario(system, rest);
     let lab = Playback::of_lesson(session(scenario.plan.clone()), Lang::En, scenario);
-    lab.all_notices().into_iter().map(|row| format!("{}: {}", row.path, row.text)).collect()
+    lab.run().all_notices().into_iter().map(|row| format!("{}: {}", row.path, row.text)).collect()
 }
 
 /// These actions, all at 1 s.
@@ -59,7 +59,7 @@ fn any_node_of_any_system_can_be_down_from_the_start() {
         }
         let mut lab = Playback::new(session(plan), Lang::En, Goals::default(), 1.0);
         lab.act(Action::Crash(NodeId(0))).expect("an action before the first event");
-        let mut replay = session(lab.session().plan());
+        let mut replay = session(lab.run().session().plan());
         replay.seek_time(0);
         for which in RunSide::BOTH {
             assert_eq!(replay.part(which).status(NodeId(0)), Some(NodeStatus::Crashed), "{}", playground.id);

@@ -1,7 +1,7 @@
 //! Verifying a file without the command line, and the spellings that authors try first.
 
 use super::{PLAN, errors, read};
-use netsplit::lab::verification::{VerifyOptions, verify_file};
+use netsplit_lab::verification::{VerifyOptions, verify_file};
 
 const STORE: &str = "system = 'store'\n[plan]\ncluster = { servers = 3, clients = 2 }\nend = '1 s'\n";
 

@@ -1,10 +1,10 @@
 //! A lesson passes only if it could have failed, and its judge sees what happens between two events.
 
 use super::read;
-use netsplit::lab::verification::{VerifyOptions, verify_file};
-use netsplit::scenario::verify;
-use netsplit::systems;
-use netsplit::timeline::Session;
+use netsplit_lab::verification::{VerifyOptions, verify_file};
+use netsplit_scenario::verify;
+use netsplit_timeline::Session;
+use netsplit_toolkit as systems;
 
 const RAFT: &str = "system = 'raft'\nstart_at = '1 s'\n[plan]\ncluster = { servers = 3, clients = 1 }\nend = '4 s'\n";
 const WRITE: &str = "operations = [{ at = '800 ms', client = 'c1', ask = 'put x 7' }]\n";

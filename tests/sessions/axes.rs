@@ -3,9 +3,10 @@
 use super::moves::completed;
 use crate::support::lab::{lab_at, seek};
 use crate::support::scenarios::{built_in, plan_of};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::lab::playback::Playback;
-use netsplit::systems::{Axis, SYSTEMS};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::playback::Playback;
+use netsplit_registry::SYSTEMS;
+use netsplit_toolkit::Axis;
 
 /// A lesson for each picture with a time axis, and its view.
 const LESSONS: &[(&str, &str)] = &[
@@ -62,7 +63,7 @@ fn a_lesson_shares_its_axis_and_holds_it_still_during_a_move() {
     for (id, view) in LESSONS {
         let case = format!("{id}, {view}");
         let mut lab = completed(&built_in(id));
-        let (from_us, to_us) = lab.lesson_span(view).expect(&case);
+        let (from_us, to_us) = lab.stage().lesson_span(view).expect(&case);
         let span = (from_us as f64, to_us as f64);
         assert_covers(&knots(&lab, view, None), span, &case);
         let held = assert_covers(&knots(&lab, view, Some(span)), span, &case);

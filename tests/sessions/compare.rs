@@ -1,12 +1,12 @@
 //! Two branches beside each other: one time for both cursors, one intervention for both worlds, and the first difference in words.
 
 use crate::support::lab::{lab_of, session_of};
-use netsplit::base::{Fingerprint, NodeId};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::lab::playback::{Playback, TickRow};
-use netsplit::sim::plan::{Action, Cluster, Generator, Intervention, Moment, Operation, Plan};
-use netsplit::timeline::{self, BranchId, Stop};
-use netsplit::words::Lang;
+use netsplit_base::{Fingerprint, NodeId};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::playback::{Playback, TickRow};
+use netsplit_sim::plan::{Action, Cluster, Generator, Intervention, Moment, Operation, Plan};
+use netsplit_timeline::{self as timeline, BranchId, Stop};
+use netsplit_words::Lang;
 
 /// Five servers and a client that writes.
 fn plan(seed: u64) -> Plan {
@@ -49,7 +49,7 @@ fn two_branches() -> Playback {
 }
 
 fn there(lab: &mut Playback) -> (Fingerprint, u64) {
-    let read = |lab: &mut Playback| (lab.session().fingerprint(), lab.session().cursor().moment.at_us);
+    let read = |lab: &mut Playback| (lab.run().session().fingerprint(), lab.run().session().cursor().moment.at_us);
     lab.on_other(read).expect("two branches are compared")
 }
 
@@ -59,7 +59,7 @@ fn alone(lab: &mut Playback, branch: u32, at_us: u64) -> Fingerprint {
     let before = lab.cursor().branch;
     lab.switch_branch(branch).expect("it exists");
     seek_both(lab, at_us);
-    let fingerprint = lab.session().fingerprint();
+    let fingerprint = lab.run().session().fingerprint();
     lab.switch_branch(before).expect("it exists");
     fingerprint
 }
@@ -91,7 +91,7 @@ fn playing_and_stepping_advance_both_branches_without_changing_their_events() {
     lab.set_playing(false);
     lab.step();
     settle(&mut lab);
-    let (at_us, ours) = (lab.cursor().at_us, lab.session().fingerprint());
+    let (at_us, ours) = (lab.cursor().at_us, lab.run().session().fingerprint());
     let theirs = there(&mut lab).0;
     assert_ne!(ours, theirs);
     assert_eq!(alone(&mut lab, 1, at_us), theirs);
@@ -101,15 +101,15 @@ fn playing_and_stepping_advance_both_branches_without_changing_their_events() {
 fn in_the_common_past_both_are_the_same_world_event_by_event() {
     let mut lab = two_branches();
     lab.compare(Some(1)).expect("it exists");
-    let last = lab.divergence(0, 1).expect("both exist").expect("they differ").position;
+    let last = lab.run_mut().divergence(0, 1).expect("both exist").expect("they differ").position;
     for position in [last, last - 1, last - 7, 5, 0] {
         lab.seek_event(position);
         settle(&mut lab);
-        assert_eq!(there(&mut lab).0, lab.session().fingerprint(), "after {position} events");
+        assert_eq!(there(&mut lab).0, lab.run().session().fingerprint(), "after {position} events");
     }
     lab.seek_event(last + 1);
     settle(&mut lab);
-    assert_ne!(there(&mut lab).0, lab.session().fingerprint());
+    assert_ne!(there(&mut lab).0, lab.run().session().fingerprint());
 }
 
 #[test]
@@ -119,10 +119,10 @@ fn an_action_applies_to_both_branches_and_forks_in_the_past() {
     seek_both(&mut lab, 1_500_000);
     let acted = lab.act_in_both(vec![Action::Crash(NodeId(1))]).expect("it is near");
     assert!(acted.here.is_ok_and(|done| done[0].branched) && acted.there.is_ok_and(|done| done[0].branched));
-    assert_eq!(lab.branches().len(), 4, "both old futures are kept");
+    assert_eq!(lab.run().branches().len(), 4, "both old futures are kept");
     let compared = lab.compared().expect("still");
     assert_eq!((lab.cursor().branch, compared.branch), (2, 3));
-    let down = |lab: &mut Playback| lab.census().down;
+    let down = |lab: &mut Playback| lab.run().census().down;
     assert_eq!((down(&mut lab), lab.on_other(down)), (1, Some(2)));
     // Now both are at their ends.
     let acted = lab.act_in_both(vec![Action::Crash(NodeId(2))]).expect("it is near");
@@ -147,13 +147,13 @@ fn one_far_behind() -> Playback {
 #[test]
 fn actions_are_refused_until_the_other_branch_has_caught_up_in_slices() {
     let mut lab = one_far_behind();
-    let before = (lab.cursor().event, lab.branches(), lab.session().fingerprint());
+    let before = (lab.cursor().event, lab.run().branches(), lab.run().session().fingerprint());
     let refused = lab.act_in_both(vec![Action::Crash(NodeId(1))]).map(|_| ());
     assert_eq!(refused, Err(timeline::Error::Behind));
     let far = lab.compared().expect("still");
     assert!(!far.there && far.at_us > 2_000_000 && far.at_us < 600_000_000, "some of the way: {}", far.at_us);
-    assert_eq!((lab.cursor().event, lab.session().fingerprint()), (before.0, before.2));
-    assert_eq!(lab.branches().len(), before.1.len(), "nothing was done");
+    assert_eq!((lab.cursor().event, lab.run().session().fingerprint()), (before.0, before.2));
+    assert_eq!(lab.run().branches().len(), before.1.len(), "nothing was done");
     assert!(lab.cursor().busy, "ticks take it there");
     lab.tick(0.0, &mut |_| true);
     let further = lab.compared().expect("still");
@@ -176,7 +176,7 @@ fn undo_in_a_comparison_applies_to_both_branches() {
     settle(&mut lab);
     let now = lab.cursor().at_us;
     assert_eq!(there(&mut lab).1, now);
-    let down = |lab: &mut Playback| lab.census().down;
+    let down = |lab: &mut Playback| lab.run().census().down;
     assert_eq!((down(&mut lab), lab.on_other(down)), (0, Some(1)), "S1 is down there, S2 on none");
 
     let mut far = one_far_behind();
@@ -187,7 +187,7 @@ fn undo_in_a_comparison_applies_to_both_branches() {
 #[test]
 fn grouped_actions_are_undone_together_on_each_branch_and_its_forks() {
     let crash = |n| Action::Crash(NodeId(n));
-    let down = |lab: &mut Playback| lab.census().down;
+    let down = |lab: &mut Playback| lab.run().census().down;
     let mut lab = lab_of(plan(7));
     seek_both(&mut lab, 1_000_000);
     lab.act_all(vec![crash(0), crash(1)]).expect("they run");
@@ -222,7 +222,7 @@ fn an_action_refused_on_one_branch_still_applies_to_the_other() {
     assert!(acted.here.is_ok() && acted.there.is_err(), "there it is down");
     let acted = lab.act_in_both(vec![Action::Crash(NodeId(0))]).expect("it is near");
     assert!(acted.here.is_err() && acted.there.is_err());
-    lab.switch_branch(lab.branches()[1].id).expect("it exists");
+    lab.switch_branch(lab.run().branches()[1].id).expect("it exists");
     assert_eq!(lab.compared().map(|row| row.branch), Some(2), "the two have changed places");
     let acted = lab.act_in_both(vec![Action::Restart { node: NodeId(0), empty: false }]).expect("it is near");
     assert!(acted.here.is_ok() && acted.there.is_ok());
@@ -238,23 +238,23 @@ fn undoing_an_action_of_one_branch_leaves_the_other_unchanged() {
     lab.undo().expect("the crash");
     settle(&mut lab);
     assert_eq!(lab.compared().map(|row| row.branch), Some(0));
-    assert_eq!((there(&mut lab).0, lab.session().fingerprint()), (original, original));
+    assert_eq!((there(&mut lab).0, lab.run().session().fingerprint()), (original, original));
 }
 
 #[test]
 fn the_first_difference_names_its_action_and_branch() {
     let mut lab = two_branches();
-    let found = lab.divergence(0, 1).expect("both exist").expect("they differ");
+    let found = lab.run_mut().divergence(0, 1).expect("both exist").expect("they differ");
     let (here, there) = (found.event_a.expect("played"), found.event_b.expect("played"));
     assert!(there.text.contains("crash S1") || there.text.contains("S1"), "{}", there.text);
     assert_ne!(here.text, there.text);
     assert_eq!(found.position, here.n);
-    let at = netsplit::words::time(Lang::En, found.at_us);
+    let at = netsplit_words::time(Lang::En, found.at_us);
     assert_eq!(found.text, format!("The first difference is at {at}, in B: {}", there.text));
     lab.seek_event(found.position);
     settle(&mut lab);
     let fork = lab.fork(None);
-    assert_eq!(lab.divergence(0, fork).expect("both exist"), None, "as far as it is played");
+    assert_eq!(lab.run_mut().divergence(0, fork).expect("both exist"), None, "as far as it is played");
 }
 
 #[test]
@@ -266,10 +266,10 @@ fn a_branch_that_was_played_past_an_event_without_it_differs_there() {
     assert_eq!(lab.cursor().branch, fork);
     lab.compare(Some(0)).expect("it exists");
     settle(&mut lab);
-    let found = lab.divergence(fork, 0).expect("both exist").expect("nothing like it happens there");
+    let found = lab.run_mut().divergence(fork, 0).expect("both exist").expect("nothing like it happens there");
     assert!(found.event_a.is_some() && found.event_b.is_none() && found.at_us == 1_000_000, "{}", found.text);
     assert_eq!(found.text, "The first difference is at 1.000 s, in B: You crash S1.");
-    let swapped = lab.divergence(0, fork).expect("both exist").expect("the other way round");
+    let swapped = lab.run_mut().divergence(0, fork).expect("both exist").expect("the other way round");
     assert!(swapped.event_a.is_none() && swapped.event_b == found.event_a);
 }
 
@@ -280,14 +280,14 @@ fn an_action_beyond_the_end_of_the_other_branch_is_the_first_difference() {
     seek_both(&mut lab, 1_000_000);
     let fork = lab.fork(None);
     seek_both(&mut lab, 2_378_000);
-    assert_eq!(lab.divergence(0, fork).expect("both exist"), None, "a longer branch is not a different one");
+    assert_eq!(lab.run_mut().divergence(0, fork).expect("both exist"), None, "a longer branch is not a different one");
     lab.act(Action::Crash(NodeId(0))).expect("it runs");
     seek_both(&mut lab, 3_378_000);
-    let early = lab.divergence(0, fork).expect("both exist").expect("only one has the crash");
+    let early = lab.run_mut().divergence(0, fork).expect("both exist").expect("only one has the crash");
     assert_eq!(early.text, "The first difference is at 2.378 s, in B: ".to_owned() + &early.event_b.expect("played").text);
     lab.compare(Some(0)).expect("it exists");
     settle(&mut lab);
-    let played = lab.divergence(0, fork).expect("both exist").expect("they differ");
+    let played = lab.run_mut().divergence(0, fork).expect("both exist").expect("they differ");
     assert_eq!((played.position, played.text), (early.position, early.text));
 }
 
@@ -305,8 +305,8 @@ fn the_first_difference_fits_into_a_sentence_whatever_caused_it() {
         branch
     });
     for lang in Lang::ALL {
-        lab.set_lang(lang);
-        let found = lab.divergence(branches[0], branches[1]).expect("both exist").expect("they differ");
+        lab.run_mut().set_lang(lang);
+        let found = lab.run_mut().divergence(branches[0], branches[1]).expect("both exist").expect("they differ");
         let both = [&found.event_a, &found.event_b].map(|event| event.as_ref().expect("played").text.chars().count());
         assert!(both.iter().sum::<usize>() > 75, "both sentences are too long for one: {both:?}");
         assert!(found.text.chars().count() <= 110 && !found.text.contains('{'), "{}", found.text);
@@ -319,15 +319,16 @@ fn a_glance_shows_the_end_of_a_branch_and_leaves_everything_as_it_was() {
     seek_both(&mut lab, 1_234_567);
     lab.compare(Some(1)).expect("it exists");
     settle(&mut lab);
-    let before = (lab.cursor(), lab.session().fingerprint(), there(&mut lab), lab.branches());
-    let look =
-        |lab: &mut Playback| (lab.cursor().at_us, lab.census().down, lab.scene("cluster", &ViewOptions::sized(192.0, 120.0)));
+    let before = (lab.cursor(), lab.run().session().fingerprint(), there(&mut lab), lab.run().branches());
+    let look = |lab: &mut Playback| {
+        (lab.cursor().at_us, lab.run().census().down, lab.scene("cluster", &ViewOptions::sized(192.0, 120.0)))
+    };
     let (at_us, down, picture) = lab.glance(1, look).expect("it exists");
     assert_eq!((at_us, down), (1_800_000, 1));
     assert!(picture.is_some_and(|scene| !scene.shapes.is_empty()));
-    assert_eq!(lab.glance(0, |lab| lab.census().down), Ok(0));
+    assert_eq!(lab.glance(0, |lab| lab.run().census().down), Ok(0));
     assert!(lab.glance(9, |_| ()).is_err());
-    assert_eq!((lab.cursor(), lab.session().fingerprint(), there(&mut lab), lab.branches()), before);
+    assert_eq!((lab.cursor(), lab.run().session().fingerprint(), there(&mut lab), lab.run().branches()), before);
 }
 
 #[test]
@@ -335,19 +336,19 @@ fn a_branch_round_trips_through_a_link() {
     let mut source = two_branches();
     source.switch_branch(1).expect("it exists");
     seek_both(&mut source, 1_700_000);
-    let (script, expected) = (source.session().plan().interventions, source.session().fingerprint());
+    let (script, expected) = (source.run().session().plan().interventions, source.run().session().fingerprint());
     for played_us in [0, 2_000_000] {
         let mut lab = lab_of(plan(7));
         seek_both(&mut lab, played_us);
-        let before = lab.session().fingerprint();
+        let before = lab.run().session().fingerprint();
         let branch = lab.graft(script.clone(), Some("sent".to_owned())).expect("the same run");
-        assert_eq!(lab.session().fingerprint(), before, "the cursor stays");
-        assert_eq!(lab.branches()[1].name, "sent");
+        assert_eq!(lab.run().session().fingerprint(), before, "the cursor stays");
+        assert_eq!(lab.run().branches()[1].name, "sent");
         lab.compare(Some(branch)).expect("it exists");
         seek_both(&mut lab, 1_700_000);
         assert_eq!(there(&mut lab).0, expected);
-        let shared = lab.session().shared(BranchId(0), BranchId(branch));
-        assert_eq!(lab.divergence(0, branch).expect("both exist").map(|found| found.position), Some(shared));
+        let shared = lab.run().session().shared(BranchId(0), BranchId(branch));
+        assert_eq!(lab.run_mut().divergence(0, branch).expect("both exist").map(|found| found.position), Some(shared));
     }
 }
 
@@ -357,14 +358,14 @@ fn a_branch_from_a_link_shares_the_actions_common_to_both() {
     seek_both(&mut source, 600_000);
     source.act(Action::Crash(NodeId(2))).expect("it runs");
     seek_both(&mut source, 900_000);
-    let ours = source.session().plan();
+    let ours = source.run().session().plan();
     source.act(Action::Crash(NodeId(0))).expect("it runs");
     seek_both(&mut source, 1_700_000);
-    let (script, expected) = (source.session().plan().interventions, source.session().fingerprint());
+    let (script, expected) = (source.run().session().plan().interventions, source.run().session().fingerprint());
     let mut lab = lab_of(ours);
     seek_both(&mut lab, 1_700_000);
     let branch = lab.graft(script, None).expect("the same run");
-    let row = lab.branches().pop().expect("it is there");
+    let row = lab.run().branches().pop().expect("it is there");
     assert_eq!((row.id, row.from_us, row.interventions.len()), (branch, 900_000, 2), "they part where the second was done");
     lab.compare(Some(branch)).expect("it exists");
     settle(&mut lab);
@@ -375,15 +376,15 @@ fn a_branch_from_a_link_shares_the_actions_common_to_both() {
 fn the_shared_prefix_of_a_fork_belongs_to_its_parent() {
     let mut lab = two_branches();
     lab.switch_branch(1).expect("it exists");
-    let from = lab.branches()[1].from_event;
+    let from = lab.run().branches()[1].from_event;
     assert!(from > 0);
-    let owners = [0, 1, from, from + 1].map(|events| lab.session().owner_of(events));
+    let owners = [0, 1, from, from + 1].map(|events| lab.run().session().owner_of(events));
     assert_eq!(owners, [BranchId(0), BranchId(0), BranchId(0), BranchId(1)]);
-    let marks = lab.link(None).marks;
+    let marks = lab.run_mut().link(None).marks;
     lab.switch_branch(0).expect("it exists");
     seek_both(&mut lab, 1_700_000);
-    let (there, here) = (lab.link(None).marks, marks);
-    let shared = |marks: &netsplit::share::Marks| marks.placed().filter(|(place, _)| *place <= from).collect::<Vec<_>>();
+    let (there, here) = (lab.run_mut().link(None).marks, marks);
+    let shared = |marks: &netsplit_share::Marks| marks.placed().filter(|(place, _)| *place <= from).collect::<Vec<_>>();
     assert_eq!(shared(&there), shared(&here));
 }
 
@@ -393,18 +394,18 @@ fn a_graft_in_slices_is_the_same_whatever_is_done_meanwhile() {
     seek_both(&mut source, 1_500_000);
     source.act(Action::Crash(NodeId(2))).expect("it runs");
     seek_both(&mut source, 1_700_000);
-    let (script, expected) = (source.session().plan().interventions, source.session().fingerprint());
+    let (script, expected) = (source.run().session().plan().interventions, source.run().session().fingerprint());
     for meanwhile in [None, Some(400_000)] {
         let mut lab = lab_of(plan(7));
         let mut graft = lab.graft_begin(script.clone(), None).expect("the same run");
         let mut slices = 0;
         let branch = loop {
             slices += 1;
-            let before = lab.session().fingerprint();
+            let before = lab.run().session().fingerprint();
             if let Some(branch) = lab.graft_work(&mut graft, &mut |_| true).expect("it is near") {
                 break branch;
             }
-            assert_eq!(lab.session().fingerprint(), before, "the cursor stays");
+            assert_eq!(lab.run().session().fingerprint(), before, "the cursor stays");
             if let Some(at_us) = meanwhile.filter(|_| slices == 2) {
                 seek_both(&mut lab, at_us);
                 lab.act(Action::Crash(NodeId(1))).expect("it runs");
@@ -413,20 +414,20 @@ fn a_graft_in_slices_is_the_same_whatever_is_done_meanwhile() {
         assert!(slices > 4, "{slices}");
         lab.switch_branch(branch).expect("it exists");
         seek_both(&mut lab, 1_700_000);
-        assert_eq!(lab.session().fingerprint(), expected);
-        assert_eq!(lab.session().plan().interventions, script);
+        assert_eq!(lab.run().session().fingerprint(), expected);
+        assert_eq!(lab.run().session().plan().interventions, script);
     }
 }
 
 #[test]
 fn a_branch_that_forks_out_of_bounds_is_refused() {
     let mut lab = lab_of(plan(7));
-    let before = (lab.cursor().event, lab.session().fingerprint());
+    let before = (lab.cursor().event, lab.run().session().fingerprint());
     let at = Moment { at_us: 1 << 53, ..Default::default() };
     let far = Intervention { at, n: 0, action: Action::Crash(NodeId(0)) };
     assert!(lab.graft(vec![far], None).is_err());
-    assert_eq!((lab.cursor().event, lab.session().fingerprint()), before, "the cursor stays");
-    assert_eq!(lab.branches().len(), 1);
+    assert_eq!((lab.cursor().event, lab.run().session().fingerprint()), before, "the cursor stays");
+    assert_eq!(lab.run().branches().len(), 1);
 }
 
 #[test]
@@ -437,7 +438,7 @@ fn calls_in_any_order_are_total() {
     lab.compare(Some(0)).expect("a branch with itself");
     lab.tick(16.0, &mut |_| true);
     seek_both(&mut lab, 700_000);
-    assert_eq!(there(&mut lab).0, lab.session().fingerprint());
+    assert_eq!(there(&mut lab).0, lab.run().session().fingerprint());
     lab.act_in_both(vec![Action::Request {
         client: NodeId(5),
         operation: Operation { verb: "put".to_owned(), key: "x".to_owned(), args: vec![1], target: None },
@@ -446,7 +447,7 @@ fn calls_in_any_order_are_total() {
     lab.act_in_both(vec![]).expect("it is near").here.expect("nothing to do is done");
     lab.undo().expect("the request");
     settle(&mut lab);
-    assert_eq!(lab.graft(vec![], None), Ok(lab.branches().len() as u32 - 1));
+    assert_eq!(lab.graft(vec![], None), Ok(lab.run().branches().len() as u32 - 1));
     let mut session = session_of(plan(3));
     assert_eq!(session.follow(1).stop, Some(Stop::Reached));
     assert!(!session.change_places() && session.follows());
@@ -463,8 +464,8 @@ fn branches_with_the_same_name_are_told_apart() {
     settle(&mut lab);
     lab.undo().expect("S1 was crashed");
     settle(&mut lab);
-    lab.rename_branch(fork, "original".into()).expect("it exists");
-    let names: Vec<String> = lab.branches().into_iter().map(|branch| branch.name).collect();
+    lab.run_mut().rename_branch(fork, "original".into()).expect("it exists");
+    let names: Vec<String> = lab.run().branches().into_iter().map(|branch| branch.name).collect();
     let expected =
         ["original", "Crash S1 at 1.000 s", "original (2)", "without: Crash S1 at 1.000 s", "without: Crash S1 at 1.000 s (2)"];
     assert_eq!(names, expected);
@@ -475,14 +476,14 @@ fn branches_with_the_same_name_are_told_apart() {
 #[test]
 fn branches_from_links_keep_their_names() {
     let mut source = two_branches();
-    let original = source.link(None);
+    let original = source.run_mut().link(None);
     source.switch_branch(1).expect("it exists");
-    let acted = source.link(None);
+    let acted = source.run_mut().link(None);
     assert_eq!([&original.branch, &acted.branch], [&None, &Some("Crash S1 at 1.000 s".to_owned())]);
     let mut lab = lab_of(acted.plan.clone());
     lab.follow(&acted);
     settle(&mut lab);
     lab.graft(original.plan.interventions, original.branch).expect("the same run");
-    let names: Vec<String> = lab.branches().into_iter().map(|branch| branch.name).collect();
+    let names: Vec<String> = lab.run().branches().into_iter().map(|branch| branch.name).collect();
     assert_eq!(names, ["Crash S1 at 1.000 s", "original"]);
 }

@@ -1,11 +1,11 @@
 //! `simulate` fails a test that could not have failed, and one whose checks stay undecided. Each has a true test beside it.
 
 use super::headless::{assert_has, failure, link_in};
-use netsplit::base::RunSide;
-use netsplit::scenario::library;
-use netsplit::share::link_text;
-use netsplit::sim::plan::{KEPT_BEHAVIOUR, Setting};
-use netsplit::testing::{Cluster, Options, simulate};
+use netsplit_base::RunSide;
+use netsplit_scenario::library;
+use netsplit_share::link_text;
+use netsplit_sim::plan::{KEPT_BEHAVIOUR, Setting};
+use netsplit_testing::{Cluster, Options, simulate};
 
 type Test = fn(&Cluster<'_>);
 
@@ -132,7 +132,7 @@ fn a_broken_rule_that_makes_no_difference_fails() {
 fn no_broken_safety_rule_passes_without_requests() {
     let mut passed = Vec::new();
     for scenario in library::playgrounds().filter(|it| !["raft", "router", "paxos", "hotstuff"].contains(&&*it.system)) {
-        let info = netsplit::systems::info(&scenario.system).expect("a system");
+        let info = netsplit_toolkit::info(&scenario.system).expect("a system");
         for rule in info.mutants.iter().filter(|rule| info.properties.contains(&rule.falls)) {
             let test = || simulate(&scenario.id, quiet().broken(rule.id), |cluster| cluster.run("1 s"));
             if std::panic::catch_unwind(test).is_ok() {
@@ -275,11 +275,11 @@ fn a_link_with_old_rules_gets_the_current_ones_or_fails() {
         let mut lab = crate::support::lab::lab_of(link.plan.clone());
         lab.seek_time(run_us);
         lab.work(&mut |_| false);
-        (link.cursor, link.fingerprint) = (lab.session().cursor().moment, lab.session().fingerprint());
+        (link.cursor, link.fingerprint) = (lab.run().session().cursor().moment, lab.run().session().fingerprint());
         link_text::write(&link).expect("it is short")
     };
     simulate(&old_link("raft/play", 2, 1_000_000), Options::new(), |cluster| {
-        assert_eq!(cluster.lab().session().plan().alone(RunSide::First).setting(KEPT_BEHAVIOUR), None);
+        assert_eq!(cluster.lab().run().session().plan().alone(RunSide::First).setting(KEPT_BEHAVIOUR), None);
     });
     assert_has(&failure(&old_link("router/play", 1, 60_000_000), Options::new(), |_| {}), "This link has old rules of router");
     let saved = FILE.to_owned() + "settings = { behaviour = 2 }\n";

@@ -1,16 +1,16 @@
 //! A fork changes only what was changed, on the real systems: over seeds, plans, and kinds of intervention.
 
 use crate::support::cases::case_count;
-use netsplit::base::{EventId, NodeId, Note};
-use netsplit::scenario::{compile, library};
-use netsplit::sim::nemesis::{self, Spec};
-use netsplit::sim::plan::{
+use crate::support::swarm::{self, Spec};
+use netsplit_base::{EventId, NodeId, Note};
+use netsplit_scenario::{compile, library};
+use netsplit_sim::plan::{
     Action, Channel, ChannelPatch, ChannelRule, ClockAct, Cut, DiskAct, Generator, MessageAct, Operation, Plan, PlannedAction,
     Selector,
 };
-use netsplit::sim::trace::Event;
-use netsplit::systems;
-use netsplit::timeline::{BranchId, Change, Config, Session};
+use netsplit_sim::trace::Event;
+use netsplit_timeline::{BranchId, Change, Config, Session};
+use netsplit_toolkit as systems;
 use proptest::prelude::*;
 use proptest::test_runner::TestRunner;
 
@@ -48,7 +48,7 @@ fn generated() -> impl Strategy<Value = Plan> {
             });
             if swarm {
                 let spec = Spec { start_us: 100_000, end_us: 2_500_000, damaged_disks_max: 1, amnesia: false };
-                plan.faults = nemesis::generate(&plan, &spec);
+                plan.faults = swarm::generate(&plan, &spec);
                 return plan;
             }
             for (at_us, node, kind) in faults {
@@ -174,7 +174,7 @@ fn an_intervention_changes_nothing_outside_its_cone() {
     let cases = (plans(), 1_000u64..2_500_000, 0..KINDS, any::<u64>());
     let outcome = TestRunner::new(config).run(&cases, |(mut plan, at_us, kind, draw)| {
         // A cone lies in one world. That each run of a pair equals its plan alone is tested with the pairs.
-        plan = plan.alone(netsplit::base::RunSide::BOTH[at_us as usize % 2]);
+        plan = plan.alone(netsplit_base::RunSide::BOTH[at_us as usize % 2]);
         if let Some(action) = preparation(kind, draw, &plan) {
             plan.faults.push(PlannedAction { at_us: at_us - 500, action });
         }
@@ -234,7 +234,7 @@ proptest! {
         session.seek(from);
         let fork = session.fork(None);
         for (position, fingerprint) in (from..=events).zip(original) {
-            prop_assert_eq!(session.seek(position), netsplit::timeline::Stop::Reached);
+            prop_assert_eq!(session.seek(position), netsplit_timeline::Stop::Reached);
             prop_assert_eq!(session.fingerprint(), fingerprint, "after {} events", position);
         }
         prop_assert_eq!(session.divergence(BranchId(0), fork), Ok(None));
@@ -265,11 +265,11 @@ proptest! {
         prop_assert_eq!(again.cursor().position, session.cursor().position);
         prop_assert_eq!(again.fingerprint(), session.fingerprint());
         for _ in 0..40 {
-            session.step_back(netsplit::timeline::StepKind::Event);
+            session.step_back(netsplit_timeline::StepKind::Event);
         }
         again.seek(session.cursor().position);
         prop_assert_eq!(again.fingerprint(), session.fingerprint());
-        prop_assert_eq!(again.cursor(), netsplit::timeline::Cursor { branch: BranchId(0), ..session.cursor() });
+        prop_assert_eq!(again.cursor(), netsplit_timeline::Cursor { branch: BranchId(0), ..session.cursor() });
     }
 }
 

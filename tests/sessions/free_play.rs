@@ -1,11 +1,11 @@
 //! Every system's free play has something to watch and things to try.
 
 use crate::support::lab::session_of;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::{Compiled, file, library};
-use netsplit::sim::plan::{Plan, Workload};
-use netsplit::systems::SYSTEMS;
-use netsplit::words::{self, Lang};
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_registry::SYSTEMS;
+use netsplit_scenario::{Compiled, file, library};
+use netsplit_sim::plan::{Plan, Workload};
+use netsplit_words::{self as words, Lang};
 
 fn read(path: &str) -> String {
     std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).expect(path)
@@ -27,16 +27,16 @@ fn free_play_starts_at_once_and_leaves_room_for_the_reader() {
         let (_, Compiled { plan, lesson }) = file::read(id, &read(&format!("src/systems/{id}/free-play.toml"))).expect(id);
         let scripted = plan.workload.operations.len();
         let mut lab = lab(plan, lesson.pace_us_per_ms);
-        assert_eq!(lab.changes(), [], "{id} is recognized");
+        assert_eq!(lab.run().changes(), [], "{id} is recognized");
         watch(&mut lab, 1);
         assert!(watch(&mut lab, 2) > 0, "{id}: nothing happens in the next two seconds");
         watch(&mut lab, 12);
-        let done = lab.session().run().operations(100).iter().filter(|operation| operation.returned_us.is_some()).count();
+        let done = lab.run().session().run().operations(100).iter().filter(|operation| operation.returned_us.is_some()).count();
         assert!(done >= scripted, "{id}: {done} of {scripted} requests are done");
         watch(&mut lab, 45);
-        let requests = lab.session().run().operations(100).len();
+        let requests = lab.run().session().run().operations(100).len();
         assert!(requests <= 8, "{id}: {requests} requests in a minute");
-        assert!(lab.session().violated().is_empty(), "{id}");
+        assert!(lab.run().session().violated().is_empty(), "{id}");
     }
 }
 
@@ -44,7 +44,7 @@ fn free_play_starts_at_once_and_leaves_room_for_the_reader() {
 fn the_clocks_released_free_play_is_still_recognized() {
     let (_, released) = file::read("clock", &read("src/systems/clock/released/free-play.toml")).expect("it compiles");
     assert_eq!(released.plan.workload.operations.len(), 4);
-    assert_eq!(lab(released.plan, 1).changes(), []);
+    assert_eq!(lab(released.plan, 1).run().changes(), []);
 }
 
 #[test]
@@ -52,7 +52,7 @@ fn an_empty_cluster_has_no_requests_and_no_changes() {
     for id in SYSTEMS.iter().map(|entry| entry.id) {
         let plan = library::empty_cluster(id).expect(id);
         assert_eq!(plan.workload, Workload::default(), "{id}");
-        assert_eq!(lab(plan, 1).changes(), [], "{id}");
+        assert_eq!(lab(plan, 1).run().changes(), [], "{id}");
     }
 }
 

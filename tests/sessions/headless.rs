@@ -1,12 +1,12 @@
-//! `netsplit::testing`: nothing fails in silence, and a failure leads to its moment. The stories of the four cores are in
+//! `netsplit_testing`: nothing fails in silence, and a failure leads to its moment. The stories of the four cores are in
 //! `examples/wasm-bindgen-test/`.
 
 use crate::support::lab::lab_of;
-use netsplit::lab::playback::Playback;
-use netsplit::lab::testing::{Case, Environment};
-use netsplit::scenario::{file, library, write};
-use netsplit::share::link_text;
-use netsplit::testing::{Cluster, Options, Request, simulate};
+use netsplit_lab::playback::Playback;
+use netsplit_lab::testing::{Case, Environment};
+use netsplit_scenario::{file, library, write};
+use netsplit_share::link_text;
+use netsplit_testing::{Cluster, Options, Request, simulate};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::Duration;
 
@@ -33,7 +33,7 @@ pub(super) fn followed(message: &str) -> Playback {
     let mut lab = lab_of(link.plan.clone());
     lab.follow(&link);
     lab.work(&mut |_| false);
-    assert_eq!(lab.provenance().expect("it came from a link").matches, Some(true));
+    assert_eq!(lab.run().provenance().expect("it came from a link").matches, Some(true));
     lab
 }
 
@@ -50,7 +50,7 @@ fn every_playground_answers_goes_down_and_recovers() {
         };
         simulate(&scenario.id, Options::new().clients(2), |cluster| {
             assert_eq!(cluster.ask(request).outcome, "ok");
-            let servers: Vec<_> = cluster.lab().nodes().into_iter().filter(|node| !node.client).collect();
+            let servers: Vec<_> = cluster.lab().run().nodes().into_iter().filter(|node| !node.client).collect();
             for server in &servers {
                 cluster.crash(&server.name);
                 assert_eq!(cluster.field::<String>(&server.name, "status"), "crashed");
@@ -417,9 +417,9 @@ fn the_link_of_a_violation_opens_its_event_in_either_run() {
         });
         assert_has(&message, "The check `");
         let mut lab = followed(&message);
-        assert!(lab.session().whole().violation_count() > 0, "{message}");
-        lab.step_back(netsplit::timeline::StepKind::Event);
-        assert_eq!(lab.session().whole().violation_count(), 0, "{message}");
+        assert!(lab.run().session().whole().violation_count() > 0, "{message}");
+        lab.step_back(netsplit_timeline::StepKind::Event);
+        assert_eq!(lab.run().session().whole().violation_count(), 0, "{message}");
     }
 }
 
@@ -462,13 +462,13 @@ fn a_link_hands_the_test_its_moment_however_it_was_pasted() {
     simulate("lock/play", Options::new().seed(5).setting("ttl_us", "7 s"), |cluster| {
         cluster.crash(cluster.one("holder"));
         cluster.run("3 s");
-        (link, fingerprint) = (cluster.link(), Some(cluster.lab().session().fingerprint()));
+        (link, fingerprint) = (cluster.link(), Some(cluster.lab().run().session().fingerprint()));
     });
     let (_, fragment) = link.split_once('#').expect("it has a fragment");
     let wrapped = format!("\n  {}\n  {}\n", &link[..80], &link[80..]);
     for pasted in [&link, fragment, &format!("https://example.org/?lang=de#{fragment}"), &wrapped] {
         let mut reached = None;
-        simulate(pasted, Options::new(), |cluster| reached = Some(cluster.lab().session().fingerprint()));
+        simulate(pasted, Options::new(), |cluster| reached = Some(cluster.lab().run().session().fingerprint()));
         assert_eq!(reached, fingerprint, "{pasted}");
     }
     assert_has(&failure(&link[..link.len() - 9], Options::new(), |_| {}), "This link ends after");
@@ -517,7 +517,7 @@ fn the_test_of_a_saved_run_begins_after_its_actions() {
     simulate("raft/play", Options::new(), |cluster| {
         cluster.run("2 s");
         cluster.crash("S4");
-        text = write::run(&cluster.lab().session().plan(), None, 3_000_000).expect("the format has these actions");
+        text = write::run(&cluster.lab().run().session().plan(), None, 3_000_000).expect("the format has these actions");
     });
     simulate(&text, Options::new(), |cluster| assert_eq!(cluster.field::<String>("S4", "status"), "crashed"));
 }
@@ -533,13 +533,13 @@ fn a_link_keeps_the_actions_after_its_cursor() {
     let mut lab = lab_of(link.plan.clone());
     lab.seek_time(1_000_000);
     lab.work(&mut |_| false);
-    (link.cursor, link.fingerprint) = (lab.session().cursor().moment, lab.session().fingerprint());
+    (link.cursor, link.fingerprint) = (lab.run().session().cursor().moment, lab.run().session().fingerprint());
     let rewound = link_text::write(&link).expect("it is short");
     simulate(&rewound, Options::new(), |cluster| assert_eq!(cluster.field::<String>("S4", "status"), "crashed"));
 }
 
 #[test]
 fn a_system_of_the_user_cannot_take_a_built_in_id() {
-    let options = Options::new().system::<netsplit::systems::raft::Raft>(&[]);
+    let options = Options::new().system::<netsplit_raft::Raft>(&[]);
     assert_has(&failure("raft/play", options, |_| {}), "Another system has the id `raft`");
 }

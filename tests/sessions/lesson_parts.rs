@@ -2,12 +2,12 @@
 
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::from_toml;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::scenario::{Compiled, file, verify, verify_fix, write};
-use netsplit::sim::plan::Plan;
-use netsplit::view::rows::{LessonParts, ScenarioText};
-use netsplit::words::Lang;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::verify::{ends_us, with_steps};
+use netsplit_scenario::{Compiled, file, verify, verify_fix, write};
+use netsplit_sim::plan::Plan;
+use netsplit_view::rows::{LessonParts, ScenarioText};
+use netsplit_words::Lang;
 use serde_json::json;
 
 const LESSON: &str = r#"
@@ -57,18 +57,22 @@ fn a_list_crashes_two_followers_and_waits_count_from_their_step() {
 
     let mut lab = opened(&scenario, scenario.plan.clone());
     seek(&mut lab, 1_400_000);
-    let crashes = lab.due_actions();
+    let crashes = lab.run().due_actions();
     assert!(crashes.len() == 2 && crashes[0] != crashes[1], "{crashes:?}");
     lab.act(crashes[0].clone()).unwrap();
-    assert_eq!((lab.steps_done()[0], lab.due_actions()), (false, vec![crashes[1].clone()]), "the step waits for the rest");
+    assert_eq!(
+        (lab.run().steps_done()[0], lab.run().due_actions()),
+        (false, vec![crashes[1].clone()]),
+        "the step waits for the rest"
+    );
     lab.act(crashes[1].clone()).unwrap();
     seek(&mut lab, 1_649_999);
-    assert_eq!(lab.steps_done(), [true, false, false]);
+    assert_eq!(lab.run().steps_done(), [true, false, false]);
     seek(&mut lab, 2_000_000);
-    lab.act_all(lab.due_actions()).unwrap();
-    assert!(!lab.goal_reached() && lab.due_actions().is_empty());
+    lab.act_all(lab.run().due_actions()).unwrap();
+    assert!(!lab.run().goal_reached() && lab.run().due_actions().is_empty());
     seek(&mut lab, 3_000_000);
-    let ends: Vec<u64> = lab.step_ends().iter().flatten().map(|end| end.at_us).collect();
+    let ends: Vec<u64> = lab.run().step_ends().iter().flatten().map(|end| end.at_us).collect();
     assert_eq!(ends, [1_400_000, 1_650_000, 2_100_000, 2_000_000]);
 }
 
@@ -116,10 +120,10 @@ fn a_switch_that_gives_the_plan_of_the_fix_gives_its_explanation() {
     let fixed = parts(&fast);
     assert_eq!((&fixed["is_fix"], &fixed["paragraphs"][0][0]["text"]), (&json!(true), &json!("Nothing changed.")));
     assert_eq!((&fixed["takeaway"], &fixed["switches"][1]["chosen"]), (&own["takeaway"], &json!(1)));
-    assert!(opened(&scenario, fast.clone()).changes().is_empty());
+    assert!(opened(&scenario, fast.clone()).run().changes().is_empty());
 
     let broken = switched(0, 0, fast.clone());
-    assert_eq!((&parts(&broken)["is_fix"], opened(&scenario, broken).changes().len()), (&json!(false), 2));
+    assert_eq!((&parts(&broken)["is_fix"], opened(&scenario, broken).run().changes().len()), (&json!(false), 2));
     assert_eq!(switched(1, 0, fast), scenario.plan);
 }
 
@@ -137,15 +141,15 @@ fn a_fix_with_faults_of_its_own_keeps_its_steps_under_a_switch_and_its_text_in_a
 
 #[test]
 fn a_switch_of_sizes_renumbers_the_clients_and_keeps_the_steps_of_the_fix() {
-    let scenario = netsplit::scenario::library::find("hotstuff/beside-pbft").expect("the library holds it");
-    let scenario = netsplit::scenario::compile(scenario, netsplit::systems::info("hotstuff").unwrap()).unwrap();
+    let scenario = netsplit_scenario::library::find("hotstuff/beside-pbft").expect("the library holds it");
+    let scenario = netsplit_scenario::compile(scenario, netsplit_toolkit::info("hotstuff").unwrap()).unwrap();
     let switched = |option, plan| scenario.lesson.switches[0].switched(option, plan).unwrap();
     let acted = with_steps(&scenario).unwrap();
     for (option, servers) in [4, 7, 31].into_iter().enumerate() {
         let plan = switched(option, acted.clone());
         assert_eq!(json!(LessonParts::new(Lang::En, &scenario.lesson, &plan))["switches"][0]["chosen"], option);
         assert_eq!((plan.cluster.servers, plan.interventions.len()), (servers, acted.interventions.len()));
-        assert!(opened(&scenario, plan.clone()).goal_reached() && !scenario.clone().for_plan(&plan).lesson.is_fix);
+        assert!(opened(&scenario, plan.clone()).run().goal_reached() && !scenario.clone().for_plan(&plan).lesson.is_fix);
         assert_eq!(switched(1, plan), acted);
         let fixed = switched(option, scenario.lesson.fix.as_ref().expect("a fix").scenario.plan.clone());
         assert!(scenario.clone().for_plan(&fixed).lesson.is_fix);

@@ -3,15 +3,15 @@
 use crate::support::cases::scenario_sample;
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::built_in;
-use netsplit::base::{NodeId, RunSide};
-use netsplit::lab::playback::{PauseOn, Playback};
-use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{Compiled, file, library, verify};
-use netsplit::sim::plan::{Action, NodePlan, Operation, Plan, Setting};
-use netsplit::systems::SYSTEMS;
-use netsplit::systems::corrections::as_of;
-use netsplit::view::problem::Problem;
-use netsplit::words::Lang;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_lab::playback::{PauseOn, Playback};
+use netsplit_registry::SYSTEMS;
+use netsplit_scenario::verify::with_steps;
+use netsplit_scenario::{Compiled, file, library, verify};
+use netsplit_sim::plan::{Action, NodePlan, Operation, Plan, Setting};
+use netsplit_toolkit::corrections::as_of;
+use netsplit_view::problem::Problem;
+use netsplit_words::Lang;
 
 /// A lesson on three Raft servers and a client.
 fn raft_lesson(head: &str) -> Compiled {
@@ -31,21 +31,21 @@ fn opened(scenario: &Compiled, plan: &Plan) -> Playback {
 /// Presses the story's button until the lesson is finished.
 fn finish(lab: &mut Playback) {
     for _ in 0..100_000 {
-        if lab.goal_reached() {
+        if lab.run().goal_reached() {
             return;
         }
-        let actions = lab.due_actions();
+        let actions = lab.run().due_actions();
         if actions.is_empty() || lab.act_all(actions).is_err() {
             lab.set_playing(true);
             lab.tick(16.0, &mut |_| false);
         }
     }
-    panic!("the lesson hangs at {:?}", lab.step_ends());
+    panic!("the lesson hangs at {:?}", lab.run().step_ends());
 }
 
 /// When each step and the goal were met.
 fn met(lab: &Playback) -> Vec<Option<u64>> {
-    lab.step_ends().into_iter().map(|end| end.filter(|end| end.met).map(|end| end.at_us)).collect()
+    lab.run().step_ends().into_iter().map(|end| end.filter(|end| end.met).map(|end| end.at_us)).collect()
 }
 
 /// Finishes a lesson in every way that the page offers, and compares the times and actions with those of `verify`.
@@ -57,12 +57,12 @@ fn assert_as_verified(scenario: &Compiled) {
 
     let mut lab = opened(scenario, &scenario.plan);
     finish(&mut lab);
-    let (plan, end_us) = (lab.session().plan(), lab.cursor().at_us);
+    let (plan, end_us) = (lab.run().session().plan(), lab.cursor().at_us);
     assert_eq!(met(&lab), verified, "{id}");
     assert_eq!(Some(&Some(end_us)), verified.iter().max(), "{id}: it pauses at the goal, or after the last wait");
     assert_eq!(plan, with_steps(scenario).expect("it opens"), "{id}");
 
-    let link = lab.link(None);
+    let link = lab.run_mut().link(None);
     let mut sent = opened(scenario, &link.plan);
     sent.follow(&link);
     sent.work(&mut |_| false);
@@ -71,7 +71,7 @@ fn assert_as_verified(scenario: &Compiled) {
     seek(&mut lab, start_us.midpoint(end_us));
     lab.fork(None);
     finish(&mut lab);
-    assert_eq!((met(&lab), lab.session().plan()), (verified.clone(), plan), "{id}, on a fork");
+    assert_eq!((met(&lab), lab.run().session().plan()), (verified.clone(), plan), "{id}, on a fork");
 
     lab.switch_branch(0).expect("it exists");
     seek(&mut lab, start_us.midpoint(end_us));
@@ -82,7 +82,7 @@ fn assert_as_verified(scenario: &Compiled) {
 #[test]
 fn every_built_in_lesson_ends_in_the_page_when_it_does_in_verify() {
     let guided = library::all().iter().filter(|scenario| scenario.challenge.is_none() && scenario.search.is_none());
-    for scenario in scenario_sample(8, guided.filter(|scenario| !netsplit::systems::runs_programs(&scenario.system))) {
+    for scenario in scenario_sample(8, guided.filter(|scenario| !netsplit_toolkit::runs_programs(&scenario.system))) {
         assert_as_verified(&built_in(&scenario.id));
     }
 }
@@ -109,9 +109,9 @@ fn a_condition_that_held_only_before_its_turn_does_not_tick_a_step() {
     let scenario = raft_lesson(TWO_WRITES);
     assert_as_verified(&scenario);
     let mut lab = opened(&scenario, &scenario.plan);
-    lab.act(lab.due_action().expect("the first write")).expect("the client runs");
+    lab.act(lab.run().due_action().expect("the first write")).expect("the client runs");
     seek(&mut lab, 2_000_000);
-    assert_eq!(lab.steps_done(), [true, false, false]);
+    assert_eq!(lab.run().steps_done(), [true, false, false]);
 }
 
 #[test]
@@ -169,12 +169,12 @@ fn an_action_before_a_time_that_was_already_waited_for_is_judged_at_its_own_time
     let mut lab = opened(&scenario, &scenario.plan);
     let events = lab.cursor().event;
     seek(&mut lab, 60_000);
-    assert_eq!((lab.steps_done(), lab.cursor().event), (vec![true], events), "no timer has fired yet");
+    assert_eq!((lab.run().steps_done(), lab.cursor().event), (vec![true], events), "no timer has fired yet");
     seek(&mut lab, 40_000);
-    assert_eq!(lab.steps_done(), [false]);
+    assert_eq!(lab.run().steps_done(), [false]);
     lab.act(Action::Crash(NodeId(0))).expect("it runs");
     seek(&mut lab, 60_000);
-    assert_eq!(lab.steps_done(), [false]);
+    assert_eq!(lab.run().steps_done(), [false]);
 }
 
 fn setting(name: &str, value: i64) -> Setting {
@@ -182,7 +182,7 @@ fn setting(name: &str, value: i64) -> Setting {
 }
 
 fn changes(scenario: &Compiled, plan: &Plan) -> Vec<String> {
-    opened(scenario, plan).changes().into_iter().map(|change| change.text).collect()
+    opened(scenario, plan).run().changes().into_iter().map(|change| change.text).collect()
 }
 
 #[test]
@@ -193,13 +193,13 @@ fn a_cured_storm_ends_with_its_recovery() {
     let mut lab = opened(&scenario, &plan);
     finish(&mut lab);
     assert_eq!(met(&lab)[1..], [None; 3], "there is no storm");
-    let recovered = lab.measured().remove(0);
+    let recovered = lab.run().measured().remove(0);
     assert!(recovered.starts_with("The system recovered at"), "{recovered}");
     // The plot counts successes per second: the recovery is in the first of the good seconds that last to the end.
     let seconds: f64 = recovered.split(' ').find_map(|word| word.parse().ok()).expect("a time");
     let successes = |lab: &mut Playback, seconds: f64| {
         seek(lab, (seconds * 1e6) as u64);
-        lab.session().run().operations_with("ok")
+        lab.run().session().run().operations_with("ok")
     };
     let [slow, before, after] = [seconds - 1.0, seconds, seconds + 1.0].map(|at| successes(&mut lab, at));
     assert!((13.0..30.0).contains(&seconds) && before - slow < 12 && after - before >= 8, "{recovered} {slow} {before} {after}");
@@ -213,7 +213,7 @@ fn no_lesson_hangs_when_nothing_gets_through() {
         plan.network.default.loss_ppm = 1_000_000;
         let mut lab = opened(&scenario, &plan);
         finish(&mut lab);
-        assert!(lab.changes().is_empty(), "{}: the Settings tab cannot do this", entry.id);
+        assert!(lab.run().changes().is_empty(), "{}: the Settings tab cannot do this", entry.id);
     }
 }
 
@@ -222,9 +222,9 @@ fn the_time_limit_does_not_take_a_step_from_a_slow_reader() {
     let scenario = raft_lesson(TWO_WRITES);
     let mut lab = opened(&scenario, &Plan { settings: vec![setting("heartbeat_us", 80_000)], ..scenario.plan.clone() });
     seek(&mut lab, 20_000_000);
-    assert_eq!(lab.steps_done(), [false; 3]);
+    assert_eq!(lab.run().steps_done(), [false; 3]);
     finish(&mut lab);
-    assert!(met(&lab).iter().all(Option::is_some), "{:?}", lab.step_ends());
+    assert!(met(&lab).iter().all(Option::is_some), "{:?}", lab.run().step_ends());
 }
 
 #[test]
@@ -234,7 +234,7 @@ fn a_step_whose_action_was_replayed_before_its_turn_is_given_up_in_time() {
     plan.second.as_mut().expect("a pair").settings.push(setting("r", 3));
     let mut lab = opened(&scenario, &plan);
     seek(&mut lab, 20_000_000);
-    assert!(lab.goal_reached() && met(&lab).contains(&None), "{:?}", lab.step_ends());
+    assert!(lab.run().goal_reached() && met(&lab).contains(&None), "{:?}", lab.run().step_ends());
 }
 
 #[test]
@@ -244,12 +244,12 @@ fn events_after_the_scenarios_end_are_still_measured() {
     plan.settings.push(setting("ttl_us", 180_000_000));
     let mut lab = opened(&scenario, &plan);
     finish(&mut lab);
-    assert!(met(&lab).iter().all(Option::is_some), "{:?}", lab.step_ends());
+    assert!(met(&lab).iter().all(Option::is_some), "{:?}", lab.run().step_ends());
     assert!(lab.cursor().at_us > scenario.lesson.end_us);
     assert!(
-        lab.measured().iter().any(|text| text.starts_with("Virginia") && text.contains("last request after")),
+        lab.run().measured().iter().any(|text| text.starts_with("Virginia") && text.contains("last request after")),
         "{:?}",
-        lab.measured()
+        lab.run().measured()
     );
 }
 
@@ -269,9 +269,9 @@ fn every_kind_of_changed_setting_is_named() {
     assert_eq!(changes(&storm, &plan), ["Retry budget: 100 tokens", "Gain from a new call: 0.1 tokens"]);
 
     let map = built_in("router/region-down");
-    let info = netsplit::systems::info("router").expect("a system");
+    let info = netsplit_toolkit::info("router").expect("a system");
     let lab = opened(&map, &map.plan);
-    let own = lab.node_settings()[2][0];
+    let own = lab.run().node_settings()[2][0];
     let usual = info.settings.iter().find(|known| known.name == own).expect("a setting").default;
     for (value, count) in [(usual, 0), (usual + 1, 1)] {
         let mut plan = map.plan.clone();
@@ -293,7 +293,7 @@ fn old_defaults_count_as_no_change_and_the_lesson_ends() {
     for entry in SYSTEMS.iter().filter(|entry| !entry.runs_programs()) {
         let scenario = built_in(entry.template);
         let mut lab = opened(&scenario, &as_of(scenario.plan.clone(), 1));
-        assert_eq!(lab.changes(), [], "{}", entry.id);
+        assert_eq!(lab.run().changes(), [], "{}", entry.id);
         finish(&mut lab);
     }
 }
@@ -315,7 +315,7 @@ fn a_refusal_names_the_state_of_the_node_and_what_helps() {
     let request = || Action::Request { client, operation: operation.clone() };
     let refusal = |lab: &mut Playback, action| {
         let error = lab.act(action).expect_err("it is refused");
-        let problem = Problem::of_session(Lang::En, &error, &lab.row_context().names);
+        let problem = Problem::of_session(Lang::En, &error, &lab.run().row_context().names);
         format!("{} {}", problem.message, problem.hint)
     };
     lab.act_all(vec![Action::Pause(server), Action::Pause(client)]).expect("they run");

@@ -2,7 +2,6 @@
 
 mod axes;
 mod compare;
-mod failures;
 mod false_tests;
 mod fork;
 mod free_play;
@@ -16,7 +15,7 @@ mod playback;
 mod random_faults;
 mod requests;
 mod search;
-mod states;
+mod shortest;
 mod strips;
 mod time_bar;
 mod traitor_lesson;

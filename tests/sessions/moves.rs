@@ -3,16 +3,16 @@
 use super::strips::visible_sweep;
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::{built_in, plan_of};
-use netsplit::base::{NodeId, RunSide};
-use netsplit::contract::inspect::Status;
-use netsplit::lab::playback::{Goals, MovableRow, MovedRow, PauseOn, Playback, StretchRow, SweepOptions, SweepRow};
-use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{Compiled, file};
-use netsplit::share::Link;
-use netsplit::sim::plan::{Action, ClockAct, Cut, DiskAct, Operation, Plan};
-use netsplit::systems::SYSTEMS;
-use netsplit::timeline::{NextMove, Session};
-use netsplit::words::Lang;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::inspect::Status;
+use netsplit_lab::playback::{Goals, MovableRow, MovedRow, PauseOn, Playback, StretchRow, SweepOptions, SweepRow};
+use netsplit_registry::SYSTEMS;
+use netsplit_scenario::verify::with_steps;
+use netsplit_scenario::{Compiled, file};
+use netsplit_share::Link;
+use netsplit_sim::plan::{Action, ClockAct, Cut, DiskAct, Operation, Plan};
+use netsplit_timeline::{NextMove, Session};
+use netsplit_words::Lang;
 use std::collections::BTreeSet;
 
 const MS: u64 = 1_000;
@@ -28,12 +28,12 @@ fn fresh(plan: Plan, at_us: u64) -> Session {
 pub(super) fn completed(scenario: &Compiled) -> Playback {
     let mut lab = Playback::of_lesson(fresh(scenario.plan.clone(), 0), Lang::En, scenario.clone());
     seek(&mut lab, scenario.lesson.start_us);
-    lab.pause_when_due(true);
+    lab.run_mut().pause_when_due(true);
     lab.set_pause_on(PauseOn { violation: false, step: true, goal: true });
     lab.set_speed(1e6);
     loop {
         match lab.story().expect("a lesson").next {
-            NextMove::Act => _ = lab.act_all(lab.due_actions()).expect("the step's actions apply"),
+            NextMove::Act => _ = lab.act_all(lab.run().due_actions()).expect("the step's actions apply"),
             NextMove::Play => {
                 lab.set_playing(true);
                 lab.tick(16.0, &mut |_| false);
@@ -98,12 +98,12 @@ fn moved_runs_and_the_borders_of_a_sweep_equal_fresh_runs_in_every_system() {
     for entry in SYSTEMS.iter().filter(|entry| entry.id != "own") {
         let plan = Plan { interventions: Vec::new(), ..plan_of(entry.template) };
         let mut lab = played(plan, &crash_and_restart(150 * MS, 300 * MS), 400 * MS);
-        let original = lab.session().plan();
+        let original = lab.run().session().plan();
         for (n, at_us) in [(0, 31 * MS), (0, 250 * MS), (1, 170 * MS), (1, 390 * MS)] {
             assert_eq!(shift(&mut lab, &[n], at_us, false).at_us, at_us, "{}", entry.id);
             let expected = fresh(with_time(original.clone(), &[n], at_us), 400 * MS);
-            assert_eq!(lab.session().plan(), expected.plan(), "{}", entry.id);
-            assert_eq!(lab.session().fingerprint(), expected.fingerprint(), "{} at {at_us}", entry.id);
+            assert_eq!(lab.run().session().plan(), expected.plan(), "{}", entry.id);
+            assert_eq!(lab.run().session().fingerprint(), expected.fingerprint(), "{} at {at_us}", entry.id);
         }
         let row = sweep(&mut lab, &[0], 2, Some(250 * MS));
         assert_eq!(row.stretches[0].from_us, 1);
@@ -144,26 +144,31 @@ fn nothing_moves_while_code_waits() {
 #[test]
 fn a_preview_holds_cursor_and_axis_still_and_a_cancel_restores_everything() {
     let mut lab = completed(&built_in(LOCK));
-    let state = |lab: &mut Playback| (lab.cursor(), lab.branches(), lab.story(), lab.session().fingerprint(), lab.time_bar());
-    let (before, axis, ids) = (state(&mut lab), lab.lesson_span("leases"), invited(&lab).ids);
-    let checkpoints = lab.session().memory().checkpoint_count;
+    let state = |lab: &mut Playback| {
+        (lab.cursor(), lab.run().branches(), lab.story(), lab.run().session().fingerprint(), lab.run().time_bar())
+    };
+    let (before, axis, ids) = (state(&mut lab), lab.stage().lesson_span("leases"), invited(&lab).ids);
+    let checkpoints = lab.run().session().memory().checkpoint_count;
     for at_us in [9_500 * MS, 12_900 * MS, 10_500 * MS] {
         shift(&mut lab, &ids, at_us, false);
-        assert_eq!((lab.cursor().at_us, lab.cursor().end_us, lab.lesson_span("leases")), (before.0.at_us, before.0.end_us, axis));
-        assert_eq!((lab.branches().len(), invited(&lab).was_us), (2, Some(before.1[0].interventions[1].at_us)));
-        assert_ne!(lab.session().fingerprint(), before.3);
+        assert_eq!(
+            (lab.cursor().at_us, lab.cursor().end_us, lab.stage().lesson_span("leases")),
+            (before.0.at_us, before.0.end_us, axis)
+        );
+        assert_eq!((lab.run().branches().len(), invited(&lab).was_us), (2, Some(before.1[0].interventions[1].at_us)));
+        assert_ne!(lab.run().session().fingerprint(), before.3);
     }
     lab.cancel_move();
-    assert_eq!((state(&mut lab), lab.session().memory().checkpoint_count), (before, checkpoints));
+    assert_eq!((state(&mut lab), lab.run().session().memory().checkpoint_count), (before, checkpoints));
 }
 
 #[test]
 fn an_unfinished_preview_shows_the_previous_run_and_gives_way_to_the_next() {
     let mut lab = completed(&built_in("raft/far-behind"));
-    let (ids, before) = (invited(&lab).ids, (lab.cursor(), lab.branches()));
+    let (ids, before) = (invited(&lab).ids, (lab.cursor(), lab.run().branches()));
     let mut slow = lab.move_begin(&ids, 510 * MS, false).expect("it can move");
     assert_eq!(lab.move_work(&mut slow, &mut |_| true), Ok(None));
-    assert_eq!((lab.cursor().event, lab.branches()), (before.0.event, before.1));
+    assert_eq!((lab.cursor().event, lab.run().branches()), (before.0.event, before.1));
     shift(&mut lab, &ids, 700 * MS, false);
     assert_eq!(lab.move_work(&mut slow, &mut |_| false).map_err(|problem| problem.code), Err("replaced"));
     assert_eq!(invited(&lab).at_us, 700 * MS);
@@ -173,25 +178,25 @@ fn an_unfinished_preview_shows_the_previous_run_and_gives_way_to_the_next() {
 fn a_kept_move_is_one_branch_with_a_true_ending_a_link_and_an_undo() {
     let scenario = built_in(LOCK);
     let mut lab = completed(&scenario);
-    let (resume, original) = (invited(&lab), lab.session().fingerprint());
+    let (resume, original) = (invited(&lab), lab.run().session().fingerprint());
     assert!(!shift(&mut lab, &resume.ids, resume.at_us, true).branched);
     shift(&mut lab, &resume.ids, 11_500 * MS, false);
     assert!(lab.story().and_then(|story| story.ending).is_some_and(|ending| ending.harm));
     assert!(shift(&mut lab, &resume.ids, 9_500 * MS, true).branched);
-    assert_eq!(lab.branches().len(), 2);
+    assert_eq!(lab.run().branches().len(), 2);
     let story = lab.story().expect("a lesson");
     let ending = story.ending.as_ref().expect("an ending");
     assert_eq!((story.next, ending.harm, ending.as_written, ending.off_path), (NextMove::End, false, false, false));
 
-    let link = Link::unpack(&lab.link(Some(LOCK)).pack().expect("it fits")).expect("it opens");
+    let link = Link::unpack(&lab.run_mut().link(Some(LOCK)).pack().expect("it fits")).expect("it opens");
     let mut copy = Playback::of_lesson(fresh(link.plan.clone(), 0), Lang::En, scenario);
     copy.follow(&link);
     copy.work(&mut |_| false);
-    assert_eq!((copy.session().fingerprint(), copy.story()), (lab.session().fingerprint(), Some(story)));
+    assert_eq!((copy.run().session().fingerprint(), copy.story()), (lab.run().session().fingerprint(), Some(story)));
 
     lab.undo().expect("there is a move");
     lab.work(&mut |_| false);
-    assert_eq!((lab.session().fingerprint(), lab.branches().len(), invited(&lab)), (original, 2, resume));
+    assert_eq!((lab.run().session().fingerprint(), lab.run().branches().len(), invited(&lab)), (original, 2, resume));
 }
 
 #[test]
@@ -220,13 +225,13 @@ fn by_hand(scenario: &Compiled, times_us: &[u64]) -> Playback {
     let acting = (0..scenario.lesson.steps.len()).filter(|step| scenario.lesson.steps[*step].action.is_some());
     for (step, at_us) in acting.zip(times_us) {
         seek(&mut lab, *at_us);
-        lab.act_all(scenario.lesson.actions(step, 0, lab.session().whole())).expect("the actions apply");
+        lab.act_all(scenario.lesson.actions(step, 0, lab.run().session().whole())).expect("the actions apply");
     }
     lab
 }
 
 fn reloaded(lab: &Playback, scenario: &Compiled) -> Playback {
-    let mut copy = Playback::of_lesson(fresh(lab.session().plan(), 0), Lang::En, scenario.clone());
+    let mut copy = Playback::of_lesson(fresh(lab.run().session().plan(), 0), Lang::En, scenario.clone());
     copy.story();
     seek(&mut copy, lab.cursor().at_us);
     copy
@@ -254,10 +259,10 @@ fn a_late_crash_in_the_opening_keeps_its_caption_switches_and_undo_after_a_reloa
     copy.work(&mut |_| false);
     for lab in [&mut lab, &mut copy] {
         assert!(lab.story().and_then(|story| story.caption).is_some_and(|caption| caption.starts_with("S1 has crashed")));
-        assert!(lab.switched(&scenario, 0, 0).is_some());
+        assert!(lab.run().switched(&scenario, 0, 0).is_some());
         assert_eq!(Vec::from_iter(lab.movable().into_iter().map(|row| row.ids)), [[0, 1, 2]]);
         lab.undo().expect("there is a crash");
-        assert_eq!(lab.session().plan().interventions, []);
+        assert_eq!(lab.run().session().plan().interventions, []);
     }
 }
 
@@ -358,13 +363,13 @@ fn a_challenge_keeps_its_start_and_its_time_limit() {
     let plan = with_steps(&challenge.solution().expect("a solution")).expect("it opens");
     let mut lab = Playback::of_lesson(fresh(plan, 0), Lang::En, challenge);
     seek(&mut lab, end_us + 1_000 * MS);
-    assert_eq!(lab.challenge().map(|row| row.status), Some("solved"));
+    assert_eq!(lab.run_mut().challenge().map(|row| row.status), Some("solved"));
     let rows = lab.movable();
     assert_eq!(shift(&mut lab, &rows[0].ids, 0, false).at_us, start_us.max(1));
-    assert_ne!(lab.challenge().map(|row| row.status), Some("forbidden"));
+    assert_ne!(lab.run_mut().challenge().map(|row| row.status), Some("forbidden"));
     let last = &rows[rows.len() - 1].ids;
     assert_eq!(shift(&mut lab, last, u64::MAX, false).at_us, end_us);
-    assert_eq!(lab.challenge().map(|row| row.status), Some("missed"));
+    assert_eq!(lab.run_mut().challenge().map(|row| row.status), Some("missed"));
     let row = sweep(&mut lab, last, 1, Some(2 * end_us));
     assert_eq!((row.stretches.last().map(|stretch| stretch.to_us), row.until_us), (Some(end_us), end_us));
 }

@@ -1,17 +1,17 @@
 //! A panic in a user's Rust code fails a test at its own moment. `browser_lab.rs` runs these tests in wasm too, where nothing unwinds.
 
-use netsplit::base::random::Sequence;
-use netsplit::base::{Encoder, LocalTime, NodeId, Note, OpId, encode_fields};
-use netsplit::contract::checker::Checker;
-use netsplit::contract::inspect::{Fill, RoleView, SystemInfo, Verdict};
-use netsplit::contract::program::{Engine, Program, set_engine};
-use netsplit::contract::system::{NodeDisplay, System};
-use netsplit::contract::validate::OpenError;
-use netsplit::node::{Core, Effects, Input, Outcome, messages};
-use netsplit::sim::plan::{Cluster, Generator, Operation, Plan};
-use netsplit::sim::trace::{Event, EventKind};
-use netsplit::sim::{Deployment, World};
-use netsplit::testing::{Options, simulate};
+use netsplit_base::random::Sequence;
+use netsplit_base::{Encoder, LocalTime, NodeId, Note, OpId, encode_fields};
+use netsplit_contract::checker::Checker;
+use netsplit_contract::inspect::{Fill, RoleView, SystemInfo, Verdict};
+use netsplit_contract::program::{Engine, Program, set_engine};
+use netsplit_contract::system::{NodeDisplay, System};
+use netsplit_contract::validate::OpenError;
+use netsplit_node::{Core, Effects, Input, Outcome, messages};
+use netsplit_sim::plan::{Cluster, Generator, Operation, Plan};
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{Deployment, World};
+use netsplit_testing::{Options, simulate};
 use std::convert::Infallible;
 use std::rc::Rc;
 use std::sync::LazyLock;
@@ -21,7 +21,7 @@ use wasm_bindgen_test::wasm_bindgen_test as test;
 const SERVER: NodeId = NodeId(0);
 const ROLES: &[RoleView] = &[RoleView { key: "fragile.role.node", letter: 'N', fill: Fill::Solid }];
 
-netsplit::note_kinds! {
+netsplit_base::note_kinds! {
     /// A server refuses to restart.
     GIVES_UP = "fragile.gives-up", [];
 }
@@ -32,9 +32,9 @@ enum Message {
     Pong { request: u32 },
 }
 
-encode_fields!(enum Message by netsplit::node::Message::kind { Ping { request }, Pong { request } });
+encode_fields!(enum Message by netsplit_node::Message::kind { Ping { request }, Pong { request } });
 
-impl netsplit::node::Message for Message {
+impl netsplit_node::Message for Message {
     messages! {
         Message::Ping { .. } => Ping, Request, Control;
         Message::Pong { .. } => Pong, Reply, Control;
@@ -125,7 +125,7 @@ impl System for Fragile {
         static INFO: LazyLock<SystemInfo> = LazyLock::new(|| SystemInfo {
             id: "fragile",
             behaviour: 1,
-            messages: <Message as netsplit::node::Message>::KINDS,
+            messages: <Message as netsplit_node::Message>::KINDS,
             verbs: &["ping"],
             views: &["cluster"],
             roles: ROLES,
@@ -175,8 +175,8 @@ fn options(flaw: Flaw) -> Options {
     Options::new().system::<Fragile>(TEXTS).clients(flaw as u16)
 }
 
-fn restart_at_two_seconds(cluster: &netsplit::testing::Cluster<'_>) {
-    let server = cluster.lab().session().run().naming().name(SERVER);
+fn restart_at_two_seconds(cluster: &netsplit_testing::Cluster<'_>) {
+    let server = cluster.lab().run().session().run().naming().name(SERVER);
     cluster.run("1 s");
     cluster.crash(&server);
     cluster.run("1 s");
@@ -273,7 +273,7 @@ fn under_random_faults_the_report_has_the_faults_and_a_link_that_repeats_the_pan
 
 #[test]
 fn only_a_system_of_the_user_has_its_panics_caught() {
-    let run = netsplit::systems::open(&Plan::new("raft", 3, 1)).expect("a valid plan");
-    let raft = netsplit::contract::system::CheckedWorld::<netsplit::systems::raft::Raft>::of(&*run).expect("a run of Raft");
+    let run = netsplit_toolkit::open(&Plan::new("raft", 3, 1)).expect("a valid plan");
+    let raft = netsplit_contract::system::CheckedWorld::<netsplit_raft::Raft>::of(&*run).expect("a run of Raft");
     assert!(!raft.world().catches_panics());
 }

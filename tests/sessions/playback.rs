@@ -4,17 +4,17 @@ use crate::support::cases::one_in;
 use crate::support::lab::{lab_at, seek, session_of};
 use crate::support::runs::at;
 use crate::support::scenarios::built_in;
-use netsplit::base::{Level, NodeId};
-use netsplit::contract::inspect::EntryState;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::{Form, Shape};
-use netsplit::lab::playback::{Goals, JobState, PausedBy, Playback};
-use netsplit::scenario::{When, compile, library};
-use netsplit::sim::plan::{Action, Cluster, Cut, Generator, Operation, Plan};
-use netsplit::systems::info;
-use netsplit::timeline::predicate::{Compare, Count, Operand, Test};
-use netsplit::timeline::{self, Predicate, StepKind, Stop};
-use netsplit::words::Lang;
+use netsplit_base::{Level, NodeId};
+use netsplit_contract::inspect::EntryState;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::{Form, Shape};
+use netsplit_lab::playback::{Goals, JobState, PausedBy, Playback};
+use netsplit_scenario::{When, compile, library};
+use netsplit_sim::plan::{Action, Cluster, Cut, Generator, Operation, Plan};
+use netsplit_timeline::predicate::{Compare, Count, Operand, Test};
+use netsplit_timeline::{self as timeline, Predicate, StepKind, Stop};
+use netsplit_toolkit::info;
+use netsplit_words::Lang;
 use std::collections::BTreeSet;
 
 /// Five servers and a client that writes.
@@ -56,7 +56,7 @@ fn somebody_leads() -> Predicate {
 }
 
 fn leader(lab: &Playback) -> NodeId {
-    lab.nodes().iter().find(|node| node.role.letter == 'L').expect("somebody leads").id
+    lab.run().nodes().iter().find(|node| node.role.letter == 'L').expect("somebody leads").id
 }
 
 #[test]
@@ -73,13 +73,13 @@ fn a_leader_crash_reports_which_servers_have_its_last_write() {
         lab.switch_branch(0).expect("it is there");
         lab.seek_event(event);
         finish(&mut lab);
-        let last = lab.session().run().node(leader).and_then(|node| node.log).expect("it keeps a log").last;
+        let last = lab.run().session().run().node(leader).and_then(|node| node.log).expect("it keeps a log").last;
         let entry = |lab: &Playback, node| {
-            lab.session().run().log(node, last, last).first().map(|entry| (entry.epoch, entry.label.clone()))
+            lab.run().session().run().log(node, last, last).first().map(|entry| (entry.epoch, entry.label.clone()))
         };
         let written = entry(&lab, leader);
         lab.act(Action::Crash(leader)).expect("it runs");
-        let sentence = lab.latest().expect("it has happened").text;
+        let sentence = lab.run_mut().latest().expect("it has happened").text;
         // Who has it is who still has it after everybody has crashed. The client does nothing but write.
         (0..5).map(NodeId).filter(|node| *node != leader).for_each(|node| _ = lab.act(Action::Crash(node)).expect("it runs"));
         (0..5).map(NodeId).for_each(|node| _ = lab.act(Action::Restart { node, empty: false }).expect("it is down"));
@@ -107,7 +107,8 @@ fn the_answer_about_acknowledged_writes_waits_until_the_new_leader_has_committed
         finish(&mut lab);
         let old = leader(&lab);
         let committed = |lab: &Playback, node| {
-            let log = lab.session().run().log(node, 1, 1_000).into_iter().filter(|entry| entry.state >= EntryState::Committed);
+            let log =
+                lab.run().session().run().log(node, 1, 1_000).into_iter().filter(|entry| entry.state >= EntryState::Committed);
             log.map(|entry| (entry.epoch, entry.label)).collect::<Vec<_>>()
         };
         let acknowledged = committed(&lab, old);
@@ -119,8 +120,9 @@ fn the_answer_about_acknowledged_writes_waits_until_the_new_leader_has_committed
             finish(&mut lab);
             done.push(lab.cursor().at_us);
         }
-        assert!(lab.goal_reached() && done[0] < done[1], "{done:?}");
-        let new = lab.nodes().into_iter().find(|node| node.status == "running" && node.role.letter == 'L').expect("a leader").id;
+        assert!(lab.run().goal_reached() && done[0] < done[1], "{done:?}");
+        let new =
+            lab.run().nodes().into_iter().find(|node| node.status == "running" && node.role.letter == 'L').expect("a leader").id;
         assert!(committed(&lab, new).starts_with(&acknowledged), "crashed at {crash_us}");
     }
 }
@@ -130,7 +132,7 @@ fn a_request_reports_its_target_and_its_obstacle() {
     let ask = |lab: &mut Playback| {
         let operation = Operation { verb: "put".into(), key: "x".into(), args: vec![1_001], target: Some(NodeId(0)) };
         lab.act(Action::Request { client: NodeId(5), operation }).expect("a client");
-        lab.latest().expect("it has happened").text
+        lab.run_mut().latest().expect("it has happened").text
     };
     let quiet = || {
         let mut lab = watched(Plan { workload: Default::default(), ..plan(7) }, Goals::default());
@@ -223,7 +225,7 @@ fn the_story_is_described_once() {
     let told: Vec<_> = (0..200).filter_map(|_| lab.tick(16.0, &mut |_| false).story).collect();
     assert!(told.iter().any(|row| row.key == "raft.becomes-leader"), "{told:?}");
     assert!(told.windows(2).all(|rows| rows[0].n < rows[1].n));
-    assert_eq!(lab.recent(Level::Story, 1).last(), told.last());
+    assert_eq!(lab.run().recent(Level::Story, 1).last(), told.last());
 }
 
 #[test]
@@ -231,15 +233,15 @@ fn steps_and_goal_are_ticked_as_they_happen_and_with_the_cursor() {
     let goals = Goals { steps: vec![somebody_leads()], goal: Some(Predicate::Time { at_us: 1_000_000 }), ..Goals::default() };
     let mut lab = watched(plan(7), goals);
     lab.set_speed(1_000.0);
-    assert_eq!((lab.steps_done(), lab.goal_reached()), (vec![false], false));
+    assert_eq!((lab.run().steps_done(), lab.run().goal_reached()), (vec![false], false));
     assert_eq!(frames(&mut lab, 100), None, "goals pause only if asked to");
-    assert_eq!((lab.steps_done(), lab.goal_reached()), (vec![true], true));
+    assert_eq!((lab.run().steps_done(), lab.run().goal_reached()), (vec![true], true));
     lab.seek_time(1_000);
     finish(&mut lab);
-    assert_eq!((lab.steps_done(), lab.goal_reached()), (vec![false], false));
+    assert_eq!((lab.run().steps_done(), lab.run().goal_reached()), (vec![false], false));
     lab.seek_time(1_500_000);
     finish(&mut lab);
-    assert_eq!((lab.steps_done(), lab.goal_reached()), (vec![true], true));
+    assert_eq!((lab.run().steps_done(), lab.run().goal_reached()), (vec![true], true));
 }
 
 #[test]
@@ -252,7 +254,7 @@ fn an_idle_run_advances_to_an_awaited_time_and_no_further() {
             lab.set_by_event();
         }
         assert_eq!(frames(&mut lab, 1_000), Some(PausedBy::Quiet), "{by_event}");
-        assert!((500_000..600_000).contains(&lab.cursor().at_us) && lab.steps_done() == [true], "{:?}", lab.cursor());
+        assert!((500_000..600_000).contains(&lab.cursor().at_us) && lab.run().steps_done() == [true], "{:?}", lab.cursor());
     }
 }
 
@@ -264,27 +266,27 @@ fn a_step_that_is_met_early_is_ticked_in_its_turn() {
     let mut lab = watched(plan(7), goals);
     lab.seek_time(1_200_000);
     finish(&mut lab);
-    assert_eq!((lab.steps_done(), lab.goal_reached()), (vec![false, false], false));
+    assert_eq!((lab.run().steps_done(), lab.run().goal_reached()), (vec![false, false], false));
     lab.seek_time(1_600_000);
     finish(&mut lab);
-    assert_eq!((lab.steps_done(), lab.goal_reached()), (vec![true, true], true));
+    assert_eq!((lab.run().steps_done(), lab.run().goal_reached()), (vec![true, true], true));
 }
 
 #[test]
 fn the_goal_pauses_if_asked_to() {
     let mut lab = watched(plan(7), Goals { steps: vec![], goal: Some(somebody_leads()), ..Goals::default() });
     let on = lab.pause_on();
-    lab.set_pause_on(netsplit::lab::playback::PauseOn { goal: true, ..on });
+    lab.set_pause_on(netsplit_lab::playback::PauseOn { goal: true, ..on });
     lab.set_speed(1_000.0);
     assert_eq!(frames(&mut lab, 200), Some(PausedBy::Goal));
-    assert!(!lab.cursor().playing && lab.goal_reached());
+    assert!(!lab.cursor().playing && lab.run().goal_reached());
 }
 
 #[test]
 fn the_goal_pauses_although_the_last_step_is_done_with_it() {
     let mut lab = watched(plan(7), Goals { steps: vec![somebody_leads()], goal: Some(somebody_leads()), ..Goals::default() });
     let on = lab.pause_on();
-    lab.set_pause_on(netsplit::lab::playback::PauseOn { goal: true, ..on });
+    lab.set_pause_on(netsplit_lab::playback::PauseOn { goal: true, ..on });
     lab.set_speed(1_000.0);
     assert_eq!(frames(&mut lab, 200), Some(PausedBy::Goal));
     lab.set_playing(true);
@@ -296,10 +298,10 @@ fn a_step_pauses_if_asked_to_and_its_predicate_can_be_run_to() {
     let goals = || Goals { steps: vec![somebody_leads()], ..Goals::default() };
     let mut lab = watched(plan(7), goals());
     let on = lab.pause_on();
-    lab.set_pause_on(netsplit::lab::playback::PauseOn { step: true, ..on });
+    lab.set_pause_on(netsplit_lab::playback::PauseOn { step: true, ..on });
     lab.set_speed(1_000.0);
     assert_eq!(frames(&mut lab, 200), Some(PausedBy::Step));
-    assert_eq!(lab.steps_done(), [true]);
+    assert_eq!(lab.run().steps_done(), [true]);
     let mut other = watched(plan(7), goals());
     other.run_until(somebody_leads(), 10_000_000);
     finish(&mut other);
@@ -311,14 +313,14 @@ fn a_replay_pauses_at_a_completed_step() {
     let mut lab = watched(plan(7), Goals { steps: vec![somebody_leads()], ..Goals::default() });
     lab.set_speed(1_000.0);
     frames(&mut lab, 100);
-    assert_eq!(lab.steps_done(), [true]);
+    assert_eq!(lab.run().steps_done(), [true]);
     lab.seek_time(1_000);
     finish(&mut lab);
     let on = lab.pause_on();
-    lab.set_pause_on(netsplit::lab::playback::PauseOn { step: true, ..on });
+    lab.set_pause_on(netsplit_lab::playback::PauseOn { step: true, ..on });
     assert_eq!(frames(&mut lab, 100), Some(PausedBy::Step));
-    assert_eq!(lab.steps_done(), [true]);
-    assert_eq!(lab.nodes().iter().filter(|node| node.role.letter == 'L').count(), 1);
+    assert_eq!(lab.run().steps_done(), [true]);
+    assert_eq!(lab.run().nodes().iter().filter(|node| node.role.letter == 'L').count(), 1);
     assert_eq!(frames(&mut lab, 10), None, "and once only");
 }
 
@@ -327,34 +329,34 @@ fn a_message_becomes_its_delivery_or_its_loss() {
     let mut lab = lab();
     lab.seek_time(900_000);
     finish(&mut lab);
-    let (crashed, messages) = (leader(&lab), lab.messages());
-    assert!(messages.iter().all(|message| lab.fate(message.id).is_none()), "they are in flight");
+    let (crashed, messages) = (leader(&lab), lab.run().messages());
+    assert!(messages.iter().all(|message| lab.run().fate(message.id).is_none()), "they are in flight");
     lab.act(Action::Crash(crashed)).expect("it runs");
     lab.seek_time(1_000_000);
     finish(&mut lab);
     for message in &messages {
-        let fate = lab.fate(message.id).expect("no link takes so long");
+        let fate = lab.run().fate(message.id).expect("no link takes so long");
         let (kind, verb) = if message.to == crashed { ("lost", "lost at") } else { ("delivered", "delivered to") };
         assert_eq!((fate.event.kind, fate.event.item), (kind, Some(message.id)));
         assert!(fate.text.contains(verb) && fate.text.contains(message.kind_name), "{}", fate.text);
     }
     lab.seek_time(900_000);
     finish(&mut lab);
-    assert!(messages.iter().all(|message| lab.fate(message.id).is_none()), "the future is not told");
+    assert!(messages.iter().all(|message| lab.run().fate(message.id).is_none()), "the future is not told");
 }
 
 #[test]
 fn the_first_index_at_which_logs_differ_is_found() {
-    let scenario = netsplit::scenario::library::find("raft/figure-7").expect("it is built in");
-    let info = netsplit::systems::info("raft").expect("it is there");
-    let plan = netsplit::scenario::compile(scenario, info).expect("it compiles").plan;
+    let scenario = netsplit_scenario::library::find("raft/figure-7").expect("it is built in");
+    let info = netsplit_toolkit::info("raft").expect("it is there");
+    let plan = netsplit_scenario::compile(scenario, info).expect("it compiles").plan;
     let mut lab = watched(plan, Goals::default());
     let mut found = 0;
     for at_us in (200_000..2_400_000).step_by(100_000) {
         lab.seek_time(at_us);
         finish(&mut lab);
-        for node in lab.nodes().iter().filter(|node| !node.client) {
-            let first = lab.log(node.id, 1, u64::MAX).iter().find(|entry| entry.conflict).map(|entry| entry.index);
+        for node in lab.run().nodes().iter().filter(|node| !node.client) {
+            let first = lab.run().log(node.id, 1, u64::MAX).iter().find(|entry| entry.conflict).map(|entry| entry.index);
             assert_eq!(node.log.expect("servers have logs").conflict, first, "{} at {at_us}", node.name);
             found += usize::from(first.is_some());
         }
@@ -367,7 +369,8 @@ fn a_new_leader_pulses_while_it_plays_and_motion_is_wanted() {
     let mut lab = lab();
     lab.seek_time(2_000_000);
     finish(&mut lab);
-    let elected = lab.events(0..u64::MAX).into_iter().find(|row| row.key == "raft.becomes-leader").expect("somebody leads");
+    let elected =
+        lab.run_mut().events(0..u64::MAX).into_iter().find(|row| row.key == "raft.becomes-leader").expect("somebody leads");
     lab.seek_time(elected.at_us + 2_000);
     finish(&mut lab);
     let shapes = |lab: &Playback, reduced_motion: bool| {
@@ -391,7 +394,7 @@ fn broken_rules_are_always_shown_and_violations_unless_the_page_shows_them() {
     let said = |plan: &Plan| {
         let scene =
             watched(plan.clone(), Goals::default()).scene("cluster", &ViewOptions::sized(900.0, 600.0)).expect("there is one");
-        netsplit::drawing::svg::to_svg(&scene, netsplit::drawing::palette::Theme::Light.palette())
+        netsplit_drawing::svg::to_svg(&scene, netsplit_drawing::palette::Theme::Light.palette())
     };
     assert!(said(&plan).contains(">3 rules broken<"));
     plan.mutants.truncate(2);
@@ -404,27 +407,27 @@ fn broken_rules_are_always_shown_and_violations_unless_the_page_shows_them() {
 #[test]
 fn steps_forth_and_back_end_where_they_began() {
     let mut lab = lab();
-    let mut prints = vec![lab.session().fingerprint()];
+    let mut prints = vec![lab.run().session().fingerprint()];
     for n in 0..50 {
         let row = lab.step().expect("something happens");
         assert_eq!(row.n, n);
-        prints.push(lab.session().fingerprint());
+        prints.push(lab.run().session().fingerprint());
     }
     for print in prints.iter().rev().skip(1) {
         assert!(lab.step_back(StepKind::Event));
-        assert_eq!(lab.session().fingerprint(), *print);
+        assert_eq!(lab.run().session().fingerprint(), *print);
     }
     assert!(!lab.step_back(StepKind::Event));
     let step = lab.step_story(u64::MAX);
     finish(&mut lab);
     assert_eq!(lab.job(step), JobState::Ended(Stop::Reached));
-    assert_eq!(lab.latest().map(|row| row.level), Some(Level::Story));
+    assert_eq!(lab.run_mut().latest().map(|row| row.level), Some(Level::Story));
 }
 
 #[test]
 fn a_run_that_goes_on_without_a_story_is_not_called_quiet() {
     let mut lab = lab();
-    let client = lab.session().run().cluster().client(0);
+    let client = lab.run().session().run().cluster().client(0);
     lab.seek_time(1_000_000);
     finish(&mut lab);
     lab.act(Action::Crash(client)).expect("it runs");
@@ -437,7 +440,7 @@ fn a_run_that_goes_on_without_a_story_is_not_called_quiet() {
             slices += 1;
         }
         match lab.job(step) {
-            JobState::Ended(Stop::Reached) => assert_eq!(lab.latest().map(|row| row.level), Some(Level::Story)),
+            JobState::Ended(Stop::Reached) => assert_eq!(lab.run_mut().latest().map(|row| row.level), Some(Level::Story)),
             JobState::Ended(stop) => break stop,
             JobState::Working => {}
         }
@@ -478,13 +481,13 @@ fn acting_in_the_past_forks_and_undo_restores_the_original_branch() {
     let mut lab = lab();
     lab.seek_time(2_000_000);
     finish(&mut lab);
-    let original = lab.session().fingerprint();
+    let original = lab.run().session().fingerprint();
     lab.seek_time(1_000_000);
     finish(&mut lab);
     let leader = leader(&lab);
     let acted = lab.act(Action::Crash(leader)).expect("it runs");
     assert!(acted.branched);
-    let row = lab.event(acted.position).expect("it was executed");
+    let row = lab.run().event(acted.position).expect("it was executed");
     assert_eq!((row.kind, row.node, row.at_us), ("crashed", Some(leader), 1_000_000));
     assert_eq!(
         lab.act(Action::Crash(leader)).map(|_| ()).map_err(|error| matches!(error, timeline::Error::Refused(_))),
@@ -492,14 +495,14 @@ fn acting_in_the_past_forks_and_undo_restores_the_original_branch() {
     );
     lab.seek_time(2_000_000);
     finish(&mut lab);
-    assert_ne!(lab.session().fingerprint(), original);
-    let branches = lab.branches();
+    assert_ne!(lab.run().session().fingerprint(), original);
+    let branches = lab.run().branches();
     assert_eq!((branches.len(), branches[1].interventions.len(), branches[1].current), (2, 1, true));
-    assert!(lab.divergence(0, acted.branch.0).expect("both exist").is_some());
+    assert!(lab.run_mut().divergence(0, acted.branch.0).expect("both exist").is_some());
     lab.undo().expect("there is something to undo");
     finish(&mut lab);
-    assert_eq!(lab.session().fingerprint(), original);
-    assert!(lab.switch_branch(99).is_err() && lab.rename_branch(99, String::new()).is_err());
+    assert_eq!(lab.run().session().fingerprint(), original);
+    assert!(lab.switch_branch(99).is_err() && lab.run_mut().rename_branch(99, String::new()).is_err());
 }
 
 #[test]
@@ -507,25 +510,25 @@ fn an_action_on_several_nodes_is_one_undo_step() {
     let mut lab = lab();
     lab.seek_time(1_000_000);
     finish(&mut lab);
-    let before = lab.session().fingerprint();
+    let before = lab.run().session().fingerprint();
     let crash = |nodes: &[u16]| nodes.iter().map(|node| Action::Crash(NodeId(*node))).collect::<Vec<_>>();
     assert_eq!(lab.act_all(crash(&[0, 1])).expect("both run").len(), 2);
-    let two = lab.session().fingerprint();
+    let two = lab.run().session().fingerprint();
     assert_eq!(lab.act_all(crash(&[1, 2, 9])).expect("one runs").len(), 1, "what cannot be done is left out");
     assert!(lab.act_all(crash(&[0, 1])).is_err(), "and if nothing can, that is said");
-    assert_eq!((lab.census().down, lab.census().cut), (3, false));
+    assert_eq!((lab.run().census().down, lab.run().census().cut), (3, false));
     for expected in [two, before] {
         lab.undo().expect("there is something to undo");
         finish(&mut lab);
-        assert_eq!(lab.session().fingerprint(), expected);
+        assert_eq!(lab.run().session().fingerprint(), expected);
     }
     // The same numbers once more, one by one: those are no group.
     lab.act(Action::Crash(NodeId(0))).expect("it runs");
-    let one = lab.session().fingerprint();
+    let one = lab.run().session().fingerprint();
     lab.act(Action::Crash(NodeId(1))).expect("it runs");
     lab.undo().expect("there is something to undo");
     finish(&mut lab);
-    assert_eq!(lab.session().fingerprint(), one);
+    assert_eq!(lab.run().session().fingerprint(), one);
 }
 
 #[test]
@@ -555,18 +558,18 @@ fn a_plan_taken_from_a_lab_gives_the_same_run() {
     let client = NodeId(5);
     let operation = Operation { verb: "put".into(), key: "x".into(), args: vec![1_000_001], target: None };
     lab.act(Action::Request { client, operation }).expect("clients put");
-    let message = lab.messages().first().map(|message| message.id);
+    let message = lab.run().messages().first().map(|message| message.id);
     if let Some(message) = message {
-        let act = netsplit::sim::plan::MessageAct::Drop;
+        let act = netsplit_sim::plan::MessageAct::Drop;
         lab.act(Action::Message { message, act }).expect("it is in flight");
     }
     lab.seek_time(2_000_000);
     finish(&mut lab);
-    let json = serde_json::to_string(&lab.session().plan()).expect("plans are plain data");
+    let json = serde_json::to_string(&lab.run().session().plan()).expect("plans are plain data");
     let mut again = watched(serde_json::from_str(&json).expect("it was one"), Goals::default());
     again.seek_time(2_000_000);
     finish(&mut again);
-    assert_eq!(again.session().fingerprint(), lab.session().fingerprint());
+    assert_eq!(again.run().session().fingerprint(), lab.run().session().fingerprint());
 }
 
 /// Whatever is looked at: a picture of a run with a broken rule says so, and only such a one.
@@ -587,7 +590,7 @@ fn every_view_says_which_rule_is_broken() {
             let mut lab = watched(plan, Goals::default());
             lab.seek_time(150_000);
             finish(&mut lab);
-            for view in lab.system().views {
+            for view in lab.run().system().views {
                 assert_eq!(says(&lab, view), wanted, "{id}, {view}");
             }
         }
@@ -602,11 +605,11 @@ fn a_node_before_an_event_is_the_node_that_stepping_there_shows() {
     lab.seek_event(6_000);
     finish(&mut lab);
     for n in [0, 1, 700, 4_095, 4_096, 4_097, 5_999, 6_000, 8_999] {
-        let mut before = lab.session().before(n).expect("it was played");
+        let mut before = lab.run().session().before(n).expect("it was played");
         let mut slices = 0;
         let node = loop {
             slices += 1;
-            if let Some(node) = lab.node_before(NodeId(1), &mut before, &mut || true) {
+            if let Some(node) = lab.run().node_before(NodeId(1), &mut before, &mut || true) {
                 break node;
             }
         };
@@ -615,9 +618,9 @@ fn a_node_before_an_event_is_the_node_that_stepping_there_shows() {
         let mut fresh = self::lab();
         fresh.seek_event(n);
         finish(&mut fresh);
-        assert_eq!(format!("{node:?}"), format!("{:?}", fresh.node(NodeId(1))), "before event {n}");
+        assert_eq!(format!("{node:?}"), format!("{:?}", fresh.run().node(NodeId(1))), "before event {n}");
     }
-    assert!(lab.session().before(9_000).is_none(), "it has not been played");
+    assert!(lab.run().session().before(9_000).is_none(), "it has not been played");
 }
 
 /// A frame may be as narrow as its page makes it.
@@ -635,7 +638,7 @@ fn every_view_has_a_picture_at_every_width() {
         let mut lab = watched(compiled.plan, Goals::default());
         lab.seek_time(until_us);
         finish(&mut lab);
-        for view in lab.system().views {
+        for view in lab.run().system().views {
             for width in one_in(8, (1..=200).step_by(3)) {
                 for span in [None, Some((0.0, 1.0)), Some((500_000.0, 500_020.0))] {
                     let options = ViewOptions { span, ..ViewOptions::sized(f64::from(width), 64.0) };
@@ -657,11 +660,11 @@ fn two_quick_undos_keep_the_place_in_time() {
     }
     lab.seek_time(9_000_000);
     finish(&mut lab);
-    let before = lab.session().cursor().moment.at_us;
+    let before = lab.run().session().cursor().moment.at_us;
     lab.undo().expect("the crash of S3");
     lab.undo().expect("the crash of S2");
     finish(&mut lab);
-    let after = lab.session().cursor().moment.at_us;
+    let after = lab.run().session().cursor().moment.at_us;
     assert!(after + 200_000 > before, "{after} {before}");
 }
 
@@ -676,7 +679,7 @@ fn a_call_starts_at_the_target_of_the_previous_call() {
             finish(&mut lab);
         }
         lab.act(Action::Crash(NodeId(0))).expect("it runs");
-        lab.session().fingerprint()
+        lab.run().session().fingerprint()
     };
     assert_eq!(crash_far_away(false), crash_far_away(true));
 }
@@ -694,7 +697,7 @@ fn the_example_of_the_manual_ends_with_the_fingerprint_that_it_names() {
     lab.act(Action::Crash(leader(&lab))).expect("it runs");
     lab.seek_time(3_000_000);
     finish(&mut lab);
-    let fingerprint = lab.session().fingerprint().to_string();
+    let fingerprint = lab.run().session().fingerprint().to_string();
     assert!(include_str!("../../docs/reference/javascript.md").contains(&fingerprint), "the manual should name {fingerprint}");
 }
 
@@ -708,11 +711,11 @@ fn a_message_is_said_to_arrive_exactly_if_it_does() {
     let mut seen = Vec::new();
     for at_ms in (1_001..2_000).step_by(20) {
         seek(&mut lab, at_ms * 1_000);
-        seen.extend(lab.messages());
+        seen.extend(lab.run().messages());
     }
     seek(&mut lab, 3_000_000);
     for message in &seen {
-        let fate = lab.fate(message.id).expect("it has ended");
+        let fate = lab.run().fate(message.id).expect("it has ended");
         assert_eq!(message.spoken.contains("arrives at"), !fate.text.contains("lost"), "{}: {}", message.spoken, fate.text);
     }
     for ending in [" s", "will be lost", "will be lost unless a fault is repaired first"] {

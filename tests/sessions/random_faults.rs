@@ -2,9 +2,9 @@
 
 use super::headless::{assert_has, failure, followed, link_in};
 use crate::support::cases::{all_cases, case_count};
-use netsplit::scenario::library;
-use netsplit::sim::plan::{Action, Intervention};
-use netsplit::testing::{Cluster, Faults, Options, simulate};
+use netsplit_scenario::library;
+use netsplit_sim::plan::{Action, Intervention};
+use netsplit_testing::{Cluster, Faults, Options, simulate};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::Duration;
 
@@ -62,7 +62,7 @@ impl Core {
 }
 
 fn actions(cluster: &Cluster<'_>) -> Vec<Intervention> {
-    cluster.lab().session().plan().interventions
+    cluster.lab().run().session().plan().interventions
 }
 
 #[test]
@@ -78,7 +78,7 @@ fn a_hundred_seeds_catch_half_of_the_broken_safety_rules() {
     // Fewer seeds would prove nothing, so the sample has one quick core.
     for core in CORES.iter().filter(|core| all_cases() || core.system == "clock") {
         let (mut caught, mut missed) = (Vec::new(), Vec::new());
-        for rule in netsplit::systems::info(core.system).expect("a system").mutants {
+        for rule in netsplit_toolkit::info(core.system).expect("a system").mutants {
             if ["liveness", "no-livelock"].contains(&rule.falls) {
                 continue;
             }
@@ -104,15 +104,15 @@ fn every_playground_keeps_its_properties_and_ends_repaired() {
         // A client may give up under long faults, which leaves this check undecided. It must still not fail.
         let options = if ["pbft", "hotstuff"].contains(&&*scenario.system) { options.allow("bft-progress") } else { options };
         simulate(&scenario.id, options, |cluster| {
-            let first = cluster.lab().nodes().remove(0).name;
+            let first = cluster.lab().run().nodes().remove(0).name;
             cluster.pause(&first);
             let began_us = cluster.lab().cursor().at_us;
             // Longer times have longer faults, which reach the limits of more systems.
             let time_us = if cluster.seed() % 10 == 0 { 600_000_000 } else { 10_000_000 };
             has_struck |= cluster.nemesis(Duration::from_micros(time_us)) != Faults::default();
             assert_eq!(cluster.lab().cursor().at_us, began_us + time_us);
-            assert_eq!(cluster.lab().session().whole().violation_count(), 0);
-            let board = cluster.lab().fault_board(None).expect("every system has a board");
+            assert_eq!(cluster.lab().run().session().whole().violation_count(), 0);
+            let board = cluster.lab().run().fault_board(None).expect("every system has a board");
             assert_eq!(Vec::from_iter(board.faults.into_iter().map(|fault| fault.text)), [""; 0]);
         });
         assert!(has_struck, "{}", scenario.id);
@@ -189,10 +189,10 @@ fn a_finding_lists_its_faults_and_becomes_a_regression_test() {
     for (core, rule) in CORES.iter().zip(["no_up_to_date_check", "no_delayed_restart", "counter_restarts", "one_result"]) {
         let message = core.outcome(rule, 100).expect_err("the faults expose this rule");
         let lab = followed(&message);
-        assert!(lab.session().whole().violation_count() > 0, "{message}");
+        assert!(lab.run().session().whole().violation_count() > 0, "{message}");
         let (_, listed) = message.split_once("\nActions:\n").expect("the rule needs a fault");
         let listed = listed.lines().take_while(|line| line.starts_with(' '));
-        assert_eq!(listed.count(), lab.session().plan().interventions.len(), "{message}");
+        assert_eq!(listed.count(), lab.run().session().plan().interventions.len(), "{message}");
 
         let link = link_in(&message);
         let repeated = failure(link, Options::new(), |_| panic!("the test ran"));

@@ -2,12 +2,12 @@
 
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::plan_of;
-use netsplit::base::NodeId;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::sim::plan::{Action, Cut, Intervention, Operation, Plan};
-use netsplit::systems::corrections::as_of;
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_sim::plan::{Action, Cut, Intervention, Operation, Plan};
+use netsplit_toolkit::corrections::as_of;
+use netsplit_words::Lang;
 
 const S1: NodeId = NodeId(0);
 const S4: NodeId = NodeId(3);
@@ -28,14 +28,14 @@ fn partitioned() -> Playback {
     let mut lab = scenario("raft/leader-crash", 800_000);
     lab.act(Action::Cut(Cut::Islands(vec![vec![S1, NodeId(1)]]))).expect("it can be done");
     seek(&mut lab, 2_000_000);
-    assert!(lab.session().run().operations_with("pending") > 3);
+    assert!(lab.run().session().run().operations_with("pending") > 3);
     lab
 }
 
 fn send(lab: &mut Playback, client: NodeId, verb: &str, args: &[u64], target: Option<NodeId>) -> String {
     let operation = Operation { verb: verb.into(), key: "x".into(), args: args.to_vec(), target };
     lab.act(Action::Request { client, operation }).expect("a client");
-    lab.latest().expect("it has happened").text
+    lab.run_mut().latest().expect("it has happened").text
 }
 
 /// Plays until the user's request has its result. Returns the captions about it.
@@ -59,8 +59,8 @@ fn label(lab: &Playback, node: NodeId) -> String {
 #[test]
 fn a_request_to_an_unreachable_server_goes_at_once_and_every_change_of_server_is_described() {
     let mut lab = partitioned();
-    let backlog = lab.session().run().operations_with("pending");
-    let warning = lab.route(CLIENT, S1).expect("a route").warning.expect("S1 is cut off");
+    let backlog = lab.run().session().run().operations_with("pending");
+    let warning = lab.run().route(CLIENT, S1).expect("a route").warning.expect("S1 is cut off");
     assert!(warning.starts_with("Client 1 cannot reach S1 because of the partition. After a timeout the client tries"));
     assert_eq!(
         send(&mut lab, CLIENT, "put", &[1_001], Some(S1)),
@@ -69,33 +69,33 @@ fn a_request_to_an_unreachable_server_goes_at_once_and_every_change_of_server_is
              It displaces {backlog} earlier requests."
         )
     );
-    let count = |outcome| lab.session().run().operations_with(outcome);
+    let count = |outcome| lab.run().session().run().operations_with(outcome);
     assert_eq!(["pending", "unknown", "fail"].map(count), [1, 1, backlog - 1], "only one of them was ever sent");
     let told = captions(&mut lab);
     assert_eq!(told[0], "Client 1 has no result from S1 and sends your request to S2 next.");
     assert_eq!(told[1], "Client 1 has no result from S2 and sends your request to S3 next.");
-    let leader = lab.nodes().into_iter().find(|node| node.role.letter == 'L').expect("a leader").name;
+    let leader = lab.run().nodes().into_iter().find(|node| node.role.letter == 'L').expect("a leader").name;
     let result = format!("put x 1001: done at {leader}, not S1");
     assert_eq!(told.last(), Some(&format!("Client 1 has the result of your request: \"{result}\".")));
     assert!(label(&lab, CLIENT).contains(&result), "{}", label(&lab, CLIENT));
     seek(&mut lab, 6_000_000);
-    assert!(lab.verdicts().iter().all(|verdict| verdict.status == "holds"));
+    assert!(lab.run().verdicts().iter().all(|verdict| verdict.status == "holds"));
 }
 
 #[test]
 fn a_write_from_the_minority_side_is_never_acknowledged() {
     let mut lab = partitioned();
-    let route = lab.route(CLIENT, S1).expect("a route");
+    let route = lab.run().route(CLIENT, S1).expect("a route");
     assert_eq!(route.other_client, None);
     lab.act_all(route.moves).expect("the client moves");
-    assert_eq!(lab.route(CLIENT, S1).expect("a route").warning, None);
-    assert!(lab.route(CLIENT, S4).expect("a route").warning.is_some());
-    assert!(lab.links().iter().any(|link| (link.from, link.to, link.cut) == (S1, S4, true)), "the servers stay apart");
+    assert_eq!(lab.run().route(CLIENT, S1).expect("a route").warning, None);
+    assert!(lab.run().route(CLIENT, S4).expect("a route").warning.is_some());
+    assert!(lab.run().links().iter().any(|link| (link.from, link.to, link.cut) == (S1, S4, true)), "the servers stay apart");
     send(&mut lab, CLIENT, "put", &[1_001], Some(S1));
     let told = captions(&mut lab);
     assert_eq!(told.last().expect("a result"), "Client 1 has the result of your request: \"put x 1001: outcome unknown\".");
 
-    lab.act_all(lab.route(CLIENT, S4).expect("a route").moves).expect("the client moves back");
+    lab.act_all(lab.run().route(CLIENT, S4).expect("a route").moves).expect("the client moves back");
     let sent_us = lab.cursor().at_us;
     send(&mut lab, CLIENT, "put", &[1_002], Some(S4));
     assert!(captions(&mut lab).last().expect("a result").contains("put x 1002: done"));
@@ -104,7 +104,7 @@ fn a_write_from_the_minority_side_is_never_acknowledged() {
 
 #[test]
 fn a_route_names_each_obstacle_and_a_client_that_gets_around_it() {
-    let warning = |lab: &Playback, client| lab.route(client, S1).expect("a route").warning;
+    let warning = |lab: &Playback, client| lab.run().route(client, S1).expect("a route").warning;
     for (fault, why) in [
         (Action::Crash(S1), "S1 has crashed."),
         (Action::Pause(S1), "S1 is paused"),
@@ -121,11 +121,14 @@ fn a_route_names_each_obstacle_and_a_client_that_gets_around_it() {
         ("store/one-partition", "An AP client keeps asking this replica"),
     ] {
         let mut lab = scenario(id, 10_000);
-        let client = NodeId(lab.session().run().cluster().servers);
+        let client = NodeId(lab.run().session().run().cluster().servers);
         lab.act(Action::Cut(Cut::Isolate(client))).expect("it can be done");
         assert!(warning(&lab, client).expect("an obstacle").contains(then), "{id}");
-        assert_eq!(lab.route(client, S1).expect("a route").other_client, Some(NodeId(client.0 + 1)), "{id}");
-        assert_eq!([lab.route(S1, S1), lab.route(client, client), lab.route(NodeId(999), S1)], [None, None, None]);
+        assert_eq!(lab.run().route(client, S1).expect("a route").other_client, Some(NodeId(client.0 + 1)), "{id}");
+        assert_eq!(
+            [lab.run().route(S1, S1), lab.run().route(client, client), lab.run().route(NodeId(999), S1)],
+            [None, None, None]
+        );
     }
 }
 
@@ -155,7 +158,7 @@ fn a_request_is_described_in_the_nouns_of_its_system() {
         ("store/shopping-cart", "insert", &[7], "add 7 to cart x"),
     ] {
         let mut lab = scenario(id, 10_000);
-        let client = NodeId(lab.session().run().cluster().servers);
+        let client = NodeId(lab.run().session().run().cluster().servers);
         let caption = send(&mut lab, client, verb, args, None).replace('\u{a0}', " ");
         assert!(caption.contains(&format!("\"{words}\"")), "{caption}");
     }
@@ -165,8 +168,8 @@ fn a_request_is_described_in_the_nouns_of_its_system() {
 fn a_request_in_a_plan_of_version_2_waits_for_its_turn() {
     let mut lab = partitioned();
     send(&mut lab, CLIENT, "put", &[1_001], Some(S1));
-    let plan = lab.session().plan();
-    let abandoned = |plan| opened(plan, 2_100_000).session().run().operations_with("fail");
+    let plan = lab.run().session().plan();
+    let abandoned = |plan| opened(plan, 2_100_000).run().session().run().operations_with("fail");
     assert!(abandoned(plan.clone()) > 0);
     assert_eq!(abandoned(as_of(plan.clone(), 2)), 0);
     let is_cut = |done: &&Intervention| matches!(done.action, Action::Cut(_));
@@ -182,7 +185,7 @@ fn a_client_blames_only_the_server_that_did_not_answer() {
         let mut lines = Vec::new();
         while lab.cursor().at_us < crash_us + 2_000_000 {
             lab.step();
-            lines.push(lab.node(CLIENT).expect("the client").spoken);
+            lines.push(lab.run().node(CLIENT).expect("the client").spoken);
         }
         assert!(lines.iter().any(|line| line.contains("S1 did not answer; asking S2")), "{crash_us}");
         let blames_another = |line: &&String| line.contains("did not answer") && !line.contains("S1 did not answer");

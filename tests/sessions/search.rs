@@ -1,56 +1,15 @@
-//! The world as a state of a systematic search: choices, budgets, state fingerprints.
+//! The world as a state of a systematic search: which runs have equal state fingerprints.
 
-#![allow(deprecated, reason = "the older searches keep their results")]
-
-use netsplit::base::ids::PlaceKind;
-use netsplit::base::{Encoder, EventId, NodeId};
-use netsplit::contract::run::Run;
-use netsplit::contract::system::CheckedWorld;
-use netsplit::node::TimerName;
-use netsplit::sim::choices::{Budgets, Choice};
-use netsplit::sim::kernel::timer_item;
-use netsplit::sim::plan::{Action, Plan};
-use netsplit::sim::trace::{EventKind, NoTrace};
-use netsplit::systems::raft::Raft;
-use netsplit::systems::raft::core::Timer;
-use std::collections::BTreeSet;
-
-fn initial(budgets: Budgets) -> CheckedWorld<Raft> {
-    let mut plan = Plan::new("raft", 3, 1);
-    plan.settings.push(netsplit::sim::plan::Setting { name: "pre_vote".into(), value: 0 });
-    let mut run = CheckedWorld::<Raft>::open(&plan).unwrap();
-    run.begin_search(budgets);
-    run
-}
-
-#[test]
-fn in_search_the_seed_means_nothing() {
-    let fingerprint = |seed| {
-        let mut plan = Plan::new("raft", 3, seed);
-        plan.network.default.loss_ppm = 500_000;
-        let mut run = CheckedWorld::<Raft>::open(&plan).unwrap();
-        run.begin_search(Budgets::default());
-        for _ in 0..40 {
-            let choice = run.world().choices()[0];
-            run.take(choice, &mut NoTrace).unwrap();
-        }
-        run.state_fingerprint()
-    };
-    assert_eq!(fingerprint(1), fingerprint(2));
-}
-
-#[test]
-fn independent_starts_commute() {
-    let after = |order: [usize; 3]| {
-        let mut run = initial(Budgets::default());
-        let starts = run.world().choices();
-        for place in order {
-            run.take(starts[place], &mut NoTrace).unwrap();
-        }
-        run.state_fingerprint()
-    };
-    assert_eq!(after([0, 1, 2]), after([2, 0, 1]));
-}
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{Encoder, EventId, NodeId};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_node::TimerName;
+use netsplit_raft::Raft;
+use netsplit_raft::core::Timer;
+use netsplit_sim::kernel::timer_item;
+use netsplit_sim::plan::{Action, Plan, Setting};
+use netsplit_sim::trace::NoTrace;
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
@@ -63,20 +22,20 @@ struct Story(CheckedWorld<Raft>);
 impl Story {
     /// Three servers that have started.
     fn new() -> Story {
-        let mut story = Story(initial(Budgets::default()));
-        for start in story.0.world().choices() {
-            story.0.take(start, &mut NoTrace).unwrap();
+        let mut plan = Plan::new("raft", 3, 1);
+        plan.settings.push(Setting { name: "pre_vote".into(), value: 0 });
+        let mut story = Story(CheckedWorld::<Raft>::open(&plan).unwrap());
+        story.0.act(0, &Action::StopDrawing, &mut NoTrace).unwrap();
+        for _ in 0..3 {
+            story.0.step_with(&mut NoTrace).unwrap();
         }
         story
     }
 
     fn item(&mut self, wanted: impl Fn(EventId) -> bool) -> bool {
-        let items = self.0.world().choices().into_iter().filter_map(|choice| match choice {
-            Choice::Item(id) if wanted(id) => Some(id),
-            _ => None,
-        });
-        let last = items.last();
-        last.is_some_and(|id| self.0.take(Choice::Item(id), &mut NoTrace).is_ok())
+        let last = self.0.enabled().into_iter().filter(|enabled| wanted(enabled.item)).max_by_key(|enabled| enabled.item);
+        let Some(last) = last else { return false };
+        self.0.act(0, &Action::Choose(last.item), &mut NoTrace).is_ok()
     }
 
     /// A server's election timer runs out, and its vote for itself is on disk.
@@ -116,7 +75,7 @@ impl Story {
     }
 
     /// The world's state alone, and the state fingerprint, which has the property monitors in it.
-    fn states(&self) -> (Vec<u8>, netsplit::base::Fingerprint) {
+    fn states(&self) -> (Vec<u8>, netsplit_base::Fingerprint) {
         let mut world = Encoder::new();
         self.0.world().encode_state(&mut world);
         (world.bytes().to_vec(), self.0.state_fingerprint())
@@ -217,81 +176,4 @@ fn states_differ_if_a_server_heard_its_leader_at_another_time() {
         story.0.world().core(S2).as_server().expect("a server").voted_for() == Some(S3)
     };
     assert!(votes_for_s3(&mut early) && !votes_for_s3(&mut late));
-}
-
-#[test]
-fn faults_are_choices_within_budgets() {
-    let mut run = initial(Budgets { losses: 1, duplicates: 1, crashes: 1, torn_tails: 1 });
-    let mut take = |wanted: &dyn Fn(&Choice) -> bool| {
-        let choice = run.world().choices().into_iter().find(wanted);
-        let choice = choice.expect("such a choice is offered");
-        run.take(choice, &mut NoTrace).unwrap()
-    };
-    for _ in 0..3 {
-        take(&|choice| matches!(choice, Choice::Item(_)));
-    }
-    // S1 campaigns: its vote goes to disk, and it asks the others.
-    take(&|choice| matches!(choice, Choice::Item(id) if id.place().kind() == PlaceKind::Timer));
-    assert_eq!(take(&|choice| matches!(choice, Choice::Crash { torn: true, .. })).kind, EventKind::Crashed);
-    let restarted = take(&|choice| matches!(choice, Choice::Restart(NodeId(0))));
-    assert_eq!(restarted.kind, EventKind::Started);
-    take(&|choice| matches!(choice, Choice::Item(id) if id.place().kind() == PlaceKind::Timer));
-    let faults = |choice: &Choice| matches!(choice, Choice::Crash { .. });
-    assert!(!run.world().choices().iter().any(faults), "the budget for crashes is spent");
-    assert!(run.take(Choice::Crash { node: NodeId(1), torn: false }, &mut NoTrace).is_err());
-}
-
-#[test]
-fn time_moves_up_to_a_chosen_item_and_never_back() {
-    let mut run = initial(Budgets::default());
-    let mut before = 0;
-    for n in 0..60 {
-        let choices = run.world().choices();
-        let Choice::Item(id) = choices[n * 7 % choices.len()] else { panic!("only items are offered") };
-        let due_us = run.world().kernel().due_us(id).unwrap();
-        let event = run.take(Choice::Item(id), &mut NoTrace).unwrap();
-        assert_eq!(event.at_us, due_us.max(before));
-        before = event.at_us;
-    }
-    assert!(before > 0);
-}
-
-#[test]
-fn outside_of_a_search_no_fault_is_offered() {
-    let run = CheckedWorld::<Raft>::open(&Plan::new("raft", 3, 1)).unwrap();
-    assert!(run.world().choices().iter().all(|choice| matches!(choice, Choice::Item(_))));
-}
-
-/// States within so many choices, by state fingerprint: each is expanded once.
-fn reachable(depth: usize, budgets: Budgets) -> usize {
-    let mut seen = BTreeSet::new();
-    let mut frontier = vec![initial(budgets)];
-    seen.insert(frontier[0].state_fingerprint());
-    for _ in 0..depth {
-        let mut next = Vec::new();
-        for state in &frontier {
-            for choice in state.world().choices() {
-                let mut successor = state.clone();
-                successor.take(choice, &mut NoTrace).unwrap();
-                if seen.insert(successor.state_fingerprint()) {
-                    next.push(successor);
-                }
-            }
-        }
-        frontier = next;
-    }
-    seen.len()
-}
-
-#[test]
-fn a_search_of_small_depth_meets_each_state_once() {
-    assert_eq!(reachable(1, Budgets::default()), 1 + 3);
-    assert_eq!(reachable(2, Budgets::default()), reachable_by_hand());
-    let crashes = Budgets { crashes: 1, ..Budgets::default() };
-    assert!(reachable(3, crashes) > reachable(3, Budgets::default()));
-}
-
-/// Depth 2: nobody has started (1), one has (3), two have (3), or one has and its election timer ran out (3).
-fn reachable_by_hand() -> usize {
-    1 + 3 + 3 + 3
 }

@@ -4,10 +4,10 @@ use super::moves::{completed, sweep};
 use crate::support::cases::{all_cases, scenario_sample};
 use crate::support::lab::session_of;
 use crate::support::scenarios::{built_in, is_walkthrough};
-use netsplit::lab::playback::{MovableRow, Playback, SampleRow, SweepRow};
-use netsplit::scenario::{Compiled, library};
-use netsplit::view::rows::EndingRow;
-use netsplit::words::Lang;
+use netsplit_lab::playback::{MovableRow, Playback, SampleRow, SweepRow};
+use netsplit_scenario::{Compiled, library};
+use netsplit_view::rows::EndingRow;
+use netsplit_words::Lang;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 const MS: u64 = 1_000;
@@ -16,7 +16,7 @@ const LONG_EVENTS: u64 = 3_000;
 
 /// The sweep of a flag over the time bar of a lesson at its ending.
 pub(super) fn visible_sweep(lab: &mut Playback, scenario: &Compiled, flag: &MovableRow, samples: u32) -> SweepRow {
-    let to_us = lab.lesson_span(&scenario.lesson.view).map_or(lab.cursor().end_us, |(_, to_us)| to_us);
+    let to_us = lab.stage().lesson_span(&scenario.lesson.view).map_or(lab.cursor().end_us, |(_, to_us)| to_us);
     sweep(lab, &flag.ids, samples, Some(to_us))
 }
 
@@ -25,12 +25,12 @@ fn drag(lab: &mut Playback, scenario: &Compiled, flag: &MovableRow, at_us: u64) 
     let case = format!("{}, {} at {at_us}", scenario.lesson.id, flag.name);
     let mut pending = lab.move_until_begin(&flag.ids, at_us, false, Some(0)).expect("it can move");
     let moved = lab.move_work(&mut pending, &mut |_| false).expect("no other move").expect("a row");
-    let link = lab.link(None);
+    let link = lab.run_mut().link(None);
     let mut copy = Playback::of_lesson(session_of(link.plan.clone()), Lang::En, scenario.clone());
     copy.follow(&link);
     copy.work(&mut |_| false);
     let ending = copy.story().and_then(|story| story.ending).unwrap_or_else(|| panic!("{case}: the link has no ending"));
-    assert_eq!(copy.session().fingerprint(), lab.session().fingerprint(), "{case}");
+    assert_eq!(copy.run().session().fingerprint(), lab.run().session().fingerprint(), "{case}");
     assert_eq!((ending.event, ending.at_us), (lab.cursor().event, lab.cursor().at_us), "{case}: the picture's moment");
     assert_eq!(lab.story().and_then(|story| story.ending).as_ref(), Some(&ending), "{case}");
     lab.cancel_move();

@@ -3,28 +3,28 @@
 use crate::support::cases::one_in;
 use crate::support::lab::{lab_of, seek};
 use crate::support::scenarios::plan_of;
-use netsplit::base::{Fill, NodeId};
-use netsplit::contract::inspect::NodeStatus;
-use netsplit::scenario::library;
-use netsplit::sim::plan::{Action, Cut};
-use netsplit::timeline::spans::Condition;
+use netsplit_base::{Fill, NodeId};
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_scenario::library;
+use netsplit_sim::plan::{Action, Cut};
+use netsplit_timeline::spans::Condition;
 
 #[test]
 fn a_fork_inherits_only_the_past_of_leaders_and_partitions() {
     let mut lab = lab_of(library::empty_cluster("raft").expect("a system"));
     seek(&mut lab, 1_000_000);
-    let leader = lab.nodes().into_iter().find(|node| node.role.name == "leader").expect("a leader");
+    let leader = lab.run().nodes().into_iter().find(|node| node.role.name == "leader").expect("a leader");
     lab.act(Action::Cut(Cut::Isolate(leader.id))).expect("it runs");
     seek(&mut lab, 3_000_000);
     lab.act(Action::Heal(Vec::new())).expect("it runs");
-    let bar = lab.time_bar();
+    let bar = lab.run().time_bar();
     assert_eq!((bar.partitions, bar.marks), (vec![(1_000_000, Some(3_000_000))], Vec::new()));
     assert_eq!(bar.roles.iter().map(|role| role.to_us.is_some()).collect::<Vec<_>>(), [true, false]);
     assert_eq!((bar.roles[0].hue, &bar.roles[0].labels[1]), (1, &format!("{}, term 1", leader.name)));
 
     seek(&mut lab, 1_010_000);
     lab.act(Action::Crash(leader.id)).expect("it runs");
-    let bar = lab.time_bar();
+    let bar = lab.run().time_bar();
     assert_eq!(bar.partitions, [(1_000_000, None)]);
     assert_eq!(bar.roles.iter().map(|role| role.to_us).collect::<Vec<_>>(), [Some(1_010_000)]);
     assert_eq!(bar.marks[0].label, format!("Crash {}", leader.name));
@@ -36,10 +36,10 @@ fn the_open_spans_are_the_leaders_and_holders_on_the_stage() {
         let mut lab = lab_of(plan_of(&scenario.id));
         for _ in 0..300 {
             let event = lab.step();
-            let nodes = lab.session().run().node_sketches();
+            let nodes = lab.run().session().run().node_sketches();
             let alive = nodes.iter().filter(|node| matches!(node.status, NodeStatus::Running | NodeStatus::Paused));
             let on_stage: Vec<NodeId> = alive.filter(|node| node.role.fill == Fill::Solid).map(|node| node.id).collect();
-            let open = lab.session().spans().iter().filter_map(|span| match span.condition {
+            let open = lab.run().session().spans().iter().filter_map(|span| match span.condition {
                 Condition::Role { node, .. } if span.to.is_none() => Some(node),
                 _ => None,
             });

@@ -3,14 +3,14 @@
 use crate::support::cases::one_in;
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::built_in;
-use netsplit::base::NodeId;
-use netsplit::lab::playback::{PauseOn, Playback};
-use netsplit::scenario::{Compiled, file, verify};
-use netsplit::sim::plan::Action;
-use netsplit::sim::traitor::TraitorAct;
-use netsplit::systems::corrections::as_of;
-use netsplit::timeline::{NextMove, StepMark};
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_lab::playback::{PauseOn, Playback};
+use netsplit_scenario::{Compiled, file, verify};
+use netsplit_sim::plan::Action;
+use netsplit_sim::traitor::TraitorAct;
+use netsplit_timeline::{NextMove, StepMark};
+use netsplit_toolkit::corrections::as_of;
+use netsplit_words::Lang;
 
 /// The choices of a turn, in the form's order and in the ending's words.
 const CHOICES: [&str; 5] = ["A", "B", "a wrong number", "a forgery", "nothing"];
@@ -31,7 +31,7 @@ fn lesson(quorum: usize) -> Compiled {
 fn opened(scenario: &Compiled) -> Playback {
     let mut lab = Playback::of_lesson(session_of(scenario.plan.clone()), Lang::En, scenario.clone());
     lab.set_pause_on(PauseOn { violation: false, step: true, goal: true });
-    lab.pause_when_due(true);
+    lab.run_mut().pause_when_due(true);
     lab.set_speed(1_000.0);
     seek(&mut lab, scenario.lesson.start_us);
     lab
@@ -59,7 +59,7 @@ fn finish(mut lab: Playback, lies: &[Lie]) -> Ending {
             let summary = row["summary"][0].as_array().into_iter().flatten().filter_map(|it| it["text"].as_str()).collect();
             return Ending { turns, marks: story.marks, as_written: ending.as_written, summary, verdict: ending.verdict };
         }
-        if let Some(turn) = lab.turn() {
+        if let Some(turn) = lab.run().turn() {
             assert!(turn.receivers.iter().all(|to| to.choices.len() == CHOICES.len()), "{turn:?}");
             let told = turn.receivers.iter().zip(lies[turns]).map(|(to, n)| (to.node, to.choices[n].lie.to_owned()));
             act(&mut lab, TraitorAct::Tell(told.collect()));

@@ -1,17 +1,17 @@
 //! A pair of two different systems.
 
 use crate::support::lab::seek;
-use netsplit::base::{Level, NodeId, RunSide};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::{Compiled, file, verify, write};
-use netsplit::share::{Link, SavedRun};
-use netsplit::sim::pair::SecondRun;
-use netsplit::sim::plan::{Action, ChannelPatch, ChannelRule, Plan, Selector};
-use netsplit::sim::trace::EventKind;
-use netsplit::systems;
-use netsplit::timeline::{Config, Session};
-use netsplit::words::Lang;
+use netsplit_base::{Level, NodeId, RunSide};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_scenario::{Compiled, file, verify, write};
+use netsplit_share::{Link, SavedRun};
+use netsplit_sim::pair::SecondRun;
+use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, Plan, Selector};
+use netsplit_sim::trace::EventKind;
+use netsplit_timeline::{Config, Session};
+use netsplit_toolkit as systems;
+use netsplit_words::Lang;
 
 const SECOND: u64 = 1_000_000;
 
@@ -52,13 +52,13 @@ fn played(plan: Plan, until_us: u64) -> Playback {
 }
 
 fn figure(lab: &Playback, run: RunSide, id: &str) -> Option<u64> {
-    lab.with_focus(run, Playback::tally).into_iter().find(|figure| figure.id == id).unwrap().value
+    lab.with_focus(run, |lab| lab.run().tally()).into_iter().find(|figure| figure.id == id).unwrap().value
 }
 
 /// The sentences of one run, without its name.
 fn sentences(lab: &mut Playback, run: RunSide) -> Vec<String> {
-    let (prefix, end) = (format!("{}: ", lab.run_name(run)), lab.cursor().event);
-    let own = lab.events(0..end).into_iter().filter(|row| row.id.which() == run && row.key != "pair.differs");
+    let (prefix, end) = (format!("{}: ", lab.run().run_name(run)), lab.cursor().event);
+    let own = lab.run_mut().events(0..end).into_iter().filter(|row| row.id.which() == run && row.key != "pair.differs");
     own.map(|row| row.text.strip_prefix(&prefix).unwrap_or(&row.text).to_owned()).collect()
 }
 
@@ -67,7 +67,8 @@ fn lose(kind: &str) -> String {
 }
 
 fn losses(lab: &Playback) -> [usize; 2] {
-    let events = || (0..lab.cursor().event).filter_map(|n| lab.session().event(n)).filter(|event| event.kind == EventKind::Lost);
+    let events =
+        || (0..lab.cursor().event).filter_map(|n| lab.run().session().event(n)).filter(|event| event.kind == EventKind::Lost);
     RunSide::BOTH.map(|run| events().filter(|event| event.id.which() == run).count())
 }
 
@@ -76,15 +77,15 @@ fn each_run_has_the_events_and_sentences_that_it_has_alone() {
     let plan = compiled(&text("", r#"faults = [{ at = "1500 ms", do = { crash = "S3" } }]"#)).plan;
     for focus in RunSide::BOTH {
         let mut pair = played(plan.clone(), 2 * SECOND);
-        pair.set_focus(focus);
+        pair.run_mut().set_focus(focus);
         for run in RunSide::BOTH {
             let mut alone = played(systems::alone(&plan, run), 2 * SECOND);
-            assert_eq!(pair.session().part(run).run_fingerprint(), alone.session().fingerprint());
+            assert_eq!(pair.run().session().part(run).run_fingerprint(), alone.run().session().fingerprint());
             assert_eq!(sentences(&mut pair, run), sentences(&mut alone, RunSide::First));
-            assert_eq!(pair.with_focus(run, Playback::nodes), alone.nodes());
-            assert_eq!(pair.with_focus(run, Playback::rules), alone.rules());
+            assert_eq!(pair.with_focus(run, |lab| lab.run().nodes()), alone.run().nodes());
+            assert_eq!(pair.with_focus(run, |lab| lab.run().rules()), alone.run().rules());
         }
-        assert_eq!(pair.summaries().iter().map(|run| &*run.title).collect::<Vec<_>>(), ["Raft", "CP store"]);
+        assert_eq!(pair.stage().summaries().iter().map(|run| &*run.title).collect::<Vec<_>>(), ["Raft", "CP store"]);
     }
 }
 
@@ -92,8 +93,8 @@ fn each_run_has_the_events_and_sentences_that_it_has_alone() {
 fn links_saved_runs_and_files_keep_the_second_system() {
     let plan = compiled(&text("", &lose(systems::info("store").unwrap().messages[2].name))).plan;
     let mut lab = played(plan.clone(), 2 * SECOND);
-    lab.set_focus(RunSide::Second);
-    let link = lab.link(None);
+    lab.run_mut().set_focus(RunSide::Second);
+    let link = lab.run_mut().link(None);
     assert_eq!(link.behaviour, systems::info("raft").unwrap().behaviour);
     assert_eq!(Link::unpack(&link.pack().unwrap()).unwrap(), link);
     let json = serde_json::to_string(&SavedRun::new(plan.clone())).unwrap();
@@ -142,23 +143,24 @@ fn conditions_are_checked_against_the_system_of_their_run() {
 fn a_fault_on_a_kind_of_message_reaches_only_the_system_that_has_it() {
     let healthy = played(compiled(&text("", "")).plan, 2 * SECOND);
     for run in RunSide::BOTH {
-        let events = (0..healthy.cursor().event).rev().filter_map(|n| healthy.session().event(n));
+        let events = (0..healthy.cursor().event).rev().filter_map(|n| healthy.run().session().event(n));
         let mut delivered = events.filter(|event| event.id.which() == run && event.kind == EventKind::Delivered);
         let kind = delivered.find(|event| event.peer.0 < 3).unwrap().sub;
-        let name = healthy.session().part(run).info().messages[usize::from(kind)].name;
+        let name = healthy.run().session().part(run).info().messages[usize::from(kind)].name;
 
         let planned = played(compiled(&text("", &lose(name))).plan, 2 * SECOND);
-        let mut acted = played(healthy.session().plan(), 1_500_000);
-        let kind = acted.system().messages.iter().find(|known| known.name == name).map(|known| known.number);
+        let mut acted = played(healthy.run().session().plan(), 1_500_000);
+        let kind = acted.run().system().messages.iter().find(|known| known.name == name).map(|known| known.number);
         let set = ChannelPatch { loss_ppm: Some(1_000_000), ..ChannelPatch::default() };
         acted.act(Action::Channel(ChannelRule { select: Selector { kind, ..Selector::default() }, set })).unwrap();
         seek(&mut acted, 2 * SECOND);
         for lab in [planned, acted] {
-            let other = systems::alone(&lab.session().plan(), run.other());
+            let other = systems::alone(&lab.run().session().plan(), run.other());
             assert!(other.faults.is_empty() && other.interventions.is_empty());
             assert_eq!(losses(&lab).map(|lost| lost > 0), RunSide::BOTH.map(|each| each == run), "{name}");
-            let told = lab.recent(Level::Story, 1_000).into_iter().find(|row| row.key == "world.link-changed").unwrap().text;
-            assert!(told.starts_with(&lab.run_name(run)) && told.contains(name), "{told}");
+            let told =
+                lab.run().recent(Level::Story, 1_000).into_iter().find(|row| row.key == "world.link-changed").unwrap().text;
+            assert!(told.starts_with(&lab.run().run_name(run)) && told.contains(name), "{told}");
         }
     }
 }
@@ -167,7 +169,7 @@ fn a_fault_on_a_kind_of_message_reaches_only_the_system_that_has_it() {
 fn the_tally_counts_messages_and_time_per_decision() {
     let idle = played(compiled(&text("", "")).plan, SECOND - 1);
     assert_eq!(figure(&idle, RunSide::First, "messages"), None);
-    let leader = idle.session().run().nodes().into_iter().find(|node| node.role.name() == "leader").unwrap().id;
+    let leader = idle.run().session().run().nodes().into_iter().find(|node| node.role.name() == "leader").unwrap().id;
     let put = |value| format!(r#"{{ at = "1 s", client = "client 1", ask = "put x {value}", of = "S{}" }}"#, leader.0 + 1);
     let mut plan = compiled(&text("", &format!("operations = [{}, {}]", put(1), put(2)))).plan;
     plan.workload.generator = None;
@@ -177,7 +179,7 @@ fn the_tally_counts_messages_and_time_per_decision() {
     assert_eq!(figure(&lab, RunSide::First, "messages"), Some(4_000));
     assert_eq!(figure(&lab, RunSide::First, "decision-time"), Some(9_000));
     let events =
-        (0..lab.cursor().event).filter_map(|n| lab.session().event(n)).filter(|event| event.id.which() == RunSide::First);
+        (0..lab.cursor().event).filter_map(|n| lab.run().session().event(n)).filter(|event| event.id.which() == RunSide::First);
     let between_servers =
         events.filter(|event| event.kind == EventKind::Delivered && event.peer.0 < 3 && event.node() < Some(NodeId(3)));
     assert_eq!(figure(&lab, RunSide::First, "all-messages"), Some(between_servers.count() as u64 * 500));
@@ -185,20 +187,20 @@ fn the_tally_counts_messages_and_time_per_decision() {
     assert_eq!(figure(&lab, RunSide::Second, "messages"), Some(0));
     assert_eq!(figure(&lab, RunSide::Second, "decision-time"), Some(9_000));
 
-    let [first, second] = RunSide::BOTH.map(|run| lab.with_focus(run, Playback::tally));
+    let [first, second] = RunSide::BOTH.map(|run| lab.with_focus(run, |lab| lab.run().tally()));
     assert!(first.iter().map(|figure| figure.id).eq(second.iter().map(|figure| figure.id)));
     assert_eq!(RunSide::BOTH.map(|run| figure(&lab, run, "stale-reads")), [None, Some(0)]);
     seek(&mut lab, SECOND / 2);
     seek(&mut lab, 2 * SECOND);
-    assert_eq!(lab.tally(), first);
+    assert_eq!(lab.run().tally(), first);
 }
 
 #[test]
 fn answers_are_compared_only_while_both_systems_get_the_same_requests() {
     let generated = played(compiled(&text("", "").replace("put = 1", "put = 1, get = 1")).plan, 2 * SECOND);
-    let [first, second] = RunSide::BOTH.map(|run| generated.with_focus(run, |lab| lab.operations(100)));
+    let [first, second] = RunSide::BOTH.map(|run| generated.with_focus(run, |lab| lab.run().operations(100)));
     assert!(first.iter().zip(&second).any(|(a, b)| a.request == b.request && a.response != b.response));
-    assert_eq!(generated.pair().unwrap().difference, None);
+    assert_eq!(generated.run().pair().unwrap().difference, None);
 
     let scripted = r#"operations = [
   { at = "1 s", client = "client 1", ask = "put x 1", of = "S1" },
@@ -207,7 +209,7 @@ fn answers_are_compared_only_while_both_systems_get_the_same_requests() {
 faults = [{ at = "900 ms", do = { cut = { links = ["S1, S2 -> S3"] } } }]"#;
     let mut plan = compiled(&text("", scripted).replace("\"cp\"", "\"ap\"")).plan;
     plan.workload.generator = None;
-    let difference = played(plan, 3 * SECOND).pair().unwrap().difference.unwrap();
+    let difference = played(plan, 3 * SECOND).run().pair().unwrap().difference.unwrap();
     assert_eq!(difference.text, "Client 1 sent \"get x\": Raft answers \"1\", but AP finds no value.");
 }
 
@@ -216,8 +218,9 @@ fn raft_and_multi_paxos_get_the_same_requests_and_need_one_round_trip_for_each()
     let text =
         text("", "").replace("store", "paxos").replace("\"cp\"", "\"multi\"").replace("put = 1", "put = 1, get = 1, cas = 1");
     let lab = played(compiled(&text).plan, 3 * SECOND);
-    let asked =
-        |run| lab.with_focus(run, |lab| lab.operations(100)).into_iter().map(|row| (row.invoked_us, row.request, row.response));
+    let asked = |run| {
+        lab.with_focus(run, |lab| lab.run().operations(100)).into_iter().map(|row| (row.invoked_us, row.request, row.response))
+    };
     assert!(asked(RunSide::First).count() > 5 && asked(RunSide::First).eq(asked(RunSide::Second)));
     assert_eq!(RunSide::BOTH.map(|run| figure(&lab, run, "messages")), [Some(4_000); 2]);
 }
@@ -234,7 +237,7 @@ fn a_view_of_one_system_says_that_the_other_lacks_it() {
 
 #[test]
 fn partners_are_the_systems_that_take_the_same_requests() {
-    let titles = |plan: Plan| played(plan, 0).partners().into_iter().map(|partner| partner.title).collect::<Vec<_>>();
+    let titles = |plan: Plan| played(plan, 0).run().partners().into_iter().map(|partner| partner.title).collect::<Vec<_>>();
     let plan = compiled(&text("", "")).plan;
     let of_raft = titles(plan.alone(RunSide::First));
     assert_eq!(of_raft, ["Multi-Paxos", "PBFT", "HotStuff", "CP store", "AP store", "Two-phase commit"]);

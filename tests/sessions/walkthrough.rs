@@ -3,15 +3,15 @@
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::{built_in, from_toml, is_walkthrough};
 use crate::support::scenes::texts;
-use netsplit::base::{NodeId, RunSide};
-use netsplit::drawing::geometry::Point;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Form;
-use netsplit::lab::playback::{PauseOn, Playback, SPEED_MAX, WalkthroughRow};
-use netsplit::scenario::{Compiled, file, library, verify};
-use netsplit::sim::plan::{Action, Plan};
-use netsplit::timeline::NextMove;
-use netsplit::words::Lang;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Form;
+use netsplit_lab::playback::{PauseOn, Playback, SPEED_MAX, WalkthroughRow};
+use netsplit_scenario::{Compiled, file, library, verify};
+use netsplit_sim::plan::{Action, Plan};
+use netsplit_timeline::NextMove;
+use netsplit_words::Lang;
 
 const FILE: &str = r#"
 system = "raft"
@@ -47,7 +47,7 @@ fn at_stop(text: &str, stop: usize) -> Playback {
 }
 
 fn place(lab: &Playback) -> WalkthroughRow {
-    lab.walkthrough().expect("it is a walkthrough")
+    lab.run().walkthrough().expect("it is a walkthrough")
 }
 
 fn callout(lab: &Playback) -> Option<String> {
@@ -57,7 +57,7 @@ fn callout(lab: &Playback) -> Option<String> {
 /// Takes the open step's actions and plays to its end, as Next does.
 fn next(lab: &mut Playback) {
     if lab.story().is_some_and(|story| story.next == NextMove::Act) {
-        lab.act_all(lab.due_actions()).expect("the step can be performed");
+        lab.act_all(lab.run().due_actions()).expect("the step can be performed");
     }
     lab.set_speed(SPEED_MAX);
     lab.set_pause_on(PauseOn { violation: false, step: true, goal: false });
@@ -84,9 +84,9 @@ fn next_back_and_a_link_arrive_at_the_same_stops() {
             next(&mut lab);
             assert_eq!(place(&lab), *first);
         }
-        assert_eq!(lab.branches().len(), 1);
+        assert_eq!(lab.run().branches().len(), 1);
         lab.go_to_stop(2).unwrap();
-        let link = lab.link(None);
+        let link = lab.run_mut().link(None);
         let mut sent = opened(&scenario, link.plan.clone());
         sent.follow(&link);
         sent.work(&mut |_| false);
@@ -109,15 +109,15 @@ fn a_broken_run_shows_no_stop_and_is_kept_when_the_reader_returns() {
         }
         assert!(lab.go_to_stop(stop).unwrap());
         assert_eq!(place(&lab), before);
-        assert_eq!(lab.branches().len(), 2);
-        assert!(lab.go_to_stop(3).unwrap() && lab.goal_reached());
+        assert_eq!(lab.run().branches().len(), 2);
+        assert!(lab.go_to_stop(3).unwrap() && lab.run().goal_reached());
     }
 }
 
 /// The playground that *Break it here* opens.
 fn taken_over(scenario: &Compiled, lab: &Playback) -> Playback {
-    let mut playground = opened(scenario, lab.plan_from_stop().expect("the system has a playground"));
-    playground.seek_moment(lab.session().cursor().moment);
+    let mut playground = opened(scenario, lab.run().plan_from_stop().expect("the system has a playground"));
+    playground.seek_moment(lab.run().session().cursor().moment);
     playground.work(&mut |_| false);
     playground
 }
@@ -132,14 +132,14 @@ fn every_stop_becomes_a_playground_in_the_same_state() {
             let name = format!("{}, stop {}", scenario.lesson.id, stop + 1);
             assert!(lab.go_to_stop(stop).unwrap());
             let mut playground = taken_over(&scenario, &lab);
-            assert_eq!(playground.session().fingerprint(), lab.session().fingerprint(), "{name}");
-            assert_eq!(playground.playground().and_then(|row| row.from_stop), Some(stop), "{name}");
-            assert!(playground.service(RunSide::First).is_some() && playground.fault_board(None).is_some(), "{name}");
-            let now = lab.session().cursor().moment;
-            assert!(playground.session().plan().interventions.iter().all(|done| done.at < now), "{name}");
+            assert_eq!(playground.run().session().fingerprint(), lab.run().session().fingerprint(), "{name}");
+            assert_eq!(playground.run().playground().and_then(|row| row.from_stop), Some(stop), "{name}");
+            assert!(playground.run().service(RunSide::First).is_some() && playground.run().fault_board(None).is_some(), "{name}");
+            let now = lab.run().session().cursor().moment;
+            assert!(playground.run().session().plan().interventions.iter().all(|done| done.at < now), "{name}");
             playground.set_playing(true);
             assert_eq!(playground.tick(100.0, &mut |_| false).paused_by, None, "{name}");
-            assert!(!playground.goal_reached(), "{name}");
+            assert!(!playground.run().goal_reached(), "{name}");
         }
     }
 }
@@ -150,7 +150,7 @@ fn the_lease_of_a_crashed_holder_expires() {
     let mut lab = opened(&scenario, scenario.plan.clone());
     let shows =
         |lab: &Playback, text: &str| format!("{:?}", lab.scene("cluster", &ViewOptions::sized(1000.0, 470.0))).contains(text);
-    while !lab.session().run().nodes().iter().any(|node| node.role.name().eq_ignore_ascii_case("holder")) {
+    while !lab.run().session().run().nodes().iter().any(|node| node.role.name().eq_ignore_ascii_case("holder")) {
         assert!(lab.go_to_stop(place(&lab).stop + 1).unwrap());
     }
     let mut playground = taken_over(&scenario, &lab);

@@ -3,10 +3,10 @@
 //! `NETSPLIT_REWRITE=1 cargo test determinism` writes the table anew.
 
 use crate::support::lab::session_of;
-use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{compile, library};
-use netsplit::sim::plan::Plan;
-use netsplit::systems;
+use netsplit_scenario::verify::with_steps;
+use netsplit_scenario::{compile, library};
+use netsplit_sim::plan::Plan;
+use netsplit_toolkit as systems;
 use std::fmt::Write as _;
 
 const TABLE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/pinned.txt");

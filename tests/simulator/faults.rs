@@ -1,15 +1,15 @@
 //! What each fault does, one story each, on the smallest system that shows it: nodes that tell everybody the number of the
 //! round, and write it down. Links take exactly a millisecond, disks half of one, so that every moment is known.
 
-use netsplit::base::random::Sequence;
-use netsplit::base::{Encode, Encoder, EventId, LocalTime, NodeId};
-use netsplit::node::{Class, Core, Effects, Input, Message, MessageKind, Shape, Slot, TimerName};
-use netsplit::sim::fault_counts::FaultKind;
-use netsplit::sim::plan::{
+use netsplit_base::random::Sequence;
+use netsplit_base::{Encode, Encoder, EventId, LocalTime, NodeId};
+use netsplit_node::{Class, Core, Effects, Input, Message, MessageKind, Shape, Slot, TimerName};
+use netsplit_sim::fault_counts::FaultKind;
+use netsplit_sim::plan::{
     Action, ChannelPatch, ChannelRule, ClockAct, Cluster, Cut, DiskAct, Generator, MessageAct, Operation, Plan, Refusal, Selector,
 };
-use netsplit::sim::trace::{Event, EventKind, Loss, NoTrace};
-use netsplit::sim::{Deployment, World};
+use netsplit_sim::trace::{Event, EventKind, Loss, NoTrace};
+use netsplit_sim::{Deployment, World};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -220,7 +220,7 @@ impl Story {
 
 /// The n-th message that a node sent to another, from 0: that of round n + 1.
 fn nth(from: NodeId, to: NodeId, n: u32) -> EventId {
-    netsplit::sim::links::message_id((from, to), n)
+    netsplit_sim::links::message_id((from, to), n)
 }
 
 /// When a round arrives if nothing is wrong, and the round.

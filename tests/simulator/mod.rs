@@ -2,6 +2,7 @@
 
 mod determinism;
 mod faults;
+mod swarm;
 mod system_actions;
 mod traitor;
 mod world;

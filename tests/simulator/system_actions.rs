@@ -1,25 +1,25 @@
 //! Actions in a system's own terms, on a toy system: `ring S3` makes S1 send a message to S3, unless the bell is muted.
 
-use netsplit::base::random::Sequence;
-use netsplit::base::{Encoder, Level, LocalTime, NodeId, RunSide, encode_fields};
-use netsplit::contract::checker::Checker;
-use netsplit::contract::inspect::{Fill, RoleView, SystemInfo, Verdict};
-use netsplit::contract::run::Run;
-use netsplit::contract::system::{CheckedWorld, NodeDisplay, System};
-use netsplit::contract::validate::OpenError;
-use netsplit::node::{self, Core, Effects, Input, Outcome, messages};
-use netsplit::scenario::{compile, file, toml, write};
-use netsplit::share::saved::SavedRun;
-use netsplit::sim::nemesis::{Spec, system_actions};
-use netsplit::sim::pair::SecondRun;
-use netsplit::sim::plan::{Action, Cluster, Generator, Intervention, Operation, Plan, PlannedAction, Refusal, Setting};
-use netsplit::sim::trace::{Event, EventKind};
-use netsplit::sim::{Deployment, World};
-use netsplit::systems::{self, Entry, live, open_with};
-use netsplit::timeline::cone::Change;
-use netsplit::timeline::{Error, Session};
-use netsplit::view::sentences::{action_sentence, action_title};
-use netsplit::words::{Lang, Names};
+use crate::support::swarm::{Spec, system_actions};
+use netsplit_base::random::Sequence;
+use netsplit_base::{Encoder, Level, LocalTime, NodeId, RunSide, encode_fields};
+use netsplit_contract::checker::Checker;
+use netsplit_contract::inspect::{Fill, RoleView, SystemInfo, Verdict};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::{CheckedWorld, NodeDisplay, System};
+use netsplit_contract::validate::OpenError;
+use netsplit_node::{self as node, Core, Effects, Input, Outcome, messages};
+use netsplit_scenario::{compile, file, toml, write};
+use netsplit_share::saved::SavedRun;
+use netsplit_sim::pair::SecondRun;
+use netsplit_sim::plan::{Action, Cluster, Generator, Intervention, Operation, Plan, PlannedAction, Refusal, Setting};
+use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::{Deployment, World};
+use netsplit_timeline::cone::Change;
+use netsplit_timeline::{Error, Session};
+use netsplit_toolkit::{self as systems, Entry, live, open_with};
+use netsplit_view::sentences::{action_sentence, action_title};
+use netsplit_words::{Lang, Names};
 use std::convert::Infallible;
 use std::sync::LazyLock;
 
@@ -315,7 +315,7 @@ fn a_verb_without_texts_has_a_common_sentence() {
 #[test]
 fn a_saved_run_keeps_the_action() {
     let plan = Plan { system: "raft".into(), ..plan(&[action("ring", S3, &[u64::MAX, 2])]) };
-    let json = netsplit::base::json::to_json(&SavedRun::new(plan.clone()));
+    let json = netsplit_base::json::to_json(&SavedRun::new(plan.clone()));
     assert_eq!(SavedRun::from_json(&json).unwrap().plan, plan);
     let short: Action = serde_json::from_str(r#"{"system":{"verb":"ring","node":2}}"#).unwrap();
     assert_eq!(short, action("ring", S3, &[]));

@@ -2,24 +2,24 @@
 
 use crate::support::cases::case_count;
 use crate::support::lab::session_of;
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::base::{NodeId, RunSide};
-use netsplit::contract::byzantine::TraitorView;
-use netsplit::contract::inspect::{NodeView, Status};
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::{file, predicate, write};
-use netsplit::share::saved::SavedRun;
-use netsplit::sim::fault_counts::FaultKind;
-use netsplit::sim::nemesis::{self, Spec};
-use netsplit::sim::pair::SecondRun;
-use netsplit::sim::plan::{Action, Cluster, Cut, DiskAct, Operation, Plan, PlannedAction, Refusal};
-use netsplit::sim::resize::resized;
-use netsplit::sim::trace::{Event, EventKind, NoTrace};
-use netsplit::sim::traitor::TraitorAct;
-use netsplit::systems::open;
-use netsplit::timeline::cone::Change;
-use netsplit::timeline::{Error, Session};
-use netsplit::words::{Lang, Names, verdict_sentence};
+use crate::support::swarm::{self, Spec};
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::byzantine::TraitorView;
+use netsplit_contract::inspect::{NodeView, Status};
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_scenario::{file, predicate, write};
+use netsplit_share::saved::SavedRun;
+use netsplit_sim::fault_counts::FaultKind;
+use netsplit_sim::pair::SecondRun;
+use netsplit_sim::plan::{Action, Cluster, Cut, DiskAct, Operation, Plan, PlannedAction, Refusal};
+use netsplit_sim::resize::resized;
+use netsplit_sim::trace::{Event, EventKind, NoTrace};
+use netsplit_sim::traitor::TraitorAct;
+use netsplit_timeline::cone::Change;
+use netsplit_timeline::{Error, Session};
+use netsplit_toolkit::open;
+use netsplit_words::{Lang, Names, verdict_sentence};
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
@@ -103,7 +103,7 @@ fn events(session: &Session, from: u64) -> Vec<Event> {
 
 fn sentences(session: Session) -> Vec<String> {
     let count = session.event_count();
-    Playback::new(session, Lang::En, Goals::default(), 33.0).events(0..count).into_iter().map(|row| row.text).collect()
+    Playback::new(session, Lang::En, Goals::default(), 33.0).run_mut().events(0..count).into_iter().map(|row| row.text).collect()
 }
 
 // ---- standing lies
@@ -173,7 +173,7 @@ fn a_second_face_has_its_own_timers_and_no_disk() {
     let heartbeat = |node: NodeView| node.timers.iter().find(|timer| timer.name == "heartbeat").expect("a leader").item;
     let (first, second) = (heartbeat(session.run().node(S1).unwrap()), heartbeat(second_face(&session)));
     let lab = Playback::new(session, Lang::En, Goals::default(), 33.0);
-    let pending = |item| lab.enabled().into_iter().find(|row| row.item == item).expect("it is pending").text;
+    let pending = |item| lab.run().enabled().into_iter().find(|row| row.item == item).expect("it is pending").text;
     assert_eq!([first, second].map(pending), ["Trigger S1's heartbeat timer", "Trigger the heartbeat timer of S1's second face"]);
 }
 
@@ -363,7 +363,7 @@ fn a_run_with_traitors_rewinds_and_replays_from_json_and_toml() {
     assert!(session.run().traitors().is_empty());
     session.seek_time(end_us);
     assert_eq!(prints(&session), original);
-    let saved = SavedRun::from_json(&netsplit::base::json::to_json(&SavedRun::new(plan.clone()))).unwrap().plan;
+    let saved = SavedRun::from_json(&netsplit_base::json::to_json(&SavedRun::new(plan.clone()))).unwrap().plan;
     let written = self::plan(&write::run(&plan, None, end_us).expect("a file can hold it"));
     assert_eq!((&saved.interventions, &written.interventions), (&plan.interventions, &plan.interventions));
     assert_eq!([saved, written].map(|plan| prints(&at(end_us, plan))), [original; 2]);
@@ -459,7 +459,7 @@ fn random_run(seed: u64, has_two_faces: bool) -> u32 {
         "generator = { from = \"0 s\", until = \"9 s\", every = \"20 ms to 90 ms\", keys = 2, mix = { put = 2, get = 1 } }";
     let servers = 3 + seed as u16 % 3;
     let mut plan = Plan { seed, ..plan(&format!("{RAFT}{generator}").replace("servers = 3", &format!("servers = {servers}"))) };
-    plan.faults.extend(nemesis::generate(&plan, &Spec { start_us: 0, end_us: 3_000 * MS, damaged_disks_max: 0, amnesia: false }));
+    plan.faults.extend(swarm::generate(&plan, &Spec { start_us: 0, end_us: 3_000 * MS, damaged_disks_max: 0, amnesia: false }));
     let (mut run, mut draws) = (open(&plan).expect("it opens"), Sequence::new(seed, Purpose::Nemesis, 77));
     for n in 0..40 {
         let node = NodeId(draws.range(0, 1) as u16);
@@ -533,7 +533,7 @@ fn the_time_bar_says_what_each_receiver_was_told_if_labels_can_show_it() {
     ] {
         let mut session = pbft(write_by_hand(R0));
         play(&mut session, [tell(R0, &[(REPLICAS[1], "silent"), (REPLICAS[2], lie)])], 0);
-        let marks = Playback::new(session, Lang::En, Goals::default(), 33.0).marks();
+        let marks = Playback::new(session, Lang::En, Goals::default(), 33.0).run().marks();
         assert_eq!(marks.last().expect("a mark").label, label);
     }
 }

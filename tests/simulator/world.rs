@@ -1,12 +1,13 @@
 //! The world with real Raft nodes in it: determinism, faults, chosen steps.
 
 use crate::support::runs::run_until;
-use netsplit::base::{Chunked, EventId, NodeId, Note, time::SECOND};
-use netsplit::contract::inspect::NodeStatus;
-use netsplit::contract::run::Run;
-use netsplit::sim::plan::{Action, Cluster, Cut, Generator, Plan, PlannedAction};
-use netsplit::sim::trace::{Event, EventKind, NoTrace, Sink};
-use netsplit::systems::open;
+use netsplit_base::time::SECOND;
+use netsplit_base::{Chunked, EventId, NodeId, Note};
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{Action, Cluster, Cut, Generator, Plan, PlannedAction};
+use netsplit_sim::trace::{Event, EventKind, NoTrace, Sink};
+use netsplit_toolkit::open;
 
 fn plan(seed: u64) -> Plan {
     let mut plan = Plan::new("raft", 5, seed);
@@ -38,7 +39,7 @@ impl Sink for Collect {
 }
 
 fn leaders(run: &dyn Run) -> Vec<NodeId> {
-    let leads = |node: &netsplit::contract::inspect::NodeView| node.role.name() == "leader" && node.status == NodeStatus::Running;
+    let leads = |node: &netsplit_contract::inspect::NodeView| node.role.name() == "leader" && node.status == NodeStatus::Running;
     run.nodes().iter().filter(|node| leads(node)).map(|node| node.id).collect()
 }
 
@@ -155,11 +156,11 @@ fn a_refused_action_changes_nothing() {
         Action::Release(vec![]),
         Action::Request {
             client: NodeId(0),
-            operation: netsplit::sim::plan::Operation { verb: "put".into(), key: "x".into(), args: vec![1], target: None },
+            operation: netsplit_sim::plan::Operation { verb: "put".into(), key: "x".into(), args: vec![1], target: None },
         },
         Action::Request {
             client: NodeId(5),
-            operation: netsplit::sim::plan::Operation { verb: "eat".into(), key: "x".into(), args: vec![1], target: None },
+            operation: netsplit_sim::plan::Operation { verb: "eat".into(), key: "x".into(), args: vec![1], target: None },
         },
     ];
     for action in refused {

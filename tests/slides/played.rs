@@ -1,13 +1,13 @@
 //! The slides of a played run.
 
 use crate::support::lab::{lab_of, seek, session_of};
-use netsplit::base::{NodeId, RunSide};
-use netsplit::lab::playback::{Deck, DeckOptions, Playback, Slide};
-use netsplit::scenario::suggestion::{rehearse, suggestions};
-use netsplit::scenario::{Compiled, file, library};
-use netsplit::share::Link;
-use netsplit::sim::plan::{Action, Plan};
-use netsplit::words::Lang;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_lab::playback::{Deck, DeckOptions, Playback, Slide};
+use netsplit_scenario::suggestion::{rehearse, suggestions};
+use netsplit_scenario::{Compiled, file, library};
+use netsplit_share::Link;
+use netsplit_sim::plan::{Action, Plan};
+use netsplit_words::Lang;
 
 const CORES: [&str; 4] = ["raft", "lock", "clock", "router"];
 
@@ -32,7 +32,7 @@ fn wait(lab: &mut Playback, seconds: f64) {
 }
 
 fn press(lab: &mut Playback, button: &str) {
-    let actions = lab.quick_press(button, None).expect(button).actions;
+    let actions = lab.run().quick_press(button, None).expect(button).actions;
     lab.act_all(actions).expect(button);
 }
 
@@ -85,7 +85,7 @@ fn positions_of(slides: &[Slide], plan: &Plan) -> Vec<u64> {
         assert_eq!(link.plan, *plan);
         lab.follow(&link);
         lab.work(&mut |_| false);
-        assert_eq!(lab.provenance().and_then(|provenance| provenance.matches), Some(true));
+        assert_eq!(lab.run().provenance().and_then(|provenance| provenance.matches), Some(true));
         positions.push(lab.cursor().event);
     }
     positions
@@ -98,7 +98,7 @@ fn slides_and_their_links_are_at_the_events_on_which_playback_dwells() {
         lab.set_pacing(true);
         let mut stops = vec![lab.cursor().event];
         for button in ["fault", "request", "repair"] {
-            if lab.quick_press(button, None).is_none() {
+            if lab.run().quick_press(button, None).is_none() {
                 continue;
             }
             press(&mut lab, button);
@@ -113,7 +113,7 @@ fn slides_and_their_links_are_at_the_events_on_which_playback_dwells() {
         }
         let deck = deck_of(&lab);
         let told = &deck.slides[..deck.count - 1];
-        let positions = positions_of(told, &lab.session().plan());
+        let positions = positions_of(told, &lab.run().session().plan());
         assert!(stops.len() > 4, "{system}");
         assert_eq!(positions, stops, "{system}: {:?}", titles(&deck));
     }
@@ -126,7 +126,7 @@ fn a_crash_is_told_in_the_third_person_and_the_ending_has_its_outage() {
     assert!(deck.slides[1].text.contains("the leader of term 1, crashes"), "{}", deck.slides[1].text);
     let elected = deck.slides.iter().find(|slide| slide.title == "A new leader").expect("a leader is elected");
     assert!(elected.picture.svg.contains("A majority"));
-    let outage = &lab.outages(RunSide::First, deck.from_us, deck.to_us)[0];
+    let outage = &lab.run().outages(RunSide::First, deck.from_us, deck.to_us)[0];
     assert!(deck.slides[deck.count - 1].text.contains(&outage.labels[1]), "{outage:?}");
 }
 
@@ -190,7 +190,7 @@ fn a_lesson_that_the_reader_has_left_is_told_as_a_played_run() {
 
 #[test]
 fn hidden_answers_leave_only_the_question_about_given_logs() {
-    let plan = opened("raft/play").given_plan("S1: 1 2\nS2: 1\nS3: 1 1").expect("the logs are valid");
+    let plan = opened("raft/play").run().given_plan("S1: 1 2\nS2: 1\nS3: 1 1").expect("the logs are valid");
     let mut lab = lab_of(plan);
     assert!(deck_of(&lab).count > 2, "with the answers, the deck shows the election");
     lab.hide_answers(true);
@@ -204,7 +204,7 @@ fn hidden_answers_leave_only_the_question_about_given_logs() {
 fn the_history_is_judged_by_the_chosen_model() {
     let mut options = DeckOptions::default();
     options.view = Some("history".to_owned());
-    options.model = Some(netsplit::judge::Model::Causal);
+    options.model = Some(netsplit_judge::Model::Causal);
     let deck = played("raft").slides(&options).expect("a deck");
     let last = &deck.slides[deck.count - 1].picture.description;
     assert!(last.contains("Causally consistent"), "{last}");
@@ -222,7 +222,7 @@ fn a_fault_and_its_repair_at_one_instant_have_a_slide_each() {
 #[test]
 fn a_paused_holder_has_one_slide_although_a_link_stores_no_presses() {
     let lab = played("lock");
-    let mut reopened = opened_with("lock/play", lab.session().plan());
+    let mut reopened = opened_with("lock/play", lab.run().session().plan());
     seek(&mut reopened, lab.cursor().at_us);
     assert_eq!(titles(&deck_of(&reopened)), titles(&deck_of(&lab)));
 }

@@ -3,13 +3,13 @@
 use crate::support::cases::scenario_sample;
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::{built_in, from_toml};
-use netsplit::base::NodeId;
-use netsplit::lab::playback::{Deck, DeckOptions, LessonForm, Playback, Slide};
-use netsplit::scenario::compile::Compiled;
-use netsplit::scenario::library;
-use netsplit::share::Link;
-use netsplit::sim::plan::{Action, Plan};
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_lab::playback::{Deck, DeckOptions, LessonForm, Playback, Slide};
+use netsplit_scenario::compile::Compiled;
+use netsplit_scenario::library;
+use netsplit_share::Link;
+use netsplit_sim::plan::{Action, Plan};
+use netsplit_words::Lang;
 
 const LESSON: &str = "raft/write-at-risk";
 
@@ -40,7 +40,7 @@ fn follow(slide: &Slide) -> Playback {
     let mut lab = Playback::of_lesson(session_of(link.plan.clone()), Lang::En, scenario);
     lab.follow(&link);
     lab.work(&mut |_| false);
-    assert_eq!(lab.provenance().unwrap().matches, Some(true), "{}", slide.title);
+    assert_eq!(lab.run().provenance().unwrap().matches, Some(true), "{}", slide.title);
     assert_eq!(lab.cursor().at_us, slide.at_us, "{}", slide.title);
     lab
 }
@@ -49,16 +49,16 @@ fn follow(slide: &Slide) -> Playback {
 fn a_walkthrough_has_a_slide_per_stop_whose_link_opens_that_stop() {
     let mut lab = open("raft/step-by-step", Lang::En);
     lab.go_to_stop(17).unwrap();
-    let before = lab.walkthrough().unwrap();
+    let before = lab.run().walkthrough().unwrap();
     let deck = deck_of(&lab);
-    assert_eq!(lab.walkthrough().unwrap(), before);
+    assert_eq!(lab.run().walkthrough().unwrap(), before);
 
     let (takeaway, stops) = deck.slides.split_last().unwrap();
     assert_eq!(takeaway.title, "Takeaway");
     assert_eq!(stops.len(), before.stops_us.len());
     assert_eq!(stops[1].title, "Followers wait");
     for (stop, slide) in stops.iter().enumerate() {
-        let place = follow(slide).walkthrough().unwrap();
+        let place = follow(slide).run().walkthrough().unwrap();
         assert_eq!((place.stop, place.text.as_ref(), &place.views[stop]), (stop, Some(&slide.text), &slide.view));
     }
 }
@@ -93,7 +93,7 @@ fn a_prediction_shows_nothing_of_the_future_even_after_the_lesson_was_played() {
     let asked = deck.slides.iter().position(|slide| !slide.choices.is_empty()).unwrap();
     let mut asking = follow(&deck.slides[asked]);
     assert_eq!(asking.story().unwrap().marks.len(), 3);
-    assert!(asking.due_action().is_some());
+    assert!(asking.run().due_action().is_some());
 
     let mut finished = follow(&deck.slides[asked + 2]);
     assert!(finished.story().unwrap().ending.is_some());
@@ -118,7 +118,7 @@ fn with_hidden_answers_a_lesson_ends_at_its_prediction() {
 #[test]
 fn another_position_of_a_switch_gets_its_own_explanation_and_no_prediction() {
     let scenario = built_in(LESSON);
-    let plan = open(LESSON, Lang::En).switched(&scenario, 0, 1).unwrap().plan();
+    let plan = open(LESSON, Lang::En).run().switched(&scenario, 0, 1).unwrap().plan();
     let deck = deck_of(&open_with(scenario, plan, Lang::En));
     assert!(deck.slides[0].text.contains("Changed in this run"));
     assert!(deck.slides.iter().all(|slide| slide.choices.is_empty()));
@@ -157,7 +157,7 @@ fn a_users_long_text_is_split_between_sentences_and_stays_whole() {
 fn the_slides_of_a_made_lesson_are_named_after_what_they_show() {
     let mut lab = open("raft/play", Lang::En);
     let crash_us = lab.cursor().at_us;
-    let press = built_in(LESSON).lesson.action(0, lab.session().run());
+    let press = built_in(LESSON).lesson.action(0, lab.run().session().run());
     lab.act(press.unwrap().unwrap()).unwrap();
     seek(&mut lab, crash_us + 2_000_000);
     let mut form = LessonForm::default();
@@ -208,5 +208,5 @@ fn check_story(id: &str, deck: &Deck) {
             assert!(!title.contains(unwanted) && !text.contains(unwanted), "{id}: {title}: {text}");
         }
     }
-    assert!(follow(deck.slides.last().unwrap()).steps_done().iter().all(|is_done| *is_done), "{id}");
+    assert!(follow(deck.slides.last().unwrap()).run().steps_done().iter().all(|is_done| *is_done), "{id}");
 }

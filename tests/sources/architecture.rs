@@ -1,6 +1,6 @@
 //! The rules of the architecture that Cargo does not enforce.
 
-use netsplit::systems::SYSTEMS;
+use netsplit_registry::SYSTEMS;
 use regex_lite::Regex;
 use std::collections::BTreeSet;
 use std::fs;
@@ -202,8 +202,8 @@ fn the_test_profile_keeps_the_crates_own_assertions() {
         .expect("a program")
         .parent()
         .is_some_and(|it| it.ends_with("debug/deps") || it.ends_with("edit/deps"));
-    let kind = netsplit::systems::systems()[0].notes.iter().find(|kind| !kind.args.is_empty()).expect("a note with arguments");
-    assert_eq!(std::panic::catch_unwind(|| netsplit::base::Note::new(kind, [])).is_err(), is_test_profile);
+    let kind = netsplit_toolkit::systems()[0].notes.iter().find(|kind| !kind.args.is_empty()).expect("a note with arguments");
+    assert_eq!(std::panic::catch_unwind(|| netsplit_base::Note::new(kind, [])).is_err(), is_test_profile);
 }
 
 #[test]
@@ -226,17 +226,17 @@ fn a_forbidden_use_is_noticed() {
 /// The modules of the application that may name a system.
 const NAME_SYSTEMS: [&str; 9] = [
     // A command of one system.
-    "bin::netsplit::test",
+    "bin::netsplit_test",
     // Released formats.
     "share::saved",
     "share::link::phrases",
     // Examples and defaults.
     "format::toml::grammar",
-    "bin::netsplit::mutants",
-    "bin::netsplit::new",
+    "bin::netsplit_mutants",
+    "bin::netsplit_new",
     // The names for `--model`.
-    "bin::netsplit::check",
-    "bin::netsplit::explore::model",
+    "bin::netsplit_check",
+    "bin::netsplit_explore::model",
     "search::models",
 ];
 
@@ -280,7 +280,7 @@ fn the_application_names_no_system() {
 fn a_system_that_a_source_names_is_noticed() {
     assert_eq!(systems_in(r#"match info.id { "rpc" => 1, "store" => 2 }"#), ["rpc", "store"]);
     assert_eq!(systems_in(r#"open("lock/fencing"); say("raft.votes");"#), ["raft", "lock"]);
-    assert_eq!(systems_in("use netsplit::systems::{SYSTEMS, paxos::core};"), ["paxos"]);
+    assert_eq!(systems_in("use netsplit_toolkit::{SYSTEMS, paxos::core};"), ["paxos"]);
     assert!(systems_in("// \"raft\"\nlet locked = \"locked\";\n#[cfg(test)]\nmod tests { \"raft\" }").is_empty());
 }
 
@@ -363,7 +363,7 @@ const EVERYDAY: [&str; 6] = ["away", "client", "full", "node", "primary", "serve
 /// What belongs to a system: its id, its own views, the roles of its nodes, and its events, as far as their names are no single word.
 fn names_of_systems() -> BTreeSet<&'static str> {
     let last = |key: &'static str| key.rsplit('.').next().unwrap_or(key);
-    let of = |entry: &'static netsplit::systems::Entry| {
+    let of = |entry: &'static netsplit_toolkit::Entry| {
         let info = (entry.info)();
         let events = info.notes.iter().map(|kind| last(kind.key)).filter(|name| name.contains('-'));
         let roles = info.roles.iter().map(|role| last(role.key)).filter(|name| !EVERYDAY.contains(name));

@@ -3,7 +3,9 @@
 //! A row derives `ts_rs::TS` with the feature `ts` and is listed in `declarations`, unless a listed row contains it. A string field names its
 //! values with `ts(type = "'a' | 'b'")`, and `tests/sources/lab_types.rs` compares those with real rows.
 
-use netsplit::{lab, scenario, view};
+use netsplit_lab as lab;
+use netsplit_scenario as scenario;
+use netsplit_view as view;
 use regex_lite::{Captures, Regex};
 use std::collections::BTreeMap;
 use std::{env, fs};
@@ -71,14 +73,14 @@ macro_rules! visit {
 fn declarations() -> String {
     let mut all = Declarations::default();
     visit! { all:
-        netsplit::contract::excerpts { Excerpts }
-        netsplit::drawing::scene { Target }
-        netsplit::drawing::still { Still }
-        netsplit::scenario::interview { InterviewGroup }
-        netsplit::scenario::library { Card }
-        netsplit::search { Progress }
-        netsplit::sim::action_facts { ActionKind }
-        netsplit::systems::controls { CommandGroup, SwitchGroup }
+        netsplit_contract::excerpts { Excerpts }
+        netsplit_drawing::scene { Target }
+        netsplit_drawing::still { Still }
+        netsplit_scenario::interview { InterviewGroup }
+        netsplit_scenario::library { Card }
+        netsplit_search { Progress }
+        netsplit_sim::action_facts { ActionKind }
+        netsplit_toolkit::controls { CommandGroup, SwitchGroup }
         view::notices { NoticeRow }
         view::pattern_match { PatternMatch }
         view::problem { Problem }
@@ -95,7 +97,7 @@ fn declarations() -> String {
         view::trace_report { FileRow }
         lab::compare { ComparedRow, DivergenceRow }
         lab::explore { ExplorableRow }
-        lab::failure { SearchRow, ShortestRow }
+        lab::failure { ShortestRow }
         lab::pair { Partner, RunSummary }
         lab::playback { BoardRow, BranchRow, Census, ChangeRow, CursorRow, DifferenceRow, FaultRow, LogPartRow, MarkRow }
         lab::playback { ExperimentRow, ProgramError, FailedLine, ProgramFailure, ProgramLog, ProgramMessage, ProgramNode }

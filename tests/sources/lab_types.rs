@@ -3,16 +3,16 @@
 
 use crate::support::cases::{all_cases, one_in, scenario_sample};
 use crate::support::lab::{lab_of, seek};
-use netsplit::base::NodeId;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::judge::Model;
-use netsplit::lab::playback::{StoryStepRow, TickRow};
-use netsplit::sim::plan::{
+use netsplit_base::NodeId;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_judge::Model;
+use netsplit_lab::playback::{StoryStepRow, TickRow};
+use netsplit_sim::plan::{
     Action, ChannelPatch, ChannelRule, ClockAct, ClockPlan, Cluster, Cut, Generator, MessageAct, Plan, Selector,
 };
-use netsplit::timeline::Stop;
-use netsplit::view::notices::notices;
-use netsplit::words::Lang;
+use netsplit_timeline::Stop;
+use netsplit_view::notices::notices;
+use netsplit_words::Lang;
 use regex_lite::Regex;
 use serde::Serialize;
 use serde_json::Value;
@@ -136,11 +136,11 @@ fn interventions() -> Vec<Action> {
 fn every_row_of_an_eventful_run_fits_its_declared_type() {
     let mut lab = lab_of(eventful());
     let mut seen = Seen { types: declarations(), count: BTreeMap::new() };
-    seen.check("SystemText", &lab.system());
-    seen.check("RulesText", &lab.rules());
+    seen.check("SystemText", &lab.run().system());
+    seen.check("RulesText", &lab.run().rules());
     let skewed = vec![ClockPlan { node: NodeId(0), wall_offset_us: 1, rate_ppm: 0 }];
     seen.check("NoticeRow", &notices(&Plan { clocks: skewed, ..Plan::new("raft", 3, 1) }, Lang::En)[0]);
-    seen.check("HelpText", &lab.help());
+    seen.check("HelpText", &lab.run().help());
     seen.check("TickResult", &TickRow::default());
     lab.set_playing(true);
     lab.set_speed(500.0);
@@ -150,55 +150,54 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
             if tick > 0 && !all_cases() {
                 continue;
             }
-            seen.all("NodeRow", &lab.nodes());
-            seen.all("MessageRow", &lab.messages());
-            seen.all("GroupRow", &lab.groups());
-            seen.all("LinkRow", &lab.links());
-            seen.all("CutRow", &lab.cuts());
-            seen.all("FaultRow", &lab.faults());
-            seen.all("VerdictRow", &lab.verdicts());
-            let history = lab.history(Model::Linearizable);
+            seen.all("NodeRow", &lab.run().nodes());
+            seen.all("MessageRow", &lab.run().messages());
+            seen.all("GroupRow", &lab.run().groups());
+            seen.all("LinkRow", &lab.run().links());
+            seen.all("CutRow", &lab.run().cuts());
+            seen.all("FaultRow", &lab.run().faults());
+            seen.all("VerdictRow", &lab.run().verdicts());
+            let history = lab.stage().history(Model::Linearizable);
             seen.check("StandingRow", &history.standing());
             seen.check("HistoryReport", &history.report());
             seen.check("HistoryPage", &history.page(Default::default(), &ViewOptions::sized(400.0, 200.0)));
-            seen.all("EnabledRow", &lab.enabled());
+            seen.all("EnabledRow", &lab.run().enabled());
         }
-        if let (Action::ResetChannels, Some(message)) = (&action, lab.messages().first()) {
+        if let (Action::ResetChannels, Some(message)) = (&action, lab.run().messages().first()) {
             action = Action::Message { message: message.id, act: MessageAct::Delay(5) };
         }
         seen.check("Action", &action);
         let _ = lab.act(action);
         seen.check("Cursor", &lab.cursor());
-        seen.all("QuickAction", &lab.quick_actions());
-        seen.check("Census", &lab.census());
-        seen.check("LogPart", &lab.log_part(&ViewOptions::sized(720.0, 460.0)));
+        seen.all("QuickAction", &lab.run().quick_actions());
+        seen.check("Census", &lab.run().census());
+        seen.check("LogPart", &lab.stage().log_part(&ViewOptions::sized(720.0, 460.0)));
     }
-    let fates: Vec<_> = lab.events(0..u64::MAX).iter().filter_map(|row| lab.fate(row.item?)).collect();
+    let fates: Vec<_> = lab.run_mut().events(0..u64::MAX).iter().filter_map(|row| lab.run().fate(row.item?)).collect();
     seen.all("Fate", &Vec::from_iter(one_in(23, fates)));
-    seen.all("EntryRow", &lab.log(NodeId(0), 0, u64::MAX));
-    seen.check("Service", &lab.service(lab.focus()));
-    seen.all("EventRow", &Vec::from_iter(one_in(23, lab.events(0..u64::MAX))));
-    seen.check("TimeBar", &lab.time_bar());
-    seen.check("Searched", &netsplit::lab::failure::SearchRow::default());
-    seen.all("Mark", &lab.marks());
-    seen.all("OperationRow", &lab.operations(usize::MAX));
+    seen.all("EntryRow", &lab.run().log(NodeId(0), 0, u64::MAX));
+    seen.check("Service", &lab.run().service(lab.run().focus()));
+    seen.all("EventRow", &Vec::from_iter(one_in(23, lab.run_mut().events(0..u64::MAX))));
+    seen.check("TimeBar", &lab.run().time_bar());
+    seen.all("Mark", &lab.run().marks());
+    seen.all("OperationRow", &lab.run().operations(usize::MAX));
     seek(&mut lab, 1_000_000);
     lab.step_story(2_000_000);
     lab.work(&mut |_| false);
     seen.check("StoryStep", &StoryStepRow::new(&mut lab, Stop::Limit));
     seen.check("StoryStep", &StoryStepRow::new(&mut lab, Stop::Reached));
     lab.act(Action::Crash(NodeId(1))).expect("it runs");
-    seen.all("Branch", &lab.branches());
-    seen.check("Divergence", &lab.divergence(0, 1).expect("both exist").expect("they differ"));
+    seen.all("Branch", &lab.run().branches());
+    seen.check("Divergence", &lab.run_mut().divergence(0, 1).expect("both exist").expect("they differ"));
     lab.compare(Some(0)).expect("it exists");
     seen.check("Compared", &lab.compared().expect("it is compared"));
     lab.compare(None).expect("always possible");
-    let link = lab.link(None);
-    assert!(lab.provenance().is_none(), "it was not opened from a link");
+    let link = lab.run_mut().link(None);
+    assert!(lab.run().provenance().is_none(), "it was not opened from a link");
     lab.follow(&link);
-    seen.check("Provenance", &lab.provenance().expect("on the way"));
+    seen.check("Provenance", &lab.run().provenance().expect("on the way"));
     lab.work(&mut |_| false);
-    seen.check("Provenance", &lab.provenance().expect("arrived"));
+    seen.check("Provenance", &lab.run().provenance().expect("arrived"));
     for name in
         ["NodeRow", "MessageRow", "Fate", "LinkRow", "CutRow", "EntryRow", "EventRow", "Mark", "OperationRow", "VerdictRow"]
     {
@@ -209,24 +208,24 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
 #[test]
 fn cards_and_texts_of_all_scenarios_fit_their_declared_types() {
     let mut seen = Seen { types: declarations(), count: BTreeMap::new() };
-    seen.all("ScenarioCard", &netsplit::view::rows::cards(Lang::En));
-    seen.all("Shelf", &netsplit::view::rows::shelves(Lang::En));
-    seen.check("Course", &netsplit::view::rows::course(Lang::En));
-    for scenario in scenario_sample(15, netsplit::scenario::library::all()) {
-        let info = netsplit::systems::info(&scenario.system).expect("the system exists");
-        let compiled = netsplit::scenario::compile(scenario, info).expect("built-in scenarios compile");
-        seen.check("ScenarioText", &netsplit::view::rows::ScenarioText::new(Lang::En, &compiled.lesson));
-        seen.check("Plan", &netsplit::share::SavedRun::new(compiled.plan.clone()));
+    seen.all("ScenarioCard", &netsplit_view::rows::cards(Lang::En));
+    seen.all("Shelf", &netsplit_view::rows::shelves(Lang::En));
+    seen.check("Course", &netsplit_view::rows::course(Lang::En));
+    for scenario in scenario_sample(15, netsplit_scenario::library::all()) {
+        let info = netsplit_toolkit::info(&scenario.system).expect("the system exists");
+        let compiled = netsplit_scenario::compile(scenario, info).expect("built-in scenarios compile");
+        seen.check("ScenarioText", &netsplit_view::rows::ScenarioText::new(Lang::En, &compiled.lesson));
+        seen.check("Plan", &netsplit_share::SavedRun::new(compiled.plan.clone()));
         let lab = lab_of(compiled.plan);
-        seen.check("SystemText", &lab.system());
-        for board in lab.boards() {
+        seen.check("SystemText", &lab.run().system());
+        for board in lab.run().boards() {
             seen.check("Board", &board);
-            seen.all("SwitchGroup", &lab.switches(board.id));
+            seen.all("SwitchGroup", &lab.run().switches(board.id));
         }
-        if let Some(route) = lab.route(netsplit::base::NodeId(scenario.plan.cluster.servers), netsplit::base::NodeId(0)) {
+        if let Some(route) = lab.run().route(netsplit_base::NodeId(scenario.plan.cluster.servers), netsplit_base::NodeId(0)) {
             seen.check("Route", &route);
         }
-        for ask in lab.asks() {
+        for ask in lab.run().asks() {
             let asked = ask.numbers.len();
             assert!((ask.least..=ask.most).contains(&asked), "{}: a form asks for {asked} numbers of {}", scenario.id, ask.verb);
             seen.check("Ask", &ask);
@@ -236,10 +235,10 @@ fn cards_and_texts_of_all_scenarios_fit_their_declared_types() {
 
 #[test]
 fn rows_of_foreign_traces_fit_their_declared_types() {
-    use netsplit::import::traces::compare::Comparison;
-    use netsplit::import::traces::{Format, Importer, Options};
-    use netsplit::view::trace_diff::{Sentences, TraceDiffRow};
-    use netsplit::view::trace_report::{FileRow, TraceEventRow};
+    use netsplit_import::traces::compare::Comparison;
+    use netsplit_import::traces::{Format, Importer, Options};
+    use netsplit_view::trace_diff::{Sentences, TraceDiffRow};
+    use netsplit_view::trace_report::{FileRow, TraceEventRow};
     let mut seen = Seen { types: declarations(), count: BTreeMap::new() };
     let lines = concat!(
         r#"{"host":"a","clock":{"a":1},"event":"x","at_us":1,"size":2}"#,

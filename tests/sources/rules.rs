@@ -2,11 +2,12 @@
 
 use crate::support::lab::session_of;
 use crate::support::scenarios::plan_of;
-use netsplit::contract::excerpts::{Rule, cut};
-use netsplit::contract::inspect::Mutant;
-use netsplit::lab::playback::Playback;
-use netsplit::systems::{SYSTEMS, excerpts, info};
-use netsplit::words::Lang;
+use netsplit_contract::excerpts::{Rule, cut};
+use netsplit_contract::inspect::Mutant;
+use netsplit_lab::playback::Playback;
+use netsplit_registry::SYSTEMS;
+use netsplit_toolkit::{excerpts, info};
+use netsplit_words::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 
 fn rules(system: &str) -> Vec<Rule> {
@@ -124,7 +125,8 @@ fn a_commit_names_the_majority_rule_unless_only_a_broken_rule_allows_it() {
         let mut session = session_of(plan);
         session.seek_time(3_000_000);
         let mut lab = Playback::new(session, Lang::En, Default::default(), 1.0);
-        let notes = lab.events(0..lab.cursor().event).into_iter().flat_map(|event| event.notes);
+        let end = lab.cursor().event;
+        let notes = lab.run_mut().events(0..end).into_iter().flat_map(|event| event.notes);
         notes.filter(|note| note.key == "raft.commits").filter_map(|note| note.rule).collect()
     };
     assert_eq!(rules_of_commits("raft/leader-crash"), ["position_of_majority"].into());

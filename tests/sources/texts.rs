@@ -1,22 +1,22 @@
 //! Checks the catalog in every language: every key has a text, every placeholder has an argument, and no sentence is too long.
 
-use netsplit::base::ids::PlaceKind;
-use netsplit::base::{ArgType, NodeId, NoteKind, Place};
-use netsplit::base::{EventId, Note};
-use netsplit::contract::consistency;
-use netsplit::contract::inspect::*;
-use netsplit::contract::verdict::ViolationEvidence;
-use netsplit::node::{Class, MessageKind, Shape};
-use netsplit::sim::plan::{Action, Cluster, Refusal};
-use netsplit::sim::plan::{ChannelPatch, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Operation, Plan, Selector};
-use netsplit::sim::trace::Event;
-use netsplit::sim::trace::{EventKind, Loss, NoTrace};
-use netsplit::sim::traitor::{self, TraitorAct};
-use netsplit::systems::SYSTEMS;
-use netsplit::systems::raft::core::notes;
-use netsplit::view::findings;
-use netsplit::view::sentences::*;
-use netsplit::words::*;
+use netsplit_base::ids::PlaceKind;
+use netsplit_base::{ArgType, NodeId, NoteKind, Place};
+use netsplit_base::{EventId, Note};
+use netsplit_contract::consistency;
+use netsplit_contract::inspect::*;
+use netsplit_contract::verdict::ViolationEvidence;
+use netsplit_node::{Class, MessageKind, Shape};
+use netsplit_raft::core::notes;
+use netsplit_registry::SYSTEMS;
+use netsplit_sim::plan::{Action, Cluster, Refusal};
+use netsplit_sim::plan::{ChannelPatch, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Operation, Plan, Selector};
+use netsplit_sim::trace::Event;
+use netsplit_sim::trace::{EventKind, Loss, NoTrace};
+use netsplit_sim::traitor::{self, TraitorAct};
+use netsplit_view::findings;
+use netsplit_view::sentences::*;
+use netsplit_words::*;
 use std::collections::BTreeSet;
 
 static KINDS: &[MessageKind] = &[MessageKind { name: "AppendEntriesResponse", class: Class::Reply, shape: Shape::Control }];
@@ -44,7 +44,7 @@ fn kinds() -> impl Iterator<Item = &'static NoteKind> {
         .iter()
         .flat_map(|entry| (entry.info)().notes.iter().chain(entry.says))
         .chain(traitor::notes::ALL)
-        .chain(netsplit::judge::notes::ALL)
+        .chain(netsplit_judge::notes::ALL)
         .copied()
 }
 
@@ -108,7 +108,7 @@ fn sources_are_described_in_the_language_and_titles_left_alone() {
     for lang in Lang::ALL {
         let words = text(lang, SOURCE_WORDS).map(|words| words.split(' ').count());
         assert_eq!(words, Some(7), "{}", lang.code());
-        for scenario in netsplit::scenario::library::all() {
+        for scenario in netsplit_scenario::library::all() {
             let told = scenario.sources.iter().map(|each| source(lang, each)).collect::<Vec<_>>().join("; ");
             let english = [" section ", " sections ", " figure "].iter().any(|word| told.contains(word));
             assert!(lang == Lang::En || !english, "{}: {told}", scenario.id);
@@ -177,7 +177,7 @@ fn every_language_has_every_key_with_the_same_placeholders() {
 }
 
 /// The texts of a scenario's story, with the last parts of their keys.
-fn story_texts(scenario: &netsplit::scenario::schema::Scenario) -> Vec<(String, &String)> {
+fn story_texts(scenario: &netsplit_scenario::schema::Scenario) -> Vec<(String, &String)> {
     let Some(story) = &scenario.story else { return Vec::new() };
     let mut texts = vec![("summary".to_owned(), &story.summary), ("figure_label".to_owned(), &story.figure_label)];
     texts.extend(scenario.fix.iter().map(|fix| ("fix.summary".to_owned(), &fix.summary)));
@@ -201,7 +201,7 @@ fn story_texts(scenario: &netsplit::scenario::schema::Scenario) -> Vec<(String, 
 }
 
 /// The texts of a playground's suggestion, with the last parts of their keys.
-fn suggestion_texts(suggestion: &netsplit::scenario::schema::Suggestion) -> Vec<(String, &String)> {
+fn suggestion_texts(suggestion: &netsplit_scenario::schema::Suggestion) -> Vec<(String, &String)> {
     let key = |part: &str| format!("{}.{part}", suggestion.id);
     let mut texts =
         vec![(key("title"), &suggestion.title), (key("question"), &suggestion.question), (key("result"), &suggestion.result)];
@@ -218,7 +218,7 @@ fn suggestion_texts(suggestion: &netsplit::scenario::schema::Suggestion) -> Vec<
 }
 
 /// The texts of the parts of a challenge's goal, with the last parts of their keys.
-fn goal_texts(scenario: &netsplit::scenario::schema::Scenario) -> Vec<(String, &String)> {
+fn goal_texts(scenario: &netsplit_scenario::schema::Scenario) -> Vec<(String, &String)> {
     let mut texts = Vec::new();
     for (n, part) in (1..).zip(scenario.challenge.iter().flat_map(|challenge| &challenge.parts)) {
         texts.extend([(format!("parts.{n}"), &part.text), (format!("parts.{n}.figure_label"), &part.figure_label)]);
@@ -235,12 +235,12 @@ fn goal_texts(scenario: &netsplit::scenario::schema::Scenario) -> Vec<(String, &
 fn every_language_tells_every_scenario_in_all_its_parts_and_nothing_else() {
     for lang in Lang::ALL.into_iter().filter(|lang| *lang != Lang::En) {
         let mut known: BTreeSet<String> = texts().map(|(key, _)| key.to_owned()).collect();
-        for name in netsplit::systems::systems().into_iter().flat_map(|info| info.timers) {
+        for name in netsplit_toolkit::systems().into_iter().flat_map(|info| info.timers) {
             let key = format!("timer.{name}");
             assert!(lang::text(lang, &key).is_some_and(|text| !text.is_empty()), "{} has no {key}", lang.code());
             known.insert(key);
         }
-        for scenario in netsplit::scenario::library::all() {
+        for scenario in netsplit_scenario::library::all() {
             let mut parts: Vec<String> = ["title", "question", "about", "looks_for", "happened"].map(str::to_owned).into();
             parts.extend((1..=scenario.steps.len()).map(|n| format!("steps.{n}")));
             if let Some(prediction) = &scenario.prediction {
@@ -286,17 +286,17 @@ fn every_language_tells_every_scenario_in_all_its_parts_and_nothing_else() {
                 known.insert(format!("{}.{part}", scenario.id));
             }
         }
-        for scenario in netsplit::scenario::library::playgrounds() {
+        for scenario in netsplit_scenario::library::playgrounds() {
             for part in ["title", "about"] {
                 assert!(scenario_text(lang, &scenario.id, part).is_some(), "{} has no {}.{part}", lang.code(), scenario.id);
                 known.insert(format!("{}.{part}", scenario.id));
             }
-            for (part, english) in netsplit::scenario::suggestion::suggestions(scenario).iter().flat_map(suggestion_texts) {
+            for (part, english) in netsplit_scenario::suggestion::suggestions(scenario).iter().flat_map(suggestion_texts) {
                 assert_eq!(scenario_text(lang, &scenario.id, &part).map(places), Some(places(english)), "{}.{part}", scenario.id);
                 known.insert(format!("{}.{part}", scenario.id));
             }
         }
-        for key in netsplit::scenario::interview::translation_keys() {
+        for key in netsplit_scenario::interview::translation_keys() {
             assert!(lang::text(lang, &key).is_some_and(|text| !text.is_empty()), "{} has no {key}", lang.code());
             known.insert(key);
         }
@@ -331,8 +331,8 @@ fn every_kind_of_note_has_a_sentence_that_uses_its_own_arguments() {
 
 #[test]
 fn every_key_event_is_a_note_with_a_short_callout_that_uses_its_arguments() {
-    for entry in SYSTEMS.iter().filter(|entry| netsplit::systems::playground_setup(entry.id).is_some()) {
-        let events = netsplit::systems::key_event_kinds(entry.id);
+    for entry in SYSTEMS.iter().filter(|entry| netsplit_toolkit::playground_setup(entry.id).is_some()) {
+        let events = netsplit_toolkit::key_event_kinds(entry.id);
         assert!(!events.is_empty(), "{}", entry.id);
         for listed in events {
             let kind = kinds().find(|kind| kind.key == listed.note).expect(listed.note);
@@ -443,7 +443,7 @@ fn one_entry_is_not_described_as_a_range() {
 #[test]
 fn every_broken_rule_has_a_short_name_and_a_sentence() {
     for (lang, info) in
-        Lang::ALL.into_iter().flat_map(|lang| netsplit::systems::systems().into_iter().map(move |info| (lang, info)))
+        Lang::ALL.into_iter().flat_map(|lang| netsplit_toolkit::systems().into_iter().map(move |info| (lang, info)))
     {
         for mutant in info.mutants {
             let name = mutant_name(lang, info.id, mutant.id);
@@ -530,7 +530,7 @@ fn actions() -> Vec<Action> {
 
 #[test]
 fn the_page_is_told_the_name_and_the_repair_of_every_action() {
-    use netsplit::sim::action_facts::{KINDS, Repair};
+    use netsplit_sim::action_facts::{KINDS, Repair};
     let manual = include_str!("../../docs/reference/action-keys.md");
     let table = manual.split("###").nth(1).expect("the first table has all actions");
     for row in table.lines().filter_map(|line| line.strip_prefix("| `{ ")) {
@@ -558,7 +558,7 @@ fn the_page_is_told_the_name_and_the_repair_of_every_action() {
 fn a_missing_text_fails_in_tests() {
     let message =
         std::panic::catch_unwind(|| word(Lang::En, "board.donw")).err().and_then(|panic| panic.downcast::<String>().ok());
-    assert_eq!(message.is_some_and(|text| *text == "the catalog has no text `board.donw`"), netsplit::base::SELF_CHECKS);
+    assert_eq!(message.is_some_and(|text| *text == "the catalog has no text `board.donw`"), netsplit_base::SELF_CHECKS);
 }
 
 #[test]
@@ -577,10 +577,10 @@ fn every_action_is_described_in_the_second_and_in_the_third_person() {
 #[test]
 fn every_verb_of_a_system_has_its_three_texts() {
     for (lang, info) in
-        Lang::ALL.into_iter().flat_map(|lang| netsplit::systems::systems().into_iter().map(move |info| (lang, info)))
+        Lang::ALL.into_iter().flat_map(|lang| netsplit_toolkit::systems().into_iter().map(move |info| (lang, info)))
     {
         let run = (1..=7)
-            .find_map(|servers| netsplit::systems::open(&netsplit::systems::sized(Plan::new(info.id, servers, 1))).ok())
+            .find_map(|servers| netsplit_toolkit::open(&netsplit_toolkit::sized(Plan::new(info.id, servers, 1))).ok())
             .expect("it opens");
         let names = Names::new(info, run.cluster());
         for verb in run.action_verbs() {
@@ -589,7 +589,7 @@ fn every_verb_of_a_system_has_its_three_texts() {
                 assert!(text(lang, &format!("{key}{ending}")).is_some(), "{key}{ending}");
             }
             let args = vec![2; 8];
-            assert_eq!(netsplit::sim::action::check_verb(verb, &args, "", run.action_verbs()), Ok(()));
+            assert_eq!(netsplit_sim::action::check_verb(verb, &args, "", run.action_verbs()), Ok(()));
             let action = Action::System { verb: (*verb).to_owned(), node: NodeId(0), args, text: String::new() };
             for by_user in [false, true] {
                 check_sentence(lang, &key, &action_sentence(lang, &action, by_user, None, &names));
@@ -634,7 +634,7 @@ fn frequent_events_have_a_sentence_for_each_kind() {
     let at_node = Place::of_node(PlaceKind::Node, NodeId(0));
     let lost = Place::of_link(PlaceKind::Loss, NodeId(0), NodeId(2));
     for (lang, info) in
-        Lang::ALL.into_iter().flat_map(|lang| netsplit::systems::systems().into_iter().map(move |info| (lang, info)))
+        Lang::ALL.into_iter().flat_map(|lang| netsplit_toolkit::systems().into_iter().map(move |info| (lang, info)))
     {
         let names = Names::new(info, Cluster { servers: 5, clients: 2 });
         let tell = |place, kind, sub: usize, detail| {
@@ -648,7 +648,7 @@ fn frequent_events_have_a_sentence_for_each_kind() {
                 tell(at_node, EventKind::Delivered, sub, figure);
             }
             let called = |system| text(lang, &format!("{system}.called.{}", message.name));
-            let mut reused = netsplit::systems::entry(info.id).expect("it is registered").reused();
+            let mut reused = netsplit_toolkit::entry(info.id).expect("it is registered").reused();
             assert!(called(info.id).or_else(|| reused.find_map(called)).is_some(), "{}: {}", info.id, message.name);
             for reason in Loss::ALL {
                 tell(lost, EventKind::Lost, sub, reason as u32);
@@ -656,7 +656,7 @@ fn frequent_events_have_a_sentence_for_each_kind() {
         }
         (0..info.timers.len()).for_each(|sub| drop(tell(at_node, EventKind::TimerFired, sub, 0)));
         let written = tell(at_node, EventKind::Persisted, usize::from(u8::MAX), 0);
-        for (sub, record) in netsplit::systems::entry(info.id).expect("it is registered").records.iter().enumerate() {
+        for (sub, record) in netsplit_toolkit::entry(info.id).expect("it is registered").records.iter().enumerate() {
             assert_ne!(tell(at_node, EventKind::Persisted, sub, 12_000), written, "{}: {record} has a sentence", info.id);
         }
     }
@@ -667,7 +667,7 @@ fn a_heartbeat_tells_a_belief_because_its_sender_may_have_crashed() {
     let heartbeat =
         Event { sub: 5, detail: 3, ..event(Place::of_node(PlaceKind::Node, NodeId(0)), EventKind::Delivered, EventId::NONE) };
     for system in ["raft", "lock"] {
-        let info = netsplit::systems::info(system).expect("it exists");
+        let info = netsplit_toolkit::info(system).expect("it exists");
         let sub = info.messages.iter().position(|kind| kind.name == "Heartbeat").expect("it has heartbeats") as u8;
         let told = event_sentence(Lang::En, &Event { sub, ..heartbeat }, Context::default(), &Names::new(info, names().cluster));
         assert_eq!(told, "S1 receives a heartbeat, so it believes that S3 still leads term 3.");
@@ -718,7 +718,7 @@ fn every_name_that_a_system_declares_has_a_text() {
             assert!(text(Lang::En, number.key).is_some(), "{}", number.key);
         }
     }
-    for info in netsplit::systems::systems() {
+    for info in netsplit_toolkit::systems() {
         for mutant in info.mutants {
             assert!(!mutant_about(Lang::En, info.id, mutant.id).is_empty(), "{}", mutant.id);
             assert_ne!(property_name(Lang::En, mutant.falls), mutant.falls);
@@ -733,7 +733,7 @@ fn every_name_that_a_system_declares_has_a_text() {
 #[test]
 fn every_setting_has_a_label_and_an_explanation_in_every_language() {
     for (lang, info) in
-        Lang::ALL.into_iter().flat_map(|lang| netsplit::systems::systems().into_iter().map(move |info| (lang, info)))
+        Lang::ALL.into_iter().flat_map(|lang| netsplit_toolkit::systems().into_iter().map(move |info| (lang, info)))
     {
         for setting in info.settings {
             let key = format!("{}.setting.{}", info.id, setting.name);
@@ -752,9 +752,9 @@ fn every_setting_has_a_label_and_an_explanation_in_every_language() {
 
 #[test]
 fn events_that_were_not_checked_are_told_of_every_property() {
-    for info in netsplit::systems::systems().into_iter().filter(|info| !netsplit::systems::runs_programs(info.id)) {
+    for info in netsplit_toolkit::systems().into_iter().filter(|info| !netsplit_toolkit::runs_programs(info.id)) {
         let mut run = (1..=7)
-            .find_map(|servers| netsplit::systems::open(&netsplit::systems::sized(Plan::new(info.id, servers, 1))).ok())
+            .find_map(|servers| netsplit_toolkit::open(&netsplit_toolkit::sized(Plan::new(info.id, servers, 1))).ok())
             .expect("it opens");
         run.set_checking(false);
         run.step(&mut NoTrace).expect("a node starts");
@@ -771,13 +771,13 @@ fn events_that_were_not_checked_are_told_of_every_property() {
 fn an_action_names_servers_as_the_plan_does() {
     let title = |verb: &str, args: &[u64], plan: &Plan| {
         let action = Action::System { verb: verb.to_owned(), node: NodeId(0), args: args.to_vec(), text: String::new() };
-        action_title(Lang::En, &action, &Names::of(netsplit::systems::open(plan).expect("it opens").as_ref()))
+        action_title(Lang::En, &action, &Names::of(netsplit_toolkit::open(plan).expect("it opens").as_ref()))
     };
     let plain = Plan::new("raft", 5, 1);
     assert_eq!(title("replace-server", &[1, 5], &plain), "Replace S1 with S5");
     assert_eq!(title("set-voters", &[2], &plain), "Change the voters to S2");
     assert_eq!(title("set-voters", &[2, 4, 5], &plain), "Change the voters to S2, S4 and S5");
-    let named = &netsplit::scenario::library::compiled("raft/cloudflare-2020").expect("it exists").expect("it compiles").plan;
+    let named = &netsplit_scenario::library::compiled("raft/cloudflare-2020").expect("it exists").expect("it compiles").plan;
     assert_eq!(title("transfer-leadership", &[2], named), "Transfer leadership to Node 2");
 }
 
@@ -787,7 +787,7 @@ fn a_server_that_refuses_a_request_gives_its_reason_and_a_hint() {
         notes::ALL.iter().map(|kind| kind.key).skip_while(|key| *key != notes::REFUSES_NOT_LEADER.key).collect();
     assert_eq!(keys.len(), 12);
     for (lang, key) in Lang::ALL.into_iter().flat_map(|lang| keys.iter().map(move |key| (lang, *key))) {
-        let problem = netsplit::view::problem::Problem::refused(lang, &Refusal::NothingToDo(key), &names());
+        let problem = netsplit_view::problem::Problem::refused(lang, &Refusal::NothingToDo(key), &names());
         assert_eq!(
             (problem.code, Some(problem.message.as_str())),
             ("refused", text(lang, &format!("error.nothing-to-do.{key}")))
@@ -796,7 +796,7 @@ fn a_server_that_refuses_a_request_gives_its_reason_and_a_hint() {
         check_sentence(lang, key, &problem.hint);
     }
     let (limit, _) = refusal(Lang::En, &Refusal::NothingToDo(notes::REFUSES_TOO_MANY_SERVERS.key), &names());
-    assert!(limit.contains(&format!("at most {} servers", netsplit::systems::raft::core::MAX_CHANGING_SERVERS)), "{limit}");
+    assert!(limit.contains(&format!("at most {} servers", netsplit_raft::core::MAX_CHANGING_SERVERS)), "{limit}");
 }
 
 #[test]

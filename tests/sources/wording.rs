@@ -1,6 +1,5 @@
 //! Phrases that must not come back in English texts, scenarios, comments and the manual, and names that must not come back in the code.
 
-use regex_lite::Regex;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -104,21 +103,13 @@ fn old_names(source: &str) -> Vec<(&str, &'static str)> {
     declared.filter_map(|pair| Some((pair[1], better(pair[1])?.1))).collect()
 }
 
-/// A source without its calls of `aliases!`, whose job is to declare old names.
-fn without_aliases(source: &str) -> String {
-    let call = Regex::new(r"(?m)^(netsplit_base|crate)::aliases! \{( .*|\n(?s:.*?)^\})$").expect("a pattern");
-    call.replace_all(source, "").into_owned()
-}
-
 #[test]
 fn no_type_or_module_has_an_old_name() {
     assert_eq!(old_names("pub(super) struct Door(u8); // enum Ear"), [("Door", "BreakerAdmission")]);
-    assert_eq!(without_aliases("crate::aliases! {\n    type Ear = X;\n}\nstruct Door {\n}"), "\nstruct Door {\n}");
     let mut found = Vec::new();
     let sources = [files(Path::new("src")), files(Path::new("tests/nemesis"))].concat();
     for file in sources.iter().filter(|file| file.extension().is_some_and(|ending| ending == "rs")) {
-        let source = if file.ends_with("released.rs") { String::new() } else { fs::read_to_string(file).unwrap() };
-        let source = without_aliases(&source);
+        let source = fs::read_to_string(file).unwrap();
         found.extend(old_names(&source).iter().map(|(old, better)| format!("{}: {old}; write: {better}", file.display())));
     }
     assert!(found.is_empty(), "\n{}", found.join("\n"));

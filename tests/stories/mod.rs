@@ -16,13 +16,13 @@
 //! ```
 
 use crate::support::lab::session_of;
-use netsplit::base::Level;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::{self, Compiled, compile, library, predicate, toml};
-use netsplit::systems;
-use netsplit::timeline::{Session, StepKind, Stop};
-use netsplit::view::rows::RowContext;
-use netsplit::words::{Lang, Names};
+use netsplit_base::Level;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_scenario::{self as scenario, Compiled, compile, library, predicate, toml};
+use netsplit_timeline::{Session, StepKind, Stop};
+use netsplit_toolkit as systems;
+use netsplit_view::rows::RowContext;
+use netsplit_words::{Lang, Names};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
@@ -163,7 +163,7 @@ impl Stage {
         session.pause_on_violation(false);
         session.seek(position);
         let mut playback = Playback::new(session, Lang::En, Goals::default(), 1.0);
-        for row in playback.events(self.untold..position) {
+        for row in playback.run_mut().events(self.untold..position) {
             if row.level == Level::Story {
                 writeln!(text, "{:>6} ms  {}", row.at_us / 1_000, row.text).unwrap();
             }

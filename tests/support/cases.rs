@@ -3,7 +3,7 @@
 //!
 //! A sample may drop seeds, sizes and some built-in scenarios. It never drops a behavior, a mode or a system that the test names.
 
-use netsplit::scenario::schema::Scenario;
+use netsplit_scenario::schema::Scenario;
 use std::collections::BTreeMap;
 
 /// Whether the tests try all cases. Only then can they demand complete coverage.

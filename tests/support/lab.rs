@@ -1,10 +1,10 @@
 //! Sessions and playbacks of a plan.
 
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::sim::plan::Plan;
-use netsplit::systems;
-use netsplit::timeline::{Config, Session};
-use netsplit::words::Lang;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::{Config, Session};
+use netsplit_toolkit as systems;
+use netsplit_words::Lang;
 
 #[track_caller]
 pub(crate) fn session_of(plan: Plan) -> Session {

@@ -1,7 +1,7 @@
 //! What makes a text unreadable. The check sees only the finished scene.
 
 use super::scenes::text_of;
-use netsplit::drawing::scene::{Form, Role, Scene, Shape, Text};
+use netsplit_drawing::scene::{Form, Role, Scene, Shape, Text};
 
 /// Left, top, right and bottom.
 type Edges = (f64, f64, f64, f64);

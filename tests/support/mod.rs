@@ -10,3 +10,4 @@ pub(crate) mod legibility;
 pub(crate) mod runs;
 pub(crate) mod scenarios;
 pub(crate) mod scenes;
+pub(crate) mod swarm;

@@ -1,17 +1,17 @@
 //! Plans of quiet and of rough runs, how they are run, and their verdicts.
 
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::inspect::FieldValue;
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::{Status, Verdict, ViolationEvidence};
-use netsplit::node::mutants::MutantInfo;
-use netsplit::sim::nemesis::{Spec, generate};
-use netsplit::sim::plan::{
+use crate::support::swarm::{Spec, generate};
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::{Status, Verdict, ViolationEvidence};
+use netsplit_node::mutants::MutantInfo;
+use netsplit_sim::plan::{
     Action, Channel, ClockPlan, Cluster, Generator, Operation, Plan, PlannedAction, PlannedOperation, Setting,
 };
-use netsplit::sim::trace::{NoTrace, Sink};
-use netsplit::systems::open;
+use netsplit_sim::trace::{NoTrace, Sink};
+use netsplit_toolkit::open;
 
 /// What a client does: when, milliseconds; who; the verb and its arguments. The key is x.
 pub(crate) type Planned<'a> = (u64, NodeId, &'a str, &'a [u64]);

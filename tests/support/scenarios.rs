@@ -1,10 +1,10 @@
 //! Scenarios, built in or written in a test.
 
-use netsplit::scenario::compile::Compiled;
-use netsplit::scenario::schema::Scenario;
-use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{file, library};
-use netsplit::sim::plan::Plan;
+use netsplit_scenario::compile::Compiled;
+use netsplit_scenario::schema::Scenario;
+use netsplit_scenario::verify::with_steps;
+use netsplit_scenario::{file, library};
+use netsplit_sim::plan::Plan;
 
 #[track_caller]
 pub(crate) fn built_in(id: &str) -> Compiled {

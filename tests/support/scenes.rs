@@ -1,6 +1,6 @@
 //! What a picture shows and says.
 
-use netsplit::drawing::scene::{Form, Scene, Shape, Text};
+use netsplit_drawing::scene::{Form, Scene, Shape, Text};
 
 /// The text of a shape, unless it is blank.
 pub(crate) fn text_of(shape: &Shape) -> Option<&Text> {

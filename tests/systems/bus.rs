@@ -2,15 +2,15 @@
 
 use crate::support::runs::{Planned, assert_unknown_after_a_gap, at, field, others, quiet, run, workload};
 use crate::support::scenarios::built_in;
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::inspect::FieldValue;
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status;
-use netsplit::scenario::verify::ends_us;
-use netsplit::sim::plan::{Action, Cluster, Cut, NodePlan, Plan, Setting};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::{naming, open, sized};
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Status;
+use netsplit_scenario::verify::ends_us;
+use netsplit_sim::plan::{Action, Cluster, Cut, NodePlan, Plan, Setting};
+use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit::{naming, open, sized};
 use serde_json::{Value, json};
 
 const HOUR_MS: u64 = 3_600_000;
@@ -511,8 +511,8 @@ fn samples_of_one_type_differ_in_their_fields_and_totals() {
 
 #[test]
 fn a_switch_between_sagas_keeps_each_action_at_the_node_with_its_name() {
-    let lesson = netsplit::scenario::library::find("bus/payment-fails").expect("the library holds it");
-    let lesson = netsplit::scenario::compile(lesson, netsplit::systems::info("bus").unwrap()).unwrap();
+    let lesson = netsplit_scenario::library::find("bus/payment-fails").expect("the library holds it");
+    let lesson = netsplit_scenario::compile(lesson, netsplit_toolkit::info("bus").unwrap()).unwrap();
     let before = Shop(lesson.plan.clone()).down("Saga", 1, 2).act(3, "decline", "Payment");
     let after = Shop(lesson.lesson.switches[0].switched(1, before.0).expect("the option exists"));
     assert_eq!(after.0.faults, Shop(Plan { faults: Vec::new(), ..after.0.clone() }).act(3, "decline", "Payment").0.faults);

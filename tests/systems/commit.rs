@@ -5,20 +5,20 @@ use crate::support::runs::{
     Planned, assert_unknown_after_a_gap, at, field, others, quiet, restart, rough, run, trouble, workload,
 };
 use crate::support::scenes::texts;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::base::{NodeId, Note};
-use netsplit::contract::inspect::FieldValue;
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
-use netsplit::sim::plan::{
+use netsplit_base::time::{MS, SECOND};
+use netsplit_base::{NodeId, Note};
+use netsplit_commit::ENTRY;
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Status;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_sim::plan::{
     Action, ChannelPatch, ChannelRule, Cluster, Cut, DiskAct, Operation, Plan, Selector, Setting, Workload,
 };
-use netsplit::sim::trace::{Event, EventKind, NoTrace, Sink};
-use netsplit::systems::commit::ENTRY;
-use netsplit::systems::{ViewInput, open};
-use netsplit::words::{Lang, Names, side_letter};
+use netsplit_sim::trace::{Event, EventKind, NoTrace, Sink};
+use netsplit_toolkit::{ViewInput, open};
+use netsplit_words::{Lang, Names, side_letter};
 
 const C: NodeId = NodeId(0);
 const P1: NodeId = NodeId(1);

@@ -1,18 +1,18 @@
 //! Paxos in both modes: message counts, quorum sizes, lost disks, the log, and the check of progress.
 
 use crate::support::runs::{at, others, quiet, run, workload};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::base::{NodeId, Note};
-use netsplit::contract::inspect::{EntryState, FieldValue};
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status;
-use netsplit::sim::plan::{
+use netsplit_base::time::{MS, SECOND};
+use netsplit_base::{NodeId, Note};
+use netsplit_contract::inspect::{EntryState, FieldValue};
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Status;
+use netsplit_sim::plan::{
     Action, ChannelPatch, ChannelRule, Cluster, Cut, DiskAct, Generator, Plan, PlannedAction, Selector, Setting,
 };
-use netsplit::sim::trace::{Event, EventKind, Sink};
-use netsplit::systems::{info, open};
-use netsplit::view::notices::notices;
-use netsplit::words::Lang;
+use netsplit_sim::trace::{Event, EventKind, Sink};
+use netsplit_toolkit::{info, open};
+use netsplit_view::notices::notices;
+use netsplit_words::Lang;
 use std::ops::Range;
 
 const MULTI: (&str, i64) = ("mode", 1);

@@ -1,16 +1,16 @@
 //! PBFT and HotStuff: message counts, quorums of every size, catching up, progress, forgeries and proofs of misbehavior.
 
 use crate::support::runs::{assert_unknown_after_a_gap, at, field, others, quiet, run, workload};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::base::{NodeId, Note};
-use netsplit::contract::inspect::FieldValue;
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status;
-use netsplit::scenario::file;
-use netsplit::sim::plan::{Action, Cluster, Cut, Plan, Setting};
-use netsplit::sim::trace::{Event, EventKind, Sink};
-use netsplit::sim::traitor::TraitorAct;
-use netsplit::systems::open;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_base::{NodeId, Note};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Status;
+use netsplit_scenario::file;
+use netsplit_sim::plan::{Action, Cluster, Cut, Plan, Setting};
+use netsplit_sim::trace::{Event, EventKind, Sink};
+use netsplit_sim::traitor::TraitorAct;
+use netsplit_toolkit::open;
 
 const BOTH: [&str; 2] = ["pbft", "hotstuff"];
 const DELAY_US: u64 = 2 * MS;

@@ -4,9 +4,9 @@
 //! fingerprint, and stateright hashes it. Times are elapsed times, because both checkers start threads.
 
 use crate::measure::{Measurement, median, medians, report};
-use netsplit::search::breadth::{Expander, Frontier, Model};
-use netsplit::search::models::{CommitState, CommitStep, TwoPhaseCommit};
-use netsplit::search::{End, on_threads};
+use netsplit_search::breadth::{Expander, Frontier, Model};
+use netsplit_search::models::{CommitState, CommitStep, TwoPhaseCommit};
+use netsplit_search::{End, on_threads};
 use stateright::{Checker, Property};
 use std::process::Command;
 use std::time::Instant;

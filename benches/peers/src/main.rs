@@ -12,6 +12,8 @@ mod measure;
 mod ring;
 mod world;
 
+use netsplit_registry as _;
+
 use std::process::ExitCode;
 
 fn main() -> ExitCode {

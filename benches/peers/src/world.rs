@@ -4,7 +4,7 @@ use crate::measure::{medians, report, timed};
 use crate::ring;
 use madsim::net::Endpoint;
 use madsim::runtime::Runtime;
-use netsplit::sim::trace::NoTrace;
+use netsplit_sim::trace::NoTrace;
 use std::net::SocketAddr;
 use std::time::Duration;
 

@@ -3,11 +3,11 @@
 use super::output::{one_line, warn};
 use super::traces::Reading;
 use super::{Done, Failure, Language, json_line};
-use netsplit::import::traces::{Finding, Trace};
-use netsplit::scenario::Diagnostic;
-use netsplit::view::findings;
-use netsplit::view::trace_checks::{Meaning, TraceCheckRow, TraceVerdict, Wording, checks, verdict};
-use netsplit::words::Lang;
+use netsplit_import::traces::{Finding, Trace};
+use netsplit_scenario::Diagnostic;
+use netsplit_view::findings;
+use netsplit_view::trace_checks::{Meaning, TraceCheckRow, TraceVerdict, Wording, checks, verdict};
+use netsplit_words::Lang;
 use std::io::{self, Write};
 use std::path::PathBuf;
 

@@ -3,7 +3,7 @@
 use super::{Cli, Done};
 use clap::CommandFactory;
 use clap_complete::Shell;
-use netsplit::words::Lang;
+use netsplit_words::Lang;
 use std::io::Write;
 
 #[derive(clap::Args)]
@@ -29,7 +29,7 @@ fn offering_values(command: clap::Command) -> clap::Command {
                 "level" => vec!["story", "protocol", "everything"],
                 "only" => vec!["first", "second"],
                 "theme" => vec!["light", "dark"],
-                "system" => netsplit::systems::systems().iter().map(|info| info.id).collect(),
+                "system" => netsplit_toolkit::systems().iter().map(|info| info.id).collect(),
                 _ => return argument,
             };
             argument.value_parser(values)

@@ -4,11 +4,11 @@ use super::output::{counted, warn};
 use super::test::recording;
 use super::traces::{Reading, named};
 use super::{Done, Failure};
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::svg::to_svg;
-use netsplit::import::traces::{self, Trace};
-use netsplit::scenario::Diagnostic;
-use netsplit::view::space_time::foreign::{picture, picture_by_time};
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::svg::to_svg;
+use netsplit_import::traces::{self, Trace};
+use netsplit_scenario::Diagnostic;
+use netsplit_view::space_time::foreign::{picture, picture_by_time};
 use std::io::Write;
 use std::path::PathBuf;
 

@@ -3,15 +3,15 @@
 use super::output::{counted, one_line, warn};
 use super::traces::{Reading, named};
 use super::{Done, Failure, input, json_line};
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::svg::to_svg;
-use netsplit::import::traces::Trace;
-use netsplit::import::traces::compare::{Comparison, Side};
-use netsplit::scenario::Diagnostic;
-use netsplit::view::findings::isolated;
-use netsplit::view::space_time::beside::picture;
-use netsplit::view::trace_diff::{DifferenceRow, Sentences, TraceDiffRow};
-use netsplit::words::exact_time;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::svg::to_svg;
+use netsplit_import::traces::Trace;
+use netsplit_import::traces::compare::{Comparison, Side};
+use netsplit_scenario::Diagnostic;
+use netsplit_view::findings::isolated;
+use netsplit_view::space_time::beside::picture;
+use netsplit_view::trace_diff::{DifferenceRow, Sentences, TraceDiffRow};
+use netsplit_words::exact_time;
 use std::io::Write;
 use std::path::PathBuf;
 
@@ -110,7 +110,7 @@ fn tell(comparison: &Comparison, traces: [&Trace; 2], sentences: Sentences<'_>, 
         }
     }
     if comparison.rough() {
-        warn(netsplit::view::findings::of_trace(sentences.lang, "diff.rough", &[]));
+        warn(netsplit_view::findings::of_trace(sentences.lang, "diff.rough", &[]));
     }
     Ok(())
 }

@@ -3,8 +3,8 @@
 //! A single file ends in a comment with its checksum. A folder lists the checksums of its files, because some have no comments.
 
 use super::input::name;
-use netsplit::base::RunHash;
-use netsplit::scenario::Diagnostic;
+use netsplit_base::RunHash;
+use netsplit_scenario::Diagnostic;
 use std::fs::{self, File};
 use std::io::{self, BufRead, BufReader, BufWriter, Write};
 use std::path::Path;

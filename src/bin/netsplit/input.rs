@@ -3,11 +3,11 @@
 use super::memory::{self, Gauge, size};
 use super::output::one_line;
 use flate2::read::MultiGzDecoder;
-use netsplit::import::binary::{GZIP, check_text};
-use netsplit::import::text::{BYTES_MAX, Decoder};
-use netsplit::scenario::Diagnostic;
-use netsplit::view::findings;
-use netsplit::words::Lang;
+use netsplit_import::binary::{GZIP, check_text};
+use netsplit_import::text::{BYTES_MAX, Decoder};
+use netsplit_scenario::Diagnostic;
+use netsplit_view::findings;
+use netsplit_words::Lang;
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;

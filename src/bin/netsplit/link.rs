@@ -1,13 +1,13 @@
 //! `netsplit link`: a link that opens a scenario, with its lesson, in any copy of the page.
 
 use super::{Done, Failure, duration, load_changed, programs};
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::schema::Scenario;
-use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::scenario::{Diagnostic, file, library, write};
-use netsplit::share::{Link, link_text};
-use netsplit::timeline::Session;
-use netsplit::words::Lang;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_scenario::schema::Scenario;
+use netsplit_scenario::verify::{ends_us, with_steps};
+use netsplit_scenario::{Diagnostic, file, library, write};
+use netsplit_share::{Link, link_text};
+use netsplit_timeline::Session;
+use netsplit_words::Lang;
 use std::io::Write;
 use std::path::PathBuf;
 
@@ -16,7 +16,7 @@ pub(super) struct Arguments {
     /// A TOML file, `-` for standard input, or a built-in scenario
     scenario: PathBuf,
     /// URL of the page that should open it (default: print only the `#v1.…` part)
-    #[arg(long, value_name = "URL", alias = "base-url")]
+    #[arg(long, value_name = "URL")]
     base: Option<String>,
     /// Simulated time at which the link opens, such as `3.2s` (default: the scenario's start)
     #[arg(long, value_parser = duration)]
@@ -36,10 +36,10 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     } else {
         (scenario.plan, scenario.lesson.start_us)
     };
-    let session = Session::open(plan, Default::default(), netsplit::systems::open)?;
+    let session = Session::open(plan, Default::default(), netsplit_toolkit::open)?;
     let mut playback = Playback::new(session, Lang::En, Goals::default(), 1.0);
     // A link to a later moment holds the fingerprint of the run so far.
-    let plan = playback.session().plan();
+    let plan = playback.run().session().plan();
     let at_us = arguments.at.unwrap_or(if programs::needs_engine(&plan) { 0 } else { opens_us });
     if at_us > 0 {
         programs::refuse(&plan)?;
@@ -47,8 +47,8 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         playback.work(&mut |_| false);
     }
     let packed = match arguments.scenario.to_str().and_then(library::find) {
-        Some(built_in) => playback.link(Some(&built_in.id)).pack()?,
-        None => playback.link(None).pack_with(Some(&write::lesson(&story)))?,
+        Some(built_in) => playback.run_mut().link(Some(&built_in.id)).pack()?,
+        None => playback.run_mut().link(None).pack_with(Some(&write::lesson(&story)))?,
     };
     Ok(writeln!(out, "{}", url(arguments.base.as_deref(), &packed))?)
 }

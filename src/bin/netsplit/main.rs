@@ -35,11 +35,11 @@ mod verify;
 mod yaml;
 
 use clap::{Args, Parser, Subcommand};
-use netsplit::contract::validate::OpenError;
-use netsplit::scenario::{self, Compiled, Diagnostic, library, schema};
-use netsplit::share::{Link, LinkError};
-use netsplit::systems;
-use netsplit::words::Lang;
+use netsplit_contract::validate::OpenError;
+use netsplit_scenario::{self as scenario, Compiled, Diagnostic, library, schema};
+use netsplit_share::{Link, LinkError};
+use netsplit_toolkit as systems;
+use netsplit_words::Lang;
 use notices::{Origin, print_notices, without_effect};
 use output::{Escaping, json_line, warn};
 use std::io::{self, Write};
@@ -303,7 +303,7 @@ fn compile(text: &schema::Scenario) -> Result<Compiled, Vec<Diagnostic>> {
     scenario::compile(text, system_named(&text.system).map_err(|wrong| vec![wrong])?)
 }
 
-fn system_named(name: &str) -> Result<&'static netsplit::contract::inspect::SystemInfo, Diagnostic> {
+fn system_named(name: &str) -> Result<&'static netsplit_contract::inspect::SystemInfo, Diagnostic> {
     systems::info(name).ok_or_else(|| {
         let known: Vec<&str> = systems::systems().iter().map(|info| info.id).collect();
         let hint = match scenarios::system_about(name) {

@@ -3,12 +3,12 @@
 use super::input::{self, Kind};
 use super::output::{after_printing, warn};
 use super::{Done, Failure, Language, json_line, yaml};
-use netsplit::import::text::Decoder;
-use netsplit::pattern::{BYTES_MAX, Cause};
-use netsplit::scenario::Diagnostic;
-use netsplit::view::findings::finding;
-use netsplit::view::pattern_match::PatternMatch;
-use netsplit::words::{self, Lang};
+use netsplit_import::text::Decoder;
+use netsplit_pattern::{BYTES_MAX, Cause};
+use netsplit_scenario::Diagnostic;
+use netsplit_view::findings::finding;
+use netsplit_view::pattern_match::PatternMatch;
+use netsplit_words::{self as words, Lang};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 

@@ -1,7 +1,7 @@
 //! `netsplit mutants`: the broken rules of a system.
 
 use super::{Done, json_line, system_named};
-use netsplit::scenario::library;
+use netsplit_scenario::library;
 use serde::Serialize;
 use std::io::Write;
 
@@ -30,7 +30,7 @@ struct Row {
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let info = system_named(&arguments.system)?;
-    let row = |mutant: &'static netsplit::contract::inspect::Mutant| Row {
+    let row = |mutant: &'static netsplit_contract::inspect::Mutant| Row {
         id: mutant.id,
         rule: mutant.rule,
         property: mutant.falls,

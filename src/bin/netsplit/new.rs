@@ -1,8 +1,8 @@
 //! `netsplit new`: prints a small lesson to start from.
 
 use super::{Done, system_named};
-use netsplit::scenario::Diagnostic;
-use netsplit::systems::TEMPLATES;
+use netsplit_registry::TEMPLATES;
+use netsplit_scenario::Diagnostic;
 use std::io::Write;
 
 #[derive(clap::Args)]

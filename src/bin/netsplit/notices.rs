@@ -1,10 +1,10 @@
 //! Prints the notices about the parts of a scenario that do nothing.
 
 use super::warn;
-use netsplit::scenario::Compiled;
-use netsplit::view::notices::NoticeRow;
+use netsplit_scenario::Compiled;
+use netsplit_view::notices::NoticeRow;
 
-pub(super) use netsplit::lab::file_notices::{Origin, at_fix, without_effect};
+pub(super) use netsplit_lab::file_notices::{Origin, at_fix, without_effect};
 
 pub(super) fn print_notices(origin: &Origin, rows: Vec<NoticeRow>) {
     origin.located(rows).iter().for_each(warn);

@@ -1,11 +1,11 @@
 //! `--set NAME=VALUE`, which takes the values of `settings` and `choices` in a scenario file.
 
 use super::Failure;
-use netsplit::scenario::Diagnostic;
-use netsplit::scenario::diagnostic::Location;
-use netsplit::scenario::schema::{Scenario, Second};
-use netsplit::scenario::toml::parse_setting;
-use netsplit::systems;
+use netsplit_scenario::Diagnostic;
+use netsplit_scenario::diagnostic::Location;
+use netsplit_scenario::schema::{Scenario, Second};
+use netsplit_scenario::toml::parse_setting;
+use netsplit_toolkit as systems;
 
 /// The name and the value, without the quotes that a file would need.
 pub(super) fn setting(text: &str) -> Result<(String, String), String> {

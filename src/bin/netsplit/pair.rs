@@ -2,10 +2,10 @@
 
 use super::run::{Arguments, standings, write_results};
 use super::{json_line, seconds};
-use netsplit::base::RunSide;
-use netsplit::lab::playback::{FigureRow, PairRow, Playback, RunRow};
-use netsplit::lab::status::Status;
-use netsplit::view::history::StandingRow;
+use netsplit_base::RunSide;
+use netsplit_lab::playback::{FigureRow, PairRow, Playback, RunRow};
+use netsplit_lab::status::Status;
+use netsplit_view::history::StandingRow;
 use serde::Serialize;
 use std::io::{self, Write};
 
@@ -35,15 +35,15 @@ pub(super) fn write_json(
     out: &mut impl Write,
 ) -> io::Result<()> {
     for (run, row) in RunSide::BOTH.into_iter().zip(&pair.runs) {
-        for row in playback.with_focus(run, Playback::verdicts) {
+        for row in playback.with_focus(run, |lab| lab.run().verdicts()) {
             json_line(out, "verdict", &Of { run, row })?;
         }
         if let Some(row) = &statuses[run.index()] {
             json_line(out, "service", &Of { run, row })?;
         }
-        let part = playback.session().part(run);
-        let (fingerprint, consistency) = (part.run_fingerprint().to_string(), standings(part, playback.row_context().lang));
-        let system = playback.session().plan().other_system().map(|_| part.info().id);
+        let part = playback.run().session().part(run);
+        let (fingerprint, consistency) = (part.run_fingerprint().to_string(), standings(part, playback.run().row_context().lang));
+        let system = playback.run().session().plan().other_system().map(|_| part.info().id);
         json_line(out, "run", &Of { run, row: Results { row, system, fingerprint, consistency } })?;
     }
     Ok(())
@@ -58,8 +58,8 @@ pub(super) fn write_text(
 ) -> io::Result<()> {
     for (which, run) in RunSide::BOTH.into_iter().zip(&pair.runs) {
         writeln!(out, "\n{}", format!("{}: {}", run.name, run.about).trim_end())?;
-        let verdicts = playback.with_focus(which, Playback::verdicts);
-        write_results(&verdicts, statuses[which.index()].as_ref(), playback.session().part(which), arguments, out)?;
+        let verdicts = playback.with_focus(which, |lab| lab.run().verdicts());
+        write_results(&verdicts, statuses[which.index()].as_ref(), playback.run().session().part(which), arguments, out)?;
     }
     write_table(pair, |figure| !figure.is_cost(), out)?;
     write_table(pair, FigureRow::is_cost, out)?;

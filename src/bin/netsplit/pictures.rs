@@ -3,14 +3,14 @@
 
 use super::files::Folder;
 use super::{Done, Failure, compile, programs};
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::svg::to_browser_svg;
-use netsplit::lab::pictures::{CARD, Kind, Still};
-use netsplit::scenario::diagnostic::did_you_mean;
-use netsplit::scenario::schema::Scenario;
-use netsplit::scenario::{Compiled, Diagnostic, library};
-use netsplit::view::rows::ScenarioText;
-use netsplit::words::Lang;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::svg::to_browser_svg;
+use netsplit_lab::pictures::{CARD, Kind, Still};
+use netsplit_scenario::diagnostic::did_you_mean;
+use netsplit_scenario::schema::Scenario;
+use netsplit_scenario::{Compiled, Diagnostic, library};
+use netsplit_view::rows::ScenarioText;
+use netsplit_words::Lang;
 use serde_json::json;
 use std::path::PathBuf;
 

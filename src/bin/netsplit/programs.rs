@@ -1,10 +1,10 @@
 //! The command line has no JavaScript engine, so it skips or refuses runs whose servers run the user's code.
 
 use super::warn;
-use netsplit::scenario::Diagnostic;
-use netsplit::sim::plan::Plan;
+use netsplit_scenario::Diagnostic;
+use netsplit_sim::plan::Plan;
 
-pub(super) use netsplit::lab::verification::needs_engine;
+pub(super) use netsplit_lab::verification::needs_engine;
 
 const REASON: &str = "the command line cannot run JavaScript";
 const HINT: &str = "use the page, or the npm package `netsplit`, which also grades solutions (docs/course.md)";

@@ -1,11 +1,11 @@
 //! Reads a saved run: a plan as JSON, from the page, from `lab.plan()` or from someone's editor.
 
 use super::programs;
-use netsplit::base::time::SECOND;
-use netsplit::contract::program::is_recording;
-use netsplit::scenario::{Diagnostic, write};
-use netsplit::share::SavedRun;
-use netsplit::sim::plan::Plan;
+use netsplit_base::time::SECOND;
+use netsplit_contract::program::is_recording;
+use netsplit_scenario::{Diagnostic, write};
+use netsplit_share::SavedRun;
+use netsplit_sim::plan::Plan;
 
 /// A saved run has no end, so it is played this long after its last action, fault or written request.
 const AFTERMATH_US: u64 = 10 * SECOND;
@@ -21,7 +21,7 @@ pub(super) fn plan(name: &str, text: &str) -> Result<Plan, Diagnostic> {
     let plan = SavedRun::from_value(&json).and_then(SavedRun::today).map_err(|error| {
         error_in(name, error.place.trim_start_matches('.'), error.why, "a saved run has the keys that `lab.plan()` returns")
     })?;
-    netsplit::systems::open(&plan).map_err(|error| error_in(name, &error.place, error.message, &error.hint))?;
+    netsplit_toolkit::open(&plan).map_err(|error| error_in(name, &error.place, error.message, &error.hint))?;
     Ok(plan)
 }
 

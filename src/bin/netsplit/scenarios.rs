@@ -1,11 +1,11 @@
 //! `netsplit scenarios`: lists the built-in scenarios.
 
 use super::{Done, Language, json_line};
-use netsplit::scenario::diagnostic::nearest;
-use netsplit::scenario::{Card, Diagnostic, library};
-use netsplit::systems;
-use netsplit::view::rows;
-use netsplit::words::Lang;
+use netsplit_scenario::diagnostic::nearest;
+use netsplit_scenario::{Card, Diagnostic, library};
+use netsplit_toolkit as systems;
+use netsplit_view::rows;
+use netsplit_words::Lang;
 use std::io::Write;
 
 #[derive(clap::Args)]

@@ -1,10 +1,10 @@
 //! `--select`: the node or named event that a reader would click.
 
-use netsplit::base::NodeId;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::Diagnostic;
-use netsplit::scenario::diagnostic::did_you_mean;
+use netsplit_base::NodeId;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::Diagnostic;
+use netsplit_scenario::diagnostic::did_you_mean;
 
 /// The id of the shape with this name. An event `a` goes before a process `A`.
 pub(super) fn shape_id(playback: &Playback, view: &str, name: &str) -> Result<String, Diagnostic> {
@@ -16,7 +16,7 @@ pub(super) fn shape_id(playback: &Playback, view: &str, name: &str) -> Result<St
     if names.iter().any(|known| known == name) {
         return Ok(format!("item:{name}"));
     }
-    let run = playback.session().run();
+    let run = playback.run().session().run();
     if let Some(node) = run.naming().node(name) {
         return Ok(format!("node:{}", node.0));
     }

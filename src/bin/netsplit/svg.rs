@@ -2,15 +2,15 @@
 
 use super::selection::shape_id;
 use super::{Done, Failure, Language, Source, duration};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::svg::to_svg;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::Diagnostic;
-use netsplit::scenario::diagnostic::did_you_mean;
-use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::timeline::Session;
-use netsplit::view::notices::old_version;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::svg::to_svg;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_scenario::Diagnostic;
+use netsplit_scenario::diagnostic::did_you_mean;
+use netsplit_scenario::verify::{ends_us, with_steps};
+use netsplit_timeline::Session;
+use netsplit_view::notices::old_version;
 use std::io::Write;
 
 /// Playback speed without a scenario, as on the page: virtual microseconds per real millisecond.
@@ -75,7 +75,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         }
     };
     let (session, lang) =
-        (Session::open(plan, Default::default(), netsplit::systems::open).map_err(Failure::from)?, arguments.lang.lang);
+        (Session::open(plan, Default::default(), netsplit_toolkit::open).map_err(Failure::from)?, arguments.lang.lang);
     let mut playback = match scenario {
         Some(scenario) => Playback::of_lesson(session, lang, scenario),
         None => Playback::new(session, lang, Goals::default(), PACE as f64),
@@ -85,7 +85,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         Err(moment) => playback.seek_moment(moment),
     };
     playback.work(&mut |_| false);
-    if let Some(given) = playback.given().filter(|given| given.text.is_some()) {
+    if let Some(given) = playback.run().given().filter(|given| given.text.is_some()) {
         own_view.get_or_insert(given.view.to_owned());
     }
     if let Some(number) = arguments.stop {
@@ -95,11 +95,12 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         own_view = Some(question_view(&playback, arguments.view.as_deref(), own_view.as_deref())?.to_owned());
         playback.hide_answers(true);
     }
-    let views: Vec<&str> = playback.system().view_texts.iter().map(|view| view.id).collect();
+    let views: Vec<&str> = playback.run().system().view_texts.iter().map(|view| view.id).collect();
     let view = arguments.view.clone().or(own_view).unwrap_or_else(|| views.first().copied().unwrap_or_default().to_owned());
     let selected = arguments.select.as_ref().map(|name| shape_id(&playback, &view, name)).transpose()?;
     let options = ViewOptions { lang, selected, ..ViewOptions::sized(arguments.width.into(), arguments.height.into()) };
     let scene = playback
+        .stage()
         .whole_scene(&view, &options)
         .ok_or_else(|| Diagnostic::at("--view", format!("unknown view `{view}`"), did_you_mean(&view, views.iter().copied())))?;
     out.write_all(to_svg(&scene, arguments.theme.palette()).as_bytes())?;
@@ -108,7 +109,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
 
 /// The view to draw without answers: the one that was `asked` for, the scenario's `own`, or else the first that can hide them.
 fn question_view(playback: &Playback, asked: Option<&str>, own: Option<&str>) -> Result<&'static str, Diagnostic> {
-    let views = playback.question_views();
+    let views = playback.stage().question_views();
     if let Some(view) = views.iter().copied().find(|view| Some(*view) == asked.or(own)) {
         return Ok(view);
     }
@@ -124,7 +125,7 @@ fn question_view(playback: &Playback, asked: Option<&str>, own: Option<&str>) ->
 
 /// Moves to the stop with this number, and returns its view.
 fn go_to_stop(playback: &mut Playback, number: u16) -> Result<String, Diagnostic> {
-    let Some(place) = playback.walkthrough() else {
+    let Some(place) = playback.run().walkthrough() else {
         return Err(Diagnostic::at("--stop", "this scenario is not a walkthrough", "use --at or --steps"));
     };
     let index = usize::from(number) - 1;

@@ -3,9 +3,9 @@
 use super::input::{self, Kind};
 use super::output::{counted, warn};
 use super::{Failure, Language};
-use netsplit::import::traces::{Finding, Format, Imported, Importer, Options, Trace, Weight};
-use netsplit::scenario::{Diagnostic, Location};
-use netsplit::view::findings;
+use netsplit_import::traces::{Finding, Format, Imported, Importer, Options, Trace, Weight};
+use netsplit_scenario::{Diagnostic, Location};
+use netsplit_view::findings;
 use std::path::Path;
 
 /// How a file is to be read.

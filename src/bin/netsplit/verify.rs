@@ -3,9 +3,9 @@
 use super::notices::print_notices;
 use super::output::counted;
 use super::{Done, Failure, json_line, load_changed, programs};
-use netsplit::lab::verified_runs::VerifiedRuns;
-use netsplit::scenario::exercise::early_ends;
-use netsplit::scenario::{Check, Compiled, Report, library};
+use netsplit_lab::verified_runs::VerifiedRuns;
+use netsplit_scenario::exercise::early_ends;
+use netsplit_scenario::{Check, Compiled, Report, library};
 use serde::Serialize;
 use std::io::{self, Write};
 use std::path::PathBuf;

@@ -15,7 +15,6 @@ use netsplit_sim::{World, history};
 use std::sync::Arc;
 
 /// The model that a property id names, if any.
-#[doc(hidden)]
 pub fn model(property: &str) -> Option<Model> {
     Model::ALL.into_iter().find(|model| model.name() == property)
 }

@@ -87,7 +87,6 @@ impl<S: System> CheckedWorld<S> {
         &self.world
     }
 
-    #[doc(hidden)]
     pub fn world_mut(&mut self) -> &mut World<S> {
         &mut self.world
     }
@@ -265,7 +264,6 @@ impl<S: System> CheckedWorld<S> {
         OperationView { request, ..Self::operation_view(operation) }
     }
 
-    #[doc(hidden)]
     pub fn operation_view(
         operation: &history::Operation<<S::Node as Core>::Request, <S::Node as Core>::Response>,
     ) -> OperationView {

@@ -78,7 +78,6 @@ pub trait System: Deployment + 'static {
     // ---- Optional: nodes and messages ----
 
     /// [`System::request_text`] with the run's own names, and without the arguments that its settings ignore.
-    #[doc(hidden)]
     fn request_text_in_run(&self, request: &<Self::Node as Core>::Request) -> String {
         Self::request_text(request)
     }
@@ -139,7 +138,6 @@ pub trait System: Deployment + 'static {
     }
 
     /// Whether the refused operation at this place of the history has a copy that may take effect. Its outcome is then unknown.
-    #[doc(hidden)]
     fn has_open_copy(_: &World<Self>, _: &Self::Checks, _place: usize) -> bool {
         false
     }
@@ -156,7 +154,6 @@ pub trait System: Deployment + 'static {
     }
 
     /// Whether the judge searches the weaker models once a run is not linearizable. If not, they are unknown.
-    #[doc(hidden)]
     fn searches_weaker_models(&self) -> bool {
         true
     }
@@ -243,7 +240,6 @@ pub trait System: Deployment + 'static {
     const HAS_DESIGN: bool = false;
 
     /// Whether it has read this plan's design. A system that needs none can leave a foreign one to the other run of a pair.
-    #[doc(hidden)]
     fn has_design(&self) -> bool {
         Self::HAS_DESIGN
     }

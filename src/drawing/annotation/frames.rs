@@ -26,7 +26,6 @@ pub fn mark(scene: &mut Scene, subjects: &[String]) {
 }
 
 /// Dims all of the picture but the subjects. Fading each shape instead would let the lines beneath the nodes show through.
-#[doc(hidden)]
 pub fn dim_around(scene: &mut Scene, subjects: &[String]) {
     let frames = frames_of(scene, subjects, lit_around);
     if frames.is_empty() {

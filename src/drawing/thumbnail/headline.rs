@@ -79,12 +79,6 @@ impl Headline {
         Some(Headline { words: text.content.clone(), role: if is_red(shape) { Role::Violated } else { Role::Ink }, name: None })
     }
 
-    /// A question mark with the same name. The words are removed from the shapes too.
-    pub(super) fn withheld(self, shapes: &mut Vec<Shape>) -> Headline {
-        shapes.retain(|shape| text_of(shape).is_none_or(|text| text.content != self.words));
-        Headline { words: "?".to_owned(), role: Role::Ink, ..self }
-    }
-
     /// The font size in a strip of this width.
     pub(super) fn size(&self, width: f64) -> f64 {
         let largest: f64 = match self.words.chars().count() {

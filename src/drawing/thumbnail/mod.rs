@@ -27,15 +27,6 @@ pub fn thumbnail(scene: Scene, is_pair: bool, width: f64, height: f64) -> Scene 
     reduce(Scene::new(width, height, scene.label), shapes, if is_pair { None } else { headline })
 }
 
-/// Like [`thumbnail`], with a question mark in place of the headline's words, which may answer a lesson's prediction.
-#[deprecated(note = "cards show illustrations, which `netsplit pictures` draws")]
-pub fn teaser(scene: Scene, is_pair: bool, width: f64, height: f64) -> Scene {
-    let mut shapes = painted(scene.shapes);
-    let headline = if is_pair { None } else { Headline::take(&mut shapes) };
-    let withheld = headline.map(|headline| headline.withheld(&mut shapes));
-    reduce(Scene::new(width, height, scene.label), shapes, withheld)
-}
-
 /// The visible shapes, without their ids and descriptions.
 fn painted(shapes: Vec<Shape>) -> Vec<Shape> {
     let visible = shapes.into_iter().filter(|shape| shape.fill.is_some() || shape.stroke.is_some());

@@ -127,11 +127,3 @@ fn a_struck_value_stays_struck() {
 fn an_empty_scene_gives_an_empty_thumbnail_with_its_description() {
     assert_eq!(card(Scene::new(560.0, 350.0, "Nothing yet")), Scene::new(288.0, 180.0, "Nothing yet"));
 }
-
-#[test]
-#[allow(deprecated)]
-fn a_teaser_names_the_quantity_and_withholds_the_figure_or_statement() {
-    assert_eq!(words(&teaser(stage(banner()), false, 288.0, 180.0)), ["?", "Balance"]);
-    let statement = text(20.0, 180.0, "shipped twice", 18.0).filled(Role::Violated);
-    assert_eq!(words(&teaser(stage([statement]), false, 288.0, 180.0)), ["?"]);
-}

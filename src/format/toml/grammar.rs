@@ -512,7 +512,6 @@ const PREDICTION: Shape = Table(&[
 ]);
 
 /// The keys of `[prediction]` that the schema keeps in its story, each with its name there.
-#[doc(hidden)]
 pub const PREDICTION_IN_STORY: [(&str, &str); 2] = [("step", "prediction_step"), ("shuffle", "prediction_shuffle")];
 
 const EXPECTATION: Shape = Table(&[
@@ -636,7 +635,6 @@ const SECOND: Shape = Table(&[
     key("mutants", &MUTANTS, "Its broken rules. It inherits none."),
 ]);
 
-#[doc(hidden)]
 pub const ACTION: Shape = OneOf(
     "action",
     &[

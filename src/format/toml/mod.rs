@@ -40,7 +40,6 @@ pub fn parse_action(text: &str) -> Result<Action, Diagnostic> {
 }
 
 /// Reads a value of `plan.settings`, such as `1_000`, `false` or `10s`. A time needs no quotes.
-#[doc(hidden)] // Public only for the command line.
 pub fn parse_setting(name: &str, text: &str) -> Option<i64> {
     let value = text.parse::<toml_edit::Value>().unwrap_or_else(|_| text.into());
     text.parse().ok().or_else(|| reader::setting(name, &toml_edit::Item::Value(value)))
@@ -53,7 +52,6 @@ pub fn locate(file: &str, text: &str, diagnostics: &mut [Diagnostic]) {
 }
 
 /// The paths of the settings that override a choice of the same name.
-#[doc(hidden)]
 pub fn set_twice(text: &str) -> Vec<String> {
     draft("", text).1.set_twice
 }
@@ -68,7 +66,6 @@ fn line_in_block(rest: &str, path: &str) -> Option<usize> {
 }
 
 /// As much of a scenario as can be read, with placeholders for the values that cannot.
-#[doc(hidden)]
 pub fn draft(file: &str, text: &str) -> (Option<Scenario>, Source) {
     let (mut scenario, source) = Source::read::<Scenario>(file, text, &grammar::SCENARIO);
     if let Some(scenario) = &mut scenario {
@@ -84,7 +81,6 @@ pub fn draft(file: &str, text: &str) -> (Option<Scenario>, Source) {
 
 /// A file, with the positions of its values and errors as byte offsets.
 #[derive(Default)]
-#[doc(hidden)]
 pub struct Source {
     file: String,
     text: String,

@@ -23,7 +23,6 @@ mod format;
 pub mod importer;
 pub mod jsonl;
 mod prefix_words;
-#[doc(hidden)]
 pub mod raft_log;
 pub mod shiviz;
 pub(super) mod spans;

@@ -13,7 +13,6 @@ use levels::{COMMITTED, STRICT, UNCOMMITTED, implies};
 use reads::Reads;
 
 /// Judges a history of transactions against isolation levels.
-#[doc(hidden)]
 pub fn isolated(history: &History, isolation: Isolation, budget: Budget) -> Assessment {
     let model = isolation.levels().next().unwrap_or(STRICT);
     if let Some(reason) = obstacle(history) {
@@ -23,7 +22,6 @@ pub fn isolated(history: &History, isolation: Isolation, budget: Budget) -> Asse
 }
 
 /// The verdict, if read committed or read uncommitted decides it. Their anomalies are the simplest, so they come first.
-#[doc(hidden)]
 pub fn by_weak_level(history: &History, isolation: Isolation) -> Option<Assessment> {
     let weakest_above = |weak| Some((weak, isolation.levels().filter(|level| implies(level, weak)).last()?));
     let (weak, level) = [COMMITTED, UNCOMMITTED].into_iter().find_map(weakest_above)?;
@@ -56,7 +54,6 @@ fn by_strict_serializability(history: &History, model: &'static str, budget: Bud
 
 impl Assessment {
     /// Whether the judgment is that of [`Model::Linearizable`], which the History view explains in more detail.
-    #[doc(hidden)]
     pub fn is_strict(&self) -> bool {
         let of_search = [&notes::STRICT, &notes::NOT_STRICT, &notes::EXHAUSTED];
         self.model == STRICT && of_search.iter().any(|kind| kind.key == self.statement.kind.key)

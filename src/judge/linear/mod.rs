@@ -113,7 +113,6 @@ fn attempt(entries: &[Entry<'_>], initial: &[Value], round: u32, locally: bool, 
 
 /// A general search for an order.
 #[derive(Clone, Copy, Debug)]
-#[doc(hidden)]
 pub enum Search {
     /// Depth-first with a memo.
     DepthFirst,
@@ -141,7 +140,6 @@ impl Search {
 }
 
 /// The order that one search finds alone. Tests need this because the other methods decide small histories first.
-#[doc(hidden)]
 pub fn search_only(history: &History, search: Search) -> Option<Vec<u32>> {
     let mut points = Points::default();
     for entries in by_key(&history.operations) {

@@ -6,7 +6,6 @@
 mod key;
 mod storage;
 
-#[doc(hidden)]
 pub use storage::Storage;
 
 use super::entry::{Entry, in_sessions};
@@ -57,13 +56,11 @@ pub struct Monitor {
 }
 
 impl Monitor {
-    #[doc(hidden)]
     pub fn new(storage: Storage, skips_weaker: bool) -> Monitor {
         Monitor { storage, skips_weaker, ..Monitor::default() }
     }
 
     /// Records that a client has lost its memory. Its further calls belong to a new session.
-    #[doc(hidden)]
     pub fn restart(&mut self, client: u32) {
         if let Err(at) = self.restarts.binary_search(&(client, self.moments))
             && self.moments > 0

@@ -7,7 +7,6 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 /// How a system treats concurrent updates.
 #[derive(Clone, Copy, Debug, Default)]
-#[doc(hidden)]
 pub struct Storage {
     /// A list that is read holds concurrent values of a register. No single order explains such a read, and the models below
     /// sequential consistency are not defined for it.

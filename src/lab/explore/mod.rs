@@ -15,7 +15,6 @@ use netsplit_words as words;
 
 impl Playback {
     /// Starts a branch with the actions of a finding at `at_us`; `None` if the current branch already leads to it.
-    #[doc(hidden)]
     pub fn graft_finding(
         &mut self,
         actions: &[Intervention],
@@ -34,7 +33,6 @@ impl Playback {
 
 impl OpenRun {
     /// Whether a plan differs from this session's only in the user's actions.
-    #[doc(hidden)]
     pub fn is_branch(&self, plan: &Plan) -> bool {
         Plan { interventions: plan.interventions.clone(), ..self.session.plan() } == *plan
     }

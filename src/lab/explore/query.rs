@@ -53,7 +53,6 @@ pub fn default_bounds() -> Bounds {
 
 impl OpenRun {
     /// The choices for a search of the focused run.
-    #[doc(hidden)]
     pub fn explorable(&self) -> ExplorableRow {
         let (plan, run) = (self.focused_plan(false), self.session.part(self.focus()));
         let servers = plan.cluster.servers;
@@ -72,7 +71,6 @@ impl OpenRun {
     }
 
     /// The query for a search of the focused run.
-    #[doc(hidden)]
     pub fn query(&self, options: Options) -> Result<Query, Problem> {
         let lang = self.row_context().lang;
         let mut plan = self.focused_plan(options.from_cursor);

@@ -10,6 +10,7 @@ mod lesson;
 mod movable;
 mod moves;
 mod pacing;
+mod parts;
 mod rows;
 mod still;
 mod sweep;
@@ -21,7 +22,6 @@ pub use netsplit_toolkit::service::ServiceState;
 pub use still::{Still, StillCaption};
 pub use transport::{EVENT_MS, JobId, JobState, PauseOn, PausedBy, SPEED_MAX, SPEED_MIN};
 // The rows are the data of the page's panels. `netsplit.d.ts` documents them.
-#[doc(hidden)]
 pub use {
     crate::authoring::{LessonForm, MadeLesson, MadeStep, MadeStop},
     crate::board::{ActiveFault, FaultBoard, FaultSlider, FaultSwitch, FaultSwitchRow, Press, QuickAction, SliderStop},
@@ -110,20 +110,6 @@ impl Playback {
         };
         playback.set_pause_on(PauseOn::default());
         playback
-    }
-
-    /// The run as the reader sees it at this moment.
-    #[doc(hidden)]
-    pub fn stage(&self) -> Stage<'_> {
-        Stage {
-            run: &self.run,
-            playing: self.transport.playing,
-            speed: self.transport.speed,
-            shown_end_us: self.shown_end_us(),
-            is_moved: self.latest_move().is_some(),
-            is_still: false,
-            callout: self.pacer().and_then(|pacer| pacer.callout.as_ref()),
-        }
     }
 
     /// The cursor's position.

@@ -29,7 +29,6 @@ impl Playback {
     }
 
     /// The still of the History view for any model and position.
-    #[doc(hidden)]
     pub fn history_still(
         &mut self,
         model: Model,
@@ -44,7 +43,6 @@ impl Playback {
     }
 
     /// Like [`still`](Self::still), for a view with options of its own.
-    #[doc(hidden)]
     pub fn still_by(&mut self, view: &str, options: &ViewOptions, caption: StillCaption, draw: Draw<'_>) -> Option<Still> {
         let ending = self.run.ending();
         let StillFrame { cards, options } = self.stage().still_frame(view, options, ending.as_ref());

@@ -58,7 +58,6 @@ impl OpenRun {
     }
 
     /// The version of the engine for this run's links and files.
-    #[doc(hidden)]
     pub fn engine_version(&self) -> Option<String> {
         if self.is_recording() {
             return None;
@@ -78,7 +77,6 @@ impl OpenRun {
     }
 
     /// Whether the run replays external programs.
-    #[doc(hidden)]
     pub fn is_recording(&self) -> bool {
         self.session.run().program().is_some_and(|program| program.recorded_until_us.is_some())
     }

@@ -149,7 +149,6 @@ impl OpenRun {
     }
 
     /// The least and the greatest number of servers that the system allows with the run's settings.
-    #[doc(hidden)]
     pub fn server_range(&self) -> [u16; 2] {
         size::server_range(&self.session.plan())
     }
@@ -184,7 +183,6 @@ impl OpenRun {
     }
 
     /// The parts without effect in all runs, with the actions and requests that a copy of the run skips.
-    #[doc(hidden)]
     pub fn all_notices(&self) -> Vec<NoticeRow> {
         let plan = self.session.plan();
         let lang = self.row_context().lang;

@@ -207,7 +207,6 @@ impl OpenRun {
         Some(self.film()?.end_us).filter(|end_us| *end_us > self.session.cursor().moment.at_us)
     }
 
-    #[doc(hidden)]
     pub fn kind(&self) -> Option<KindRow> {
         Some(match &self.kind {
             RunKind::Custom(_) => KindRow::Custom { introduction: self.introduction() },
@@ -225,7 +224,6 @@ impl OpenRun {
         })
     }
 
-    #[doc(hidden)]
     pub fn introduction(&self) -> Option<IntroductionRow> {
         if self.kind.scenario().is_some() {
             return None;

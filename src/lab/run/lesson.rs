@@ -55,7 +55,6 @@ struct NodeField<'a> {
 
 impl OpenRun {
     /// The scenario, if it is an exercise and this run has a program.
-    #[doc(hidden)]
     pub fn exercise(&self) -> Option<&Compiled> {
         if let RunKind::Exercise(script) = &self.kind { Some(&script.scenario) } else { None }
     }

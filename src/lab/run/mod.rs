@@ -142,7 +142,6 @@ impl OpenRun {
         self.row_contexts[0].lang
     }
 
-    #[doc(hidden)]
     pub fn hides_answers(&self) -> bool {
         self.answers == Answers::Hidden
     }

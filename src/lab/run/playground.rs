@@ -157,7 +157,6 @@ impl OpenRun {
     }
 
     /// Gives another plan of this playground the reader's actions, without those on nodes that it lacks.
-    #[doc(hidden)]
     pub fn with_actions(&self, plan: Plan) -> Plan {
         Plan { interventions: resized(&self.session.plan(), plan.cluster).interventions, ..plan }
     }

@@ -299,7 +299,6 @@ impl OpenRun {
     }
 
     /// Whether the system declares that one of two nodes may send a message to the other.
-    #[doc(hidden)]
     pub fn talk(&self, a: NodeId, b: NodeId) -> bool {
         topology_of(self.session.run()).talks(a, b)
     }
@@ -327,7 +326,6 @@ impl OpenRun {
     }
 
     /// The state whose verdicts are shown. A recording has only one future, so it keeps a violation while one rewinds.
-    #[doc(hidden)]
     pub fn judged_run(&self) -> &dyn Run {
         let furthest = self.session.furthest_run();
         if self.is_recording() && furthest.violation_count() > 0 { furthest } else { self.session.run() }
@@ -378,7 +376,6 @@ impl OpenRun {
     }
 
     /// The ids of the views that either run has.
-    #[doc(hidden)]
     pub fn views(&self) -> Vec<&'static str> {
         Systems(self.systems_in_their_modes().each_ref()).views()
     }

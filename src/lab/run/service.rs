@@ -61,7 +61,6 @@ impl ServiceRow {
     }
 
     /// The card in sentences.
-    #[doc(hidden)]
     pub fn text(&self) -> String {
         format!("{}. {}", self.headline, self.reason)
     }

@@ -83,7 +83,6 @@ impl<'a> Stage<'a> {
     }
 
     /// The picture without the lesson's caption.
-    #[doc(hidden)]
     pub fn bare_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
         let span = options.span.or_else(|| self.default_span(view));
         let options = &ViewOptions { span, ..options.clone() };
@@ -220,7 +219,6 @@ impl<'a> Stage<'a> {
 
 impl OpenRun {
     /// Whether only the other run of a pair has this view.
-    #[doc(hidden)]
     pub fn lacks_view(&self, view: &str) -> bool {
         !views_of(self.session.run()).contains(&view) && self.views().contains(&view)
     }

@@ -28,7 +28,6 @@ impl Stage<'_> {
 
     /// Calls `draw` for each run and places the pictures side by side or, in a narrow and tall picture, one above the other. The ids
     /// of the second run's shapes start with `second:`.
-    #[doc(hidden)]
     pub fn side_by_side(&self, view: &str, options: &ViewOptions, draw: Draw<'_>) -> Option<Scene> {
         if !self.run.is_pair() {
             return draw(options);

@@ -276,7 +276,11 @@ mod tests {
             { at = '120 s', do.crash = 'S3' }]";
         let mut lab = open("paxos", &format!("{DUEL}\n{faults}"), Config { trace_bytes: 1, ..Config::default() });
         seek(&mut lab, 121 * SECOND);
-        assert_eq!(lab.session().event(lab.session().position_at(2 * SECOND)), None, "the trace has dropped the restart");
+        assert_eq!(
+            lab.run().session().event(lab.run().session().position_at(2 * SECOND)),
+            None,
+            "the trace has dropped the restart"
+        );
         let outages = Vec::from_iter(Past::of(&lab.stage()).outages().iter().map(|it| (it.from_us, it.to_us)));
         assert_eq!(outages, [(SECOND, Some(2 * SECOND)), (120 * SECOND, None)]);
     }

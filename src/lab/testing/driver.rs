@@ -30,11 +30,8 @@ const WAIT_US_MAX: u64 = 24 * 3_600 * SECOND;
 #[derive(Clone, Copy, Debug)]
 #[must_use]
 pub struct Request<'a> {
-    #[doc(hidden)]
     pub text: &'a str,
-    #[doc(hidden)]
     pub client: Option<&'a str>,
-    #[doc(hidden)]
     pub of: Option<&'a str>,
 }
 
@@ -131,7 +128,7 @@ impl Driver<'_> {
     /// Waits for a running node with this role. Of several, it returns the one that the role names in an action.
     pub fn one(&mut self, role: &str) -> Tested<NodeId> {
         reading::all(self.playback, role)?;
-        let condition = self.condition(&format!("1 node with role = {role}"))?.predicate.in_run(self.playback.focus());
+        let condition = self.condition(&format!("1 node with role = {role}"))?.predicate.in_run(self.playback.run().focus());
         self.reaches(&condition, PATIENCE.us)?;
         match reading::all(self.playback, role)?.first() {
             Some(node) => Ok(*node),
@@ -239,7 +236,7 @@ impl Driver<'_> {
     }
 
     pub(super) fn runs(&self) -> &'static [RunSide] {
-        if self.playback.is_pair() { &RunSide::BOTH } else { &[RunSide::First] }
+        if self.playback.run().is_pair() { &RunSide::BOTH } else { &[RunSide::First] }
     }
 
     fn violations(&self) -> Vec<Violation> {
@@ -290,7 +287,7 @@ impl Driver<'_> {
                 Ok(acted.position)
             }
             Err(error) => {
-                let context = self.playback.row_context();
+                let context = self.playback.run().row_context();
                 let why = Failure::from(Problem::of_session(context.lang, &error, &context.names)).message;
                 let is_mistake = matches!(error, Error::Refused(Refusal::BadOperation(_) | Refusal::BadValue(..)));
                 let message = format!("The action \"{}\" was refused. {why}", self.playback.run.action_title(&action));

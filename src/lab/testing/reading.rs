@@ -81,7 +81,10 @@ pub fn field(
 }
 
 pub fn service(playback: &Playback) -> Tested<ServiceRow> {
-    playback.service(playback.focus()).ok_or_else(|| Failure::mistake("This system does not say whether its service works", ""))
+    playback
+        .run()
+        .service(playback.run().focus())
+        .ok_or_else(|| Failure::mistake("This system does not say whether its service works", ""))
 }
 
 fn equality(field: &str, value: &str) -> Test {

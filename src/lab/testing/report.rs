@@ -30,12 +30,12 @@ impl Case {
         for which in plan.runs() {
             lines.extend(error_lines(playback.run.session.part(*which)));
         }
-        for service in plan.runs().iter().filter_map(|which| playback.service(*which)) {
+        for service in plan.runs().iter().filter_map(|which| playback.run().service(*which)) {
             lines.push(format!("Status: {}", service.text()));
         }
         lines.extend(action_lines(playback));
         lines.push("Last events:".to_owned());
-        for event in playback.recent(Level::Story, SENTENCES) {
+        for event in playback.run().recent(Level::Story, SENTENCES) {
             lines.push(format!("  {}  {}", words::time(Lang::En, event.at_us), event.text));
         }
         let repeat = match self.source.link {

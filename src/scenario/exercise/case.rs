@@ -24,11 +24,6 @@ pub const TOO_COSTLY: &str = "few-messages";
 pub enum Flaw {
     /// A check is violated, or the judge of histories could not decide it.
     Check(Box<Verdict>),
-    /// No longer reported: too few successes violate a check.
-    #[allow(missing_docs, reason = "each field is a number of operations")]
-    FewSuccesses { succeeded: u64, needed: u64, all: u64 },
-    /// No longer reported: too many events violate a check.
-    TooLong(u64),
 }
 
 impl Flaw {

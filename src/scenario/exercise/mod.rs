@@ -31,26 +31,18 @@ use std::ops::Range;
 /// A task for the reader's code, with its tests.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Exercise {
-    #[doc(hidden)]
     pub goal: String,
-    #[doc(hidden)]
     pub hints: Vec<String>,
     /// The id of the built-in lesson that explains the idea.
-    #[doc(hidden)]
     pub follows: Option<String>,
     /// The id of the exercise whose code the reader may go on with.
-    #[doc(hidden)]
     pub continues: Option<String>,
-    #[doc(hidden)]
     pub rules: Vec<String>,
-    #[doc(hidden)]
     pub messages: Vec<TaskMessage>,
     /// The number of messages per operation that the code must stay below.
-    #[doc(hidden)]
     pub messages_limit: Option<u32>,
     /// The ids of the optional checks.
     pub(super) checks: Vec<String>,
-    #[doc(hidden)]
     pub tests: Vec<Test>,
 }
 
@@ -94,7 +86,6 @@ pub struct Origin {
 
 impl Compiled {
     /// The plan with the exercise's optional checks, which otherwise only the runs of its tests have.
-    #[doc(hidden)]
     pub fn with_exercise_checks(&self, plan: Plan) -> Plan {
         let Some(exercise) = &self.lesson.exercise else { return plan };
         if TestTerms::of(&plan).is_some() {
@@ -106,7 +97,6 @@ impl Compiled {
 
 impl Test {
     /// Whether a server can crash in it.
-    #[doc(hidden)]
     pub fn has_crashes(&self) -> bool {
         let aimed = self.aims.iter().flat_map(|aim| aim.actions.iter().flatten());
         let is_planned = aimed.chain(&self.scripted).any(|planned| matches!(planned.action, Action::Crash(_)));

@@ -22,25 +22,19 @@
 //! Commas separate conditions on one node, and `and` joins predicates. `not` binds tighter than `and`, and `and` tighter than
 //! `or`.
 
-#[doc(hidden)]
 pub mod actual;
 mod parser;
-#[doc(hidden)]
 pub mod possible;
 mod printer;
 #[cfg(test)]
 mod tests;
 mod tokens;
-#[doc(hidden)]
 pub mod vacuous;
 
 pub(super) use self::parser::parse_with;
-#[doc(hidden)]
 pub use self::parser::{AsWritten, Meaning, Selection, parse_for_test};
 pub use self::printer::Shown;
-#[doc(hidden)]
 pub use self::printer::with_units;
-#[doc(hidden)]
 pub use super::names::tested_field;
 pub use super::names::{check, check_in};
 
@@ -74,7 +68,6 @@ pub const OUTCOMES: [&str; 4] = ["ok", "fail", "unknown", "pending"];
 pub const STATUSES: [&str; 3] = ["holds", "violated", "unknown"];
 
 /// "nodes are S1 to S5, client 1 and client 2"
-#[doc(hidden)]
 pub fn names_of(cluster: &NodeNames) -> String {
     let all = (0..cluster.nodes() as u16).map(NodeId);
     if all.clone().any(|node| cluster.given(node).is_some()) {

@@ -29,7 +29,6 @@ pub(crate) fn parse_with(text: &str, cluster: NodeNames, systems: Option<Systems
 }
 
 /// Parses the condition of a headless test.
-#[doc(hidden)]
 pub fn parse_for_test(text: &str, run: &dyn Run, meaning: &mut dyn Meaning) -> Result<Predicate, Diagnostic> {
     parse_as(text, run.naming(), Some(systems_of(run)), Dialect::Test, meaning).map_err(|mut wrong| wrong.swap_remove(0))
 }
@@ -44,7 +43,6 @@ enum Dialect {
 }
 
 /// Checks and completes the parts of a condition whose meaning depends on the run.
-#[doc(hidden)]
 pub trait Meaning {
     /// The condition on some nodes of a run.
     fn nodes(&mut self, which: RunSide, selection: Selection) -> Parsed<Predicate>;
@@ -53,7 +51,6 @@ pub trait Meaning {
 }
 
 /// The meaning in scenario files, which is the same at every moment.
-#[doc(hidden)]
 pub struct AsWritten;
 
 impl Meaning for AsWritten {
@@ -67,7 +64,6 @@ impl Meaning for AsWritten {
 }
 
 /// A condition on nodes, as it was written.
-#[doc(hidden)]
 pub struct Selection {
     /// Empty for all servers.
     pub nodes: Vec<NodeId>,

@@ -30,7 +30,6 @@ where
 }
 
 /// Like [`Shown`], but the value of a field that holds a time has a unit.
-#[doc(hidden)]
 pub fn with_units<'a>(predicate: &'a Predicate, cluster: NodeNames, systems: Systems<'a>) -> String {
     Text { predicate, cluster, systems: Some(systems) }.to_string()
 }

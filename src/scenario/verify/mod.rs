@@ -41,7 +41,6 @@ use netsplit_timeline::{Predicate, Watch};
 use netsplit_toolkit::{self as systems, open};
 use netsplit_words::{self as words, Lang, Names};
 
-#[doc(hidden)]
 pub use skipped::skipped_steps;
 
 /// The beginning of a saved finding's id.
@@ -105,7 +104,6 @@ pub fn with_steps(scenario: &Compiled) -> Result<Plan, OpenError> {
 }
 
 /// Like [`with_steps`], for a scenario that has no solution and no search to replace its steps, such as a fix.
-#[doc(hidden)]
 pub fn with_own_steps(scenario: &Compiled) -> Result<Plan, OpenError> {
     let mut reader = Reader::new(scenario, &scenario.plan, &scenario.lesson.expect)?;
     reader.read();
@@ -124,7 +122,6 @@ pub fn ends_us(scenario: &Compiled) -> Result<u64, OpenError> {
 }
 
 /// Like [`ends_us`] for a lesson with steps of its own, but `None` if the ending does not come within this many events.
-#[doc(hidden)]
 pub fn ending_within(scenario: &Compiled, events: u64) -> Option<u64> {
     let ending = |reader: &Reader<'_>| {
         (0..=scenario.lesson.steps.len()).rev().try_fold(0, |last, n| Some(reader.reached_us(n)?.max(last)))
@@ -135,7 +132,6 @@ pub fn ending_within(scenario: &Compiled, events: u64) -> Option<u64> {
 }
 
 /// Whether a reader gets to the end of the plan within this many events.
-#[doc(hidden)]
 pub fn ends_within(scenario: &Compiled, events: u64) -> bool {
     let Ok(mut reader) = Reader::new(scenario, &scenario.plan, &[]) else { return true };
     reader.read_until(&|reader| reader.run.executed() > events);
@@ -193,7 +189,6 @@ pub(super) fn meets_expectations(scenario: &Compiled) -> bool {
 }
 
 /// Checks only the expectations, in the run of a scenario's plan.
-#[doc(hidden)]
 pub fn verify_expectations(scenario: &Compiled) -> Result<Report, OpenError> {
     let mut reader = Reader::new(scenario, &scenario.plan, &scenario.lesson.expect)?;
     let mut flaws = Flaws::collecting();

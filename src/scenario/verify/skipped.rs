@@ -6,7 +6,6 @@ use netsplit_sim::trace::NoTrace;
 use netsplit_words::{self as words, Lang, Names};
 
 /// A step that lacks one of its actions.
-#[doc(hidden)]
 pub struct SkippedStep {
     pub index: usize,
     pub reason: String,
@@ -20,7 +19,6 @@ pub(super) struct Review {
 }
 
 /// The plan with the actions of the steps, and the steps that lack one. Plays at most this many events.
-#[doc(hidden)]
 pub fn skipped_steps(scenario: &Compiled, events: u64, lang: Lang) -> Option<(Plan, Vec<SkippedStep>)> {
     if !scenario.plan.interventions.is_empty() {
         return Some((scenario.plan.clone(), Vec::new()));

@@ -4,7 +4,6 @@ mod design;
 mod fitting;
 mod layout;
 mod plan;
-#[doc(hidden)]
 pub mod played;
 
 use super::diagnostic::Diagnostic;

@@ -10,18 +10,14 @@ use netsplit_sim::trace::{Event, EventKind, Sink};
 use std::collections::BTreeMap;
 
 /// The sign of a write that has reached the disk.
-#[doc(hidden)]
 pub const WRITE: u64 = 1;
 /// The sign of a new leader.
-#[doc(hidden)]
 pub const ELECTION: u64 = 2;
 /// The sign of a commit.
-#[doc(hidden)]
 pub const COMMIT: u64 = 3;
 
 /// An event, apart from its node, time and numbers.
 #[derive(Default)]
-#[doc(hidden)]
 pub struct EventSignature {
     /// Hashes of the event's own kind and of the kinds of its notes.
     pub signs: Vec<u64>,
@@ -58,7 +54,6 @@ impl Sink for EventSignature {
 }
 
 /// The sign of an event with a note of this kind.
-#[doc(hidden)]
 pub fn sign_of(kind: &NoteKind) -> u64 {
     match kind.mark {
         Some(Milestone::Epoch) => ELECTION,

@@ -9,7 +9,6 @@ mod assumptions;
 mod coverage;
 mod draws;
 mod nemesis;
-#[doc(hidden)]
 pub mod random_faults;
 mod setup;
 mod tactics;
@@ -19,11 +18,8 @@ mod trial;
 mod workload;
 
 pub(crate) use assumptions::is_promised;
-#[doc(hidden)]
 pub use coverage::{COMMIT, ELECTION, EventSignature, WRITE, sign_of};
-#[doc(hidden)]
 pub use nemesis::heals_all;
-#[doc(hidden)]
 pub use tactics::Tactic;
 
 use super::finding::Finding;

@@ -224,7 +224,6 @@ pub(super) fn until_a_timer_us(run: &dyn Run, draws: &mut Sequence) -> Option<u6
 }
 
 /// Whether an action ends all partitions.
-#[doc(hidden)]
 pub fn heals_all(action: &Action) -> bool {
     matches!(action, Action::Heal(links) if links.is_empty())
 }

@@ -1,4 +1,4 @@
-//! When a run injects faults and makes requests. Each run has only a few tactics, as in [`netsplit_sim::nemesis`].
+//! When a run injects faults and makes requests. Each run has only a few tactics, as in swarm testing (Groce et al. 2012).
 
 use super::coverage::{COMMIT, ELECTION, WRITE};
 use super::draws::Draws;
@@ -23,7 +23,6 @@ pub(super) enum Reaction {
 
 /// A habit of a run, such as "crash a node after a rare event" or "cut off each new leader".
 #[derive(Clone, Copy)]
-#[doc(hidden)]
 pub struct Tactic<A> {
     /// The sign of the events that it answers; `None` for all events.
     sign: Option<u64>,

@@ -10,7 +10,6 @@ mod simpler;
 #[cfg(test)]
 mod tests;
 
-#[doc(hidden)]
 pub use simpler::generated;
 
 use super::finding::Finding;

@@ -125,7 +125,6 @@ fn workloads(copies: &mut Copies<'_>, run: &dyn Run) {
 
 /// The requests that the generator has made so far, as a script that can replace it and be shortened one request at a time.
 /// `None` if there are too many, or if their texts do not parse.
-#[doc(hidden)]
 pub fn generated(plan: &Plan, run: &dyn Run) -> Option<Vec<PlannedOperation>> {
     if run.operation_count() > SCRIPTED_MAX {
         return None;

@@ -1,10 +1,13 @@
 //! Checks the minimizer's results by replays from the start, which share no code with it.
 
+#[allow(dead_code, reason = "these tests use a part of it")]
+#[path = "../../../tests/support/swarm.rs"]
+mod swarm;
+
 use super::super::goal::{Goal, GoalMonitor};
 use super::*;
 use netsplit_base::NodeId;
 use netsplit_base::time::SECOND;
-use netsplit_sim::nemesis::{self, Spec};
 use netsplit_sim::plan::{
     Action, ChannelPatch, ChannelRule, ClockPlan, Cluster, Generator, Intervention, Moment, PlannedAction, Selector, Setting,
 };
@@ -43,7 +46,7 @@ fn findings(is_planned: bool) -> impl Iterator<Item = Finding> {
         plan.settings.push(Setting { name: "check_quorum".to_owned(), value: 0 });
         plan.network.default.duplicate_ppm = 1_000;
         let mut faults =
-            nemesis::generate(&plan, &Spec { start_us: MS, end_us: 4 * SECOND, damaged_disks_max: 0, amnesia: false });
+            swarm::generate(&plan, &swarm::Spec { start_us: MS, end_us: 4 * SECOND, damaged_disks_max: 0, amnesia: false });
         faults.sort_by_key(|fault| fault.at_us);
         if is_planned {
             return Plan { faults, ..plan };

@@ -39,7 +39,6 @@ const DEPTH_MAX: usize = 32;
 /// Length of the header (the version and the length of the text), bytes.
 const HEAD: usize = 4;
 /// The maximum length of a branch name, in characters.
-#[doc(hidden)]
 pub const NAME_MAX: usize = 200;
 const ASK_AGAIN: &str = "Ask for the link again, or open the scenario without the sender's actions.";
 
@@ -172,7 +171,6 @@ struct Content {
 
 /// The texts that accompany the plan in a link or saved run.
 #[derive(Default)]
-#[doc(hidden)]
 pub struct Attachments {
     /// A lesson that is not built in, as TOML.
     pub lesson: Option<String>,
@@ -200,7 +198,6 @@ impl Link {
         self.pack_all(Attachments { lesson: lesson.map(str::to_owned), engine: None })
     }
 
-    #[doc(hidden)]
     pub fn pack_all(&self, Attachments { lesson, engine }: Attachments) -> Result<Vec<u8>, LinkError> {
         let place = Position {
             scenario: self.scenario.clone(),
@@ -236,7 +233,6 @@ impl Link {
     }
 
     /// Reads versions 1 and 2 only if it is given their reader.
-    #[doc(hidden)]
     pub fn unpack_by(bytes: &[u8], old: Option<OldLinks>) -> Result<(Link, Attachments), LinkError> {
         let Some(version) = bytes.first() else {
             return Err(LinkError::ask_again("link-empty", "byte 0", "This link is empty."));
@@ -276,11 +272,9 @@ impl Link {
 }
 
 /// A reader of links of the given version, 1 or 2.
-#[doc(hidden)]
 pub type OldLinks = fn(u8, &[u8]) -> Result<Link, LinkError>;
 
 /// That reader, which needs the plans of the first release.
-#[doc(hidden)]
 pub const OLD_LINKS: OldLinks = old::unpack;
 
 /// Reads a packed link of the current format version.

@@ -226,7 +226,6 @@ impl Kernel {
     }
 
     /// Whether reading all messages in flight costs more than usual.
-    #[doc(hidden)]
     pub fn has_backlog(&self) -> bool {
         self.flights.len() > USUAL_SLOTS
     }

@@ -181,7 +181,6 @@ impl Kernel {
     }
 
     /// Whether an action has stopped the draws.
-    #[doc(hidden)]
     pub fn is_drawing_suspended(&self) -> bool {
         self.is_drawing_suspended
     }
@@ -189,16 +188,6 @@ impl Kernel {
     /// The seed; `None` in search.
     pub fn seed(&self) -> Option<u64> {
         self.seed
-    }
-
-    /// Draws nothing from now on: the systematic search explores instead.
-    pub fn stop_drawing(&mut self) {
-        self.seed = None;
-    }
-
-    /// Advances time to an item chosen by a search. Items due earlier become overdue and stay enabled.
-    pub fn reach(&mut self, due_us: u64) {
-        self.now_us = self.now_us.max(due_us);
     }
 
     /// Lets time pass without an event, at most until the next item is due.

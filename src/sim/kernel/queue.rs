@@ -259,7 +259,6 @@ impl Kernel {
     }
 
     /// The first starts, planned actions and operations that are still to come, by id, each with its due time in microseconds.
-    #[doc(hidden)]
     pub fn scheduled(&self) -> Vec<(EventId, u64)> {
         let remains = |id: EventId| {
             let (place, node) = (id.place(), self.nodes.get(id.place().node().index()));

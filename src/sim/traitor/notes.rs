@@ -19,13 +19,11 @@ note_kinds! {
 }
 
 /// The number that stands for a lie in [`LIES`].
-#[doc(hidden)]
 pub fn lie_number(id: &str) -> u64 {
     digest(id.as_bytes()).into()
 }
 
 /// A [`TELLS`] note; `None` if the labels do not fit. An empty label stands for silence.
-#[doc(hidden)]
 pub fn tells(message: u8, labels: &[&str]) -> Option<Note> {
     let text = labels.join("\n");
     let mut note = Note::new(&TELLS, [message.into(), 0, 0, 0, 0]);
@@ -36,20 +34,17 @@ pub fn tells(message: u8, labels: &[&str]) -> Option<Note> {
 }
 
 /// The labels in a [`TELLS`] note.
-#[doc(hidden)]
 pub fn told_labels(note: &Note) -> Vec<String> {
     let bytes: Vec<u8> = note.args[1..].iter().flat_map(|arg| arg.to_le_bytes()).take_while(|byte| *byte != 0).collect();
     String::from_utf8_lossy(&bytes).split('\n').map(str::to_owned).collect()
 }
 
 /// Whether a note is a [`TELLS`] note.
-#[doc(hidden)]
 pub fn is_tells(note: &Note) -> bool {
     std::ptr::eq(note.kind, &TELLS)
 }
 
 /// Whether a note says that the notes after it are those of a second face.
-#[doc(hidden)]
 pub fn is_second_face(note: &Note) -> bool {
     std::ptr::eq(note.kind, &SECOND_FACE)
 }

@@ -177,7 +177,6 @@ impl<D: Deployment> World<D> {
     }
 
     /// The node that handles one of the system's own actions, and its request. The result does not depend on the world's state.
-    #[doc(hidden)]
     pub fn translate(&self, verb: &str, node: NodeId, args: &[u64], text: &str) -> Result<(NodeId, RequestOf<D>), Refusal> {
         check_verb(verb, args, text, D::ACTIONS)
             .map_err(|why| Refusal::BadOperation(format!("{why} ({})", known_verbs(D::ACTIONS))))?;
@@ -214,11 +213,6 @@ impl<D: Deployment> World<D> {
         let next_write = host.disk.next_write();
         self.kernel.stop(node, process, next_write);
         self.cancel_pause(node);
-    }
-
-    pub(crate) fn tear(&mut self, node: NodeId) {
-        self.kernel.fired.count(FaultKind::TornTail);
-        self.hosts[node.index()].disk.tear();
     }
 
     fn swizzle(&mut self, nodes: &[NodeId], step_us: u64, free_order: &[u16]) -> Result<(), Refusal> {

@@ -25,20 +25,17 @@ impl<D: Deployment> World<D> {
     }
 
     #[inline]
-    #[doc(hidden)]
     pub fn traitor(&self, node: NodeId) -> Option<&Traitor<D::Node>> {
         D::LIES?;
         self.hosts.get(node.index())?.traitor.as_deref()
     }
 
     /// A node's core, then its second face if it has one.
-    #[doc(hidden)]
     pub fn faces(&self, node: NodeId) -> impl Iterator<Item = &D::Node> {
         [self.core(node)].into_iter().chain(self.second_face(node).map(|second| &second.core))
     }
 
     /// A copy of the world with a node's second face in place of its core, so that the system can describe that face.
-    #[doc(hidden)]
     pub fn showing_second_face(&self, node: NodeId) -> Option<World<D>> {
         let core = self.second_face(node)?.core.clone();
         let mut world = self.clone();
@@ -47,7 +44,6 @@ impl<D: Deployment> World<D> {
     }
 
     /// What a receiver gets if a traitor tells this lie now; `None` if the lie does not apply to the message.
-    #[doc(hidden)]
     pub fn version(&self, node: NodeId, lie: &'static str, to: NodeId, truth: &MessageOf<D>) -> Option<Version<MessageOf<D>>> {
         let message = match lie {
             TRUTH => Some(truth.clone()),
@@ -62,7 +58,6 @@ impl<D: Deployment> World<D> {
     }
 
     /// The core of a traitor's second face.
-    #[doc(hidden)]
     pub fn second_core(&self, node: NodeId) -> Option<&D::Node> {
         self.second_face(node).map(|face| &face.core)
     }

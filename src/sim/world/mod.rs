@@ -10,7 +10,6 @@ mod next_items;
 mod state;
 mod step;
 
-use super::choices::Budgets;
 use super::disk::Disk;
 use super::fault_counts::FaultCounts;
 use super::history::History;
@@ -67,7 +66,6 @@ pub trait Deployment: Clone {
     }
 
     /// Like [`Self::installed`], for any number of records.
-    #[doc(hidden)]
     fn installed_records(&self, node: NodeId) -> Vec<RecordOf<Self>> {
         self.installed(node).into_iter().collect()
     }
@@ -90,7 +88,6 @@ pub trait Deployment: Clone {
     }
 
     /// The request of a client's `n`-th turn and the client that makes it, for clients whose requests depend on earlier replies.
-    #[doc(hidden)]
     fn take_turn(
         world: &World<Self>,
         generator: &Generator,
@@ -102,13 +99,11 @@ pub trait Deployment: Clone {
     }
 
     /// The time of a client's turn that would be due after the generator's end, if it still takes place.
-    #[doc(hidden)]
     fn late_turn_us(_world: &World<Self>, _client: NodeId, _due_us: u64) -> Option<u64> {
         None
     }
 
     /// Whether the world keeps the key of a step's request, or the text of its action, for a journal.
-    #[doc(hidden)]
     const KEEPS_TEXTS: bool = false;
 
     // ---- Optional: the network ----
@@ -119,23 +114,19 @@ pub trait Deployment: Clone {
     }
 
     /// Whether the extra delay of a reordered message is exponential instead of uniform, with the same mean.
-    #[doc(hidden)]
     fn has_exponential_delays(&self) -> bool {
         false
     }
 
     /// The least time for which a message travels. Later messages on its link may overtake it.
-    #[doc(hidden)]
     fn least_delay_us(&self, _message: &MessageOf<Self>) -> Option<u64> {
         None
     }
 
     /// Whether the network carries a node's messages to itself.
-    #[doc(hidden)]
     const SENDS_TO_ITSELF: bool = false;
 
     /// Whether the world lists the messages that each step sends, for a checker that records them.
-    #[doc(hidden)]
     const LISTS_SENDS: bool = false;
 
     // ---- Optional: the system's own actions ----
@@ -196,13 +187,11 @@ pub trait Deployment: Clone {
     // ---- Optional: recordings and tests ----
 
     /// The end of a run that is a recording, microseconds. It has no later event, and refuses the user's actions.
-    #[doc(hidden)]
     fn recorded_until_us(&self) -> Option<u64> {
         None
     }
 
     /// The time of the event at which a test's run is judged as a whole, with that event's note.
-    #[doc(hidden)]
     fn test_end(&self) -> Option<(u64, Note)> {
         None
     }
@@ -238,8 +227,6 @@ pub struct World<D: Deployment> {
     payloads: Vec<Option<MessageOf<D>>>,
     history: HistoryOf<D>,
     violations: Vec<(EventId, Note)>,
-    /// The remaining fault budgets; `None` outside a search.
-    budgets: Option<Budgets>,
     has_had_system_actions: bool,
     is_closed_loop: bool,
     catches_panics: bool,
@@ -284,7 +271,6 @@ impl<D: Deployment> World<D> {
             payloads: Vec::new(),
             history: History::new(plan.cluster.servers, plan.cluster.clients),
             violations: Vec::new(),
-            budgets: None,
             has_had_system_actions: false,
             is_closed_loop: plan.is_closed_loop(),
             catches_panics: false,
@@ -354,13 +340,11 @@ impl<D: Deployment> World<D> {
     }
 
     /// The slots of the messages that the last due item and the actions after it have sent, in order. A clone has none.
-    #[doc(hidden)]
     pub fn launched(&self) -> &[u32] {
         &self.scratch.launched
     }
 
     /// The messages that the event just executed has sent, with their receivers. It needs [`Deployment::LISTS_SENDS`].
-    #[doc(hidden)]
     pub fn sent_in(&self, event: EventId) -> impl Iterator<Item = (NodeId, &MessageOf<D>)> {
         self.launched().iter().filter_map(move |slot| {
             let flight = self.kernel.flight(*slot)?;
@@ -379,18 +363,15 @@ impl<D: Deployment> World<D> {
     }
 
     /// Makes a core's panic halt its node with a violation. It is meant for a user's cores, because a built-in one must not panic.
-    #[doc(hidden)]
     pub fn catch_panics(&mut self) {
         self.catches_panics = true;
     }
 
-    #[doc(hidden)]
     pub fn catches_panics(&self) -> bool {
         self.catches_panics
     }
 
     /// Takes the message of the panic that has just halted a node, if any.
-    #[doc(hidden)]
     pub fn take_panic(&mut self) -> Option<String> {
         self.scratch.panic.take()
     }
@@ -405,24 +386,8 @@ impl<D: Deployment> World<D> {
         &self.kernel.fired
     }
 
-    /// Turns off random draws: delays become minimal, and loss, duplication and crashes become choices.
-    pub fn stop_drawing(&mut self) {
-        self.kernel.stop_drawing();
-    }
-
-    /// The remaining fault budgets; `None` outside a search.
-    pub fn budgets(&self) -> Option<Budgets> {
-        self.budgets
-    }
-
-    pub(super) fn set_budgets(&mut self, budgets: Option<Budgets>) {
-        self.budgets = budgets;
-    }
-
     /// Whether a node has had its first start.
     pub fn has_started(&self, node: NodeId) -> bool {
         self.kernel.node(node).is_some_and(super::kernel::NodeState::has_started)
     }
 }
-
-netsplit_base::aliases! { type Seat<C> = crate::world::Host; }

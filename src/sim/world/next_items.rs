@@ -46,14 +46,12 @@ impl<D: Deployment> World<D> {
     }
 
     /// The messages that were sent without draws on a channel that loses everything, and are still in flight.
-    #[doc(hidden)]
     pub fn certain_losses(&self) -> Vec<EventId> {
         let flights = self.kernel.flights().filter(|(_, flight)| flight.is_certain_loss && flight.lost.is_none());
         flights.map(|(_, flight)| flight.id).collect()
     }
 
     /// Whether a crash of this node can lose its unsynced writes.
-    #[doc(hidden)]
     pub fn can_lose_writes(&self, node: NodeId) -> bool {
         self.hosts.get(node.index()).is_some_and(|host| host.disk.settings().lose_unsynced_ppm > 0)
     }

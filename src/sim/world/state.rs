@@ -33,7 +33,6 @@ impl<D: Deployment> World<D> {
                 self.kernel.links.encode_stalls(self.kernel.now_us(), to);
             }
         }
-        to.option(self.budgets.as_ref());
         for (node, host) in self.hosts.iter().enumerate() {
             if let Some(traitor) = host.traitor.as_deref() {
                 to.put(&(node, traitor));
@@ -43,7 +42,6 @@ impl<D: Deployment> World<D> {
 
     /// Appends a summary by which symmetry reduction can usually tell a node from its peers: its host's state, and how many
     /// messages of each kind are in flight from it and to it.
-    #[doc(hidden)]
     pub fn encode_signature(&self, node: NodeId, to: &mut Encoder) {
         self.encode_host(node, to);
         let mut sent = 0u64;
@@ -66,7 +64,6 @@ impl<D: Deployment> World<D> {
 
     /// Whether all that a renaming leaves in place treats these nodes alike in a search: the links, the settings of disks and the
     /// rest of the plan, apart from its requests. Clocks, slowness and disk faults are part of a host and move with it.
-    #[doc(hidden)]
     pub fn treats_alike(&self, nodes: &[NodeId]) -> bool {
         let disk = |node: &NodeId| self.hosts.get(node.index()).map(|host| host.disk.settings());
         self.kernel.is_drawing_suspended()
@@ -77,13 +74,11 @@ impl<D: Deployment> World<D> {
     }
 
     /// Whether the workload has requests that no client has made yet.
-    #[doc(hidden)]
     pub fn has_requests_to_come(&self) -> bool {
         self.is_looping() || self.kernel.scheduled().iter().any(|(item, _)| item.place().kind() == PlaceKind::Workload)
     }
 
     /// Whether a node has handled one of the system's own actions.
-    #[doc(hidden)]
     pub fn has_had_system_actions(&self) -> bool {
         self.has_had_system_actions
     }

@@ -41,7 +41,6 @@ impl<D: Deployment> World<D> {
     }
 
     /// Arms a timer of a node with a perfect clock from outside, unless it is armed.
-    #[doc(hidden)]
     pub fn ensure_timer(&mut self, node: NodeId, timer: u8, due_us: u64, cause: EventId) {
         if self.kernel.timer(node, timer).is_none() {
             let delay_us = due_us.saturating_sub(self.kernel.now_us());
@@ -56,13 +55,6 @@ impl<D: Deployment> World<D> {
         let event = self.execute(item, sink);
         self.kernel.settle();
         Ok(event)
-    }
-
-    /// Executes this enabled item at its due time, or now if it is overdue.
-    pub(crate) fn choose_in_time(&mut self, id: EventId, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
-        let due_us = self.kernel.due_us(id).filter(|_| self.kernel.is_enabled(id)).ok_or(Refusal::NotEnabled(id))?;
-        self.kernel.reach(due_us);
-        self.choose(id, sink)
     }
 
     fn execute(&mut self, item: Item, sink: &mut (impl Sink + ?Sized)) -> Event {
@@ -226,19 +218,9 @@ impl<D: Deployment> World<D> {
     }
 
     /// The key of the request, or the text of the action, that the latest event has carried out.
-    #[doc(hidden)]
     pub fn typed_text(&self, event: &Event) -> Option<&str> {
         let (item, text) = self.scratch.typed.as_ref()?;
         (*item == event.item).then_some(text.as_str())
-    }
-
-    /// Loses a message in flight now, as one event.
-    pub(crate) fn lose_now(&mut self, message: EventId, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
-        let slot = self.kernel.find(message).ok_or(Refusal::NoSuchMessage(message))?;
-        self.scratch.launched.retain(|launched| *launched != slot);
-        let event = self.lose(slot, Loss::Hand, sink);
-        self.kernel.settle();
-        Ok(event)
     }
 
     fn lose(&mut self, slot: u32, reason: Loss, sink: &mut (impl Sink + ?Sized)) -> Event {

@@ -4,7 +4,6 @@ mod board;
 #[allow(unreachable_pub)]
 mod checks;
 mod controls;
-#[doc(hidden)]
 #[allow(private_interfaces, unreachable_pub)] // The types inside its nodes and messages stay opaque.
 pub mod core;
 mod design;

@@ -10,7 +10,6 @@
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
 mod board;
-#[doc(hidden)]
 pub mod checks;
 pub mod core;
 mod event_kinds;

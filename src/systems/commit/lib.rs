@@ -3,7 +3,6 @@
 mod board;
 #[allow(unreachable_pub)]
 mod checks;
-#[doc(hidden)]
 #[allow(private_interfaces, unreachable_pub)] // The types inside its nodes and messages stay opaque.
 pub mod core;
 mod event_kinds;

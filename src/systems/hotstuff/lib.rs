@@ -1,7 +1,6 @@
 #![doc = include_str!("README.md")]
 
 mod board;
-#[doc(hidden)]
 #[allow(private_interfaces)] // The types inside its nodes and messages stay opaque.
 pub mod core;
 mod event_kinds;

@@ -14,8 +14,82 @@ use netsplit_sim::World;
 use netsplit_sim::kernel::Process;
 use netsplit_toolkit::replicated::locks::command::Mode;
 
-#[doc(inline)]
-pub use netsplit_contract::readings::{Lease, LeaseKind, LeaseRow, LeaseWrite, LeasesView};
+/// The data for the Leases view: clients' locks, nodes' keys and the resource's writes, all in true time.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LeasesView {
+    /// The duration of a lease, microseconds.
+    pub ttl_us: u64,
+    /// How many may hold a lock at once, of those that do not share it.
+    pub permits: usize,
+    /// The resource asks the lock service about the sequencer of each write.
+    pub sequencers: bool,
+    /// Clients, then lock nodes, then the resource.
+    pub rows: Vec<LeaseRow>,
+    /// What reached the resource, oldest first.
+    pub writes: Vec<LeaseWrite>,
+}
+
+/// One node's row in the Leases view.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LeaseRow {
+    /// The node that the row shows.
+    pub node: NodeId,
+    /// The role of the row's node.
+    pub kind: LeaseKind,
+    /// For a client, the locks it has believed it held; for a node, its keys.
+    pub leases: Vec<Lease>,
+    /// The highest fencing token that it knows, if it keeps one.
+    pub fence: Option<u64>,
+}
+
+/// The role of the row's node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LeaseKind {
+    /// A client, with the locks it believes it holds.
+    Client,
+    /// Keeps keys.
+    Node,
+    /// Takes writes.
+    Resource,
+}
+
+/// A lock from one moment to another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Lease {
+    /// The client that holds the lock.
+    pub holder: NodeId,
+    /// The key that names the lock.
+    pub key: u32,
+    /// The fencing token; 0 if unknown here.
+    pub fence: u64,
+    /// For a node's key, the lock value: the client's operation number (from 1) and the attempt.
+    pub token: Option<(u64, u32)>,
+    /// Start of the interval, in microseconds of true time.
+    pub from_us: u64,
+    /// When the lease ends according to the row's node, in microseconds of true time.
+    pub until_us: u64,
+    /// Whether this is a shared (read) lock.
+    pub shared: bool,
+    /// Its node lost it when it crashed, at `until_us`.
+    pub lost: bool,
+}
+
+/// A write that reached the resource.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LeaseWrite {
+    /// Arrival time in microseconds.
+    pub came_us: u64,
+    /// When the resource accepted or rejected it, microseconds; `None` while it asks the lock service.
+    pub ruled_us: Option<u64>,
+    /// The client that sent the write.
+    pub client: NodeId,
+    /// The fencing token, or the sequencer's generation.
+    pub fence: u64,
+    /// The value to write.
+    pub value: u64,
+    /// Whether the resource accepted the write.
+    pub accepted: bool,
+}
 
 /// The leases of a run; `None` if it is not one of locks.
 pub fn leases_of(run: &dyn Run) -> Option<LeasesView> {

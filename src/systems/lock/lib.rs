@@ -3,23 +3,18 @@
 //! In the catalog, the setting `raft` chooses the variant, and the resource is the last server.
 
 mod board;
-#[doc(hidden)]
 pub mod checks;
 pub mod core;
 mod event_kinds;
 mod expiry;
-#[doc(hidden)]
 pub mod journal;
 mod key_events;
-#[doc(hidden)]
 pub mod leases;
 mod playground;
-mod released;
 mod requirements;
 mod service;
 mod show;
 mod tolerance;
-#[doc(hidden)]
 pub mod views;
 mod words;
 

@@ -19,10 +19,8 @@ mod board;
 #[allow(unreachable_pub)]
 mod checks;
 mod clients;
-#[doc(hidden)]
 #[allow(private_interfaces)] // The types inside its nodes and messages stay opaque.
 pub mod core;
-#[doc(hidden)]
 pub mod driver;
 mod event_kinds;
 mod excerpt;
@@ -31,7 +29,6 @@ mod journal;
 mod listing;
 mod logs;
 #[cfg(feature = "cli")]
-#[doc(hidden)]
 pub mod maelstrom;
 mod observer;
 mod options;
@@ -343,6 +340,3 @@ fn info() -> &'static SystemInfo {
         ..SystemInfo::default()
     })
 }
-
-#[cfg(feature = "cli")]
-netsplit_base::aliases! { mod trial = crate::maelstrom {} }

@@ -1,9 +1,7 @@
 #![doc = include_str!("README.md")]
 
 mod board;
-#[doc(hidden)]
 pub mod byzantine;
-#[doc(hidden)]
 #[allow(private_interfaces)] // The types inside its nodes and messages stay opaque.
 pub mod core;
 mod event_kinds;

@@ -4,15 +4,12 @@
 
 mod actions;
 mod board;
-#[doc(hidden)]
 pub mod captions;
-#[doc(hidden)]
 pub mod checks;
 mod controls;
 pub mod core;
 mod event_kinds;
 mod features;
-#[doc(hidden)]
 pub mod given;
 pub(crate) mod journal;
 mod key_events;
@@ -21,14 +18,10 @@ mod members;
 mod playground;
 mod remarks;
 mod requirements;
-#[doc(hidden)]
 pub mod service;
-#[doc(hidden)]
 pub mod show;
 mod split_vote;
-#[doc(hidden)]
 pub mod stored;
-#[doc(hidden)]
 pub mod tolerance;
 mod views;
 mod words;

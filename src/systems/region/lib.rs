@@ -3,7 +3,6 @@
 #[allow(unreachable_pub)]
 mod checks;
 mod controls;
-#[doc(hidden)]
 #[allow(private_interfaces)] // The types inside its nodes and messages stay opaque.
 pub mod core;
 mod event_kinds;

@@ -1,32 +1,23 @@
 #![doc = include_str!("README.md")]
 
-#[doc(hidden)]
 pub mod checks;
 mod conditions;
-#[doc(hidden)]
 pub mod controls;
 pub mod core;
 mod event_kinds;
-#[doc(hidden)]
 pub mod failover;
-#[doc(hidden)]
 pub mod journal;
 mod key_events;
 mod playground;
-mod released;
 mod requirements;
 mod service;
-#[doc(hidden)]
 pub mod setup;
-#[doc(hidden)]
 pub mod show;
 mod stay;
 mod summary;
 mod tolerance;
 mod topology;
-#[doc(hidden)]
 pub mod traffic;
-#[doc(hidden)]
 pub mod views;
 mod words;
 
@@ -66,7 +57,6 @@ netsplit_toolkit::rows!();
 #[cfg(test)]
 netsplit_base::link![rows::ENGLISH];
 
-#[doc(hidden)]
 pub const HOOKS: Hooks = Hooks {
     listed_choice: |word| Some(self::core::places::PLACES[usize::from(self::core::places::named(word)?)].name),
     playground: Some(&playground::SETUP),

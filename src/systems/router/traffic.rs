@@ -18,8 +18,6 @@ use netsplit_contract::system::CheckedWorld;
 use netsplit_sim::kernel::Process;
 use netsplit_words::{self as words, Lang};
 
-netsplit_base::aliases! { type Place = crate::core::places::MapPlace; }
-
 /// Everything that a map shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Traffic {

@@ -1,22 +1,18 @@
 #![doc = include_str!("README.md")]
 
 mod board;
-#[doc(hidden)]
 pub mod checks;
 pub mod core;
 mod event_kinds;
-#[doc(hidden)]
 pub mod journal;
 mod key_events;
 mod playground;
-mod released;
-#[doc(hidden)]
+mod readings;
 pub mod requests;
 mod requirements;
 mod service;
 mod show;
 mod tolerance;
-#[doc(hidden)]
 pub mod views;
 mod words;
 

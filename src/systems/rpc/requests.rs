@@ -16,9 +16,7 @@ use netsplit_contract::system::CheckedWorld;
 use netsplit_sim::World;
 
 #[doc(inline)]
-pub use netsplit_contract::readings::{
-    CallView, ClientView, EffectView, JobView, LoadSecond, RequestsView, ServerView, SetAsideView,
-};
+pub use crate::readings::{CallView, ClientView, EffectView, JobView, LoadSecond, RequestsView, ServerView, SetAsideView};
 
 /// The calls of a run; `None` if it has none.
 pub fn requests_of(run: &dyn Run) -> Option<RequestsView> {

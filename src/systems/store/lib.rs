@@ -3,15 +3,12 @@
 //! In the catalog, the setting `mode` chooses the store.
 
 mod board;
-#[doc(hidden)]
 pub mod checks;
 mod continents;
 pub mod core;
 mod event_kinds;
-#[doc(hidden)]
 pub mod journal;
 mod key_events;
-#[doc(hidden)]
 pub mod label;
 mod playground;
 mod requests;
@@ -20,7 +17,6 @@ mod service;
 mod setup;
 mod show;
 mod tolerance;
-#[doc(hidden)]
 pub mod views;
 mod words;
 

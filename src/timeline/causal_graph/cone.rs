@@ -32,7 +32,6 @@ pub enum Relation {
 
 impl Relation {
     /// Its name in tests and in JavaScript.
-    #[doc(hidden)]
     pub fn name(self) -> &'static str {
         match self {
             Relation::Same => "same",

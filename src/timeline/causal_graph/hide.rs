@@ -118,5 +118,3 @@ fn learn(known: &mut BTreeMap<(u16, u16), u32>, to: u16, from: u16, event: u32) 
     let latest = known.entry((to, from)).or_default();
     *latest = (event + 1).max(*latest);
 }
-
-netsplit_base::aliases! { type Through = crate::causal_graph::hide::HiddenPaths; }

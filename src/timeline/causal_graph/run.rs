@@ -64,7 +64,6 @@ impl RunGraph {
     }
 
     /// Forgets all but the first events.
-    #[doc(hidden)]
     pub fn truncate(&mut self, events: u32) {
         self.graph.truncate(events);
     }

@@ -35,7 +35,6 @@ impl Session {
     }
 
     /// Plays the nodes' first starts, if an action at the cursor needs them. If it would then be refused, nothing changes.
-    #[doc(hidden)]
     pub fn start_nodes_for(&mut self, action: &Action) -> Result<(), Error> {
         if self.here.player.moment().at_us > 0 || action.needs_start_of().is_none() {
             return Ok(());

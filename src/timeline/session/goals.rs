@@ -12,7 +12,6 @@ impl Session {
         self.set_steps(Steps::watching(goals, goal));
     }
 
-    #[doc(hidden)]
     pub fn set_steps(&mut self, steps: Steps) {
         self.tree.set_steps(steps);
         self.tree.judge_steps(self.here.branch, &self.here.player);
@@ -24,20 +23,17 @@ impl Session {
     }
 
     /// The number of steps, without the goal.
-    #[doc(hidden)]
     pub fn step_count(&self) -> usize {
         self.tree.steps.list.len()
     }
 
     /// For each step and the goal, its end if that is at or before the cursor.
-    #[doc(hidden)]
     pub fn step_ends(&self) -> Vec<Option<End>> {
         let found = self.tree.branch(self.here.branch).findings.until(self.here.player.point());
         (0..self.step_count() + usize::from(self.tree.steps.goal.is_some())).map(|index| found.end(index)).collect()
     }
 
     /// The number of this branch's interventions that come before a past point or, without one, before the cursor.
-    #[doc(hidden)]
     pub fn interventions_before(&mut self, point: Option<Point>) -> usize {
         let at_cursor = self.here.player.next_intervention();
         let Some(point) = point else { return at_cursor };
@@ -52,13 +48,11 @@ impl Session {
     }
 
     /// The number of a step's actions that the reader has taken during its turn, at or before the cursor.
-    #[doc(hidden)]
     pub fn actions_taken(&self, step: usize) -> usize {
         self.tree.branch(self.here.branch).findings.until(self.here.player.point()).acted_in_turn(step)
     }
 
     /// The open step's action, if the reader has yet to take it.
-    #[doc(hidden)]
     pub fn due_action(&self) -> Option<Action> {
         let (findings, player) = (&self.tree.branch(self.here.branch).findings, &self.here.player);
         let action = findings.until(player.point()).next_action(&self.tree.steps, player.run())?;
@@ -66,7 +60,6 @@ impl Session {
     }
 
     /// Whether taking an action now would make it happen twice, because acting at the end of a branch keeps the rest of its script.
-    #[doc(hidden)]
     pub fn will_replay(&self, action: &Action) -> bool {
         let mut ahead = self.tree.branch(self.here.branch).script.iter().skip(self.here.player.next_intervention());
         self.at_end() && ahead.any(|next| next.action == *action)

@@ -32,25 +32,21 @@ pub(super) type LastOutlook = Option<((BranchId, Option<Point>), bool)>;
 
 impl Session {
     /// The findings up to the lesson's ending or, until it has one, up to the cursor.
-    #[doc(hidden)]
     pub fn findings(&self) -> Findings {
         self.tree.branch(self.here.branch).findings.until(self.completed_at().unwrap_or(self.point()))
     }
 
     /// The cursor as a point of its branch.
-    #[doc(hidden)]
     pub fn point(&self) -> Point {
         self.here.player.point()
     }
 
     /// A copy of the player at the cursor.
-    #[doc(hidden)]
     pub fn player_here(&self) -> Player {
         self.here.player.clone()
     }
 
     /// The marks of the steps that are over.
-    #[doc(hidden)]
     pub fn step_marks(&self) -> Vec<StepMark> {
         let mut marks = self.findings().marks(&self.tree.steps);
         if self.retimed_end().is_some() {
@@ -60,19 +56,16 @@ impl Session {
     }
 
     /// Whether the reader has only taken the steps' actions, each when it was due.
-    #[doc(hidden)]
     pub fn is_scripted(&self) -> bool {
         !self.is_mistimed() && !self.findings().is_improvised() && self.step_marks().iter().all(|mark| *mark == StepMark::Done)
     }
 
     /// Whether this branch has any action but those of the steps, also after the ending.
-    #[doc(hidden)]
     pub fn is_improvised(&self) -> bool {
         self.tree.branch(self.here.branch).findings.is_improvised()
     }
 
     /// The point of this branch at which all steps and the goal were over, wherever the cursor is.
-    #[doc(hidden)]
     pub fn completed_at(&self) -> Option<Point> {
         self.steps_completed_at().filter(|end| !self.has_moved_action_after(*end)).or_else(|| self.retimed_end())
     }
@@ -85,7 +78,6 @@ impl Session {
     }
 
     /// The main button's move. The preview of a move does not look ahead: it keeps the outlook of the branch that it `replaces`.
-    #[doc(hidden)]
     pub fn next_move(&mut self, replaces: Option<BranchId>) -> NextMove {
         if self.completed_at().is_some() {
             return NextMove::End;
@@ -137,7 +129,6 @@ impl Session {
     }
 
     /// Whether the open step comes true if the reader only plays on, or first takes this action.
-    #[doc(hidden)]
     pub fn leads_on(&self, action: Option<Action>) -> bool {
         let (steps, player) = (&self.tree.steps, self.player_here());
         let mut judge = Judge::new(steps);
@@ -148,7 +139,6 @@ impl Session {
 
     /// The reader's actions that belong to no step, up to the cursor or a later ending. If some came after the ending, only those
     /// count, and the flag is true.
-    #[doc(hidden)]
     pub fn extra_actions(&self) -> (Vec<Intervention>, bool) {
         let ((indexes, is_after_ending), script) = (self.extra_indexes(), &self.tree.branch(self.here.branch).script);
         (indexes.into_iter().map(|index| script[index].clone()).collect(), is_after_ending)
@@ -171,14 +161,12 @@ impl Session {
     }
 
     /// Makes a branch without the first extra action and all later actions, and begins a seek to that one's moment.
-    #[doc(hidden)]
     pub fn undo_extra_actions(&mut self) -> Result<Undone, Error> {
         let first = *self.extra_indexes().0.first().ok_or(Error::NothingToUndo)?;
         self.undo_from(first)
     }
 
     /// The same for the action with this index in the branch's script, which must have it.
-    #[doc(hidden)]
     pub fn undo_from(&mut self, first: usize) -> Result<Undone, Error> {
         let script = &self.tree.branch(self.here.branch).script;
         let (Intervention { at, action, .. }, count) = (script[first].clone(), script.len());
@@ -189,7 +177,6 @@ impl Session {
     }
 
     /// Moves the cursor to where the action that the lesson lacks was due. Acting there keeps the later events on their own branch.
-    #[doc(hidden)]
     pub fn return_to_step(&mut self) {
         if let Some((_, due)) = self.findings().lacking_action(&self.tree.steps) {
             self.seek(due.position);
@@ -198,7 +185,6 @@ impl Session {
     }
 
     /// Whether the cursor is at the moment of a step whose action only the reader can take.
-    #[doc(hidden)]
     pub fn waits_for_step(&self) -> bool {
         let found = self.findings();
         let is_due = found.lacking_action(&self.tree.steps).is_some_and(|(_, due)| found.is_same_moment(due, self.point()));
@@ -210,19 +196,16 @@ impl Session {
     }
 
     /// Sets whether playing and stepping stop when they arrive at the moment of a step.
-    #[doc(hidden)]
     pub fn stop_when_due(&mut self, on: bool) {
         self.tree.steps.stops_when_due = on && self.step_count() > 0;
     }
 
     /// Whether playback that has arrived at the cursor stops for a step.
-    #[doc(hidden)]
     pub fn is_held(&self) -> bool {
         self.tree.steps.stops_when_due && self.waits_for_step()
     }
 
     /// Lets time pass if a step that stops playback becomes due before the next event, and returns whether one does.
-    #[doc(hidden)]
     pub fn wait_until_due(&mut self, until_us: u64) -> bool {
         while self.tree.steps.stops_when_due && self.tree.wait(self.here.branch, &mut self.here.player, until_us).is_some() {
             self.let_time_pass(self.point().at_us);
@@ -235,7 +218,6 @@ impl Session {
 
     /// Follows the main button from the lesson's start until this many steps are over, or the lesson is complete or stuck. It
     /// gives up after this many events.
-    #[doc(hidden)]
     pub fn perform_steps(&mut self, count: usize, events: u64) {
         self.stop_when_due(true);
         self.seek_time_begin(self.tree.steps.start_us);

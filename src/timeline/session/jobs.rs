@@ -71,7 +71,6 @@ impl Session {
     }
 
     /// The first traitor with a draft that only the user can send, because neither the script nor the plan deals with it later.
-    #[doc(hidden)]
     pub fn waiting_traitor(&self) -> Option<NodeId> {
         let (run, player) = (self.run(), &self.here.player);
         if !run.has_turn() {

@@ -10,7 +10,6 @@ mod trial;
 
 pub use guide::NextMove;
 pub use reading::Before;
-#[doc(hidden)]
 pub use trial::{Place, Trial};
 
 use super::branch::{BranchId, Tree};
@@ -269,7 +268,6 @@ impl Session {
     }
 
     /// Like [`Session::run`], but at the furthest point that the cursor has reached since it came to this branch.
-    #[doc(hidden)]
     pub fn furthest_run(&self) -> &dyn Run {
         part(self.furthest_player().run(), self.focus())
     }
@@ -291,7 +289,6 @@ impl Session {
         self.here.player.run()
     }
 
-    #[doc(hidden)]
     pub fn systems(&self) -> Systems<'static> {
         systems_of(self.whole())
     }
@@ -338,7 +335,6 @@ impl Session {
     }
 
     /// The clocks that start with skew or drift.
-    #[doc(hidden)]
     pub fn clocks(&self) -> &[ClockPlan] {
         &self.plan.clocks
     }
@@ -535,14 +531,8 @@ impl Session {
     // ---- inside
 
     /// The player at the cursor.
-    #[doc(hidden)]
     pub fn player(&self) -> &Player {
         &self.here.player
-    }
-
-    /// Properties whose violation does not pause playback.
-    pub(crate) fn played_on(&self) -> &[String] {
-        &self.plays_on
     }
 
     /// The property with this id, and the index of the event that violated it on the current branch.
@@ -552,7 +542,6 @@ impl Session {
     }
 
     /// The index of the event that violated a property in one run of a pair, or in the only run.
-    #[doc(hidden)]
     pub fn violating_event(&self, which: RunSide, property: &str) -> Option<u64> {
         let branch = self.tree.branch(self.here.branch);
         let mut violations = branch.violations.iter().zip(&branch.violated_in);
@@ -561,7 +550,6 @@ impl Session {
     }
 
     /// The world just after an event of the current branch.
-    #[doc(hidden)]
     pub fn player_after(&mut self, index: u64) -> Option<Player> {
         self.tree.player_at(self.here.branch, index + 1)
     }

@@ -36,7 +36,6 @@ impl Before {
 
 impl Session {
     /// The world at a point of the current branch; `None` if that has not been played.
-    #[doc(hidden)]
     pub fn player_at(&mut self, point: Point) -> Option<Player> {
         if point == self.point() {
             return Some(self.here.player.clone());
@@ -47,7 +46,6 @@ impl Session {
     }
 
     /// The number of events and notes with a key before a position.
-    #[doc(hidden)]
     pub fn count(&self, key: &str, node: Option<NodeId>, position: u64) -> u32 {
         self.tree.count(self.here.branch, key, node, position)
     }
@@ -115,7 +113,6 @@ impl Session {
     }
 
     /// Calls `visit` with each event of a range of indexes and its notes, except in dropped parts of the trace.
-    #[doc(hidden)]
     pub fn visit(&self, range: Range<u64>, mut visit: impl FnMut(&Event, &[Note])) {
         let mut notes = Vec::new();
         for index in range {
@@ -188,13 +185,11 @@ impl Session {
     }
 
     /// The marks before the cursor, newest first.
-    #[doc(hidden)]
     pub fn marks_backward(&self) -> impl Iterator<Item = &Mark> {
         self.tree.marks_backward(self.here.branch, self.cursor().position)
     }
 
     /// The events of the faults, restarts and user actions before the cursor, each with its position, newest first.
-    #[doc(hidden)]
     pub fn faults_backward(&self) -> impl Iterator<Item = &(u64, Event)> {
         self.tree.faults_backward(self.here.branch, self.cursor().position)
     }
@@ -209,19 +204,16 @@ impl Session {
         self.spans_of(self.focus())
     }
 
-    #[doc(hidden)]
     pub fn spans_of(&self, which: RunSide) -> &[Span] {
         self.tree.branch(self.here.branch).spans[which.index()].all()
     }
 
     /// Sets whether new events record the state of the service, which takes time.
-    #[doc(hidden)]
     pub fn record_service(&mut self, on: bool) {
         self.tree.records_service = on;
     }
 
     /// The recorded states of a run's service on the current branch. The last ones may lie after the played time.
-    #[doc(hidden)]
     pub fn service_changes(&self, which: RunSide) -> &[ServiceChange] {
         self.tree.branch(self.here.branch).service[which.index()].changes()
     }

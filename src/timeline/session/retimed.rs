@@ -11,7 +11,6 @@ use crate::steps::Point;
 use netsplit_sim::plan::Intervention;
 
 /// The run in which a reader follows a lesson's steps.
-#[doc(hidden)]
 pub struct ScriptedRun {
     pub actions: Vec<Intervention>,
     pub end_us: u64,
@@ -37,20 +36,17 @@ impl ScriptedRun {
 
 impl Session {
     /// The scripted run, if this session was given one to compare its branches with.
-    #[doc(hidden)]
     pub fn scripted_run(&self) -> Option<&ScriptedRun> {
         self.scripted_run.as_ref()
     }
 
     /// Compares branches with a completed session of the same lesson from now on.
-    #[doc(hidden)]
     pub fn set_scripted_run(&mut self, scripted: &Session) {
         let actions = scripted.script_on(scripted.here.branch).to_vec();
         self.scripted_run = scripted.completed_at().map(|end| ScriptedRun { actions, end_us: end.at_us });
     }
 
     /// The latest time of a branch's ending, microseconds; `None` unless it is retimed.
-    #[doc(hidden)]
     pub fn retimed_end_us(&self, branch: BranchId) -> Option<u64> {
         let scripted @ ScriptedRun { actions, .. } = self.scripted_run.as_ref()?;
         let (own, later) = self.script_on(branch).split_at_checked(actions.len())?;
@@ -61,19 +57,16 @@ impl Session {
     }
 
     /// Whether the current branch is retimed.
-    #[doc(hidden)]
     pub fn is_retimed(&self) -> bool {
         self.retimed_end_us(self.here.branch).is_some()
     }
 
     /// Whether the current branch is retimed in a lesson whose steps each have their moment.
-    #[doc(hidden)]
     pub fn is_mistimed(&self) -> bool {
         !self.tree.steps.is_untimed && self.is_retimed()
     }
 
     /// False if the findings rule out that the current branch is retimed, without a scripted run to compare it with.
-    #[doc(hidden)]
     pub fn may_be_retimed(&self) -> bool {
         let (found, steps) = (&self.tree.branch(self.here.branch).findings, &self.tree.steps);
         found.is_improvised() || !(0..steps.list.len()).all(|step| found.is_on_time(steps, step))
@@ -89,7 +82,6 @@ impl Session {
 
     /// Moves the cursor toward the lesson's ending by about this many events, and returns whether it has arrived. A branch that
     /// does not have exactly the steps' actions goes to `otherwise_us` instead. Neither goes beyond `limit_us`.
-    #[doc(hidden)]
     pub fn approach_ending(&mut self, otherwise_us: u64, limit_us: u64, events: u64) -> bool {
         let Some(due_us) = self.ending_due_us(self.script_on(self.here.branch)) else {
             if !self.busy() {

@@ -8,14 +8,12 @@ use netsplit_sim::trace::NoTrace;
 use std::mem::swap;
 
 /// A branch outside the tree, with a cursor of its own.
-#[doc(hidden)]
 pub struct Trial {
     detached: Detached,
     place: Place,
 }
 
 /// The place to which [`Session::leave`] returns. Dropping it keeps the trial as an ordinary branch.
-#[doc(hidden)]
 pub struct Place {
     cursor: BranchCursor,
     furthest: Option<(BranchId, Player)>,
@@ -40,7 +38,6 @@ impl Place {
 
 impl Session {
     /// A trial of a script. It forks from `source` where their scripts first differ, or at the end of what was played there.
-    #[doc(hidden)]
     pub fn trial(&mut self, source: BranchId, script: Vec<Intervention>, name: BranchName) -> Option<Trial> {
         let Branch { script: ours, end_us, .. } = self.tree.get(source)?;
         let common = ours.iter().zip(&script).take_while(|(a, b)| a == b).count();
@@ -58,7 +55,6 @@ impl Session {
     }
 
     /// Makes a trial the last and current branch. No branch may be added until it is left or kept.
-    #[doc(hidden)]
     pub fn visit_trial(&mut self, Trial { detached, mut place }: Trial) -> Place {
         let id = self.tree.push(detached);
         place.cursor.branch = id;
@@ -68,7 +64,6 @@ impl Session {
     }
 
     /// Takes the visited trial out of the tree again.
-    #[doc(hidden)]
     pub fn leave(&mut self, mut place: Place) -> Option<Trial> {
         self.change_place(&mut place);
         Some(Trial { detached: self.tree.pop()?, place })
@@ -80,19 +75,16 @@ impl Session {
     }
 
     /// A branch's actions.
-    #[doc(hidden)]
     pub fn script_on(&self, branch: BranchId) -> &[Intervention] {
         &self.tree.branch(branch).script
     }
 
     /// The furthest time played on a branch, microseconds.
-    #[doc(hidden)]
     pub fn end_us_on(&self, branch: BranchId) -> u64 {
         self.tree.branch(branch).end_us
     }
 
     /// Whether the action with this number did not apply when its moment came on a branch.
-    #[doc(hidden)]
     pub fn is_missed_on(&self, branch: BranchId, n: u32) -> bool {
         self.tree.branch(branch).missed.iter().any(|missed| missed.n == n)
     }

@@ -195,7 +195,6 @@ impl Store {
     }
 
     /// Gives a key the value that a snapshot has for it.
-    #[doc(hidden)]
     pub fn restore(&mut self, key: Key, value: Arc<Vec<u64>>) {
         *self.value_mut(key) = value;
     }

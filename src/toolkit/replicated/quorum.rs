@@ -7,7 +7,6 @@ use std::sync::Arc;
 
 /// The size of the smallest majority, for checkers. A core decides this in its `rules.rs`, where the page shows the rule and a
 /// mutant can break it. A checker that shared the decision would miss the mistake.
-#[doc(hidden)]
 pub fn majority(voters: u16) -> usize {
     usize::from(voters) / 2 + 1
 }
@@ -126,7 +125,6 @@ impl NodeSet {
     }
 
     /// The members of either set.
-    #[doc(hidden)]
     pub fn union(&self, other: &NodeSet) -> NodeSet {
         let mut both = self.clone();
         other.iter().for_each(|node| _ = both.insert(node));
@@ -134,25 +132,21 @@ impl NodeSet {
     }
 
     /// The members of both sets.
-    #[doc(hidden)]
     pub fn intersection(&self, other: &NodeSet) -> NodeSet {
         self.iter().filter(|node| other.contains(*node)).collect()
     }
 
     /// The members that the other set lacks.
-    #[doc(hidden)]
     pub fn difference(&self, other: &NodeSet) -> NodeSet {
         self.iter().filter(|node| !other.contains(*node)).collect()
     }
 
     /// The set whose members are the bits of a word.
-    #[doc(hidden)]
     pub fn from_word(bits: u32) -> NodeSet {
         NodeSet { low: bits.into(), high: None }
     }
 
     /// The members below 32, as the bits of a word.
-    #[doc(hidden)]
     pub fn first_word(&self) -> u32 {
         self.low as u32
     }

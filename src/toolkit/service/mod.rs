@@ -39,15 +39,12 @@ pub enum ServiceState {
 
 impl ServiceState {
     /// The names that conditions use, in the order of the states.
-    #[doc(hidden)]
     pub const NAMES: [&'static str; 4] = ["up", "partial", "down", "idle"];
 
-    #[doc(hidden)]
     pub fn name(self) -> &'static str {
         Self::NAMES[self as usize]
     }
 
-    #[doc(hidden)]
     pub fn is_outage(self) -> bool {
         matches!(self, ServiceState::Partial | ServiceState::Down)
     }

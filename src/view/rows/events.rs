@@ -201,7 +201,6 @@ impl EventRow {
     }
 
     /// The row's text, with the notes up to a level that it must not hide, in the order of the notes.
-    #[doc(hidden)]
     pub fn lines(&self, level: Level) -> Vec<&str> {
         let main = self.notes.iter().rposition(|note| note.key == self.key);
         let mut lines = Vec::from_iter(main.is_none().then_some(self.text.as_str()));
@@ -225,7 +224,6 @@ impl EventRow {
 
 impl RowContext {
     /// Further notes on an event whose words depend on the run, such as the reason why a rule does not match.
-    #[doc(hidden)]
     pub fn explanations(&self, run: &dyn Run, event: &Event) -> Vec<NoteRow> {
         let row = |(key, level, text)| NoteRow { key, level, text, rule: None };
         systems::explanations(run, event, self.lang).into_iter().map(row).collect()

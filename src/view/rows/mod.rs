@@ -41,8 +41,3 @@ pub struct RowContext {
     /// The names of this run.
     pub names: Names,
 }
-
-netsplit_base::aliases! {
-    type ShelfRow = crate::rows::CategoryRow;
-    type TestimonyRow = crate::rows::SignedMessageRow;
-}

@@ -191,7 +191,6 @@ pub struct GroupRow {
 }
 
 impl GroupRow {
-    #[doc(hidden)]
     pub fn new(name: &'static str, nodes: Vec<NodeId>) -> GroupRow {
         GroupRow { name, nodes }
     }

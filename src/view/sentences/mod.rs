@@ -79,7 +79,6 @@ pub fn headline(lang: Lang, event: &Event, context: Context<'_>, notes: &[Note],
 }
 
 /// The key of a routine event's [`headline`], if that is a note and the event's only line in the story. It words nothing.
-#[doc(hidden)] // Public only for the command line.
 pub fn only_story_key(run: &dyn Run, event: &Event, notes: &[Note]) -> Option<&'static str> {
     let main = notes.iter().rfind(|note| note.kind.level == Level::Story)?;
     let is_routine = matches!(event.kind, EventKind::Delivered | EventKind::TimerFired | EventKind::Persisted);

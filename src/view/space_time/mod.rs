@@ -414,8 +414,3 @@ impl Diagram {
         self.chain.as_ref().map(|(.., chain)| &chain[..])
     }
 }
-
-netsplit_base::aliases! {
-    type Sought = crate::space_time::SearchState;
-    type Look = crate::space_time::DiagramOptions;
-}

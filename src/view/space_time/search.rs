@@ -134,5 +134,3 @@ impl SearchState {
         Some(Found { index: index as u64, events })
     }
 }
-
-netsplit_base::aliases! { type Sought = crate::space_time::search::SearchState; }

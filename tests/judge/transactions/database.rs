@@ -1,7 +1,7 @@
 //! Seeded histories of a transactional database that is correct, except for the faults asked for.
 
 use crate::judge::generator::Random;
-use netsplit::judge::{Call, History, Operation, Outcome, Value};
+use netsplit_judge::{Call, History, Operation, Outcome, Value};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -4,9 +4,9 @@ use super::database::{Workload, generate};
 use super::{long, steps};
 use crate::judge::generator::Random;
 use crate::support::cases::case_count;
-use netsplit::judge::{Budget, Call, History, Isolation, Judgment, Labels, Model, Operation, Outcome, Value, judge};
-use netsplit::view::history::{Judged, Report};
-use netsplit::words::Lang;
+use netsplit_judge::{Budget, Call, History, Isolation, Judgment, Labels, Model, Operation, Outcome, Value, judge};
+use netsplit_view::history::{Judged, Report};
+use netsplit_words::Lang;
 use std::collections::BTreeSet;
 
 fn report(history: &History, level: &str) -> Report {

@@ -6,7 +6,7 @@ mod isolation;
 use crate::judge::generator::Random;
 use crate::support::cases::case_count;
 use database::{FAULTS, Fault, Shape, Workload, generate};
-use netsplit::judge::{Budget, Call, History, Judgment, Model, ModelStatus, Monitor, Operation, Outcome, Reason, Value, judge};
+use netsplit_judge::{Budget, Call, History, Judgment, Model, ModelStatus, Monitor, Operation, Outcome, Reason, Value, judge};
 use std::collections::BTreeMap;
 
 type Store = BTreeMap<u32, Vec<Value>>;

@@ -4,12 +4,12 @@ use crate::legibility::WINDOWS;
 use crate::legibility::decisive::shows;
 use crate::support::lab::{seek, session_of};
 use crate::support::legibility::text_faults;
-use netsplit::base::RunSide;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::{Form, Scene};
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::file;
-use netsplit::words::Lang;
+use netsplit_base::RunSide;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::{Form, Scene};
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::file;
+use netsplit_words::Lang;
 
 /// A run at a moment. A message takes 20 ms.
 fn lab_from(system: &str, servers: u16, plan: &str, ms: u64) -> Playback {
@@ -34,7 +34,7 @@ fn lab_from(system: &str, servers: u16, plan: &str, ms: u64) -> Playback {
 /// The English picture on a laptop, after a check of all sizes and languages.
 fn legible(lab: &Playback, view: &str) -> Scene {
     let scenes = WINDOWS.iter().flat_map(|window| {
-        let (width, height) = if lab.is_pair() { window.of_pair } else { window.whole };
+        let (width, height) = if lab.run().is_pair() { window.of_pair } else { window.whole };
         let options = |lang| ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
         [Lang::En, Lang::De].map(|lang| lab.scene(view, &options(lang)).expect("the view exists"))
     });

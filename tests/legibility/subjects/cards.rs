@@ -2,11 +2,11 @@
 
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::{built_in, plan_with_steps};
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::pictures::{Kind, Still};
-use netsplit::scenario::library;
-use netsplit::scenario::schema::Scenario;
-use netsplit::words::Lang;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::pictures::{Kind, Still};
+use netsplit_scenario::library;
+use netsplit_scenario::schema::Scenario;
+use netsplit_words::Lang;
 use std::collections::BTreeSet;
 
 /// A scenario's illustration at its size in the course.

@@ -4,14 +4,14 @@ use crate::legibility::{WINDOWS, decisive, write_sheet};
 use crate::support::lab::{lab_of, seek};
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::{from_toml, plan_with_steps};
-use netsplit::base::NodeId;
-use netsplit::drawing::geometry::Point;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::{Form, Scene};
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::file;
-use netsplit::sim::plan::{Action, Cut, Plan};
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::{Form, Scene};
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::file;
+use netsplit_sim::plan::{Action, Cut, Plan};
+use netsplit_words::Lang;
 
 /// Drifting and jumping clocks, a crash and a partition.
 const ROUGH: &str = r#"
@@ -75,7 +75,7 @@ fn a_server_that_is_cut_off_takes_an_event_and_loses_its_message() {
         }
     }
     assert!(decisive::shows(&legible(&lab, "intervals", "taps.intervals")[0], "S1 cut off", false));
-    assert!(lab.session().violated().is_empty());
+    assert!(lab.run().session().violated().is_empty());
     for refused in [tap("event", 2, &[]), tap("send", 0, &[1]), tap("send", 0, &[4]), tap("event", 3, &[]), tap("event", 0, &[1])]
     {
         assert!(lab.act(refused.clone()).is_err(), "{refused:?}");

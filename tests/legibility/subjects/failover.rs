@@ -4,11 +4,11 @@ use super::clocks::{free_play, legible, seek_ms};
 use crate::legibility::decisive::shows;
 use crate::support::lab::lab_of;
 use crate::support::scenarios::plan_with_steps;
-use netsplit::base::NodeId;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::{Form, Role, Scene};
-use netsplit::sim::plan::{Action, Cut, Plan};
-use netsplit::systems::lock::leases::{LeaseKind, leases_of};
+use netsplit_base::NodeId;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::{Form, Role, Scene};
+use netsplit_lock::leases::{LeaseKind, leases_of};
+use netsplit_sim::plan::{Action, Cut, Plan};
 
 fn lesson(ttl_us: i64) -> Plan {
     let mut plan = plan_with_steps("lock/raft-leader-crash");
@@ -33,7 +33,7 @@ fn the_time_left_is_that_of_the_leaders_timer() {
     let mut gaps = 0;
     for at_ms in (2_700..3_700).step_by(70) {
         seek_ms(&mut lab, at_ms);
-        let rows = leases_of(lab.session().run()).expect("locks have leases").rows;
+        let rows = leases_of(lab.run().session().run()).expect("locks have leases").rows;
         let timer = rows.iter().filter(|row| row.kind == LeaseKind::Node).find_map(|row| row.leases.first());
         let scene = lab.scene("leases", &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
         let wanted = timer.map_or("No leader".to_owned(), |it| format!("{} ms", (it.until_us + 500) / 1_000 - at_ms));
@@ -68,7 +68,7 @@ fn the_variants_and_nine_servers_can_be_read() {
     let text = "system = 'lock'\n[plan]\ncluster = { servers = 10, clients = 2 }\nend = '9 s'\nsettings = { raft = 1, ttl_us = 2000000 }\n\
                 operations = [{ at = '1 s', client = 'client 1', ask = 'acquire x' }]\n\
                 faults = [{ at = '2 s', do = { crash = 'client 1' } }]";
-    let mut lab = lab_of(netsplit::scenario::file::read("nine.toml", text).expect("it compiles").1.plan);
+    let mut lab = lab_of(netsplit_scenario::file::read("nine.toml", text).expect("it compiles").1.plan);
     seek_ms(&mut lab, 4_500);
     let [scene, ..] = legible(&lab, "leases", "failover.nine");
     assert!(spoken(&scene, "node:8").contains("lock: client 1") && shows(&scene, "Lease expires", true));

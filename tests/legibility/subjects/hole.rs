@@ -4,12 +4,12 @@ use crate::legibility::{WINDOWS, decisive, write_sheet};
 use crate::support::lab::{lab_of, seek};
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::from_toml;
-use netsplit::base::{NodeId, RunSide};
-use netsplit::contract::inspect::EntryState;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::Playback;
-use netsplit::words::Lang;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::inspect::EntryState;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::Playback;
+use netsplit_words::Lang;
 
 const STORM: &str = r#"
 network = { delay = "5 ms to 15 ms", rules = [{ kind = "Accept", loss = "45 %" }] }
@@ -61,7 +61,7 @@ fn a_card_shows_the_command_that_any_server_knows_to_be_chosen() {
         let mut lab = opened(servers, seed, STORM);
         for at_ms in (0..1500).step_by(50) {
             let scene = slots_at(&mut lab, at_ms);
-            let entries = (0..servers).flat_map(|node| lab.session().run().log(NodeId(node), 1, 999));
+            let entries = (0..servers).flat_map(|node| lab.run().session().run().log(NodeId(node), 1, 999));
             for entry in entries.filter(|entry| entry.state != EntryState::Appended) {
                 let Some(card) = scene.find(&format!("slot:{}", entry.index)).and_then(|it| it.label.as_ref()) else { continue };
                 assert!(card.replace(' ', "").contains(&format!(":{},", entry.label)), "{card}, but {entry:?}");

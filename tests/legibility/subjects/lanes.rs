@@ -5,16 +5,16 @@ use crate::legibility::{WINDOWS, moments, pictures, write_sheet};
 use crate::support::lab::seek;
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::{built_in, from_toml};
-use netsplit::base::{EventId, NodeId};
-use netsplit::contract::inspect::{FieldValue, NodeStatus};
-use netsplit::contract::run::Run;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::library;
-use netsplit::sim::fault_counts::FaultKind;
-use netsplit::timeline::Session;
-use netsplit::words::Lang;
+use netsplit_base::{EventId, NodeId};
+use netsplit_contract::inspect::{FieldValue, NodeStatus};
+use netsplit_contract::run::Run;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_scenario::library;
+use netsplit_sim::fault_counts::FaultKind;
+use netsplit_timeline::Session;
+use netsplit_words::Lang;
 
 /// The length of a run, and of the axis, in milliseconds.
 const RUN_MS: u64 = 3_000;
@@ -68,7 +68,7 @@ fn random_faults(servers: &[&str], draws: &mut Draws) -> String {
 
 fn open(system: &str, plan: &str) -> Playback {
     let text = format!("system = '{system}'\n[plan]\nend = '60 s'\n{plan}");
-    let session = Session::open(from_toml(&text).plan, Default::default(), netsplit::systems::open);
+    let session = Session::open(from_toml(&text).plan, Default::default(), netsplit_toolkit::open);
     Playback::new(session.expect("it opens"), Lang::En, Goals::default(), 1.0)
 }
 
@@ -103,7 +103,7 @@ fn assert_bands_name_their_events(lab: &Playback, scene: &Scene) -> usize {
     });
     let lanes = Vec::from_iter(scene.targets().into_iter().filter(|lane| lane.id.starts_with("node:")));
     let check = |(from_us, id, y): (u64, EventId, f64)| {
-        let event = lab.event_by_id(id).expect("the event is in the past");
+        let event = lab.run().event_by_id(id).expect("the event is in the past");
         assert_eq!(event.at_us, from_us, "{}", event.text);
         let lane = lanes.iter().find(|lane| (lane.y..lane.y + lane.height).contains(&y));
         assert!(lane.is_none_or(|lane| lane.id == format!("node:{}", id.place().node().0)), "{}", event.text);
@@ -123,7 +123,7 @@ fn assert_bands_agree(system: &str, plan: &str, servers: &[&str], seed: u64, com
     for n in 0..MOMENTS {
         let at_us = n * step_us + draws.below(step_us);
         seek(&mut lab, at_us);
-        let run = lab.session().run().boxed_clone();
+        let run = lab.run().session().run().boxed_clone();
         seek(&mut lab, at_us + draws.below(SPAN_MS * 1_000));
         let span = Some((at_us as f64, (at_us + SPAN_MS * 1_000) as f64));
         let options = |(width, height)| ViewOptions { span, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
@@ -133,7 +133,7 @@ fn assert_bands_agree(system: &str, plan: &str, servers: &[&str], seed: u64, com
         with_events += assert_bands_name_their_events(&lab, &scenes[0]);
         for node in (0..run.cluster().nodes() as u16).map(NodeId).filter(|node| run.status(*node) == Some(NodeStatus::Running)) {
             let Some(bands) = bands_of(&scenes[0], node, at_us) else { continue };
-            let [mut shown, mut stored] = compare(&Sample { run: &*run, later: lab.session().run(), node, bands });
+            let [mut shown, mut stored] = compare(&Sample { run: &*run, later: lab.run().session().run(), node, bands });
             shown.sort();
             stored.sort();
             assert_eq!(shown, stored, "{node:?} at {at_us} µs of\n{text}\n{}", scenes[0].label);
@@ -218,7 +218,7 @@ fn variants_that_open_in_lanes_can_be_read() {
         }
         let mut lab = moments::ended(&scenario);
         for (lang, code) in [(Lang::En, "en"), (Lang::De, "de")] {
-            lab.set_lang(lang);
+            lab.run_mut().set_lang(lang);
             let scenes = Vec::from_iter(WINDOWS.iter().flat_map(|window| pictures(&lab, &scenario.lesson, window, lang)));
             write_sheet(&format!("{}.ending.{code}", variant.id.replace('/', ".")), &scenes);
             found.extend(scenes.iter().flat_map(text_faults).map(|fault| format!("{}: {fault}", variant.id)));

@@ -5,14 +5,14 @@ use crate::legibility::{WINDOWS, write_sheet};
 use crate::support::lab::{lab_of, seek};
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::{built_in, plan_of};
-use netsplit::base::NodeId;
-use netsplit::contract::inspect::EntryState;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::{Dash, Form, Scene, Shape};
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::sim::plan::{Action, Cut, Plan};
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::EntryState;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::{Dash, Form, Scene, Shape};
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::verify::{ends_us, with_steps};
+use netsplit_sim::plan::{Action, Cut, Plan};
+use netsplit_words::Lang;
 use std::collections::BTreeSet;
 
 fn picture(lab: &Playback) -> Scene {
@@ -39,8 +39,9 @@ fn compare(plan: Plan, end_us: u64, name: &str) -> usize {
     let (servers, mut lab) = (plan.cluster.servers, lab_of(plan));
     let (mut held, mut committed, mut before, mut struck) = (BTreeSet::new(), BTreeSet::new(), Vec::new(), 0);
     while lab.step().is_some() && lab.cursor().at_us <= end_us {
-        let log =
-            |node| lab.session().run().log(NodeId(node), 1, 99).into_iter().map(move |it| (node, it.index, it.epoch, it.state));
+        let log = |node| {
+            lab.run().session().run().log(NodeId(node), 1, 99).into_iter().map(move |it| (node, it.index, it.epoch, it.state))
+        };
         let entries = Vec::from_iter((0..servers).flat_map(log));
         if entries == std::mem::replace(&mut before, entries.clone()) || entries.is_empty() {
             continue;
@@ -108,7 +109,7 @@ fn a_voter_that_compares_logs_refuses() {
 #[test]
 fn a_log_that_grows_long_moves_to_the_grid() {
     let mut lab = lab_of(plan_of("raft/leader-crash"));
-    let longest = |lab: &Playback| lab.session().run().node_sketches().iter().filter_map(|node| Some(node.log?.last)).max();
+    let longest = |lab: &Playback| lab.run().session().run().node_sketches().iter().filter_map(|node| Some(node.log?.last)).max();
     for (length, is_short) in [(8, true), (9, false)] {
         while longest(&lab) < Some(length) {
             lab.step().expect("the client keeps writing");

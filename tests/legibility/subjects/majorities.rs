@@ -7,13 +7,13 @@ use crate::support::lab::{lab_of, seek, session_of};
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::{built_in, plan_of};
 use crate::support::scenes::text_of;
-use netsplit::base::{NodeId, RunSide};
-use netsplit::contract::inspect::{FieldValue, NodeStatus, field};
-use netsplit::drawing::layout::{Camera, LayoutKind, ViewOptions};
-use netsplit::drawing::scene::{Form, Scene, Shape};
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::sim::plan::{Action, Cut};
-use netsplit::words::Lang;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::inspect::{FieldValue, NodeStatus, field};
+use netsplit_drawing::layout::{Camera, LayoutKind, ViewOptions};
+use netsplit_drawing::scene::{Form, Scene, Shape};
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_sim::plan::{Action, Cut};
+use netsplit_words::Lang;
 
 fn opened(servers: u16, seed: u64) -> Playback {
     let mut plan = plan_of("raft/leader-crash");
@@ -25,7 +25,7 @@ fn opened(servers: u16, seed: u64) -> Playback {
 fn await_leader(lab: &mut Playback) -> (NodeId, u64) {
     let found = (0..500).find_map(|_| {
         seek(lab, lab.cursor().at_us + 20_000);
-        let nodes = lab.session().run().nodes();
+        let nodes = lab.run().session().run().nodes();
         let leader = nodes.iter().find(|node| node.role.name() == "leader" && node.status == NodeStatus::Running)?;
         Some((leader.id, leader.epoch?))
     });
@@ -60,13 +60,14 @@ fn cells_with(scene: &Scene, write: &str) -> usize {
 
 /// The last acknowledged write, as the history has it: `x = 7`.
 fn last_acknowledged(lab: &Playback) -> String {
-    let done = lab.session().run().operations(64).into_iter().filter(|it| it.outcome == "ok" && it.request.starts_with("put "));
+    let done =
+        lab.run().session().run().operations(64).into_iter().filter(|it| it.outcome == "ok" && it.request.starts_with("put "));
     done.max_by_key(|it| it.returned_us).expect("a write").request["put ".len()..].replace(' ', " = ")
 }
 
 /// The servers whose logs have a write.
 fn holders(lab: &Playback, write: &str) -> Vec<NodeId> {
-    let (run, label) = (lab.session().run(), write.replace(' ', ""));
+    let (run, label) = (lab.run().session().run(), write.replace(' ', ""));
     let has = |node: &NodeId| run.log(*node, 1, 10_000).iter().any(|entry| entry.label == label);
     (0..run.cluster().servers).map(NodeId).filter(has).collect()
 }
@@ -81,7 +82,7 @@ fn both_rows_agree_with_the_run_after_each_of_two_crashes() {
             let (old, _) = await_leader(&mut lab);
             lab.act(Action::Crash(old)).expect("it runs");
             let (new, _) = await_leader(&mut lab);
-            let (scene, run) = (laptop(&lab), lab.session().run());
+            let (scene, run) = (laptop(&lab), lab.run().session().run());
             let ((write, saved), (leader, voted)) = (row(&scene, "Has "), row(&scene, "Elected "));
             assert_eq!((write, leader), (&*last_acknowledged(&lab), &*format!("S{}", new.0 + 1)));
             assert_eq!(saved, holders(&lab, write));
@@ -129,7 +130,7 @@ fn a_phone_explains_the_pre_vote() {
     let mut lab = opened(5, 152);
     seek(&mut lab, 800_000);
     lab.act(Action::Crash(NodeId(0))).expect("it runs");
-    while lab.session().run().nodes().iter().all(|node| node.role.name() != "pre-candidate") {
+    while lab.run().session().run().nodes().iter().all(|node| node.role.name() != "pre-candidate") {
         lab.step().expect("a follower times out");
     }
     let phones = [Lang::En, Lang::De].map(|lang| picture(&lab, (360.0, 280.0), lang));
@@ -141,7 +142,7 @@ fn crashed_opening(at_us: u64, by_button: bool) -> Playback {
     let scenario = built_in("raft/acknowledged-write");
     let mut lab = Playback::of_lesson(session_of(scenario.plan.clone()), Lang::En, scenario);
     seek(&mut lab, at_us);
-    for action in if by_button { lab.due_actions() } else { vec![Action::Crash(NodeId(0))] } {
+    for action in if by_button { lab.run().due_actions() } else { vec![Action::Crash(NodeId(0))] } {
         lab.act(action).expect("it applies");
     }
     lab
@@ -176,8 +177,8 @@ fn in_the_opening_two_servers_lack_the_write_whenever_the_leader_crashes() {
 fn the_openings_step_leaves_no_fault_behind() {
     let mut lab = crashed_opening(2_760_000, true);
     seek(&mut lab, 2_760_001);
-    assert!(lab.session().run().messages().iter().all(|it| it.from != NodeId(0) || ![2, 3].contains(&it.to.0)));
-    assert!(lab.session().run().cut_links().is_empty() && lab.time_bar().partitions.is_empty());
+    assert!(lab.run().session().run().messages().iter().all(|it| it.from != NodeId(0) || ![2, 3].contains(&it.to.0)));
+    assert!(lab.run().session().run().cut_links().is_empty() && lab.run().time_bar().partitions.is_empty());
     lab.act(Action::Restart { node: NodeId(0), empty: false }).expect("it is down");
     assert!(!shows(&laptop(&lab), "lost", false));
     lab.act(Action::Crash(NodeId(0))).expect("it runs");

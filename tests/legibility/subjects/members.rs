@@ -5,13 +5,13 @@ use crate::legibility::{WINDOWS, write_sheet};
 use crate::support::lab::lab_of;
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::{built_in, plan_of};
-use netsplit::base::NodeId;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::sim::plan::{Action, Plan, Setting};
-use netsplit::words::{self, Lang};
+use netsplit_base::NodeId;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::verify::{ends_us, with_steps};
+use netsplit_sim::plan::{Action, Plan, Setting};
+use netsplit_words::{self as words, Lang};
 
 /// A cluster that S1 leads, at 800 ms.
 fn cluster(servers: u16, spares: i64, joint: bool, seed: u64) -> Playback {
@@ -43,7 +43,7 @@ fn label(scene: &Scene, id: &str) -> String {
 }
 
 fn committed(lab: &Playback) -> u64 {
-    lab.session().run().node_sketches().iter().filter_map(|node| Some(node.log.as_ref()?.committed)).max().unwrap_or(0)
+    lab.run().session().run().node_sketches().iter().filter_map(|node| Some(node.log.as_ref()?.committed)).max().unwrap_or(0)
 }
 
 #[track_caller]
@@ -66,7 +66,7 @@ fn assert_says(lab: &Playback, name: &str, status: &str) {
 
 #[test]
 fn only_the_runs_that_use_a_feature_have_its_tab() {
-    let tabs = |id| lab_of(plan_of(id)).system().views.join(" ");
+    let tabs = |id| lab_of(plan_of(id)).run().system().views.join(" ");
     assert_eq!(tabs("raft/leader-crash"), "cluster log lanes space-time history");
     assert_eq!(tabs("raft/replace-a-server"), "cluster members log lanes space-time history");
     assert_eq!(tabs("raft/far-behind"), "cluster snapshot log lanes space-time history");
@@ -81,7 +81,7 @@ fn both_groups_show_a_majority_exactly_when_the_joint_entry_is_committed() {
         let mut seen = [false; 3];
         while !seen[2] && lab.cursor().at_us < 3_000_000 {
             lab.step();
-            let log = lab.session().run().log(NodeId(0), 1, 99);
+            let log = lab.run().session().run().log(NodeId(0), 1, 99);
             let Some(joint) = log.iter().find(|entry| entry.label.contains('&')) else { continue };
             let scene = picture(&lab);
             let Some(found) = counts.captures(&scene.label) else {
@@ -105,7 +105,7 @@ fn the_pause_is_the_time_between_the_commits_of_two_leaders() {
         ask(&mut lab, "replace-server", &[1, 6]);
         let (mut index, mut last_us) = (committed(&lab), 0);
         let leads = |lab: &Playback, index| {
-            lab.session().run().node(NodeId(0)).and_then(|it| it.log).is_some_and(|log| log.committed == index)
+            lab.run().session().run().node(NodeId(0)).and_then(|it| it.log).is_some_and(|log| log.committed == index)
         };
         while leads(&lab, committed(&lab)) {
             if committed(&lab) > index {
@@ -166,7 +166,7 @@ fn each_lane_ends_in_its_servers_role_and_votes() {
     while lab.cursor().at_us < 500_000 {
         lab.step().expect("the run goes on");
         let scene = lab.scene("lanes", &ViewOptions::sized(1100.0, 622.0)).expect("the run has the view");
-        for node in lab.session().run().node_sketches() {
+        for node in lab.run().session().run().node_sketches() {
             let band = last_band(&scene, node.id.0);
             let is_right = match node.role.name() {
                 "leader" => band.ends_with("Leader of term 2"),

@@ -4,13 +4,13 @@ use crate::legibility::decisive::shows;
 use crate::legibility::{WINDOWS, write_sheet};
 use crate::support::lab::session_of;
 use crate::support::legibility::text_faults;
-use netsplit::drawing::geometry::Point;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::{Dash, Form, Role, Scene, Shape};
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::file;
-use netsplit::systems::router::traffic::{Traffic, traffic_of};
-use netsplit::words::Lang;
+use netsplit_drawing::geometry::Point;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::{Dash, Form, Role, Scene, Shape};
+use netsplit_lab::playback::Playback;
+use netsplit_router::traffic::{Traffic, traffic_of};
+use netsplit_scenario::file;
+use netsplit_words::Lang;
 
 /// Checks and caches so short that a failover ends within 20 s.
 const QUICK: &str = "check_interval_us = 2_000_000, ttl_us = 2_000_000";

@@ -4,11 +4,11 @@ use crate::legibility::{WINDOWS, decisive, write_sheet};
 use crate::support::lab::{lab_of, seek};
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::{built_in, from_toml};
-use netsplit::contract::inspect::FieldValue;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::Playback;
-use netsplit::words::Lang;
+use netsplit_contract::inspect::FieldValue;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::Playback;
+use netsplit_words::Lang;
 
 /// A run in which each event takes 560 ms. From 200 ms onward, an order with each price is placed every 700 ms.
 fn shop(saga: &str, prices: &[u32], settings: &str, more: &str) -> Playback {
@@ -97,7 +97,7 @@ fn the_curves_of_several_orders_end_at_the_balances_of_the_participants() {
         let mut lab = shop(saga, &[80, 640, 30, 900, 70], r#"step_timeout_us = "2 s","#, pause);
         (0..30).for_each(|n| _ = at(&mut lab, 310 * n, "several"));
         let scene = at(&mut lab, 20_000, "several");
-        let fields = Vec::from_iter(lab.session().run().nodes().into_iter().flat_map(|node| node.fields));
+        let fields = Vec::from_iter(lab.run().session().run().nodes().into_iter().flat_map(|node| node.fields));
         let balance = |key| match fields.iter().find(|field| field.key == key).expect("a field").value {
             FieldValue::Int(balance) => balance,
             _ => panic!("{key} is a number"),

@@ -5,13 +5,13 @@ use crate::legibility::{WINDOWS, write_sheet};
 use crate::support::lab::{lab_of, seek};
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::built_in;
-use netsplit::base::NodeId;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::verify::{ends_us, with_steps};
-use netsplit::sim::plan::Plan;
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::verify::{ends_us, with_steps};
+use netsplit_sim::plan::Plan;
+use netsplit_words::Lang;
 
 /// A run in which S2 misses entries, and the leader crashes later.
 fn plan(seed: u64, servers: u16, keys: u32, every: u32) -> Plan {
@@ -33,7 +33,7 @@ fn plan(seed: u64, servers: u16, keys: u32, every: u32) -> Plan {
             {{ at = "2600 ms", do = {{ crash = "S1" }} }},
         ]"#
     );
-    netsplit::scenario::file::read("test.toml", &text).expect("it compiles").1.plan
+    netsplit_scenario::file::read("test.toml", &text).expect("it compiles").1.plan
 }
 
 /// Calls `visit` at moments up to `end_us`.
@@ -55,7 +55,8 @@ fn the_folded_entries_and_the_gap_agree_with_the_logs() {
         let (mut struck, mut kept, mut gaps, mut installed) = (0, 0, 0, 0);
         let mut commands = std::collections::BTreeMap::new();
         play(plan, 2_590_000, 10_000, |lab| {
-            let (run, scene) = (lab.session().run(), lab.scene("snapshot", &ViewOptions::sized(1026.0, 434.0)).expect("a view"));
+            let (run, scene) =
+                (lab.run().session().run(), lab.scene("snapshot", &ViewOptions::sized(1026.0, 434.0)).expect("a view"));
             let [leader, follower] = [0, 1].map(|n| run.node(NodeId(n)).and_then(|node| node.log).expect("a log"));
             commands.extend(run.log(NodeId(0), 1, leader.last).into_iter().map(|entry| (entry.index, entry.label)));
             for (index, command) in &commands {

@@ -7,15 +7,15 @@ use crate::support::lab::lab_at;
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::{built_in, from_toml};
 use crate::support::scenes::text_of;
-use netsplit::base::NodeId;
-use netsplit::contract::inspect::FieldValue;
-use netsplit::drawing::layout::{Camera, ViewOptions};
-use netsplit::drawing::scene::{Role, Scene};
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::library;
-use netsplit::scenario::verify::with_steps;
-use netsplit::sim::plan::Plan;
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::FieldValue;
+use netsplit_drawing::layout::{Camera, ViewOptions};
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::library;
+use netsplit_scenario::verify::with_steps;
+use netsplit_sim::plan::Plan;
+use netsplit_words::Lang;
 
 fn played(plan: Plan, ms: u64) -> Playback {
     lab_at(plan, ms * 1_000)
@@ -71,7 +71,7 @@ fn each_box_shows_what_its_replica_stores_and_each_quorum_lies_on_its_clients_si
             let lab = played(plan(5, store, &[(800, split), (2_000, "crash = 'R3'")]), ms);
             let scene = picture(&lab, &laptop());
             for replica in 0..5 {
-                let stored = lab.session().run().stored(NodeId(replica)).items.into_iter().flat_map(|item| item.values);
+                let stored = lab.run().session().run().stored(NodeId(replica)).items.into_iter().flat_map(|item| item.values);
                 let text = |value| match value {
                     FieldValue::Int(number) => number.to_string(),
                     FieldValue::Data(text) => text,
@@ -157,7 +157,7 @@ fn every_variant_and_odd_run_is_legible() {
 
 #[test]
 fn a_lesson_offers_quorums_and_order_only_if_it_opens_one_of_them() {
-    let tabs = |id| opened(&built_in(id), built_in(id).plan).system().views.join(" ");
+    let tabs = |id| opened(&built_in(id), built_in(id).plan).run().system().views.join(" ");
     assert_eq!(tabs("store/one-partition"), "cluster lanes replicas space-time history");
     for id in ["store/step-by-step", "store/new-then-old", "store/not-linearizable"] {
         assert!(tabs(id).ends_with("quorums sequence"), "{id}");

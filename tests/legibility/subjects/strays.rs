@@ -5,11 +5,11 @@ use crate::legibility::{WINDOWS, write_sheet};
 use crate::support::lab::lab_at;
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::{built_in, from_toml};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::Playback;
-use netsplit::share::link_text;
-use netsplit::words::Lang;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::Playback;
+use netsplit_share::link_text;
+use netsplit_words::Lang;
 
 const PUT: &str = "request = { client = 'client 1', ask = 'put x 1', of = 'S1' }";
 const OTHER_PUT: &str = "request = { client = 'client 2', ask = 'put x 2', of = 'S1' }";

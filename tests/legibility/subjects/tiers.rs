@@ -5,14 +5,14 @@ use crate::support::lab::{lab_at, seek};
 use crate::support::legibility::{Fault, text_faults_except};
 use crate::support::scenarios::{built_in, plan_of, plan_with_steps};
 use crate::support::scenes::{assert_shows, label_of, texts};
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::verify::ends_us;
-use netsplit::sim::plan::{Action, Cut};
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::verify::ends_us;
+use netsplit_sim::plan::{Action, Cut};
+use netsplit_words::Lang;
 
 const LAPTOP: (f64, f64) = (1066.0, 434.0);
 /// A laptop, half of a pair, an embed and a phone.
@@ -79,7 +79,7 @@ fn cards_are_legible_under_faults_in_every_window() {
                     text_faults_except(known, scene).into_iter().map(|fault| format!("{id}, {n}, {}: {fault}", scene.width)),
                 );
                 for node in nodes.clone() {
-                    let plays_a_part = nodes.clone().any(|other| other != node && lab.talk(node, other));
+                    let plays_a_part = nodes.clone().any(|other| other != node && lab.run().talk(node, other));
                     assert_eq!(scene.find(&format!("node:{}", node.0)).is_some(), plays_a_part, "{id}: {node:?}");
                 }
             }
@@ -108,13 +108,13 @@ fn a_split_raft_cluster_shows_both_terms_and_the_waiting_client() {
         plan.cluster.servers = servers;
         let client = plan.cluster.client(0);
         let mut lab = lab_at(plan, 2 * SECOND);
-        let nodes = lab.session().run().node_sketches();
+        let nodes = lab.run().session().run().node_sketches();
         let leader = nodes.iter().find(|node| node.role.name() == "leader").expect("a leader");
         let minority = (0..(servers - 1) / 2).map(|n| NodeId((leader.id.0 + n) % servers));
         act_and_wait(&mut lab, Action::Cut(Cut::Islands(vec![minority.chain([client]).collect()])), 1_500 * MS);
         let scenes = SIZES.map(|size| scene(&lab, Lang::En, size));
         write_sheet(&format!("tiers.raft.{servers}"), &scenes);
-        let nodes = lab.session().run().node_sketches();
+        let nodes = lab.run().session().run().node_sketches();
         let terms = [nodes[leader.id.index()].epoch, nodes.iter().filter_map(|node| node.epoch).max()];
         assert_ne!(terms[0], terms[1], "{servers} servers");
         let shown = texts(&scenes[0]);

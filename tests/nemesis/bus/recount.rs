@@ -2,11 +2,11 @@
 //!
 //! A note announces a result, which counts once a later event reports its write as saved. Each rule has one target.
 
-use netsplit::base::{EventId, NodeId, Note};
-use netsplit::contract::inspect::FieldValue;
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status;
-use netsplit::sim::trace::{Event, EventKind, Sink};
+use netsplit_base::{EventId, NodeId, Note};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Status;
+use netsplit_sim::trace::{Event, EventKind, Sink};
 use std::collections::{BTreeMap, VecDeque};
 
 const BUS: NodeId = NodeId(2);

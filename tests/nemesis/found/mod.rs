@@ -1,9 +1,9 @@
 //! Runs of correct cores that the explorer found and that a checker must accept.
 
-use netsplit::sim::plan::Plan;
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::open;
-use netsplit::timeline::player::Player;
+use netsplit_sim::plan::Plan;
+use netsplit_sim::trace::NoTrace;
+use netsplit_timeline::player::Player;
+use netsplit_toolkit::open;
 
 fn assert_passes(json: &str) {
     let plan: Plan = serde_json::from_str(json).unwrap();

@@ -4,12 +4,12 @@
 use super::plan::{HEALED_US, START_US};
 use super::progress::leader;
 use super::trial::Trial;
-use netsplit::base::NodeId;
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::run::Run;
-use netsplit::sim::plan::{Action, Cut};
-use netsplit::systems::raft::core::notes;
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::run::Run;
+use netsplit_raft::core::notes;
+use netsplit_sim::plan::{Action, Cut};
 use std::collections::BTreeMap;
 
 /// The notes of the moments at which a fault hurts most.

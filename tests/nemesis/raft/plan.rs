@@ -1,14 +1,14 @@
 //! Draws the settings, the workload and the planned faults of a run.
 
 use crate::nemesis::plans::roughen;
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::sim::nemesis::{Spec, generate, system_actions};
-use netsplit::sim::plan::{
+use crate::support::swarm::{Spec, generate, system_actions};
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_raft::core::Config;
+use netsplit_sim::plan::{
     Action, Channel, ChannelPatch, ChannelRule, ClockAct, Generator, Plan, PlannedAction, Selector, Setting,
 };
-use netsplit::systems::open;
-use netsplit::systems::raft::core::Config;
+use netsplit_toolkit::open;
 
 /// Faults and operator begin at this time.
 pub(super) const START_US: u64 = 400 * MS;

@@ -2,15 +2,15 @@
 
 use super::plan::HEALED_US;
 use super::trial::Trial;
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::inspect::{Field, FieldValue};
-use netsplit::contract::run::Run;
-use netsplit::sim::World;
-use netsplit::sim::kernel::Process;
-use netsplit::systems::raft::Raft;
-use netsplit::systems::raft::core::Server;
-use netsplit::systems::replicated::quorum::NodeSet;
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::{Field, FieldValue};
+use netsplit_contract::run::Run;
+use netsplit_raft::Raft;
+use netsplit_raft::core::Server;
+use netsplit_sim::World;
+use netsplit_sim::kernel::Process;
+use netsplit_toolkit::replicated::quorum::NodeSet;
 
 /// By this time, the nemesis has restarted the last server, and late messages have arrived.
 const CALM_US: u64 = HEALED_US + 1_100 * MS;

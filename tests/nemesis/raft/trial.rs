@@ -1,11 +1,11 @@
 //! A run that counts its notes, and records each action in its plan so that a link replays it.
 
-use netsplit::base::{NodeId, Note, NoteKind};
-use netsplit::contract::run::Run;
-use netsplit::contract::system::CheckedWorld;
-use netsplit::sim::plan::{Action, Intervention, Moment, Operation, Plan, Refusal};
-use netsplit::sim::trace::{Event, Sink};
-use netsplit::systems::raft::Raft;
+use netsplit_base::{NodeId, Note, NoteKind};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_raft::Raft;
+use netsplit_sim::plan::{Action, Intervention, Moment, Operation, Plan, Refusal};
+use netsplit_sim::trace::{Event, Sink};
 use std::collections::BTreeMap;
 
 pub(super) struct Trial {

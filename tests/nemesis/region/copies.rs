@@ -2,10 +2,10 @@
 
 use super::stalls::{Stalls, key};
 use super::{Case, Mode};
-use netsplit::base::time::SECOND;
-use netsplit::base::{EventId, NodeId, Note};
-use netsplit::contract::inspect::OperationView;
-use netsplit::sim::trace::{Event, EventKind};
+use netsplit_base::time::SECOND;
+use netsplit_base::{EventId, NodeId, Note};
+use netsplit_contract::inspect::OperationView;
+use netsplit_sim::trace::{Event, EventKind};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The kinds of record in a `Persisted` event.

@@ -1,12 +1,12 @@
 //! The outages of a run, and the RTO that follows from them and the history.
 
 use super::{CONTROLLER, Case, Mode};
-use netsplit::base::time::SECOND;
-use netsplit::base::{NodeId, Note};
-use netsplit::contract::inspect::OperationView;
-use netsplit::contract::run::Run;
-use netsplit::sim::plan::{Action, Cut};
-use netsplit::sim::trace::{Event, EventKind};
+use netsplit_base::time::SECOND;
+use netsplit_base::{NodeId, Note};
+use netsplit_contract::inspect::OperationView;
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{Action, Cut};
+use netsplit_sim::trace::{Event, EventKind};
 use std::collections::BTreeMap;
 
 /// A user repeats a write after this time, and an outage can still harm a write that begins this long after it.

@@ -8,14 +8,14 @@ mod rules;
 use self::program::{Variant, raft};
 use crate::own::kit::{engine, plan};
 use crate::support::runs::at;
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::inspect::Status;
-use netsplit::contract::run::Run;
-use netsplit::sim::plan::{Action, Cut, Generator, Plan, PlannedAction};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::open;
-use netsplit::words::{Lang, Names, verdict_sentence};
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::Status;
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{Action, Cut, Generator, Plan, PlannedAction};
+use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit::open;
+use netsplit_words::{Lang, Names, verdict_sentence};
 use serde_json::json;
 
 fn raft_plan(workload: &str, servers: u16) -> Plan {

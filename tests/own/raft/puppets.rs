@@ -2,12 +2,12 @@
 
 use super::{played, raft_plan, reboot, verdicts};
 use crate::own::kit::{engine, play};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::base::{Milestone, Note};
-use netsplit::contract::inspect::Status;
-use netsplit::sim::plan::Plan;
-use netsplit::sim::trace::{Event, Sink};
-use netsplit::systems::open;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_base::{Milestone, Note};
+use netsplit_contract::inspect::Status;
+use netsplit_sim::plan::Plan;
+use netsplit_sim::trace::{Event, Sink};
+use netsplit_toolkit::open;
 use serde_json::{Value, json};
 
 /// A time in milliseconds, a server, and its answer at that time.

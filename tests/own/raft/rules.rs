@@ -4,10 +4,10 @@ use super::puppets::{Cue, perform, script, shows};
 use super::{played, raft_plan, verdicts};
 use crate::own::kit::play;
 use crate::support::runs::at;
-use netsplit::base::time::SECOND;
-use netsplit::contract::inspect::Status;
-use netsplit::sim::plan::{Action, Plan};
-use netsplit::systems::open;
+use netsplit_base::time::SECOND;
+use netsplit_contract::inspect::Status;
+use netsplit_sim::plan::{Action, Plan};
+use netsplit_toolkit::open;
 use serde_json::json;
 
 /// n0 leads term 1, and n1 has its uncommitted entry.

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { test } from "node:test";
+import { withInternalMarks } from "../../../scripts/npm/promised.mjs";
 import { DIST, ROOT } from "../support/harness.mjs";
 import { importFromPage } from "../support/in-node.mjs";
 import { released } from "./files.mjs";
@@ -52,22 +53,15 @@ function calls(declarations) {
   return found;
 }
 
-/** Some calls of each release, which show that its declarations were understood. */
-const KNOWN = {
-  c7c1986: ["Lab.static open", "HistoryFile.judge", "TraceFile.push", ".readScenario"],
-  b5056cd: ["Lab.static open", "HistoryFile.judge", "TraceFile.push", ".readScenario"],
-  "1b2b049": ["Lab.testCode", ".setEngine"],
-  "4c4cfcd": ["Lab.moveAction", "Lab.sweep"],
-  "1ceee99": ["Lab.service", "Lab.goToStop", ".verifyScenario"],
-  f137bcb: ["Lab.slides", "Lab.givenPlan", "HistoryFile.hideAnswers", "TraceDiagram.still"],
-};
+test("every documented call is still there, and needs no further argument", async () => {
+  const [was, is] = [released("cc01600/netsplit.d.ts"), await read(join(DIST, "netsplit.d.ts"))].map(calls);
+  assert.equal(was.size, 70 + 6 + 5 + 2 + 6);
+  for (const [name, required] of was) assert.ok(is.get(name) <= required, name);
+});
 
-for (const [release, known] of Object.entries(KNOWN)) {
-  test(`every function and class member of ${release} is still there, and needs no further argument`, async () => {
-    const [was, is] = (await Promise.all([`tests/released/${release}/netsplit.d.ts`, join(DIST, "netsplit.d.ts")].map(read))).map(
-      calls,
-    );
-    for (const name of known) assert.ok(was.has(name), name);
-    for (const [name, required] of was) assert.ok(is.get(name) <= required, name);
-  });
-}
+test("the package's types mark all members of Lab as internal but the documented ones", async () => {
+  const marked = withInternalMarks(await read(join(DIST, "netsplit.d.ts")));
+  const promised = calls(marked.replace(/@internal .*\n.*\n.*/g, ""));
+  const ofLab = (found) => [...found.keys()].filter((name) => name.startsWith("Lab.")).sort();
+  assert.deepEqual(ofLab(promised), ofLab(calls(released("cc01600/netsplit.d.ts"))));
+});

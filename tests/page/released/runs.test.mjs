@@ -38,7 +38,7 @@ test("a link from free play opens as free play, with all its actions", async () 
   assert.equal(rows.length, 13);
   for (const row of rows) {
     const lab = await replay(table, row);
-    assert.ok(lab.freePlay(), row[0]);
+    assert.ok(lab.kind().introduction, row[0]);
     lab.free();
   }
 });

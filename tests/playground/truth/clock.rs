@@ -2,7 +2,7 @@
 
 use super::observer::Observer;
 use super::template::Arguments;
-use netsplit::base::NodeId;
+use netsplit_base::NodeId;
 use std::collections::BTreeMap;
 
 pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Option<bool> {
@@ -60,9 +60,9 @@ fn knowledge(run: &Observer<'_>) -> Vec<Vec<usize>> {
     let count = run.members().len();
     let mut known = vec![vec![0; count]; count];
     let mut sent = BTreeMap::new();
-    let session = run.lab.session();
+    let session = run.lab.run().session();
     for n in 0..run.lab.cursor().event {
-        let (Some(event), Some(row)) = (session.event(n), run.lab.event(n)) else { continue };
+        let (Some(event), Some(row)) = (session.event(n), run.lab.run().event(n)) else { continue };
         let Some(node) = event.node().map(NodeId::index) else { continue };
         let has = |key: &str| row.key == key || row.notes.iter().any(|note| note.key == key);
         if event.is_restart() {

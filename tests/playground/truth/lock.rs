@@ -2,18 +2,18 @@
 
 use super::observer::Observer;
 use super::template::Arguments;
-use netsplit::base::random::Sequence;
-use netsplit::base::{NodeId, RunSide};
-use netsplit::contract::inspect::FieldValue;
-use netsplit::contract::system::CheckedWorld;
-use netsplit::lab::playback::{ServiceRow, ServiceState};
-use netsplit::sim::plan::{Action, Cut};
-use netsplit::systems::lock::Locks;
-use netsplit::systems::lock::core::role::Role;
-use netsplit::systems::lock::journal::leases::{Belief, Write};
-use netsplit::systems::raft::core::Command as Logged;
-use netsplit::systems::replicated::locks::command::Command;
-use netsplit::systems::replicated::locks::table::Table;
+use netsplit_base::random::Sequence;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_lab::playback::{ServiceRow, ServiceState};
+use netsplit_lock::Locks;
+use netsplit_lock::core::role::Role;
+use netsplit_lock::journal::leases::{Belief, Write};
+use netsplit_raft::core::Command as Logged;
+use netsplit_sim::plan::{Action, Cut};
+use netsplit_toolkit::replicated::locks::command::Command;
+use netsplit_toolkit::replicated::locks::table::Table;
 
 pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Option<bool> {
     if key.starts_with("raft.") {
@@ -129,7 +129,7 @@ fn has_expiry_freed_the_lock(run: &Observer<'_>) -> bool {
             |node| run.reaches(client, node) && run.role(node) != "away" && owner(run, node).is_none_or(|it| it == client);
         run.count_members(is_free) >= run.majority()
     };
-    let is_down = run.lab.service(RunSide::First).is_some_and(|card| card.state == ServiceState::Down);
+    let is_down = run.lab.run().service(RunSide::First).is_some_and(|card| card.state == ServiceState::Down);
     is_old && !has_released(run, hold) && run.nodes.iter().any(|node| node.client && is_free_for(node.id)) && !is_down
 }
 

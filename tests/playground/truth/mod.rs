@@ -16,16 +16,16 @@ use super::key_moments::random_press;
 use super::service::{plan, wait, with};
 use crate::support::cases::case_count;
 use crate::support::lab::{lab_at, lab_of, seek};
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::base::time::SECOND;
-use netsplit::base::{NodeId, RunSide};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::lab::moments::{KeyMoment, MomentKind};
-use netsplit::lab::playback::{PauseOn, Playback, ServiceRow};
-use netsplit::scenario::library;
-use netsplit::scenario::suggestion::{rehearse, suggestions};
-use netsplit::sim::plan::{Action, ClockAct, Cut, Plan};
-use netsplit::words::{self, Lang};
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::time::SECOND;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::moments::{KeyMoment, MomentKind};
+use netsplit_lab::playback::{PauseOn, Playback, ServiceRow};
+use netsplit_scenario::library;
+use netsplit_scenario::suggestion::{rehearse, suggestions};
+use netsplit_sim::plan::{Action, ClockAct, Cut, Plan};
+use netsplit_words::{self as words, Lang};
 use observer::Observer;
 use std::collections::{BTreeMap, BTreeSet};
 use template::{Arguments, Template};
@@ -107,14 +107,14 @@ impl Reader {
 
     fn look(&mut self, lab: &Playback, reads_picture: bool) {
         let observer = Observer::of(lab);
-        let card = lab.service(RunSide::First).expect("the system is built in");
+        let card = lab.run().service(RunSide::First).expect("the system is built in");
         self.read(&observer, &card.text(), true);
         if !(self.core.is_complete)(&observer, &card) {
             self.faults.entry("incomplete card".to_owned()).or_insert_with(|| format!("{card:?} {}", observer.whereabouts()));
         }
         self.read(&observer, &lab.pacing().callout.unwrap_or_default(), true);
         if reads_picture {
-            let scene = lab.bare_scene(self.core.view, &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
+            let scene = lab.stage().bare_scene(self.core.view, &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
             for id in ["callout", "callout-brief", "figure"] {
                 let label = scene.find(id).and_then(|shape| shape.label.clone());
                 self.read(&observer, &label.unwrap_or_default(), id != "figure");
@@ -204,10 +204,10 @@ fn random_setup(core: &Core, seed: u64, draws: &mut Sequence) -> Plan {
     for (name, value) in core.variants[seed as usize % core.variants.len()] {
         plan = with(plan, name, *value);
     }
-    for control in lab_of(plan.clone()).playground().expect("it is a playground").controls {
+    for control in lab_of(plan.clone()).run().playground().expect("it is a playground").controls {
         let option = draws.range(0, control.options.len() as u64 - 1) as usize;
-        let changed = lab_of(plan.clone()).playground_plan_with(control.id, option).expect("the option exists");
-        if draws.chance(500_000) && netsplit::systems::open(&changed).is_ok() {
+        let changed = lab_of(plan.clone()).run().playground_plan_with(control.id, option).expect("the option exists");
+        if draws.chance(500_000) && netsplit_toolkit::open(&changed).is_ok() {
             plan = changed;
         }
     }

@@ -1,13 +1,13 @@
 //! What an onlooker can find out about a run, without asking the code that words it.
 
 use super::template::Arguments;
-use netsplit::base::NodeId;
-use netsplit::contract::inspect::{FieldValue, NodeStatus, NodeView, OperationView};
-use netsplit::contract::run::Run;
-use netsplit::lab::playback::Playback;
-use netsplit::sim::plan::{Action, Plan};
-use netsplit::view::rows::EventRow;
-use netsplit::words::{self, Lang};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{FieldValue, NodeStatus, NodeView, OperationView};
+use netsplit_contract::run::Run;
+use netsplit_lab::playback::Playback;
+use netsplit_sim::plan::{Action, Plan};
+use netsplit_view::rows::EventRow;
+use netsplit_words::{self as words, Lang};
 use std::cell::OnceCell;
 
 pub(super) struct Observer<'a> {
@@ -23,13 +23,13 @@ pub(super) struct Observer<'a> {
 
 impl<'a> Observer<'a> {
     pub(super) fn of(lab: &'a Playback) -> Observer<'a> {
-        let run = lab.session().run();
+        let run = lab.run().session().run();
         let mut cuts = run.cut_links();
         cuts.extend(run.links().iter().filter(|link| link.loss_ppm.contains(&1_000_000)).map(|link| (link.from, link.to)));
         Observer {
             lab,
             run,
-            plan: lab.session().plan(),
+            plan: lab.run().session().plan(),
             now_us: lab.cursor().at_us,
             nodes: run.nodes(),
             cuts,
@@ -57,7 +57,7 @@ impl<'a> Observer<'a> {
     }
 
     pub(super) fn setting(&self, name: &str) -> i64 {
-        netsplit::systems::playground::setting_value(&self.plan, name)
+        netsplit_toolkit::playground::setting_value(&self.plan, name)
     }
 
     pub(super) fn view(&self, node: NodeId) -> &NodeView {
@@ -148,13 +148,13 @@ impl<'a> Observer<'a> {
     /// Whether one of the latest events, up to this many, has this note at this node.
     pub(super) fn has_noted(&self, node: NodeId, key: &str, events: u64) -> bool {
         let position = self.lab.cursor().event;
-        let mut rows = (position.saturating_sub(events)..position).rev().filter_map(|n| self.lab.event(n));
+        let mut rows = (position.saturating_sub(events)..position).rev().filter_map(|n| self.lab.run().event(n));
         rows.any(|row| row.node == Some(node) && (row.key == key || row.notes.iter().any(|note| note.key == key)))
     }
 
     /// The events that have a note with one of these keys, latest first.
     pub(super) fn noted(&self, keys: &'static [&'static str]) -> impl Iterator<Item = EventRow> {
-        let rows = (0..self.lab.cursor().event).rev().filter_map(|n| self.lab.event(n));
+        let rows = (0..self.lab.cursor().event).rev().filter_map(|n| self.lab.run().event(n));
         rows.filter(|row| row.notes.iter().any(|note| keys.contains(&note.key)))
     }
 
@@ -164,7 +164,7 @@ impl<'a> Observer<'a> {
 
     /// The node at which the latest event happened.
     pub(super) fn latest_node(&self) -> NodeId {
-        let latest = self.lab.session().event(self.lab.cursor().event.saturating_sub(1));
+        let latest = self.lab.run().session().event(self.lab.cursor().event.saturating_sub(1));
         latest.and_then(|event| event.node()).unwrap_or(NodeId(0))
     }
 }

@@ -2,8 +2,8 @@
 
 use super::observer::Observer;
 use super::template::Arguments;
-use netsplit::base::NodeId;
-use netsplit::contract::inspect::FieldValue;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::FieldValue;
 
 /// A callout's event is among this many latest ones, even if several share it.
 const RECENT: u64 = 150;

@@ -2,17 +2,17 @@
 
 use super::observer::Observer;
 use super::template::Arguments;
-use netsplit::base::NodeId;
-use netsplit::base::random::Sequence;
-use netsplit::contract::system::CheckedWorld;
-use netsplit::lab::playback::ServiceRow;
-use netsplit::sim::plan::{Action, Operation};
-use netsplit::systems::router::Router;
-use netsplit::systems::router::core::policy::{self, Records};
-use netsplit::systems::router::core::role::Role;
-use netsplit::systems::router::core::users::resolver::Resolver;
-use netsplit::systems::router::traffic::{RegionTraffic, traffic_of};
-use netsplit::words::{self, Lang};
+use netsplit_base::NodeId;
+use netsplit_base::random::Sequence;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_lab::playback::ServiceRow;
+use netsplit_router::Router;
+use netsplit_router::core::policy::{self, Records};
+use netsplit_router::core::role::Role;
+use netsplit_router::core::users::resolver::Resolver;
+use netsplit_router::traffic::{RegionTraffic, traffic_of};
+use netsplit_sim::plan::{Action, Operation};
+use netsplit_words::{self as words, Lang};
 
 pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Option<bool> {
     let traffic = traffic_of(run.run)?;

@@ -3,12 +3,12 @@
 use crate::support::lab::lab_at;
 use crate::support::runs::{Planned, at, field, quiet, restart, run, violated};
 use crate::support::scenarios::from_toml;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::base::{Level, NodeId};
-use netsplit::contract::inspect::FieldValue;
-use netsplit::lab::narration;
-use netsplit::sim::plan::{Action, Cluster, Cut, Plan};
-use netsplit::words::Lang;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_base::{Level, NodeId};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_lab::narration;
+use netsplit_sim::plan::{Action, Cluster, Cut, Plan};
+use netsplit_words::Lang;
 
 const C1: NodeId = NodeId(4);
 const C2: NodeId = NodeId(5);
@@ -17,11 +17,12 @@ const C2: NodeId = NodeId(5);
 fn story(plan: &Plan, seconds: u64) -> String {
     let mut lab = lab_at(plan.clone(), seconds * SECOND);
     let mut lines = Vec::new();
-    for row in lab.events(0..lab.cursor().event).iter().filter(|row| row.level == Level::Story) {
+    let end = lab.cursor().event;
+    for row in lab.run_mut().events(0..end).iter().filter(|row| row.level == Level::Story) {
         lines.extend(row.lines(Level::Story).into_iter().map(str::to_owned));
     }
-    lines.extend(narration::details(Lang::En, lab.session().run()));
-    lines.push(narration::outcome(Lang::En, lab.session().run()));
+    lines.extend(narration::details(Lang::En, lab.run().session().run()));
+    lines.push(narration::outcome(Lang::En, lab.run().session().run()));
     lines.join("\n")
 }
 
@@ -158,14 +159,14 @@ fn a_broadcast_backlog_is_resent_and_delivered_in_the_released_order() {
 
 #[test]
 fn causal_broadcast_does_linear_work_while_a_process_is_down_and_after_its_return() {
-    if !netsplit::base::SELF_CHECKS {
+    if !netsplit_base::SELF_CHECKS {
         return;
     }
     let settings = [("broadcast", 1), ("every_us_min", 50_000), ("every_us_max", 100_000)];
     let mut plan = quiet("clock", Cluster { servers: 5, clients: 0 }, &settings, &[]);
     let [short, long] = [4, 20].map(|seconds: u64| {
         plan.faults = vec![at(100, Action::Crash(NodeId(4))), at(seconds * 600, restart(NodeId(4)))];
-        netsplit::base::visits::during(|| drop(run(&plan, seconds * SECOND)))
+        netsplit_base::visits::during(|| drop(run(&plan, seconds * SECOND)))
     });
     assert!(short > 1_000 && long < 7 * short, "five times the length took {long} looks at a message instead of {short}");
 }

@@ -2,9 +2,9 @@
 
 use crate::support::lab::lab_of;
 use crate::support::scenarios::plan_with_steps;
-use netsplit::scenario::library;
-use netsplit::systems::SYSTEMS;
-use netsplit::words::{self, Lang};
+use netsplit_registry::SYSTEMS;
+use netsplit_scenario::library;
+use netsplit_words::{self as words, Lang};
 
 /// Words that present a step as necessary, allowed or certain.
 const CLAIMS: [&str; 9] =
@@ -31,7 +31,7 @@ fn no_decision_of_a_broken_rule_is_told_as_a_duty_or_a_certainty() {
             let mut lab = lab_of(plan_with_steps(&scenario.id));
             lab.seek_event(EVENTS);
             lab.work(&mut |_| false);
-            for note in lab.events(0..EVENTS).into_iter().flat_map(|event| event.notes) {
+            for note in lab.run_mut().events(0..EVENTS).into_iter().flat_map(|event| event.notes) {
                 let claims = CLAIMS.iter().any(|claim| note.text.contains(claim));
                 if claims && note.rule == Some(mutant.rule) && !STILL_TRUE.contains(&(mutant.id, note.key)) {
                     untrue.push(format!("{}, {}: {}", mutant.id, note.key, note.text));

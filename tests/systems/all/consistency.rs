@@ -2,16 +2,16 @@
 
 use crate::support::runs::{at, others, quiet, rough, run, trouble, workload};
 use crate::support::scenarios::plan_of;
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::{Status, Verdict};
-use netsplit::judge::Model;
-use netsplit::node::TimerName;
-use netsplit::sim::kernel::timer_item;
-use netsplit::sim::plan::{Action, Cluster, Cut, Operation, Plan, PlannedOperation};
-use netsplit::systems::raft;
-use netsplit::words::{Lang, Names, verdict_sentence};
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::{Status, Verdict};
+use netsplit_judge::Model;
+use netsplit_node::TimerName;
+use netsplit_raft as raft;
+use netsplit_sim::kernel::timer_item;
+use netsplit_sim::plan::{Action, Cluster, Cut, Operation, Plan, PlannedOperation};
+use netsplit_words::{Lang, Names, verdict_sentence};
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);

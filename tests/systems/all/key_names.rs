@@ -4,14 +4,14 @@ use crate::support::lab::lab_at;
 use crate::support::legibility::{Fault, text_faults_except};
 use crate::support::scenarios::from_toml;
 use crate::support::scenes::texts;
-use netsplit::base::NodeId;
-use netsplit::base::time::SECOND;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::verify::verify;
-use netsplit::scenario::{file, write};
-use netsplit::share::link_text;
-use netsplit::sim::plan::{Action, Operation};
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::verify::verify;
+use netsplit_scenario::{file, write};
+use netsplit_share::link_text;
+use netsplit_sim::plan::{Action, Operation};
 
 const LONGEST: &str = "bank/zürich:balance_2.eu";
 
@@ -61,12 +61,12 @@ fn ends_with(case: Case, key: &str, condition: &str) -> bool {
 fn every_system_keeps_a_name_in_its_history_its_link_and_its_file() {
     for case in CASES {
         let mut lab = played(case, LONGEST);
-        let operation = lab.session().run().operations(1).remove(0);
+        let operation = lab.run().session().run().operations(1).remove(0);
         assert!(operation.request.contains(LONGEST) && operation.outcome == "ok", "{case:?}: {}", operation.request);
-        let link = link_text::read(&link_text::write(&lab.link(None)).expect("it fits")).expect("it opens");
+        let link = link_text::read(&link_text::write(&lab.run_mut().link(None)).expect("it fits")).expect("it opens");
         let saved = write::run(&link.plan, None, 2 * SECOND).expect("it is written");
         assert!(saved.contains(LONGEST), "{saved}");
-        assert_eq!(lab_at(from_toml(&saved).plan, 2 * SECOND).session().fingerprint(), lab.session().fingerprint());
+        assert_eq!(lab_at(from_toml(&saved).plan, 2 * SECOND).run().session().fingerprint(), lab.run().session().fingerprint());
     }
 }
 
@@ -85,7 +85,7 @@ fn a_name_may_be_shortened_but_spoils_no_picture() {
     let mut faults = Vec::new();
     for case in CASES.into_iter().filter(|case| case.0 != "router") {
         let [plain, usual, longest] = ["x", "balance", LONGEST].map(|key| played(case, key));
-        for view in plain.session().run().info().views {
+        for view in plain.run().session().run().info().views {
             for options in [ViewOptions::sized(1_100.0, 600.0), ViewOptions::sized(380.0, 480.0)] {
                 let Some(known) = plain.scene(view, &options).map(|scene| text_faults_except(&[Fault::Shortened], &scene)) else {
                     continue;
@@ -125,10 +125,10 @@ fn a_narrow_cell_shortens_the_name_and_keeps_the_value() {
 #[test]
 fn an_action_may_bring_a_new_name_which_the_form_then_offers() {
     let mut lab = played(RAFT, "balance");
-    assert_eq!(lab.form_for("get").expect("a form").key, "balance");
+    assert_eq!(lab.run().form_for("get").expect("a form").key, "balance");
     let operation = Operation { verb: "put".into(), key: "k1".into(), args: vec![5], target: None };
     lab.act(Action::Request { client: NodeId(3), operation }).expect("it is sent");
-    assert_eq!(lab.form_for("get").expect("a form").key, "k1");
+    assert_eq!(lab.run().form_for("get").expect("a form").key, "k1");
 }
 
 #[test]
@@ -142,5 +142,5 @@ fn a_malformed_name_is_refused_with_the_rule() {
 /// Links depend on the hash of a name.
 #[test]
 fn a_named_key_keeps_its_fingerprint() {
-    assert_eq!(played(RAFT, "balance").session().fingerprint().to_string(), "d05f3ca46d81043105283dedca710f1a");
+    assert_eq!(played(RAFT, "balance").run().session().fingerprint().to_string(), "d05f3ca46d81043105283dedca710f1a");
 }

@@ -2,16 +2,16 @@
 //! no node serves from a damaged disk, and no client is told that a request failed while its duplicate takes effect.
 
 use crate::support::runs::{Planned, at, others, quiet, run, verdict_of};
-use netsplit::base::NodeId;
-use netsplit::base::time::MS;
-use netsplit::contract::inspect::NodeStatus;
-use netsplit::contract::verdict::Status;
-use netsplit::sim::plan::{
+use netsplit_base::NodeId;
+use netsplit_base::time::MS;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::verdict::Status;
+use netsplit_sim::plan::{
     Action, ChannelPatch, ChannelRule, ClockPlan, Cluster, Cut, DiskAct, MessageAct, Plan, PlannedAction, Selector,
 };
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::corrections::as_of;
-use netsplit::systems::open;
+use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit::corrections::as_of;
+use netsplit_toolkit::open;
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);

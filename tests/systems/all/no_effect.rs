@@ -2,13 +2,13 @@
 
 use crate::support::cases::scenario_sample;
 use crate::support::scenarios::plan_of;
-use netsplit::base::{EventId, NodeId, Note};
-use netsplit::scenario::library;
-use netsplit::sim::plan::{Action, ChannelPatch, ChannelRule, ClockPlan, DiskAct, Plan, PlannedAction, Selector, Setting};
-use netsplit::sim::trace::{Event, EventKind, Sink};
-use netsplit::systems::{info, open};
-use netsplit::view::notices::notices;
-use netsplit::words::Lang;
+use netsplit_base::{EventId, NodeId, Note};
+use netsplit_scenario::library;
+use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, ClockPlan, DiskAct, Plan, PlannedAction, Selector, Setting};
+use netsplit_sim::trace::{Event, EventKind, Sink};
+use netsplit_toolkit::{info, open};
+use netsplit_view::notices::notices;
+use netsplit_words::Lang;
 use std::collections::BTreeSet;
 
 /// Events compared in each run.
@@ -84,7 +84,7 @@ fn with_all_idle_parts(mut plan: Plan) -> Plan {
 fn a_part_reported_as_ineffective_changes_no_scenario() {
     let mut differing = Vec::new();
     for scenario in
-        scenario_sample(10, library::all().iter().filter(|scenario| !netsplit::systems::runs_programs(&scenario.system)))
+        scenario_sample(10, library::all().iter().filter(|scenario| !netsplit_toolkit::runs_programs(&scenario.system)))
     {
         let both = plan_of(&scenario.id);
         for plan in both.runs().iter().map(|which| both.alone(*which)).filter(|plan| plan.cluster.nodes() < 50) {

@@ -1,18 +1,18 @@
 //! Compares each system's declaration with what its nodes do in the built-in scenarios, with and without random faults.
 
-use netsplit::base::NodeId;
-use netsplit::base::sample_or_all;
-use netsplit::base::time::SECOND;
-use netsplit::contract::byzantine;
-use netsplit::contract::inspect::FieldValue;
-use netsplit::contract::run::Run;
-use netsplit::scenario::library;
-use netsplit::sim::nemesis::{Spec, generate, system_actions};
-use netsplit::sim::plan::Plan;
-use netsplit::sim::trace::{EventKind, NoTrace};
-use netsplit::systems::node_kinds::STORED;
-use netsplit::systems::{self as systems, node_kinds};
-use netsplit::timeline::watch::field_of;
+use crate::support::swarm::{Spec, generate, system_actions};
+use netsplit_base::NodeId;
+use netsplit_base::sample_or_all;
+use netsplit_base::time::SECOND;
+use netsplit_contract::byzantine;
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::run::Run;
+use netsplit_scenario::library;
+use netsplit_sim::plan::Plan;
+use netsplit_sim::trace::{EventKind, NoTrace};
+use netsplit_timeline::watch::field_of;
+use netsplit_toolkit::node_kinds::STORED;
+use netsplit_toolkit::{self as systems, node_kinds};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// All that conditions can read of a node, by name.
@@ -96,7 +96,7 @@ fn nodes_do_only_what_their_system_declares() {
     let scenarios = library::all().iter().step_by(sample_or_all(5, 1)).chain(library::playgrounds());
     for (scenario, seed) in scenarios.zip(1..) {
         let compiled = library::compiled(&scenario.id).expect("built in").expect("it compiles");
-        let plan = compiled.plan.alone(netsplit::base::RunSide::First);
+        let plan = compiled.plan.alone(netsplit_base::RunSide::First);
         if plan.cluster.nodes() > 40 {
             continue;
         }

@@ -2,13 +2,13 @@
 
 use crate::support::lab::lab_at;
 use crate::support::scenarios::{from_toml, plan_of};
-use netsplit::base::RunSide;
-use netsplit::base::time::SECOND;
-use netsplit::lab::file_notices::Origin;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::file;
-use netsplit::scenario::verify::verify;
-use netsplit::share::{SavedRun, link_text};
+use netsplit_base::RunSide;
+use netsplit_base::time::SECOND;
+use netsplit_lab::file_notices::Origin;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::file;
+use netsplit_scenario::verify::verify;
+use netsplit_share::{SavedRun, link_text};
 
 fn plan(system: &str, servers: u16, rest: &str) -> String {
     format!("system = '{system}'\n[plan]\ncluster = {{ servers = {servers}, clients = 1 }}\nend = '3 s'\n{rest}\n")
@@ -34,7 +34,7 @@ fn played(text: &str) -> Playback {
 }
 
 fn last_request(text: &str) -> String {
-    played(text).session().run().operations(1).remove(0).request
+    played(text).run().session().run().operations(1).remove(0).request
 }
 
 fn ends_with(text: &str, condition: &str) -> bool {
@@ -69,10 +69,10 @@ fn a_redrive_without_a_dead_letter_queue_gets_a_notice() {
 fn an_ignored_quorum_is_not_told_and_the_form_warns_of_it() {
     let text = asks("store", 3, "put x 7 3");
     assert_eq!(last_request(&text), "put x 7");
-    let form = played(&text).form_for("put").expect("a form");
+    let form = played(&text).run().form_for("put").expect("a form");
     assert!(form.verb_notice.is_none() && form.number_notice.is_some() && form.target_notice.is_some());
     assert_eq!(last_request(&(text + "choices = { mode = 'ap' }")), "put x 7 (W=3)");
-    assert!(lab_at(plan_of("router/play"), 0).form_for("weigh").expect("a form").verb_notice.is_some());
+    assert!(lab_at(plan_of("router/play"), 0).run().form_for("weigh").expect("a form").verb_notice.is_some());
 }
 
 #[test]
@@ -146,7 +146,7 @@ fn keys_and_words_keep_their_spelling() {
     for key in ["k03", "k0010", "/locks/job"] {
         let text = asks("raft", 3, &format!("put {key} 7"));
         assert!(ends_with(&text, &format!("S1.stored.{key} = 7 and S1.stored.k3 = missing")), "{key}");
-        let link = link_text::write(&played(&text).link(None)).expect("it fits");
+        let link = link_text::write(&played(&text).run_mut().link(None)).expect("it fits");
         assert_eq!(link_text::read(&link).expect("it opens").plan.workload.operations[0].operation.key, key);
     }
     assert_eq!(last_request(&asks("paxos", 3, "propose Amsterdam")), "propose Amsterdam");
@@ -165,14 +165,14 @@ fn an_old_run_keeps_the_key_that_its_release_read() {
 #[test]
 fn the_range_of_servers_is_that_of_the_system() {
     for (system, servers, range) in [("clock", 3, [1, 64]), ("commit", 3, [2, 13]), ("lock", 4, [2, 64]), ("raft", 3, [1, 999])] {
-        assert_eq!(lab_at(from_toml(&plan(system, servers, "")).plan, 0).server_range(), range, "{system}");
+        assert_eq!(lab_at(from_toml(&plan(system, servers, "")).plan, 0).run().server_range(), range, "{system}");
     }
 }
 
 #[test]
 fn a_status_card_says_that_its_quorum_rule_is_broken() {
     let crashes = ["S1", "S2", "S3"].map(|node| format!("{{ at = '1 s', do = {{ crash = '{node}' }} }}")).join(", ");
-    let reason = |text: &str| played(text).service(RunSide::First).expect("a card").reason;
+    let reason = |text: &str| played(text).run().service(RunSide::First).expect("a card").reason;
     let rules = [("pbft", "small_quorum"), ("hotstuff", "short_quorum"), ("paxos", "even_majority"), ("store", "half_quorum")];
     for (system, rule) in rules {
         let text = plan(system, 4, &format!("faults = [{crashes}]"));

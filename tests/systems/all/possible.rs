@@ -1,18 +1,18 @@
 //! Compares what each system declares about its events and texts with the built-in scenarios, with and without random faults.
 
 use super::node_kinds::with_random_faults;
-use netsplit::base::{NodeId, Note, RunSide, sample_or_all};
-use netsplit::contract::inspect::{FieldValue, Status};
-use netsplit::contract::run::Run;
-use netsplit::scenario::predicate::possible;
-use netsplit::scenario::{library, verify};
-use netsplit::sim::plan::Plan;
-use netsplit::sim::trace::{Event, Sink};
-use netsplit::systems::event_kinds::{REPLY, REQUEST, lists};
-use netsplit::systems::{self as systems, event_kinds};
-use netsplit::timeline::Stepped;
-use netsplit::timeline::player::Player;
-use netsplit::timeline::predicate::{Compare, Count, Operand, Predicate, Test};
+use netsplit_base::{NodeId, Note, RunSide, sample_or_all};
+use netsplit_contract::inspect::{FieldValue, Status};
+use netsplit_contract::run::Run;
+use netsplit_scenario::predicate::possible;
+use netsplit_scenario::{library, verify};
+use netsplit_sim::plan::Plan;
+use netsplit_sim::trace::{Event, Sink};
+use netsplit_timeline::Stepped;
+use netsplit_timeline::player::Player;
+use netsplit_timeline::predicate::{Compare, Count, Operand, Predicate, Test};
+use netsplit_toolkit::event_kinds::{REPLY, REQUEST, lists};
+use netsplit_toolkit::{self as systems, event_kinds};
 use std::collections::BTreeSet;
 
 /// The keys of a run's events and notes, each with its node.

@@ -5,12 +5,12 @@ use crate::support::lab::{lab_of, seek};
 use crate::support::runs::{at, quiet};
 use crate::support::scenarios::built_in;
 use crate::support::scenes::texts;
-use netsplit::base::{Level, NodeId};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::library;
-use netsplit::scenario::verify::with_steps;
-use netsplit::sim::plan::{Action, Cluster, Cut};
+use netsplit_base::{Level, NodeId};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::library;
+use netsplit_scenario::verify::with_steps;
+use netsplit_sim::plan::{Action, Cluster, Cut};
 
 /// A scenario at its start, with its steps planned, and the time of its end in microseconds.
 fn performed(id: &str) -> (Playback, u64) {
@@ -23,8 +23,8 @@ fn performed(id: &str) -> (Playback, u64) {
 fn told(id: &str) -> Vec<String> {
     let (mut lab, end_us) = performed(id);
     seek(&mut lab, end_us);
-    let events = lab.recent(Level::Story, 1_000).into_iter().map(|event| event.text);
-    events.chain(lab.verdicts().into_iter().map(|verdict| verdict.text)).collect()
+    let events = lab.run().recent(Level::Story, 1_000).into_iter().map(|event| event.text);
+    events.chain(lab.run().verdicts().into_iter().map(|verdict| verdict.text)).collect()
 }
 
 fn assert_told(cases: &[(&str, &str)]) {
@@ -88,13 +88,13 @@ fn a_change_of_members_is_described_in_voters_and_not_in_servers() {
 fn no_timer_says_what_the_next_line_denies() {
     const EVENTS: u64 = 2_000;
     let mut decisions = Vec::new();
-    for scenario in library::all().iter().filter(|it| it.search.is_none() && !netsplit::systems::runs_programs(&it.system)) {
+    for scenario in library::all().iter().filter(|it| it.search.is_none() && !netsplit_toolkit::runs_programs(&it.system)) {
         let (mut lab, _) = performed(&scenario.id);
         lab.seek_event(EVENTS);
         lab.work(&mut |_| false);
-        let rows = lab.events(0..EVENTS);
+        let rows = lab.run_mut().events(0..EVENTS);
         for timer in rows.iter().filter(|row| row.kind == "timer-fired") {
-            let lines = lab.sentences(timer.n);
+            let lines = lab.run().sentences(timer.n);
             if !timer.notes.is_empty() {
                 assert!(lines[0].ends_with(" timer fires."), "{}: {lines:?}", scenario.id);
                 decisions.extend(timer.notes.iter().map(|note| note.key));
@@ -118,7 +118,7 @@ fn a_server_that_was_down_restarts_without_a_role() {
         for action in servers().map(Action::Crash).chain(servers().map(|node| Action::Restart { node, empty: false })) {
             lab.act(action).expect("the action is possible");
         }
-        let events = lab.recent(Level::Story, 100);
+        let events = lab.run().recent(Level::Story, 100);
         let leaders = |kind| events.iter().filter(|event| event.kind == kind && event.text.contains("the leader of")).count();
         assert_eq!((leaders("crashed"), leaders("started")), (1, 0), "{system}");
     }
@@ -140,8 +140,7 @@ fn a_side_does_not_count_a_server_that_runs_without_taking_part() {
         let mut lab = lab_of(plan);
         seek(&mut lab, 50_000);
         // In this layout the stores have the shared view, too.
-        let options =
-            ViewOptions { layout: netsplit::drawing::layout::LayoutKind::TwoSites, ..ViewOptions::sized(1140.0, 600.0) };
+        let options = ViewOptions { layout: netsplit_drawing::layout::LayoutKind::TwoSites, ..ViewOptions::sized(1140.0, 600.0) };
         let scene = lab.scene("cluster", &options).expect("every system has this view");
         let shares: Vec<&str> = texts(&scene).into_iter().filter(|text| text.ends_with("majority")).collect();
         assert_eq!(shares, ["1 of 3 taking part: no majority", &format!("{other_side}: no majority")], "{system}");

@@ -4,14 +4,15 @@ use crate::support::cases::{all_cases, one_in};
 use crate::support::lab::lab_of;
 use crate::support::runs::run_until;
 use crate::support::scenarios::{plan_of, plan_with_steps};
-use netsplit::base::{NodeId, Note, RunSide};
-use netsplit::drawing::layout::{LayoutKind, ViewOptions};
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::library;
-use netsplit::sim::plan::Plan;
-use netsplit::sim::trace::{Event, EventKind, Sink};
-use netsplit::systems::{self, SYSTEMS};
+use netsplit_base::{NodeId, Note, RunSide};
+use netsplit_drawing::layout::{LayoutKind, ViewOptions};
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::Playback;
+use netsplit_registry::SYSTEMS;
+use netsplit_scenario::library;
+use netsplit_sim::plan::Plan;
+use netsplit_sim::trace::{Event, EventKind, Sink};
+use netsplit_toolkit as systems;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A run is followed for this many events after its last action.
@@ -79,16 +80,16 @@ fn unplayed(plan: &Plan) -> Playback {
 
 /// The declared pairs among the first 30 nodes of each group.
 fn declared(lab: &Playback) -> Pairs {
-    let nodes: Vec<NodeId> = lab.groups().into_iter().flat_map(|group| group.nodes.into_iter().take(30)).collect();
+    let nodes: Vec<NodeId> = lab.run().groups().into_iter().flat_map(|group| group.nodes.into_iter().take(30)).collect();
     let mut pairs = Pairs::new();
     for &a in &nodes {
-        pairs.extend(nodes.iter().filter(|b| a < **b && lab.talk(a, **b)).map(|b| (a, *b)));
+        pairs.extend(nodes.iter().filter(|b| a < **b && lab.run().talk(a, **b)).map(|b| (a, *b)));
     }
     pairs
 }
 
 fn between_groups(lab: &Playback, pairs: &Pairs) -> GroupPairs {
-    let groups = lab.groups();
+    let groups = lab.run().groups();
     let name = |node| groups.iter().find(|group| group.nodes.contains(node)).expect("every node is in a group").name;
     pairs.iter().map(|(a, b)| (name(a), name(b))).collect()
 }
@@ -100,11 +101,12 @@ fn declarations_agree_with_the_messages_of_every_built_in_run() {
     let mut modes: BTreeMap<(String, GroupPairs), GroupPairs> = BTreeMap::new();
     for (id, plan) in built_in_systems().flat_map(|system| plans(system, plan_to_follow)) {
         let lab = unplayed(&plan);
-        let mut members: Vec<usize> = lab.groups().iter().flat_map(|group| &group.nodes).map(|node| node.index()).collect();
+        let mut members: Vec<usize> = lab.run().groups().iter().flat_map(|group| &group.nodes).map(|node| node.index()).collect();
         members.sort_unstable();
         assert_eq!(members, Vec::from_iter(0..plan.cluster.nodes()), "{id}: every node is in one group");
         let traffic = traffic(&plan);
-        problems.extend(traffic.iter().find(|(a, b)| !lab.talk(*a, *b)).map(|pair| format!("{id}: {pair:?} is not declared")));
+        problems
+            .extend(traffic.iter().find(|(a, b)| !lab.run().talk(*a, *b)).map(|pair| format!("{id}: {pair:?} is not declared")));
         modes.entry((plan.system, between_groups(&lab, &declared(&lab)))).or_default().extend(between_groups(&lab, &traffic));
     }
     for ((system, declared), used) in &modes {
@@ -127,7 +129,7 @@ fn lines_join_only_nodes_that_talk() {
         let lab = unplayed(&plan);
         for layout in [LayoutKind::Ring, LayoutKind::TwoSites] {
             let scene = lab.scene("cluster", &ViewOptions { layout, ..ViewOptions::sized(1066.0, 434.0) }).expect("a view");
-            assert_eq!(lines(&scene).into_iter().find(|(a, b)| !lab.talk(*a, *b)), None, "{id}, {layout:?}");
+            assert_eq!(lines(&scene).into_iter().find(|(a, b)| !lab.run().talk(*a, *b)), None, "{id}, {layout:?}");
         }
     }
 }

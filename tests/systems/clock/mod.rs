@@ -3,15 +3,15 @@
 mod given_diagram;
 
 use crate::support::runs::{assert_unknown_after_a_gap, assert_violates, at, damage, field, others, quiet, rough, run, trouble};
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::inspect::FieldValue;
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status;
-use netsplit::sim::plan::{
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_clock::core::rules::MUTANTS;
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Status;
+use netsplit_sim::plan::{
     Action, Channel, ClockAct, ClockPlan, Cluster, Cut, DiskAct, Generator, Operation, Plan, PlannedOperation, Setting,
 };
-use netsplit::systems::clock::core::rules::MUTANTS;
 
 /// A busy run of one kind, with lost and late messages and untrue clocks.
 fn plan(settings: &[(&str, i64)], seed: u64) -> Plan {
@@ -332,6 +332,6 @@ fn siblings_that_multiply_stop_their_replicas_at_the_limit() {
     for server in (0..3).map(NodeId) {
         assert!(matches!(field(&*run, server, "siblings"), Some(FieldValue::Int(..=2_000))));
     }
-    let stopped = run.nodes().iter().filter(|node| node.status != netsplit::contract::inspect::NodeStatus::Running).count();
+    let stopped = run.nodes().iter().filter(|node| node.status != netsplit_contract::inspect::NodeStatus::Running).count();
     assert!(stopped >= 2, "one replica alone creates no siblings by reading");
 }

@@ -5,19 +5,19 @@ use crate::support::legibility::{Fault, assert_fits, assert_legible_except};
 use crate::support::runs::{Planned, quiet};
 use crate::support::scenarios::{built_in, plan_with_steps};
 use crate::support::scenes::{assert_shows, texts};
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
-use netsplit::drawing::scene::{Dash, Form, Role, Shape};
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::library;
-use netsplit::scenario::verify::ends_us;
-use netsplit::sim::plan::{Action, Cluster, Cut, NodePlan, Plan};
-use netsplit::systems::lock::leases::leases_of;
-use netsplit::systems::lock::views::leases::{LeasesInput, leases_scene};
-use netsplit::systems::open;
-use netsplit::words::{Lang, Names};
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_drawing::scene::{Dash, Form, Role, Shape};
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lock::leases::leases_of;
+use netsplit_lock::views::leases::{LeasesInput, leases_scene};
+use netsplit_scenario::library;
+use netsplit_scenario::verify::ends_us;
+use netsplit_sim::plan::{Action, Cluster, Cut, NodePlan, Plan};
+use netsplit_toolkit::open;
+use netsplit_words::{Lang, Names};
 
 /// A scenario with the actions of its steps.
 fn watched(id: &str, lang: Lang) -> Playback {
@@ -123,7 +123,7 @@ fn a_run_without_writes_has_no_storage_lane_and_its_figure_covers_no_state() {
 fn the_resource_is_named_storage_unless_another_node_is() {
     let mut plan = Plan::new("lock", 6, 1);
     let names = open(&plan).expect("it opens").naming();
-    assert_eq!([Lang::En, Lang::De].map(|lang| netsplit::words::node_name(lang, NodeId(5), names)), ["Storage", "Speicher"]);
+    assert_eq!([Lang::En, Lang::De].map(|lang| netsplit_words::node_name(lang, NodeId(5), names)), ["Storage", "Speicher"]);
     assert_eq!(names.node("S6"), Some(NodeId(5)));
     plan.nodes.push(NodePlan { node: NodeId(0), name: Some("Storage".to_owned()), settings: Vec::new() });
     assert_eq!(open(&plan).expect("it opens").naming().node("Storage"), Some(NodeId(0)));
@@ -144,7 +144,7 @@ fn renewals_delays_and_restarts_are_drawn() {
 fn a_pause_right_after_a_grant_starts_no_second_belief() {
     let mut lab = watched("lock/raft-pause-unfenced", Lang::En);
     seek(&mut lab, 2 * SECOND);
-    let leases = leases_of(lab.session().run()).expect("locks have leases");
+    let leases = leases_of(lab.run().session().run()).expect("locks have leases");
     assert_eq!(leases.rows.iter().find(|row| row.node == NodeId(6)).expect("client 1").leases.len(), 1);
 }
 
@@ -159,7 +159,7 @@ fn fifty_clients_fold_into_a_few_lanes() {
 fn the_released_entry_draws_the_same_view() {
     let mut lab = watched("lock/clock-jump-unfenced", Lang::En);
     seek(&mut lab, 4_500 * MS);
-    let (run, options) = (lab.session().run(), &ViewOptions::sized(1_100.0, 600.0));
+    let (run, options) = (lab.run().session().run(), &ViewOptions::sized(1_100.0, 600.0));
     let leases = &leases_of(run).expect("locks have leases");
     let scene = leases_scene(&LeasesInput { leases, nodes: &run.nodes(), names: Names::of(run), now_us: 4.5e6, options });
     assert_shows(&scene, &["Lock node S3", "Client 2's key", "x = 33"]);
@@ -170,7 +170,7 @@ fn the_released_entry_draws_the_same_view() {
 fn a_belief_ends_by_the_holders_own_clock_unless_it_writes_later() {
     let mut lab = watched("lock/pause-unfenced", Lang::En);
     let first = |lab: &Playback, client: u16| {
-        let leases = leases_of(lab.session().run()).expect("locks have leases");
+        let leases = leases_of(lab.run().session().run()).expect("locks have leases");
         leases.rows.iter().find(|row| row.node == NodeId(client)).expect("a client").leases[0]
     };
     seek(&mut lab, 12 * SECOND);
@@ -178,7 +178,7 @@ fn a_belief_ends_by_the_holders_own_clock_unless_it_writes_later() {
     // It writes as the holder: the verdict counts that as a belief, and so does the picture.
     seek(&mut lab, 13 * SECOND);
     let (old, new) = (first(&lab, 6), first(&lab, 7));
-    let verdicts = lab.session().run().verdicts();
+    let verdicts = lab.run().session().run().verdicts();
     let verdict = verdicts.iter().find(|verdict| verdict.property == "exclusion-by-belief").expect("it is checked");
     let fell_us = verdict.witness.as_ref().expect("two believe to hold x").at_us;
     assert!(new.from_us < fell_us && (old.from_us..old.until_us).contains(&fell_us), "{fell_us}: {old:?} {new:?}");
@@ -187,7 +187,7 @@ fn a_belief_ends_by_the_holders_own_clock_unless_it_writes_later() {
     assert!(scene.label.contains("Client 1 acts as the holder of x."), "{}", scene.label);
     assert!(has_red_bar(&scene));
     seek(&mut lab, 13 * SECOND);
-    let leases = leases_of(lab.session().run()).expect("locks have leases");
+    let leases = leases_of(lab.run().session().run()).expect("locks have leases");
     let values: Vec<(u64, bool)> = leases.writes.iter().map(|write| (write.value, write.accepted)).collect();
     assert_eq!(values, [(34, true), (33, true)]);
 }
@@ -203,8 +203,9 @@ fn a_write_under_validation_is_described_and_drawn() {
     };
     assert_eq!(told(&mut lab, 12_000), "2 writes accepted, 0 rejected, 0 being verified");
     let mut lab = watched("lock/raft-sequencer-cached", Lang::En);
-    let asked =
-        |lab: &Playback| leases_of(lab.session().run()).expect("locks have leases").writes.iter().any(|w| w.ruled_us.is_none());
+    let asked = |lab: &Playback| {
+        leases_of(lab.run().session().run()).expect("locks have leases").writes.iter().any(|w| w.ruled_us.is_none())
+    };
     let open = (1_500..1_520).find(|at_ms| {
         seek(&mut lab, at_ms * MS);
         asked(&lab)
@@ -228,7 +229,7 @@ fn a_nodes_label_matches_its_state() {
     plan.faults = vec![crate::support::runs::at(3_000, Action::Crash(NodeId(0)))];
     let mut lab = playing(plan, Lang::En);
     let row = |lab: &Playback, node: u16| {
-        let leases = leases_of(lab.session().run()).expect("locks have leases");
+        let leases = leases_of(lab.run().session().run()).expect("locks have leases");
         let row = leases.rows.into_iter().find(|row| row.node == NodeId(node)).expect("a node");
         (row.fence, row.leases.len())
     };
@@ -254,7 +255,7 @@ fn a_key_that_a_crash_took_leaves_a_mark_unless_it_was_on_disk() {
         let mut lab = playing(plan, Lang::En);
         let mut marks = |at_ms: u64| {
             seek(&mut lab, at_ms * MS);
-            let leases = leases_of(lab.session().run()).expect("locks have leases");
+            let leases = leases_of(lab.run().session().run()).expect("locks have leases");
             let row = leases.rows.into_iter().find(|row| row.node == NodeId(2)).expect("S3");
             let ends: Vec<u64> = row.leases.iter().filter(|lease| lease.lost).map(|lease| lease.until_us).collect();
             let scene = lab.scene("leases", &ViewOptions::sized(1_200.0, 500.0)).expect("there is such a view");
@@ -276,7 +277,7 @@ fn a_key_that_a_crash_took_leaves_a_mark_unless_it_was_on_disk() {
 fn a_lease_belief_that_ends_and_resumes_is_drawn_as_two_spans() {
     let mut lab = watched("lock/extend-after-expiry", Lang::En);
     seek(&mut lab, 11 * SECOND);
-    let leases = leases_of(lab.session().run()).expect("locks have leases");
+    let leases = leases_of(lab.run().session().run()).expect("locks have leases");
     let own = leases.rows.into_iter().find(|row| row.node == NodeId(6)).expect("client 1").leases;
     let times: Vec<(u64, u64)> = own.iter().map(|lease| (lease.from_us / (100 * MS), lease.until_us / (100 * MS))).collect();
     assert!(matches!(times[..], [(1, 99..=100), (102, 195..)]), "{times:?}");

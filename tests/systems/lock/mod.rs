@@ -8,15 +8,15 @@ use crate::support::runs::{
     self, Planned, assert_unknown_after_a_gap, assert_violates, at, drifting, field, others, rough, run, trouble, workload,
 };
 use crate::support::scenarios::plan_of;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::base::{NodeId, Note};
-use netsplit::contract::inspect::{FieldValue, NodeStatus};
-use netsplit::contract::verdict::Status;
-use netsplit::scenario::library;
-use netsplit::sim::plan::{Action, ChannelPatch, ChannelRule, ClockAct, ClockPlan, Cluster, Cut, DiskAct, Plan, Selector};
-use netsplit::sim::trace::{Event, NoTrace, Sink};
-use netsplit::systems::lock::core::rules::MUTANTS;
-use netsplit::systems::open;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_base::{NodeId, Note};
+use netsplit_contract::inspect::{FieldValue, NodeStatus};
+use netsplit_contract::verdict::Status;
+use netsplit_lock::core::rules::MUTANTS;
+use netsplit_scenario::library;
+use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, ClockAct, ClockPlan, Cluster, Cut, DiskAct, Plan, Selector};
+use netsplit_sim::trace::{Event, NoTrace, Sink};
+use netsplit_toolkit::open;
 
 const S3: NodeId = NodeId(2);
 const RESOURCE: NodeId = NodeId(5);

@@ -2,12 +2,12 @@
 
 use crate::support::cases::case_count;
 use crate::support::runs::{self, Planned, at, drifting, field, others, rough, run, trouble, workload};
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::inspect::FieldValue;
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status;
-use netsplit::sim::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cluster, Cut, Plan, Selector};
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Status;
+use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cluster, Cut, Plan, Selector};
 
 const RESOURCE: NodeId = NodeId(5);
 const C1: NodeId = NodeId(6);

@@ -1,15 +1,15 @@
 //! How long a Raft cluster is without a leader after a crash, in virtual time.
 
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::run::Run;
-use netsplit::contract::system::CheckedWorld;
-use netsplit::node::TimerName;
-use netsplit::sim::kernel::{Process, timer_item};
-use netsplit::sim::plan::{Action, Plan, PlannedAction};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::raft::Raft;
-use netsplit::systems::raft::core::Timer;
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_node::TimerName;
+use netsplit_raft::Raft;
+use netsplit_raft::core::Timer;
+use netsplit_sim::kernel::{Process, timer_item};
+use netsplit_sim::plan::{Action, Plan, PlannedAction};
+use netsplit_sim::trace::NoTrace;
 
 const SEEDS: u64 = 200;
 

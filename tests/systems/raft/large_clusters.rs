@@ -1,14 +1,14 @@
 //! Clusters of hundreds of servers: they elect and replicate, and what painters are told of them is what panels are told.
 
 use crate::support::runs::run_until;
-use netsplit::base::time::SECOND;
-use netsplit::base::{NodeId, NodesArg, Note};
-use netsplit::contract::inspect::{MessageView, NodeStatus, NodeView};
-use netsplit::contract::run::Run;
-use netsplit::sim::nemesis::{Spec, generate};
-use netsplit::sim::plan::{Action, Cluster, Cut, Generator, Plan, Setting};
-use netsplit::sim::trace::{Event, NoTrace, Sink};
-use netsplit::systems::open;
+use crate::support::swarm::{Spec, generate};
+use netsplit_base::time::SECOND;
+use netsplit_base::{NodeId, NodesArg, Note};
+use netsplit_contract::inspect::{MessageView, NodeStatus, NodeView};
+use netsplit_contract::run::Run;
+use netsplit_sim::plan::{Action, Cluster, Cut, Generator, Plan, Setting};
+use netsplit_sim::trace::{Event, NoTrace, Sink};
+use netsplit_toolkit::open;
 
 /// A plan for so many servers. Election timeouts are drawn from a range that is wide for the time a message takes, so that
 /// seldom two of them stand at once.

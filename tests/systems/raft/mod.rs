@@ -8,20 +8,21 @@ mod operator;
 use crate::support::cases::case_count;
 use crate::support::lab::session_of;
 use crate::support::runs::{verdict_of, violated};
-use netsplit::base::{NodeId, Note, time::SECOND};
-use netsplit::contract::run::Run;
-use netsplit::contract::system::CheckedWorld;
-use netsplit::contract::verdict::{Status, ViolationEvidence};
-use netsplit::node::TimerName;
-use netsplit::sim::kernel::timer_item;
-use netsplit::sim::nemesis::{Spec, generate};
-use netsplit::sim::plan::{Action, Cluster, Cut, DiskAct, Generator, Operation, Plan, PlannedAction, Setting};
-use netsplit::sim::trace::{Event, NoTrace, Sink};
-use netsplit::systems::open;
-use netsplit::systems::raft::Raft;
-use netsplit::systems::raft::checks::PROPERTIES;
-use netsplit::systems::raft::core::{Server, Timer};
-use netsplit::timeline::{MarkShape, Stop};
+use crate::support::swarm::{Spec, generate};
+use netsplit_base::time::SECOND;
+use netsplit_base::{NodeId, Note};
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_contract::verdict::{Status, ViolationEvidence};
+use netsplit_node::TimerName;
+use netsplit_raft::Raft;
+use netsplit_raft::checks::PROPERTIES;
+use netsplit_raft::core::{Server, Timer};
+use netsplit_sim::kernel::timer_item;
+use netsplit_sim::plan::{Action, Cluster, Cut, DiskAct, Generator, Operation, Plan, PlannedAction, Setting};
+use netsplit_sim::trace::{Event, NoTrace, Sink};
+use netsplit_timeline::{MarkShape, Stop};
+use netsplit_toolkit::open;
 
 // ---- a laboratory in which elections happen only on demand
 

@@ -3,25 +3,25 @@
 
 use crate::support::lab::session_at;
 use crate::support::runs::{at, others, quiet, run, workload};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::base::{NodeId, Note};
-use netsplit::contract::inspect::NodeStatus;
-use netsplit::contract::run::Run;
-use netsplit::contract::system::CheckedWorld;
-use netsplit::contract::verdict::Status;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::share::link_text;
-use netsplit::share::saved::SavedRun;
-use netsplit::sim::World;
-use netsplit::sim::plan::{Action, Cluster, Cut, DiskAct, Plan, Refusal};
-use netsplit::sim::trace::{Event, Sink};
-use netsplit::systems::open;
-use netsplit::systems::raft::Raft;
-use netsplit::systems::raft::core::Server;
-use netsplit::timeline::Session;
-use netsplit::timeline::cone::Change;
-use netsplit::view::notices::notices;
-use netsplit::words::Lang;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_base::{NodeId, Note};
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_contract::verdict::Status;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_raft::Raft;
+use netsplit_raft::core::Server;
+use netsplit_share::link_text;
+use netsplit_share::saved::SavedRun;
+use netsplit_sim::World;
+use netsplit_sim::plan::{Action, Cluster, Cut, DiskAct, Plan, Refusal};
+use netsplit_sim::trace::{Event, Sink};
+use netsplit_timeline::Session;
+use netsplit_timeline::cone::Change;
+use netsplit_toolkit::open;
+use netsplit_view::notices::notices;
+use netsplit_words::Lang;
 
 /// A cluster whose two clients each write or read every 100 ms.
 fn busy(servers: u16, settings: &[(&str, i64)]) -> Plan {
@@ -351,8 +351,9 @@ fn links_and_saved_runs_replay_every_action() {
     let (fingerprint, plan) = (session.run().run_fingerprint(), session.plan().clone());
     assert_ne!(fingerprint, run(&with_all_features(), END_US).run_fingerprint());
 
-    let link = link_text::write(&Playback::new(session, Lang::En, Goals::default(), 1.0).link(None)).expect("it is short");
-    let saved = SavedRun::from_json(&netsplit::base::json::to_json(&SavedRun::new(plan))).expect("it was just written");
+    let link =
+        link_text::write(&Playback::new(session, Lang::En, Goals::default(), 1.0).run_mut().link(None)).expect("it is short");
+    let saved = SavedRun::from_json(&netsplit_base::json::to_json(&SavedRun::new(plan))).expect("it was just written");
     for plan in [link_text::read(&link).expect("it was just written").plan, saved.today().expect("it is of this version")] {
         assert_eq!(session_at(plan, END_US).run().run_fingerprint(), fingerprint);
     }

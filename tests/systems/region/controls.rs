@@ -3,20 +3,20 @@
 use crate::support::lab::{lab_of, seek};
 use crate::support::runs::{Planned, field, quiet};
 use crate::support::scenarios::from_toml;
-use netsplit::base::NodeId;
-use netsplit::base::time::SECOND;
-use netsplit::contract::inspect::FieldValue;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::import::traces::write::jsonl;
-use netsplit::import::traces::{Format, Importer, Options};
-use netsplit::lab::playback::Playback;
-use netsplit::lab::recorder::Recorder;
-use netsplit::scenario::write;
-use netsplit::sim::pair::SecondRun;
-use netsplit::sim::plan::{Action, Cluster, Operation, Plan, Setting};
-use netsplit::systems::controls::{Change, Switch};
-use netsplit::systems::region;
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
+use netsplit_contract::inspect::FieldValue;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_import::traces::write::jsonl;
+use netsplit_import::traces::{Format, Importer, Options};
+use netsplit_lab::playback::Playback;
+use netsplit_lab::recorder::Recorder;
+use netsplit_region as region;
+use netsplit_scenario::write;
+use netsplit_sim::pair::SecondRun;
+use netsplit_sim::plan::{Action, Cluster, Operation, Plan, Setting};
+use netsplit_toolkit::controls::{Change, Switch};
+use netsplit_words::Lang;
 
 const CONTROLLER: NodeId = NodeId(1);
 const VIRGINIA: NodeId = NodeId(2);
@@ -44,7 +44,7 @@ fn seek_seconds(playback: &mut Playback, seconds: u64) {
 }
 
 fn switches(playback: &Playback) -> Vec<Switch> {
-    playback.boards().iter().flat_map(|board| playback.switches(board.id)).flat_map(|group| group.switches).collect()
+    playback.run().boards().iter().flat_map(|board| playback.run().switches(board.id)).flat_map(|group| group.switches).collect()
 }
 
 /// The change of the first switch with this command.
@@ -63,7 +63,7 @@ fn book(playback: &mut Playback, user: usize) {
 }
 
 fn writer(playback: &Playback) -> Option<FieldValue> {
-    field(playback.session().run(), CONTROLLER, "writer")
+    field(playback.run().session().run(), CONTROLLER, "writer")
 }
 
 #[test]
@@ -74,7 +74,7 @@ fn every_fault_switch_turns_on_and_off_while_the_run_is_paused() {
             let Some(Change::Action(action)) = switches(&playback).remove(at).change else { panic!("switch {at} is no fault") };
             playback.act(action).expect("it is accepted");
             let switch = switches(&playback).remove(at);
-            assert_eq!((switch.on, playback.faults().len()), (on, usize::from(on)), "{}", switch.command);
+            assert_eq!((switch.on, playback.run().faults().len()), (on, usize::from(on)), "{}", switch.command);
         }
     }
 }
@@ -85,12 +85,12 @@ fn a_region_is_cut_off_with_its_users_and_reconnected_alone() {
     ["Cut Tokyo off with its users", "Cut Ireland off with its users", "Reconnect Ireland"]
         .into_iter()
         .for_each(|command| click(&mut playback, command));
-    let (cut, side) = (playback.session().run().cut_links(), [TOKYO, USERS[2]]);
+    let (cut, side) = (playback.run().session().run().cut_links(), [TOKYO, USERS[2]]);
     assert!(cut.iter().all(|(from, to)| side.contains(from) != side.contains(to)), "{cut:?}");
     assert_eq!(cut.len(), 2 * 2 * 7);
     book(&mut playback, 2);
     seek_seconds(&mut playback, 3);
-    assert_eq!(playback.session().run().operations_with("ok"), 1, "a region that is cut off still serves its users");
+    assert_eq!(playback.run().session().run().operations_with("ok"), 1, "a region that is cut off still serves its users");
 }
 
 #[test]
@@ -113,9 +113,9 @@ fn the_replicas_view_marks_lone_and_lost_writes() {
 
 #[test]
 fn the_request_form_offers_the_regions_that_serve_and_the_latest_seat() {
-    let form = |playback: &Playback, verb| playback.form_for(verb).map(|form| (form.key, form.targets)).expect(verb);
+    let form = |playback: &Playback, verb| playback.run().form_for(verb).map(|form| (form.key, form.targets)).expect(verb);
     let mut playback = opened(plan(&[STRONG, ("witness", 1)], &[]));
-    assert!(playback.asks().iter().all(|ask| ask.target && ask.least == ask.numbers.len()));
+    assert!(playback.run().asks().iter().all(|ask| ask.target && ask.least == ask.numbers.len()));
     assert_eq!([form(&playback, "get"), form(&playback, "book")], ["x", "14A"].map(|key| (key.into(), vec![VIRGINIA, IRELAND])));
     book(&mut playback, 0);
     assert_eq!(form(&playback, "get").0, "15C");
@@ -129,7 +129,7 @@ fn users_keep_their_places_when_a_region_is_added_or_removed() {
         playback = opened(*plan);
     }
     let rows: Vec<String> =
-        playback.switches("region.board.outages").iter().map(|row| format!("{}: {}", row.name, row.status)).collect();
+        playback.run().switches("region.board.outages").iter().map(|row| format!("{}: {}", row.name, row.status)).collect();
     assert_eq!(rows, ["Ireland: user in Ireland", "Tokyo: user in Tokyo", "Paris: no users"]);
     assert_eq!(change(&opened(plan(&[STRONG], &[])), "Add a region in Paris"), None);
 }
@@ -143,7 +143,7 @@ fn the_phases_of_a_failover_add_up_to_the_rto() {
     seek_seconds(&mut playback, 4);
     click(&mut playback, "Fail over to Ireland");
     seek_seconds(&mut playback, 210);
-    let run = playback.session().run();
+    let run = playback.run().session().run();
     let overlay = (region::ENTRY.controls.overlay)(run, Lang::En).expect("an overlay");
     let [decision, promotion, retries] = &overlay.phases[..] else { panic!("{:?}", overlay.phases) };
     assert_eq!((decision.from_us, decision.to_us), (2 * SECOND, Some(promotion.from_us)));
@@ -176,12 +176,12 @@ fn with_failover() -> Playback {
 #[test]
 fn a_scenario_file_keeps_a_failover() {
     let before = with_failover();
-    let text = write::run(&before.session().plan(), None, 9 * SECOND).expect("it can be written");
+    let text = write::run(&before.run().session().plan(), None, 9 * SECOND).expect("it can be written");
     let mut again = opened(from_toml(&text).plan);
     seek_seconds(&mut again, 9);
     assert_eq!(
-        (writer(&again), again.session().run().violation_count()),
-        (writer(&before), before.session().run().violation_count())
+        (writer(&again), again.run().session().run().violation_count()),
+        (writer(&before), before.run().session().run().violation_count())
     );
 }
 
@@ -201,7 +201,6 @@ fn a_trace_keeps_a_failover() {
 
 #[test]
 fn shrinking_keeps_a_failover_that_the_violation_needs() {
-    #[allow(deprecated)]
     let mut shrinker = with_failover().shortest("session-reads").expect("the read misses its own write");
     while !shrinker.slice(100_000) {}
     let kept: Vec<&Action> = shrinker.best().script.iter().map(|done| &done.action).collect();

@@ -4,14 +4,14 @@ use crate::support::legibility::assert_legible;
 use crate::support::runs::{at, restart, run, trouble};
 use crate::support::scenes::texts;
 use crate::systems::region::{CONTROLLER, IRELAND, MODES, TOKYO, VIRGINIA, ask, cut_off, figure, keep_busy, order, plan};
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::run::Run;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
-use netsplit::sim::plan::{Action, ClockPlan, Cut, Plan};
-use netsplit::systems::{ViewInput, entry};
-use netsplit::words::{self, Lang, Names};
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::run::Run;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_sim::plan::{Action, ClockPlan, Cut, Plan};
+use netsplit_toolkit::{ViewInput, entry};
+use netsplit_words::{self as words, Lang, Names};
 
 fn draw(run: &dyn Run, options: &ViewOptions) -> Scene {
     let view = &entry("region").expect("the system").views[0];

@@ -5,15 +5,15 @@ mod map;
 
 use crate::support::cases::{case_count, one_in};
 use crate::support::runs::{at, field, others, restart, run, trouble};
-use netsplit::base::NodeId;
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::inspect::FieldValue;
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status;
-use netsplit::sim::plan::{Action, ClockPlan, Cut, Generator, NodePlan, Operation, Plan, PlannedOperation, Setting};
-use netsplit::systems::{info, open};
-use netsplit::words::{self, Lang};
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Status;
+use netsplit_sim::plan::{Action, ClockPlan, Cut, Generator, NodePlan, Operation, Plan, PlannedOperation, Setting};
+use netsplit_toolkit::{info, open};
+use netsplit_words::{self as words, Lang};
 
 pub(crate) const CONTROLLER: NodeId = NodeId(1);
 pub(crate) const VIRGINIA: NodeId = NodeId(2);

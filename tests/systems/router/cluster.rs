@@ -6,16 +6,16 @@ use crate::support::legibility::text_faults;
 use crate::support::runs::{at, restart, trouble};
 use crate::support::scenarios::{plan_of, plan_with_steps};
 use crate::support::scenes::{assert_shows, label_of, text_of, texts};
-use netsplit::base::time::SECOND;
-use netsplit::base::{NodeId, RunSide};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::{Role, Scene};
-use netsplit::lab::playback::Playback;
-use netsplit::scenario::library;
-use netsplit::sim::plan::{Action, Cut, Operation, Plan, Setting};
-use netsplit::systems::controls::Change;
-use netsplit::systems::router::traffic::{PLACES, Traffic, traffic_of};
-use netsplit::words::Lang;
+use netsplit_base::time::SECOND;
+use netsplit_base::{NodeId, RunSide};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::{Role, Scene};
+use netsplit_lab::playback::Playback;
+use netsplit_router::traffic::{PLACES, Traffic, traffic_of};
+use netsplit_scenario::library;
+use netsplit_sim::plan::{Action, Cut, Operation, Plan, Setting};
+use netsplit_toolkit::controls::Change;
+use netsplit_words::Lang;
 
 const DNS: NodeId = NodeId(0);
 const PAYMENTS: NodeId = NodeId(1);
@@ -46,7 +46,7 @@ fn picture(lab: &Playback) -> Scene {
 }
 
 fn traffic(lab: &Playback) -> Traffic {
-    traffic_of(lab.session().run()).expect("a router")
+    traffic_of(lab.run().session().run()).expect("a router")
 }
 
 fn wait(lab: &mut Playback, seconds: u64) {
@@ -101,10 +101,13 @@ fn a_failover_travels_from_the_checks_through_dns_to_the_caches() {
 #[test]
 fn checkers_that_are_cut_off_from_ireland_move_its_users() {
     let mut lab = lab_at(plan(4, 0), 40 * SECOND);
-    let switch = lab.switches("router.board.probes").remove(1).switches.remove(0);
+    let switch = lab.run().switches("router.board.probes").remove(1).switches.remove(0);
     let Some(Change::Action(action)) = switch.change else { panic!("the switch is enabled") };
     lab.act(action).expect("it is possible");
-    assert_eq!(Vec::from_iter(lab.faults().into_iter().map(|fault| fault.spoken)), ["The checkers are cut off from Ireland."]);
+    assert_eq!(
+        Vec::from_iter(lab.run().faults().into_iter().map(|fault| fault.spoken)),
+        ["The checkers are cut off from Ireland."]
+    );
     assert_shows(&picture(&lab), &["16 cannot reach it"]);
     assert_eq!(label_of(&picture(&lab), "link:21:3"), "Health checkers to Ireland, 16 of 16 links cut");
     wait(&mut lab, 115);
@@ -158,7 +161,7 @@ fn the_failures_are_those_of_the_playgrounds_card() {
         let mut lab = lab_at(plan, 0);
         for _ in 0..30 {
             wait(&mut lab, 5);
-            let service = lab.service(RunSide::First).expect("a card");
+            let service = lab.run().service(RunSide::First).expect("a card");
             assert_eq!(shows_harm(&picture(&lab)), service.harm, "seed {seed} at {}: {service:?}", lab.cursor().at_us);
             harmful += usize::from(service.harm);
         }
@@ -168,7 +171,7 @@ fn the_failures_are_those_of_the_playgrounds_card() {
     // No request has timed out yet.
     let lab = after(Action::Cut(Cut::Isolate(IRELAND)));
     assert!(card(&picture(&lab), IRELAND).contains(&"600 /s fail"));
-    assert!(lab.service(RunSide::First).expect("a card").headline.starts_with("50"));
+    assert!(lab.run().service(RunSide::First).expect("a card").headline.starts_with("50"));
 }
 
 #[test]
@@ -196,11 +199,11 @@ fn a_small_deployment_shows_its_payment_service_only_once_it_plays_a_part() {
 fn illegible(lab: &mut Playback, what: &str) -> Vec<String> {
     let mut all = Vec::new();
     for lang in Lang::ALL {
-        lab.set_lang(lang);
+        lab.run_mut().set_lang(lang);
         for (width, height) in SIZES {
             let scene = lab.scene("cluster", &ViewOptions { lang, ..ViewOptions::sized(width, height) }).expect("a view");
             let mut faults = text_faults(&scene);
-            let nodes = (0..lab.session().run().cluster().nodes() as u16).map(NodeId);
+            let nodes = (0..lab.run().session().run().cluster().nodes() as u16).map(NodeId);
             let hides_payments = traffic(lab).users.len() <= 2 && scene.find("node:1").is_none();
             let nodes = nodes.filter(|node| !(hides_payments && *node == PAYMENTS));
             faults.extend(nodes.filter(|node| card(&scene, *node).is_empty()).map(|node| format!("{node:?} has no name")));

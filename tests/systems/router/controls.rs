@@ -1,15 +1,15 @@
 //! The map's switches do what they say, and a second click undoes the first.
 
 use crate::support::runs::{at, run};
-use netsplit::base::NodeId;
-use netsplit::base::time::SECOND;
-use netsplit::contract::run::Run;
-use netsplit::sim::plan::{Action, Plan};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::controls::{Change, Switch};
-use netsplit::systems::router::ENTRY;
-use netsplit::systems::router::traffic::{PLACES, Traffic, traffic_of};
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
+use netsplit_contract::run::Run;
+use netsplit_router::ENTRY;
+use netsplit_router::traffic::{PLACES, Traffic, traffic_of};
+use netsplit_sim::plan::{Action, Plan};
+use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit::controls::{Change, Switch};
+use netsplit_words::Lang;
 
 /// Regions in Virginia, Ireland and Tokyo; checkers in Virginia, California, Oregon and Ireland; users in Paris and Ohio.
 fn plan() -> Plan {

@@ -2,20 +2,20 @@
 //! of the behavior, which got them wrong. That shows that the story, and the property that guards it, can fail.
 
 use crate::support::runs::{field, others};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::base::{NodeId, Note};
-use netsplit::contract::inspect::{FieldValue, NodeStatus};
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status;
-use netsplit::sim::plan::{
+use netsplit_base::time::{MS, SECOND};
+use netsplit_base::{NodeId, Note};
+use netsplit_contract::inspect::{FieldValue, NodeStatus};
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Status;
+use netsplit_router::core::places::named;
+use netsplit_router::core::policy::Policy;
+use netsplit_router::info;
+use netsplit_sim::plan::{
     Action, ChannelPatch, ChannelRule, Cut, DiskAct, NodePlan, Operation, Plan, PlannedAction, Selector, Setting,
 };
-use netsplit::sim::trace::{Event, EventKind, Sink};
-use netsplit::systems::open;
-use netsplit::systems::router::core::places::named;
-use netsplit::systems::router::core::policy::Policy;
-use netsplit::systems::router::info;
-use netsplit::words::{Lang, Names, sentence};
+use netsplit_sim::trace::{Event, EventKind, Sink};
+use netsplit_toolkit::open;
+use netsplit_words::{Lang, Names, sentence};
 
 const DNS: NodeId = NodeId(0);
 const PAYMENTS: NodeId = NodeId(1);

@@ -1,17 +1,17 @@
 //! The router's map and its plots: everything on the map can be pointed at and has a sentence, and nothing that is written covers anything else.
 
 use crate::support::legibility::assert_legible;
-use netsplit::base::NodeId;
-use netsplit::base::time::SECOND;
-use netsplit::contract::run::Run;
-use netsplit::drawing::layout::{Camera, Naming, ViewOptions};
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::scene::{Form, Scene, Shape};
-use netsplit::drawing::svg::{to_inline_svg, to_svg};
-use netsplit::sim::plan::{Action, Cluster, Cut, Plan, PlannedAction, Setting};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::{ViewInput, entry, open};
-use netsplit::words::{Lang, Names};
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
+use netsplit_contract::run::Run;
+use netsplit_drawing::layout::{Camera, Naming, ViewOptions};
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::scene::{Form, Scene, Shape};
+use netsplit_drawing::svg::{to_inline_svg, to_svg};
+use netsplit_sim::plan::{Action, Cluster, Cut, Plan, PlannedAction, Setting};
+use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit::{ViewInput, entry, open};
+use netsplit_words::{Lang, Names};
 
 /// Regions and users, 16 checkers, and something that is done after 10 s; as it stands 10 s later.
 fn run(regions: u16, users: u16, policy: i64, done: &[Action]) -> Box<dyn Run> {

@@ -8,15 +8,15 @@ mod map;
 mod words;
 
 use crate::support::runs::{at, field, others, run};
-use netsplit::base::NodeId;
-use netsplit::base::time::SECOND;
-use netsplit::contract::inspect::FieldValue;
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status;
-use netsplit::sim::plan::{Action, NodePlan, Operation, Plan, PlannedOperation, Setting};
-use netsplit::systems::open;
-use netsplit::systems::router::core::places::named;
-use netsplit::systems::router::traffic::{Rate, seconds_of, traffic_of};
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Status;
+use netsplit_router::core::places::named;
+use netsplit_router::traffic::{Rate, seconds_of, traffic_of};
+use netsplit_sim::plan::{Action, NodePlan, Operation, Plan, PlannedOperation, Setting};
+use netsplit_toolkit::open;
 
 const VIRGINIA: NodeId = NodeId(2);
 

@@ -4,22 +4,22 @@ use crate::support::lab::session_of;
 use crate::support::runs::{at, run};
 use crate::support::scenarios::built_in;
 use crate::support::scenes::texts;
-use netsplit::base::NodeId;
-use netsplit::base::time::SECOND;
-use netsplit::contract::run::Run;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::Compiled;
-use netsplit::sim::plan::{Action, Cut, NodePlan, Operation, Plan, Setting};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::ViewInput;
-use netsplit::systems::controls::Change;
-use netsplit::systems::router::ENTRY;
-use netsplit::systems::router::traffic::traffic_of;
-use netsplit::timeline::Session;
-use netsplit::view::sentences::{action_sentence, action_title};
-use netsplit::words::{Lang, Names, node_name};
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
+use netsplit_contract::run::Run;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_router::ENTRY;
+use netsplit_router::traffic::traffic_of;
+use netsplit_scenario::Compiled;
+use netsplit_sim::plan::{Action, Cut, NodePlan, Operation, Plan, Setting};
+use netsplit_sim::trace::NoTrace;
+use netsplit_timeline::Session;
+use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::controls::Change;
+use netsplit_view::sentences::{action_sentence, action_title};
+use netsplit_words::{Lang, Names, node_name};
 
 const VIRGINIA: NodeId = NodeId(2);
 const PARIS: NodeId = NodeId(22);
@@ -171,7 +171,7 @@ fn every_fault_is_named_on_its_card_and_in_the_list() {
     let mut plan = switched(world(&[("capacity", 160)]), &commands);
     plan.faults.extend([at(1_000, order("fail", "Ireland", &[100])), at(1_000, order("slow", "Tokyo", &[500]))]);
     plan.faults.push(at(1_000, Action::Cut(Cut::Links(vec![(NodeId(0), NodeId(1))]))));
-    let listed: Vec<String> = playback(&plan, 5, Lang::En).faults().into_iter().map(|row| row.spoken).collect();
+    let listed: Vec<String> = playback(&plan, 5, Lang::En).run().faults().into_iter().map(|row| row.spoken).collect();
     assert_eq!(
         listed,
         [
@@ -193,7 +193,7 @@ fn every_fault_is_named_on_its_card_and_in_the_list() {
     }
     let mut split = world(&[]);
     split.faults = vec![at(1_000, Action::Cut(Cut::Isolate(NodeId(6))))];
-    assert_eq!(playback(&split, 2, Lang::En).faults().len(), 1, "an isolated checker is not also listed as blind");
+    assert_eq!(playback(&split, 2, Lang::En).run().faults().len(), 1, "an isolated checker is not also listed as blind");
 }
 
 #[test]
@@ -234,17 +234,17 @@ fn german_has_no_english_names_and_declines_the_users() {
     );
     plan.faults.extend([at(2_000, order("slow", "Tokyo", &[500])), at(3_000, order("pay", "x", &[5]))]);
     let (run, mut playback) = (run(&plan, 25 * SECOND), playback(&plan, 25, Lang::De));
-    let mut said: Vec<String> = playback.events(0..10_000).into_iter().map(|row| row.text).collect();
+    let mut said: Vec<String> = playback.run_mut().events(0..10_000).into_iter().map(|row| row.text).collect();
     assert!(
         said.iter().any(|text| text == "Alle Anfragen von Nutzern in São Paulo gehen jetzt an Irland, keine mehr an Virginia.")
     );
-    said.extend(playback.faults().into_iter().map(|row| row.spoken));
+    said.extend(playback.run().faults().into_iter().map(|row| row.spoken));
     for scene in ["map", "load", "health", "regions"].map(|id| view(id, &*run, Lang::De)) {
         said.extend(
             texts(&scene).into_iter().map(str::to_owned).chain(scene.shapes.iter().filter_map(|shape| shape.label.clone())),
         );
     }
-    for group in playback.boards().iter().flat_map(|board| playback.switches(board.id)) {
+    for group in playback.run().boards().iter().flat_map(|board| playback.run().switches(board.id)) {
         said.extend(
             group.switches.into_iter().flat_map(|switch| [switch.label, switch.command]).chain([group.name, group.status]),
         );
@@ -254,7 +254,11 @@ fn german_has_no_english_names_and_declines_the_users() {
             ["Ireland", "Tokyo", "California", "Cape Town", "Singapore", "users", "payments", "checker ", "von Nutzer "];
         assert!(english.iter().all(|word| !text.contains(word)), "{text}");
     }
-    assert_eq!(playback.servers_for("drain"), ["Virginia", "Ireland", "Tokyo", "Oregon"], "requests take the untranslated names");
+    assert_eq!(
+        playback.run().servers_for("drain"),
+        ["Virginia", "Ireland", "Tokyo", "Oregon"],
+        "requests take the untranslated names"
+    );
 }
 
 #[test]
@@ -294,7 +298,7 @@ fn the_time_bar_shows_an_outage_as_the_map_measures_it_also_after_seeking_back()
     for second in [400, 100, 10] {
         session.seek_time(second * SECOND);
     }
-    let overlay = Playback::new(session, Lang::En, Goals::default(), 1.0).time_bar().overlay.expect("the router has one");
+    let overlay = Playback::new(session, Lang::En, Goals::default(), 1.0).run().time_bar().overlay.expect("the router has one");
     let [unnoticed, cached, left, distrusted] = &overlay.phases[..] else { panic!("{:?}", overlay.phases) };
     assert_eq!(unnoticed.labels[0], format!("DNS has not noticed: {} s", wait.checks_s));
     assert_eq!(cached.labels[0], format!("users still try Virginia: {} s", wait.caches_s));

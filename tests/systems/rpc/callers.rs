@@ -2,12 +2,12 @@
 //! capacity. Also tests that the checkers detect violations independently.
 
 use crate::support::runs::{self, Planned, at, field, others, run, workload};
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::inspect::FieldValue;
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status;
-use netsplit::sim::plan::{Action, Cluster, Cut, Plan};
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Status;
+use netsplit_sim::plan::{Action, Cluster, Cut, Plan};
 
 const S1: NodeId = NodeId(0);
 const C1: NodeId = NodeId(1);
@@ -215,10 +215,10 @@ fn a_conflicting_update_reads_again() {
     assert_eq!((number(&*run, C1, "attempts"), run.operations_with("ok")), (7, 3));
     assert_eq!(others(&*run, Status::Holds), Vec::<String>::new());
     let mut behind = runs::quiet("rpc", Cluster { servers: 2, clients: 1 }, &[("tiers", 2)], &[(100, NodeId(2), "update", &[])]);
-    let Err(wrong) = netsplit::systems::open(&behind) else { panic!("tiers between pass on one message at a time") };
+    let Err(wrong) = netsplit_toolkit::open(&behind) else { panic!("tiers between pass on one message at a time") };
     assert_eq!(wrong.place, "workload.operations[0]");
     behind.workload.operations.clear();
     behind.workload.generator = Some(workload(MS, MS, &[("update", 1)]));
-    let Err(wrong) = netsplit::systems::open(&behind) else { panic!("generated ones are refused too") };
+    let Err(wrong) = netsplit_toolkit::open(&behind) else { panic!("generated ones are refused too") };
     assert_eq!(wrong.place, "workload.generator.mix");
 }

@@ -3,15 +3,15 @@
 //! once on the bare formulas and once on the lab's clients and server.
 
 use crate::support::cases::one_in;
-use netsplit::base::NodeId;
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::base::time::MS;
-use netsplit::contract::inspect::FieldValue;
-use netsplit::scenario::{compile, library};
-use netsplit::sim::plan::Setting;
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::rpc::core::backoff::Backoff;
-use netsplit::systems::{info, open};
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::time::MS;
+use netsplit_contract::inspect::FieldValue;
+use netsplit_rpc::core::backoff::Backoff;
+use netsplit_scenario::{compile, library};
+use netsplit_sim::plan::Setting;
+use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit::{info, open};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 

@@ -2,13 +2,13 @@
 //! times as long. With at most k attempts, the system is vulnerable if load x k exceeds capacity. Backoff and jitter do not help;
 //! a retry budget, dropping expired requests or serving the newest first does.
 
-use netsplit::base::time::SECOND;
-use netsplit::contract::run::Run;
-use netsplit::contract::system::CheckedWorld;
-use netsplit::sim::plan::{Cluster, Generator, Plan, Setting};
-use netsplit::sim::trace::NoTrace;
-use netsplit::systems::rpc::Calls;
-use netsplit::systems::rpc::requests::load_of;
+use netsplit_base::time::SECOND;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
+use netsplit_rpc::Calls;
+use netsplit_rpc::requests::load_of;
+use netsplit_sim::plan::{Cluster, Generator, Plan, Setting};
+use netsplit_sim::trace::NoTrace;
 
 /// Before, soon after and long after the trigger, per second, and the load in the end.
 #[derive(Debug, Clone, Copy)]
@@ -50,7 +50,7 @@ fn once(rps: u64, settings: &[(&str, i64)], mutants: &[&str], seed: u64) -> Figu
         run.step_with(&mut NoTrace);
     }
     let load = load_of(&run);
-    let rate = |from: u64, to: u64, of: fn(&netsplit::systems::rpc::requests::LoadSecond) -> u32| {
+    let rate = |from: u64, to: u64, of: fn(&netsplit_rpc::requests::LoadSecond) -> u32| {
         let sum: u32 = load.iter().filter(|second| (from..to).contains(&second.n)).map(of).sum();
         f64::from(sum) / (to - from) as f64
     };

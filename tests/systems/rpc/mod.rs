@@ -12,17 +12,17 @@ use crate::support::cases::case_count;
 use crate::support::runs::{
     self, Planned, assert_unknown_after_a_gap, assert_violates, at, others, rough, run, trouble, workload,
 };
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::inspect::FieldValue;
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status;
-use netsplit::node::Class;
-use netsplit::sim::plan::{
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Status;
+use netsplit_node::Class;
+use netsplit_rpc::core::rules::MUTANTS;
+use netsplit_rpc::requests::load_of;
+use netsplit_sim::plan::{
     Action, Channel, ChannelPatch, ChannelRule, ClockAct, Cluster, Cut, Generator, Plan, PlannedAction, Selector,
 };
-use netsplit::systems::rpc::core::rules::MUTANTS;
-use netsplit::systems::rpc::requests::load_of;
 
 const S1: NodeId = NodeId(0);
 const C1: NodeId = NodeId(1);

@@ -3,15 +3,15 @@
 use crate::support::lab::{seek, session_of};
 use crate::support::legibility::{Fault, assert_legible_except};
 use crate::support::scenarios::plan_of;
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::{Dash, Form, Role, Scene, Shape};
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::library;
-use netsplit::sim::plan::{Action, Plan, PlannedAction, Setting};
-use netsplit::systems::rpc::requests::{load_of, requests_of};
-use netsplit::words::Lang;
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::{Dash, Form, Role, Scene, Shape};
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_rpc::requests::{load_of, requests_of};
+use netsplit_scenario::library;
+use netsplit_sim::plan::{Action, Plan, PlannedAction, Setting};
+use netsplit_words::Lang;
 
 const S1: NodeId = NodeId(0);
 
@@ -55,13 +55,13 @@ fn numbers(text: &str) -> Vec<u32> {
 fn a_storm_shows_its_retries_its_queue_and_no_recovery() {
     assert_eq!(plot(&played(storm(&[]), Lang::En, 0)).label, "No data yet.");
     let lab = played(storm(&[]), Lang::En, 40 * SECOND + 500 * MS);
-    let (scene, last) = (plot(&lab), load_of(lab.session().run())[39]);
+    let (scene, last) = (plot(&lab), load_of(lab.run().session().run())[39]);
     let [second, demand, goodput, offered, retries] = numbers(told(&scene, "plot"))[..] else { panic!("{}", scene.label) };
     assert_eq!((second, demand, goodput, offered - retries), (40, last.demand, 0, last.demand));
     assert!(offered.abs_diff(last.offered) <= 2 && offered > 280, "{offered} were sent, and {} arrived", last.offered);
     assert_eq!(told(&scene, "figure"), "Goodput: 0. No recovery. 27 s after the pause.");
     assert_eq!(told(&scene, "fault:0"), "Pause, 3 s: S1 does no work");
-    let waiting = requests_of(lab.session().run()).and_then(|requests| requests.server).expect("a server").waiting.0;
+    let waiting = requests_of(lab.run().session().run()).and_then(|requests| requests.server).expect("a server").waiting.0;
     assert!(told(&scene, "queue").starts_with(&format!("{waiting} requests are waiting at S1. Full: a request waits ")));
     for label in ["Offered load", "Retries", "Capacity", "New calls", "Goodput: calls", "Calls succeed"] {
         assert!(says(&scene, label), "{label}");
@@ -109,7 +109,7 @@ fn a_lossy_period_is_shaded_from_its_start_to_its_end() {
 #[test]
 fn the_successful_calls_so_far_are_counted_on_wide_and_narrow_stages() {
     let lab = played(storm(&[]), Lang::En, 8_500 * MS);
-    let total = load_of(lab.session().run()).iter().map(|second| second.goodput).sum::<u32>().to_string();
+    let total = load_of(lab.run().session().run()).iter().map(|second| second.goodput).sum::<u32>().to_string();
     for (width, height) in [(360.0, 280.0), (1000.0, 300.0), (1100.0, 600.0)] {
         let scene = lab.scene("plot", &ViewOptions::sized(width, height)).expect("there is such a view");
         assert!(says(&scene, &total) && says(&scene, "succeeded"), "{width}");

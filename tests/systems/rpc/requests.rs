@@ -2,15 +2,15 @@
 
 use crate::support::lab::{seek, session_of};
 use crate::support::legibility::{Fault, assert_fits, assert_legible_except};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::Scene;
-use netsplit::drawing::scene::{Form, Shape};
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::{compile, library};
-use netsplit::systems::info;
-use netsplit::systems::rpc::requests::requests_of;
-use netsplit::words::Lang;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_drawing::scene::{Form, Shape};
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_rpc::requests::requests_of;
+use netsplit_scenario::{compile, library};
+use netsplit_toolkit::info;
+use netsplit_words::Lang;
 
 fn watched(id: &str, lang: Lang) -> Playback {
     let scenario = library::all().iter().find(|scenario| scenario.id == id).expect("a scenario");
@@ -37,7 +37,7 @@ fn an_open_breaker_is_seen_at_every_size() {
 fn abandoned_work_is_described() {
     let mut lab = watched("rpc/token-budget", Lang::En);
     seek(&mut lab, 20 * SECOND);
-    let requests = requests_of(lab.session().run()).expect("there are requests");
+    let requests = requests_of(lab.run().session().run()).expect("there are requests");
     let (waiting, late) = requests.server.as_ref().expect("a server").waiting;
     assert!(waiting > 500 && late > waiting / 2, "{waiting} {late}");
     assert!(drawn(&lab, "requests").label.contains(&format!("{waiting} requests queued, {late} of them expired.")));

@@ -4,15 +4,15 @@ use crate::support::lab::{seek, session_of};
 use crate::support::legibility::{Fault, assert_fits, assert_legible_except};
 use crate::support::scenarios::{from_toml, plan_with_steps};
 use crate::support::scenes::{assert_shows, label_of, texts};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::scene::{Form, Role, Scene};
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::library;
-use netsplit::sim::plan::Plan;
-use netsplit::systems::rpc::requests::requests_of;
-use netsplit::systems::rpc::views::requests::{RequestsInput, requests_scene};
-use netsplit::words::{Lang, Names};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::{Form, Role, Scene};
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_rpc::requests::requests_of;
+use netsplit_rpc::views::requests::{RequestsInput, requests_scene};
+use netsplit_scenario::library;
+use netsplit_sim::plan::Plan;
+use netsplit_words::{Lang, Names};
 
 fn repaired(id: &str) -> Plan {
     Plan { mutants: Vec::new(), ..plan_with_steps(id) }
@@ -122,7 +122,7 @@ fn lost_attempts_are_counted_in_the_summary() {
 #[test]
 fn a_state_without_a_trace_still_says_what_is_open() {
     let lab = played(plan_with_steps("rpc/reply-lost"), SECOND, Lang::En);
-    let (run, options) = (lab.session().run(), ViewOptions::sized(900.0, 500.0));
+    let (run, options) = (lab.run().session().run(), ViewOptions::sized(900.0, 500.0));
     let requests = requests_of(run).expect("there are requests");
     let scene =
         requests_scene(&RequestsInput { requests: &requests, nodes: &run.nodes(), names: Names::of(run), options: &options });

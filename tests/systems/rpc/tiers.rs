@@ -2,12 +2,12 @@
 
 use crate::support::cases::case_count;
 use crate::support::runs::{self, Planned, at, field, others, rough, run, trouble, workload};
-use netsplit::base::NodeId;
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::inspect::FieldValue;
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status;
-use netsplit::sim::plan::{Action, Channel, ChannelPatch, ChannelRule, ClockAct, Cluster, Cut, DiskAct, Plan, Selector};
+use netsplit_base::NodeId;
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Status;
+use netsplit_sim::plan::{Action, Channel, ChannelPatch, ChannelRule, ClockAct, Cluster, Cut, DiskAct, Plan, Selector};
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);

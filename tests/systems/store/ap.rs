@@ -2,16 +2,16 @@
 
 use crate::support::cases::{all_cases, case_count, one_in};
 use crate::support::runs::{Planned, assert_unknown_after_a_gap, at, field, others, quiet, rough, run, trouble, workload};
-use netsplit::base::NodeId;
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::contract::inspect::FieldValue;
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status;
-use netsplit::judge::Model;
-use netsplit::sim::plan::{Action, ClockPlan, Cluster, Cut, Generator, Operation, Plan, PlannedOperation, Setting};
-use netsplit::systems::corrections::as_of;
-use netsplit::systems::store::core::request::Op;
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Status;
+use netsplit_judge::Model;
+use netsplit_sim::plan::{Action, ClockPlan, Cluster, Cut, Generator, Operation, Plan, PlannedOperation, Setting};
+use netsplit_store::core::request::Op;
+use netsplit_toolkit::corrections::as_of;
 
 const R1: NodeId = NodeId(0);
 const R2: NodeId = NodeId(1);

@@ -1,22 +1,22 @@
 //! The stores' checks rely neither on the cores' decisions nor on their memory, and do not contradict the judge.
 
 use crate::support::runs::{Planned, at, quiet, run};
-use netsplit::base::NodeId;
-use netsplit::base::random::Sequence;
-use netsplit::base::time::SECOND;
-use netsplit::contract::checker::Checker;
-use netsplit::contract::run::Run;
-use netsplit::contract::system::System;
-use netsplit::contract::verdict::Status;
-use netsplit::judge::Model;
-use netsplit::sim::plan::{Action, Cluster, Cut, DiskAct, Generator, Operation, Plan};
-use netsplit::sim::trace::NoTrace;
-use netsplit::sim::{Deployment, World};
-use netsplit::systems::store::Store;
-use netsplit::systems::store::checks::AnyStore;
-use netsplit::systems::store::core::config::Config;
-use netsplit::systems::store::core::node::Node;
-use netsplit::systems::store::core::request::Request;
+use netsplit_base::NodeId;
+use netsplit_base::random::Sequence;
+use netsplit_base::time::SECOND;
+use netsplit_contract::checker::Checker;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::System;
+use netsplit_contract::verdict::Status;
+use netsplit_judge::Model;
+use netsplit_sim::plan::{Action, Cluster, Cut, DiskAct, Generator, Operation, Plan};
+use netsplit_sim::trace::NoTrace;
+use netsplit_sim::{Deployment, World};
+use netsplit_store::Store;
+use netsplit_store::checks::AnyStore;
+use netsplit_store::core::config::Config;
+use netsplit_store::core::node::Node;
+use netsplit_store::core::request::Request;
 use std::sync::Arc;
 
 const R1: NodeId = NodeId(0);

@@ -1,16 +1,16 @@
 //! The CP store, and what both stores share: settings, requests and the count of stale reads.
 
 use crate::support::runs::{Planned, assert_unknown_after_a_gap, at, others, quiet, rough, run, workload};
-use netsplit::base::time::{MS, SECOND};
-use netsplit::base::{EventId, NodeId};
-use netsplit::contract::verdict::Status;
-use netsplit::node::Outcome;
-use netsplit::sim::history::History;
-use netsplit::sim::nemesis::{Spec, generate};
-use netsplit::sim::plan::{Action, Cluster, Cut, Plan};
-use netsplit::systems::open;
-use netsplit::systems::store::core::request::{Op, Request, Response};
-use netsplit::systems::store::journal::reads::Reads;
+use crate::support::swarm::{Spec, generate};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_base::{EventId, NodeId};
+use netsplit_contract::verdict::Status;
+use netsplit_node::Outcome;
+use netsplit_sim::history::History;
+use netsplit_sim::plan::{Action, Cluster, Cut, Plan};
+use netsplit_store::core::request::{Op, Request, Response};
+use netsplit_store::journal::reads::Reads;
+use netsplit_toolkit::open;
 
 const CLIENT: NodeId = NodeId(3);
 

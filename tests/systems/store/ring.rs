@@ -1,12 +1,12 @@
 //! An AP store with more than N replicas: forwarded writes and stand-ins.
 
 use crate::support::runs::{Planned, at, field, others, quiet, restart, rough, run, trouble};
-use netsplit::base::NodeId;
-use netsplit::base::time::SECOND;
-use netsplit::contract::inspect::FieldValue;
-use netsplit::contract::verdict::Status;
-use netsplit::sim::plan::{Action, Cluster, Cut, Plan};
-use netsplit::systems::corrections::as_of;
+use netsplit_base::NodeId;
+use netsplit_base::time::SECOND;
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::verdict::Status;
+use netsplit_sim::plan::{Action, Cluster, Cut, Plan};
+use netsplit_toolkit::corrections::as_of;
 
 const R1: NodeId = NodeId(0);
 const R2: NodeId = NodeId(1);

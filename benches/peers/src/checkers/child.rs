@@ -3,7 +3,7 @@
 use super::register::{Register, split_by_key};
 use crate::histories::cases;
 use crate::measure::timed;
-use netsplit::judge::{Budget, History, Judgment, Model, Operation, Outcome, judge};
+use netsplit_judge::{Budget, History, Judgment, Model, Operation, Outcome, judge};
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester};
 use todc_utils::linearizability::WGLChecker;
 use todc_utils::linearizability::history::{Action, History as TodcHistory};

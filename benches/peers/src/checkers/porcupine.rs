@@ -1,7 +1,7 @@
 //! Input for `porcupine/main.go`.
 
 use super::register::split_by_key;
-use netsplit::judge::{Call, History, Operation, Outcome, Value};
+use netsplit_judge::{Call, History, Operation, Outcome, Value};
 
 /// JSON: a list of histories, each a list of keys, each a list of operations.
 pub fn input(histories: &[History]) -> String {

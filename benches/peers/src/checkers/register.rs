@@ -1,6 +1,6 @@
 //! One key of a history as the peers see it: its operations and its sequential specification.
 
-use netsplit::judge::{Call, History, Operation, Outcome, Value};
+use netsplit_judge::{Call, History, Operation, Outcome, Value};
 use stateright::semantics::SequentialSpec;
 use std::collections::BTreeMap;
 use std::sync::Arc;

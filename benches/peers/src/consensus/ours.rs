@@ -1,12 +1,12 @@
 //! Netsplit's core in a cluster in memory.
 
 use super::{Cluster, KEY, Tuning, checksum};
-use netsplit::base::{LocalTime, NodeId, WriteId};
-use netsplit::node::{Core, Effect, Effects, Input, TimerName};
-use netsplit::systems::raft::core::{Command, Config, Message, Node, Record, Server, Timer, notes};
-use netsplit::systems::replicated::kv;
-use netsplit::systems::replicated::machine::{Machine, Op};
-use netsplit::systems::replicated::quorum::NodeSet;
+use netsplit_base::{LocalTime, NodeId, WriteId};
+use netsplit_node::{Core, Effect, Effects, Input, TimerName};
+use netsplit_raft::core::{Command, Config, Message, Node, Record, Server, Timer, notes};
+use netsplit_toolkit::replicated::kv;
+use netsplit_toolkit::replicated::machine::{Machine, Op};
+use netsplit_toolkit::replicated::quorum::NodeSet;
 use std::collections::VecDeque;
 use std::sync::Arc;
 

@@ -13,7 +13,7 @@ mod traces;
 
 use cluster::{Counts, Run, View};
 use divergence::Cause;
-use netsplit::systems::raft::core::{Mutant, Rules};
+use netsplit_raft::core::{Mutant, Rules};
 use ours::Ours;
 use schedule::{SERVERS, Schedule};
 use std::collections::BTreeMap;

@@ -2,13 +2,13 @@
 
 use super::replica::{HEARTBEATS_PER_TIMEOUT, Input, Kind, Label, LogSummary, Members, Output, Replica, Status};
 use super::schedule::{Change, SERVERS, Set, Settings};
-use netsplit::base::{LocalTime, NodeId, OpId, WriteId};
-use netsplit::node::{self, Core, Effect, Effects, Slot};
-use netsplit::systems::raft::core::{
+use netsplit_base::{LocalTime, NodeId, OpId, WriteId};
+use netsplit_node::{self as node, Core, Effect, Effects, Slot};
+use netsplit_raft::core::{
     self, Admin, Command, Config, Message, Node, Objection, Record, Request, Role, Rules, Server, Timer, notes,
 };
-use netsplit::systems::replicated::quorum::NodeSet;
-use netsplit::systems::replicated::{kv, machine};
+use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_toolkit::replicated::{kv, machine};
 use std::sync::Arc;
 
 /// Every command appends its number to this key's value.

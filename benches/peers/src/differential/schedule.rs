@@ -1,6 +1,6 @@
 //! Schedules, each drawn from a seed. They know neither core.
 
-use netsplit::base::random::{Purpose, Sequence};
+use netsplit_base::random::{Purpose, Sequence};
 
 /// The number of servers, including those outside the first configuration.
 pub const SERVERS: usize = 5;

@@ -3,13 +3,13 @@
 use super::Arguments;
 use crate::files::SingleFile;
 use crate::{Done, Failure, json_line, link, seconds};
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::verify::FINDING_PREFIX;
-use netsplit::scenario::{Diagnostic, write};
-use netsplit::search::Finding;
-use netsplit::timeline::Session;
-use netsplit::view::sentences::{FindingRow, finding_rows};
-use netsplit::words::Lang;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_scenario::verify::FINDING_PREFIX;
+use netsplit_scenario::{Diagnostic, write};
+use netsplit_search::Finding;
+use netsplit_timeline::Session;
+use netsplit_view::sentences::{FindingRow, finding_rows};
+use netsplit_words::Lang;
 use serde::Serialize;
 use std::io::{self, Write};
 
@@ -39,11 +39,11 @@ pub(super) fn write(finding: &Finding, seed: Option<u64>, arguments: &Arguments,
 
 /// A link that opens the run just after the event that reaches the goal.
 fn link_to(finding: &Finding, base: Option<&str>) -> Result<String, Failure> {
-    let session = Session::open(finding.plan.clone(), Default::default(), netsplit::systems::open)?;
+    let session = Session::open(finding.plan.clone(), Default::default(), netsplit_toolkit::open)?;
     let mut playback = Playback::new(session, Lang::En, Goals::default(), 1.0);
     playback.seek_moment(finding.moment);
     playback.work(&mut |_| false);
-    Ok(link::url(base, &playback.link(None).pack()?))
+    Ok(link::url(base, &playback.run_mut().link(None).pack()?))
 }
 
 /// Refuses a file for `--save` before the search, so that no finding is lost to a typing error.

@@ -3,15 +3,15 @@
 use super::{Arguments, values};
 use crate::overrides::number_hint;
 use crate::{Failure, input, link, load, programs, system_named};
-use netsplit::contract::inspect::SystemInfo;
-use netsplit::contract::run::Run;
-use netsplit::scenario::diagnostic::did_you_mean;
-use netsplit::scenario::toml::parse_setting;
-use netsplit::scenario::{Diagnostic, predicate};
-use netsplit::search::{Bounds, Goal, Method, Query, Seeds, first_plan};
-use netsplit::sim::plan::{Cluster, Moment, Plan, Setting};
-use netsplit::sim::resize::resized;
-use netsplit::systems;
+use netsplit_contract::inspect::SystemInfo;
+use netsplit_contract::run::Run;
+use netsplit_scenario::diagnostic::did_you_mean;
+use netsplit_scenario::toml::parse_setting;
+use netsplit_scenario::{Diagnostic, predicate};
+use netsplit_search::{Bounds, Goal, Method, Query, Seeds, first_plan};
+use netsplit_sim::plan::{Cluster, Moment, Plan, Setting};
+use netsplit_sim::resize::resized;
+use netsplit_toolkit as systems;
 use std::path::Path;
 
 pub(super) fn read(arguments: &Arguments) -> Result<Query, Failure> {
@@ -119,7 +119,7 @@ fn setting(info: &SystemInfo, name: &str, value: &str) -> Result<Setting, Diagno
         .map_err(|hint| Diagnostic::at("--set", format!("{} has no setting `{name}`", info.id), hint))?;
     let words = info.choices(name);
     let choice =
-        (0..).zip(words).find(|(_, word)| is_same_name(word, netsplit::systems::listed_choice(value))).map(|(number, _)| number);
+        (0..).zip(words).find(|(_, word)| is_same_name(word, netsplit_toolkit::listed_choice(value))).map(|(number, _)| number);
     let Some(number) = choice.or(parse_setting(name, value)) else {
         let hint = if words.is_empty() { number_hint(name).to_owned() } else { did_you_mean(value, words.iter().copied()) };
         return Err(Diagnostic::at("--set", format!("{name} cannot be `{value}`"), hint));

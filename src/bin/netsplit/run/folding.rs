@@ -1,7 +1,7 @@
 //! Shortens a story to a number of lines. The commonest kinds of sentences lose their later lines, so that rare ones stay.
 
 use crate::seconds;
-use netsplit::words::{self, Lang};
+use netsplit_words::{self as words, Lang};
 use std::collections::BTreeMap;
 
 /// The most lines of a folded output.

@@ -1,10 +1,10 @@
 //! The lines about the consistency models that a system does not promise.
 
 use super::standings;
-use netsplit::contract::run::Run;
-use netsplit::judge::{Call, Model};
-use netsplit::view::history::StandingRow;
-use netsplit::words::Lang;
+use netsplit_contract::run::Run;
+use netsplit_judge::{Call, Model};
+use netsplit_view::history::StandingRow;
+use netsplit_words::Lang;
 
 /// A line for each model that has no verdict of its own.
 pub(super) fn all(run: &dyn Run, lang: Lang) -> Vec<String> {

@@ -15,26 +15,26 @@ use super::notices::{Origin, at_fix, mention_steps, print_notices};
 use super::output::counted;
 use super::overrides::{self, setting};
 use super::{Done, Failure, Language, Source, duration, json_line, pair, runs, seconds, warn};
-use netsplit::base::{EventId, Level, RunSide};
-use netsplit::contract::program::is_recording;
-use netsplit::contract::run::Run;
-use netsplit::judge::Model;
-use netsplit::lab::narration;
-use netsplit::lab::playback::{DifferenceRow, Goals, Playback};
-use netsplit::lab::recorder::Recorder;
-use netsplit::lab::status::{Monitor, Status};
-use netsplit::scenario::schema::Scenario;
-use netsplit::scenario::verify::with_steps;
-use netsplit::scenario::{Compiled, Diagnostic, library, write};
-use netsplit::share::Link;
-use netsplit::sim::plan::Plan;
-use netsplit::timeline::Session;
-use netsplit::timeline::player::{Player, Stepped};
-use netsplit::view::history::{HistoryView, StandingRow};
-use netsplit::view::notices::{notices, old_version};
-use netsplit::view::rows::VerdictRow;
-use netsplit::view::skipped::{self, Extent};
-use netsplit::words::{self, Lang};
+use netsplit_base::{EventId, Level, RunSide};
+use netsplit_contract::program::is_recording;
+use netsplit_contract::run::Run;
+use netsplit_judge::Model;
+use netsplit_lab::narration;
+use netsplit_lab::playback::{DifferenceRow, Goals, Playback};
+use netsplit_lab::recorder::Recorder;
+use netsplit_lab::status::{Monitor, Status};
+use netsplit_scenario::schema::Scenario;
+use netsplit_scenario::verify::with_steps;
+use netsplit_scenario::{Compiled, Diagnostic, library, write};
+use netsplit_share::Link;
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::Session;
+use netsplit_timeline::player::{Player, Stepped};
+use netsplit_view::history::{HistoryView, StandingRow};
+use netsplit_view::notices::{notices, old_version};
+use netsplit_view::rows::VerdictRow;
+use netsplit_view::skipped::{self, Extent};
+use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 use std::io::Write;
 use std::path::PathBuf;
@@ -206,7 +206,7 @@ impl Arguments {
             }
         }
         if let Some(which) = self.only {
-            plan = netsplit::systems::alone(&plan, which);
+            plan = netsplit_toolkit::alone(&plan, which);
         }
         self.save(&plan, story.as_ref(), scenario.lesson.end_us)?;
         Ok(plan)
@@ -297,7 +297,7 @@ fn run_once(loaded: &Loaded, arguments: &Arguments, out: &mut impl Write) -> Don
 
 /// Plays and prints a plan without user actions, which needs no timeline.
 fn play(scenario: &Compiled, lesson: Option<&Compiled>, end_us: u64, arguments: &Arguments, out: &mut impl Write) -> Done {
-    let (mut run, lang) = (netsplit::systems::open(&scenario.plan)?, arguments.lang.lang);
+    let (mut run, lang) = (netsplit_toolkit::open(&scenario.plan)?, arguments.lang.lang);
     let mut teller = Teller::new(lang, &*run, &scenario.plan, end_us);
     let mut narrator = arguments.begin(&scenario.plan, lesson, out)?;
     let mut gauge = Gauge::new();
@@ -342,7 +342,7 @@ fn trace(to: To, arguments: &Arguments, out: &mut impl Write) -> Done {
 /// Finishes the seek that is under way, and collects the events as a trace.
 pub(super) fn record(playback: &mut Playback) -> Result<Recorder, Failure> {
     finish_seek(playback)?;
-    playback.provenance().and_then(|found| found.text).into_iter().for_each(warn);
+    playback.run().provenance().and_then(|found| found.text).into_iter().for_each(warn);
     let mut recorder = Recorder::new(playback);
     let mut gauge = Gauge::new();
     if !recorder.work(playback, &mut || gauge.is_low()) {
@@ -362,12 +362,12 @@ fn follow(link: &Link, lesson: Option<&Scenario>, arguments: &Arguments, out: &m
         let played = Extent { until_us: cursor.at_us, is_end: false, events: cursor.event + 1 };
         print_notices(&Origin::Other, skipped::in_plan(&link.plan, played, Lang::En));
     }
-    let provenance = playback.provenance();
+    let provenance = playback.run().provenance();
     if let Some(keeps) = provenance.as_ref().and_then(|found| found.keeps.as_ref()) {
         warn(keeps);
     }
     match provenance {
-        Some(found) if playback.differs_by_correction() => {
+        Some(found) if playback.run().differs_by_correction() => {
             warn(found.text.unwrap_or_default());
             Ok(())
         }
@@ -388,40 +388,46 @@ fn report(
     out: &mut impl Write,
 ) -> Done {
     finish_seek(playback)?;
-    let (plan, cursor, lang) = (playback.session().plan(), playback.cursor(), arguments.lang.lang);
+    let (plan, cursor, lang) = (playback.run().session().plan(), playback.cursor(), arguments.lang.lang);
     let mut narrator = arguments.begin(&plan, lesson, out)?;
     if let Some(narrator) = narrator.as_mut().filter(|_| plan.second.is_some()) {
-        narrator.prefixes = RunSide::BOTH.map(|which| playback.run_name(which) + ": ");
+        narrator.prefixes = RunSide::BOTH.map(|which| playback.run().run_name(which) + ": ");
     }
     if let Some(narrator) = narrator.as_mut().filter(|_| arguments.folds() && !plan.interventions.is_empty()) {
         let mut gauge = Gauge::new();
         narrator.heed(playback.key_moments(&mut |_| gauge.is_low()).unwrap_or_default());
     }
     write_events(playback, &plan, arguments.level(), narrator.as_mut(), out)?;
-    let both = playback.pair();
+    let both = playback.run().pair();
     let statuses = statuses(playback, &plan, lang)?;
     let summary = Summary {
         scenario,
         system: &plan.system,
-        behaviour: playback.session().whole().info().behaviour,
+        behaviour: playback.run().session().whole().info().behaviour,
         seed: plan.seed,
         events: cursor.event,
         end_us: cursor.at_us,
-        fingerprint: playback.session().fingerprint().to_string(),
-        consistency: standings(playback.session().run(), lang),
+        fingerprint: playback.run().session().fingerprint().to_string(),
+        consistency: standings(playback.run().session().run(), lang),
         difference: both.as_ref().and_then(|both| both.difference.clone()),
     };
     let Some(narrator) = narrator else {
         match &both {
             Some(both) => pair::write_json(playback, both, &statuses, out)?,
-            None => write_json(&playback.verdicts(), statuses[0].as_ref(), out)?,
+            None => write_json(&playback.run().verdicts(), statuses[0].as_ref(), out)?,
         }
         return Ok(json_line(out, "summary", &summary)?);
     };
     let mut ending = Vec::new();
     match &both {
         Some(both) => pair::write_text(playback, both, &statuses, arguments, &mut ending)?,
-        None => write_results(&playback.verdicts(), statuses[0].as_ref(), playback.session().run(), arguments, &mut ending)?,
+        None => write_results(
+            &playback.run().verdicts(),
+            statuses[0].as_ref(),
+            playback.run().session().run(),
+            arguments,
+            &mut ending,
+        )?,
     }
     write_conclusion(lesson, &plan, &summary, lang, &mut ending)?;
     Ok(narrator.finish(&parts(playback, &plan), cursor.at_us, &ending, out)?)
@@ -430,12 +436,12 @@ fn report(
 /// The status of each run at the cursor. Only a playground's timeline records outages, so this plays the plan again.
 fn statuses(playback: &Playback, plan: &Plan, lang: Lang) -> Result<Vec<Option<Status>>, Failure> {
     let cursor = playback.cursor();
-    let mut player = Player::new(netsplit::systems::open(plan)?);
+    let mut player = Player::new(netsplit_toolkit::open(plan)?);
     let mut monitor = Monitor::new(cursor.at_us);
     while player.position() < cursor.event && player.step(&plan.interventions, &mut monitor) != Stepped::Quiet {
         monitor.record(player.run());
     }
-    Ok(plan.runs().iter().map(|which| monitor.status(playback.session().whole(), *which, lang)).collect())
+    Ok(plan.runs().iter().map(|which| monitor.status(playback.run().session().whole(), *which, lang)).collect())
 }
 
 /// Prints the events up to the cursor, as JSON if there is no narrator.
@@ -455,13 +461,13 @@ fn write_events(
         {
             continue;
         }
-        for row in playback.events(n..n + 1).iter().filter(|row| row.level <= level) {
+        for row in playback.run_mut().events(n..n + 1).iter().filter(|row| row.level <= level) {
             let Some(narrator) = narrator.as_deref_mut() else {
                 json_line(out, "event", row)?;
                 continue;
             };
             let sentences = match level {
-                Level::Everything => playback.sentences(row.n),
+                Level::Everything => playback.run().sentences(row.n),
                 _ => row.lines(level).into_iter().map(str::to_owned).collect(),
             };
             let after = follower.as_mut().map(|follower| {
@@ -483,18 +489,18 @@ fn needs_no_words(
     narrator: &mut Narrator,
     out: &mut impl Write,
 ) -> std::io::Result<bool> {
-    let session = playback.session();
+    let session = playback.run().session();
     let is_difference = session.difference().is_some_and(|difference| difference.position == n);
     let Some(event) = session.event(n).filter(|_| !is_difference && !narrator.is_key(n)) else { return Ok(false) };
     narrator.only_counts(&parts(playback, plan), &event, &session.notes(n), out)
 }
 
 fn parts<'a>(playback: &'a Playback, plan: &Plan) -> Vec<&'a dyn Run> {
-    plan.runs().iter().map(|which| playback.session().part(*which)).collect()
+    plan.runs().iter().map(|which| playback.run().session().part(*which)).collect()
 }
 
 fn session(plan: Plan) -> Result<Session, Failure> {
-    Ok(Session::open(plan, Default::default(), netsplit::systems::open)?)
+    Ok(Session::open(plan, Default::default(), netsplit_toolkit::open)?)
 }
 
 fn write_json(verdicts: &[VerdictRow], status: Option<&Status>, out: &mut impl Write) -> std::io::Result<()> {

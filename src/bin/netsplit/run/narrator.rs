@@ -3,15 +3,15 @@
 use super::folding::{Folding, Kind, LINES_MAX};
 use super::write_labeled;
 use crate::{seconds, warn};
-use netsplit::base::{NodeId, Note};
-use netsplit::contract::run::Run;
-use netsplit::lab::moments::{KeyMoment, MomentKind};
-use netsplit::lab::narration;
-use netsplit::sim::plan::{Action, Plan};
-use netsplit::sim::trace::Event;
-use netsplit::view::rows::EventRow;
-use netsplit::view::sentences::only_story_key;
-use netsplit::words::Lang;
+use netsplit_base::{NodeId, Note};
+use netsplit_contract::run::Run;
+use netsplit_lab::moments::{KeyMoment, MomentKind};
+use netsplit_lab::narration;
+use netsplit_sim::plan::{Action, Plan};
+use netsplit_sim::trace::Event;
+use netsplit_view::rows::EventRow;
+use netsplit_view::sentences::only_story_key;
+use netsplit_words::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 

@@ -2,14 +2,14 @@
 
 use super::narrator::Narrator;
 use crate::json_line;
-use netsplit::base::{EventId, Level, Note};
-use netsplit::contract::inspect::NodeBefore;
-use netsplit::contract::run::Run;
-use netsplit::lab::status::Monitor;
-use netsplit::sim::plan::Plan;
-use netsplit::sim::trace::{Event, Sink};
-use netsplit::view::rows::{About, RowContext, is_action};
-use netsplit::words::{Lang, Names};
+use netsplit_base::{EventId, Level, Note};
+use netsplit_contract::inspect::NodeBefore;
+use netsplit_contract::run::Run;
+use netsplit_lab::status::Monitor;
+use netsplit_sim::plan::Plan;
+use netsplit_sim::trace::{Event, Sink};
+use netsplit_view::rows::{About, RowContext, is_action};
+use netsplit_words::{Lang, Names};
 use std::collections::{BTreeSet, HashMap};
 use std::io::Write;
 

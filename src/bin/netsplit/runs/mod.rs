@@ -7,15 +7,15 @@ use self::sample::Sample;
 use self::table::Table;
 use super::output::counted;
 use super::{Done, json_line};
-use netsplit::base::RunSide;
-use netsplit::contract::pair::part;
-use netsplit::lab::status::Monitor;
-use netsplit::scenario::Compiled;
-use netsplit::scenario::verify::with_steps;
-use netsplit::sim::plan::Plan;
-use netsplit::timeline::player::Player;
-use netsplit::view::skipped::{self, Extent};
-use netsplit::words::Lang;
+use netsplit_base::RunSide;
+use netsplit_contract::pair::part;
+use netsplit_lab::status::Monitor;
+use netsplit_scenario::Compiled;
+use netsplit_scenario::verify::with_steps;
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::player::Player;
+use netsplit_view::skipped::{self, Extent};
+use netsplit_words::Lang;
 use serde_json::json;
 use std::io::Write;
 
@@ -38,7 +38,7 @@ pub(super) fn run(mut scenario: Compiled, series: &Series, out: &mut impl Write)
         let seed = first.wrapping_add(n.into());
         scenario.plan.seed = seed;
         let plan = if series.performs_steps { with_steps(&scenario)? } else { scenario.plan.clone() };
-        let mut player = Player::new(netsplit::systems::open(&plan)?);
+        let mut player = Player::new(netsplit_toolkit::open(&plan)?);
         let mut monitor = play(&mut player, &plan, series.end_us);
         let mut skips = skips(&plan, series);
         if series.performs_steps && plan.interventions.len() < actions {

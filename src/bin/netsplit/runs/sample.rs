@@ -1,12 +1,12 @@
 //! The figures and findings of a run with one seed.
 
 use crate::run::measured;
-use netsplit::base::NodeId;
-use netsplit::contract::inspect::{self, FieldValue};
-use netsplit::contract::run::Run;
-use netsplit::lab::narration;
-use netsplit::lab::status::Status;
-use netsplit::words::{self, Lang};
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{self, FieldValue};
+use netsplit_contract::run::Run;
+use netsplit_lab::narration;
+use netsplit_lab::status::Status;
+use netsplit_words::{self as words, Lang};
 use std::collections::BTreeMap;
 
 const OUTCOMES: [&str; 4] = ["ok", "fail", "unknown", "pending"];

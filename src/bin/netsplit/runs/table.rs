@@ -3,7 +3,7 @@
 use super::sample::{Figure, Finding, Kind, Sample};
 use crate::json_line;
 use crate::output::counted;
-use netsplit::base::RunSide;
+use netsplit_base::RunSide;
 use serde_json::json;
 use std::io::{self, Write};
 

@@ -4,9 +4,9 @@ use super::nemesis::Kind;
 use crate::{duration, warn};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Arg, ArgAction, ValueEnum, value_parser};
-use netsplit::scenario::Diagnostic;
-use netsplit::systems::own::driver::SERVERS_MAX;
-use netsplit::systems::own::maelstrom::{TOPOLOGIES, WORKLOADS};
+use netsplit_own::driver::SERVERS_MAX;
+use netsplit_own::maelstrom::{TOPOLOGIES, WORKLOADS};
+use netsplit_scenario::Diagnostic;
 use std::ffi::OsString;
 use std::path::PathBuf;
 

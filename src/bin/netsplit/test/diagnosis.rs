@@ -5,8 +5,8 @@ use super::lag::Lag;
 use super::nodes::Node;
 use super::plan::SERVICES;
 use crate::seconds;
-use netsplit::scenario::Diagnostic;
-use netsplit::systems::own::driver::{Problem, ProblemKind};
+use netsplit_own::driver::{Problem, ProblemKind};
+use netsplit_scenario::Diagnostic;
 use std::process::ExitStatus;
 
 const LINE_CHARS: usize = 240;

@@ -1,6 +1,6 @@
 //! Notices nodes that print without end.
 
-use netsplit::base::NodeId;
+use netsplit_base::NodeId;
 use std::collections::BTreeMap;
 
 /// The most lines of all nodes in one window.

@@ -1,6 +1,6 @@
 //! How far the runner and the nodes fell behind, and what that means for a result.
 
-use netsplit::systems::own::driver::Overload;
+use netsplit_own::driver::Overload;
 
 /// The least lag that a result mentions.
 const NOTABLE_US: u64 = 100_000;

@@ -12,11 +12,11 @@ use super::process::{Chunk, Stream};
 use super::progress::Progress;
 use crate::memory::Gauge;
 use crate::output::Escaping;
-use netsplit::base::NodeId;
-use netsplit::contract::verdict::Status;
-use netsplit::scenario::Diagnostic;
-use netsplit::systems::own::driver::{Command, Driver, LINE_BYTES_MAX, Problem, ProblemKind};
-use netsplit::systems::own::maelstrom::{final_reads_us, is_over};
+use netsplit_base::NodeId;
+use netsplit_contract::verdict::Status;
+use netsplit_own::driver::{Command, Driver, LINE_BYTES_MAX, Problem, ProblemKind};
+use netsplit_own::maelstrom::{final_reads_us, is_over};
+use netsplit_scenario::Diagnostic;
 use std::io::{self, Write};
 use std::time::Instant;
 

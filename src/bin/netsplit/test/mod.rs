@@ -31,9 +31,9 @@ pub(super) use save::tested_levels;
 
 use super::output::after_printing;
 use super::{Done, Failure, json_line, warn};
-use netsplit::contract::verdict::Status;
-use netsplit::scenario::Diagnostic;
-use netsplit::systems::own::driver::Driver;
+use netsplit_contract::verdict::Status;
+use netsplit_own::driver::Driver;
+use netsplit_scenario::Diagnostic;
 use os::Interrupt;
 use serde_json::json;
 use std::hash::{BuildHasher, RandomState};

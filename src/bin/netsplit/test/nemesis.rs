@@ -1,11 +1,11 @@
 //! The faults of a test, drawn from its seed. They spare clients and services, and leave no usual bug to luck.
 
 use super::Arguments;
-use netsplit::base::NodeId;
-use netsplit::base::random::{Purpose, Sequence};
-use netsplit::base::time::SECOND;
-use netsplit::sim::fault::{Episode, Fault};
-use netsplit::sim::plan::{Cut, PlannedAction};
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_base::time::SECOND;
+use netsplit_sim::fault::{Episode, Fault};
+use netsplit_sim::plan::{Cut, PlannedAction};
 
 /// The number of splits in half after which every node, and so any leader, has been on the smaller side.
 const ROTATION: u64 = 3;

@@ -1,7 +1,7 @@
 //! One process and its three pipes. Each pipe has a thread, so that no program can block the test.
 
 use super::os::{self, Supervisor};
-use netsplit::base::NodeId;
+use netsplit_base::NodeId;
 use std::io::{self, PipeReader, PipeWriter, Read, Write};
 use std::process::{Child, Command};
 use std::sync::Arc;

@@ -1,7 +1,7 @@
 //! The program under test: where it is, and why it may not start.
 
 use super::Arguments;
-use netsplit::scenario::Diagnostic;
+use netsplit_scenario::Diagnostic;
 use std::fs::File;
 use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};

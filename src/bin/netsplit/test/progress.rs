@@ -2,8 +2,8 @@
 
 use super::Arguments;
 use crate::output::counted;
-use netsplit::systems::own::driver::Driver;
-use netsplit::systems::own::maelstrom::final_reads_us;
+use netsplit_own::driver::Driver;
+use netsplit_own::maelstrom::final_reads_us;
 use std::io::{self, IsTerminal, Write};
 
 const SECOND: u64 = 1_000_000;

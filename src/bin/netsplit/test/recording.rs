@@ -1,14 +1,14 @@
 //! Reads the runs that `netsplit test --save` has recorded.
 
 use crate::{Failure, compile, input, programs, run, saved_run};
-use netsplit::contract::program::unchangeable;
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::lab::recorder::Recorder;
-use netsplit::scenario::schema::Scenario;
-use netsplit::scenario::{Compiled, Diagnostic, library};
-use netsplit::systems::own;
-use netsplit::timeline::Session;
-use netsplit::words::Lang;
+use netsplit_contract::program::unchangeable;
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::recorder::Recorder;
+use netsplit_own as own;
+use netsplit_scenario::schema::Scenario;
+use netsplit_scenario::{Compiled, Diagnostic, library};
+use netsplit_timeline::Session;
+use netsplit_words::Lang;
 use std::io::Read;
 use std::path::Path;
 
@@ -36,7 +36,7 @@ pub(crate) fn load(path: &Path, change: impl FnOnce(&mut Scenario)) -> Result<Co
         return Err(unchangeable().into());
     }
     let plan = saved_run::plan(&input::name(path), &input::text(path, input::Kind::Json)?)?;
-    let run = netsplit::systems::open(&plan)?;
+    let run = netsplit_toolkit::open(&plan)?;
     let end_us = run.program().and_then(|program| program.recorded_until_us).ok_or_else(programs::refusal)?;
     let mut scenario = compile(blank).map_err(Failure::Unusable)?;
     (scenario.plan, scenario.lesson.id) = (plan, String::new());
@@ -47,7 +47,7 @@ pub(crate) fn load(path: &Path, change: impl FnOnce(&mut Scenario)) -> Result<Co
 /// All events of a recording.
 pub(crate) fn events(path: &Path, lang: Lang) -> Result<Recorder, Failure> {
     let scenario = load(path, |_| ())?;
-    let session = Session::open(scenario.plan, Default::default(), netsplit::systems::open)?;
+    let session = Session::open(scenario.plan, Default::default(), netsplit_toolkit::open)?;
     let mut playback = Playback::new(session, lang, Goals::default(), 1.0);
     playback.seek_time(scenario.lesson.end_us);
     run::record(&mut playback)

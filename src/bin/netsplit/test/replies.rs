@@ -3,11 +3,11 @@
 
 use crate::output::one_line;
 use crate::{Done, Failure, json_line};
-use netsplit::import::json::Json;
-use netsplit::scenario::Diagnostic;
-use netsplit::systems::own::maelstrom::canonical;
-use netsplit::view::findings;
-use netsplit::words::Lang;
+use netsplit_import::json::Json;
+use netsplit_own::maelstrom::canonical;
+use netsplit_scenario::Diagnostic;
+use netsplit_view::findings;
+use netsplit_words::Lang;
 use std::collections::HashMap;
 use std::io::{self, Write};
 use std::rc::Rc;

@@ -1,9 +1,9 @@
 //! The result of a test: one screen, or one line of JSON.
 
 use crate::output::{counted, json_line, one_line};
-use netsplit::contract::run::Run;
-use netsplit::contract::verdict::Status;
-use netsplit::systems::own::maelstrom::{Causes, Check, ErrorCount, Exchange, FaultSpan, Operations, Summary};
+use netsplit_contract::run::Run;
+use netsplit_contract::verdict::Status;
+use netsplit_own::maelstrom::{Causes, Check, ErrorCount, Exchange, FaultSpan, Operations, Summary};
 use serde_json::json;
 use std::io::{self, Write};
 use std::path::Path;

@@ -4,22 +4,22 @@ use super::Arguments;
 use super::nodes::Node;
 use crate::files::Folder;
 use crate::{Done, warn};
-use netsplit::contract::verdict::ViolationEvidence;
-use netsplit::drawing::layout::ViewOptions;
-use netsplit::drawing::palette::Theme;
-use netsplit::drawing::scene::Scene;
-use netsplit::drawing::svg::to_svg;
-use netsplit::import::histories::{Loaded, Options, Reader};
-use netsplit::judge::{Budget, Isolation};
-use netsplit::lab::playback::{Goals, Playback};
-use netsplit::scenario::Diagnostic;
-use netsplit::share::saved::SavedRun;
-use netsplit::sim::plan::Plan;
-use netsplit::systems::own::driver::Driver;
-use netsplit::systems::own::maelstrom::write_history;
-use netsplit::timeline::Session;
-use netsplit::view::history::Judged;
-use netsplit::words::Lang;
+use netsplit_contract::verdict::ViolationEvidence;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::palette::Theme;
+use netsplit_drawing::scene::Scene;
+use netsplit_drawing::svg::to_svg;
+use netsplit_import::histories::{Loaded, Options, Reader};
+use netsplit_judge::{Budget, Isolation};
+use netsplit_lab::playback::{Goals, Playback};
+use netsplit_own::driver::Driver;
+use netsplit_own::maelstrom::write_history;
+use netsplit_scenario::Diagnostic;
+use netsplit_share::saved::SavedRun;
+use netsplit_sim::plan::Plan;
+use netsplit_timeline::Session;
+use netsplit_view::history::Judged;
+use netsplit_words::Lang;
 use std::path::Path;
 
 const RUN: &str = "run.json";
@@ -97,10 +97,10 @@ fn anomaly(arguments: &Arguments, driver: &Driver) -> Option<Scene> {
 
 /// The run at the moment of a violation.
 fn moment(plan: Plan, evidence: &ViolationEvidence) -> Option<Scene> {
-    let mut session = Session::open(plan, Default::default(), netsplit::systems::open).ok()?;
+    let mut session = Session::open(plan, Default::default(), netsplit_toolkit::open).ok()?;
     // Availability is judged at the end, and its evidence lies earlier.
     session.seek_time(session.run().program()?.recorded_until_us?);
     session.seek_time(evidence.at_us);
     let view = if evidence.operations.is_empty() && session.run().violation_count() > 0 { "cluster" } else { "history" };
-    Playback::new(session, Lang::En, Goals::default(), 1.0).whole_scene(view, &ViewOptions::sized(WIDTH, HEIGHT))
+    Playback::new(session, Lang::En, Goals::default(), 1.0).stage().whole_scene(view, &ViewOptions::sized(WIDTH, HEIGHT))
 }

@@ -123,7 +123,6 @@ impl Trace {
     }
 
     /// True if the trace is partial, or if a file or a line that could not be read may belong to it.
-    #[doc(hidden)]
     pub fn may_lack_events(&self) -> bool {
         self.partial() || self.may_lack_events
     }

@@ -3,7 +3,6 @@
 //! Each property has `clock.<property>.holds` and one or more `.violated` keys, whose first argument is the time. All properties
 //! share one sentence for unchecked events. Where a note compares two events, `since` is the time of the earlier one, at `a`.
 
-pub use super::unchecked::*;
 use netsplit_base::note_kinds;
 
 note_kinds! {

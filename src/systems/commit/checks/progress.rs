@@ -56,9 +56,7 @@ impl Progress {
             Some(same) if !is_fault && same.transaction == transaction && same.participant == participant => same,
             _ => OldestDoubt { transaction, participant, rounds: 0 },
         };
-        // A search picks events in any order, so its time says nothing about rounds.
-        let is_search = world.budgets().is_some();
-        if event.at_us > self.round_ends_us && !is_search && !self.is_held_up(world) {
+        if event.at_us > self.round_ends_us && !self.is_held_up(world) {
             // The next round cannot end in the past, even if everything that is pending is overdue after a pause.
             self.round_ends_us = pending_us(world).fold(event.at_us, u64::max);
             doubt.rounds += 1;

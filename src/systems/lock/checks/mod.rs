@@ -270,5 +270,3 @@ fn test_event() -> Event {
     let none = netsplit_base::EventId::NONE;
     Event { id: none, at_us: 1, cause: none, item: none, kind: EventKind::Delivered, sub: 0, peer: NodeId(0), detail: 0 }
 }
-
-netsplit_base::aliases! { mod leases = crate::journal::leases {} }

@@ -3,7 +3,6 @@
 //! For each property: `lock.<property>.holds`, in everything so far; and `.violated`, or a key that starts so, with the moment first.
 //! That events were not checked is said in the same words of every property.
 
-pub use super::unchecked::*;
 use netsplit_base::note_kinds;
 
 note_kinds! {

@@ -358,8 +358,6 @@ fn number(started_us: u64, nth: u64) -> u32 {
     started_us.wrapping_add(nth) as u32
 }
 
-netsplit_base::aliases! { use Ruling = crate::core::resource::WriteDecision; }
-
 #[cfg(test)]
 mod tests {
     use super::*;

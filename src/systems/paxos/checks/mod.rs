@@ -194,10 +194,6 @@ impl<D: AnyPaxos> Checker<D> for Checks {
         let node = event.node().filter(|_| event.kind.is_step() && event.kind != EventKind::WriteFailed);
         let began = node.is_some_and(|node| self.node_step(node, event, world));
         let returned = self.read_returns(event, world);
-        // A search over orders of events delays messages at will, so no progress can be demanded.
-        if world.budgets().is_some() {
-            return;
-        }
         let conditions = Conditions { config: &self.config, promises: &self.promises, world };
         if let Some(note) = self.progress.step(event, began, returned, &conditions) {
             self.violations.at(PropertyId::Progress, event, note, &[], &[]);

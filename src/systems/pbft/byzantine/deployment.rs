@@ -57,7 +57,6 @@ pub trait ProtocolAdapter: Protocol {
 /// The deployment of a protocol.
 #[derive(Clone, Debug)]
 pub struct Replicas<P: Protocol> {
-    #[doc(hidden)]
     pub config: Arc<P::Config>,
     cluster: Cluster,
     /// Whether the request of an action goes before generated ones, as in Raft.

@@ -3,7 +3,6 @@
 //! Each property has `raft.<property>.holds` and one or more `.violated` keys, whose first argument is the time. All properties
 //! share one sentence for unchecked events.
 
-pub use super::unchecked::*;
 use netsplit_base::note_kinds;
 
 note_kinds! {

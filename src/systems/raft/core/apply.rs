@@ -115,13 +115,11 @@ impl Server {
 
     /// Frees applied entries before `index`, up to which every server must have the committed log on disk. No snapshot is needed
     /// then, since a restart reads the whole log from the disk again.
-    #[doc(hidden)]
     pub fn forget_before(&mut self, index: Index) {
         self.log.forget_before(index.min(self.last_applied));
     }
 
     /// Applies an operation locally, bypassing the log. Only broken rules do this.
-    #[doc(hidden)]
     pub fn apply_alone(&mut self, op: &Op) {
         self.machine.apply(self.last_applied, op);
     }
@@ -187,13 +185,11 @@ impl Server {
 
     /// If this server is the leader, appends an operation on behalf of its state machine. The operation gets no response and
     /// has no session to detect duplicates.
-    #[doc(hidden)]
     pub fn propose(&mut self, op: Op, out: &mut Effects<Node>) {
         self.propose_for(OpId { client: self.id, n: 0 }, op, out);
     }
 
     /// If this server is the leader, appends a request without looking for an earlier copy of it.
-    #[doc(hidden)]
     pub fn propose_for(&mut self, id: OpId, op: Op, out: &mut Effects<Node>) {
         if self.is_leader() {
             self.append_command(Command::of(id.client, id.n, op), out);

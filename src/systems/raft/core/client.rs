@@ -100,7 +100,6 @@ impl Client {
     }
 
     /// The server asked first and the one that answered, if this operation was the last to take such a detour.
-    #[doc(hidden)]
     pub fn detour(&self, op: OpId) -> Option<[NodeId; 2]> {
         self.detour.filter(|(own, _)| *own == op).map(|(_, servers)| servers)
     }

@@ -65,7 +65,6 @@ impl Log {
     }
 
     /// Index of the last entry that the snapshot replaces; 0 without a snapshot.
-    #[doc(hidden)]
     pub fn snapshot_index(&self) -> Index {
         self.start.index
     }

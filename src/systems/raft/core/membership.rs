@@ -8,7 +8,6 @@ use netsplit_base::{NodeId, encode_fields};
 use netsplit_toolkit::replicated::quorum::NodeSet;
 
 /// The largest number of servers in a cluster whose members change. A log entry holds each set of servers in one word.
-#[doc(hidden)]
 pub const MAX_CHANGING_SERVERS: u16 = u32::BITS as u16;
 
 /// A configuration: which servers vote, and which only receive the log.

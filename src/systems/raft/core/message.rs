@@ -170,7 +170,6 @@ encode_fields!(enum Message by netsplit_node::Message::kind {
 
 impl Message {
     /// The number of kinds, from the first, that a cluster without snapshots, transfers and fast reads sends.
-    #[doc(hidden)]
     pub const BASIC_KINDS: u8 = 11;
 
     /// The sender's term; `None` for a message on behalf of a client.

@@ -58,7 +58,6 @@ pub use client::{Client, Outstanding};
 pub use config::{Config, ConfigError, Reads};
 pub use entry::{Command, Entries, Entry, Index, Term};
 pub use log::Log;
-#[doc(hidden)]
 pub use membership::MAX_CHANGING_SERVERS;
 pub use membership::{Change, Membership};
 pub use message::Message;
@@ -71,8 +70,3 @@ pub use server::Server;
 pub use sessions::{Session, Sessions};
 pub(crate) use snapshot::Item;
 pub use snapshot::{Chunk, Snapshot};
-
-netsplit_base::aliases! {
-    mod node_set = netsplit_toolkit::replicated::quorum {}
-    type NodeSet = netsplit_toolkit::replicated::quorum::NodeSet;
-}

@@ -46,7 +46,6 @@ impl Request {
     }
 
     /// A request that goes to `target` first, if there is one.
-    #[doc(hidden)]
     pub fn with_target(op: kv::Op, target: Option<NodeId>) -> Request {
         Request { target, ..Request::new(op) }
     }

@@ -288,7 +288,6 @@ note_kinds! {
 }
 
 /// The notes of a cluster without batches, snapshots, changes of members, transfers and fast reads, which other systems embed.
-#[doc(hidden)]
 pub fn basic() -> &'static [&'static NoteKind] {
     ALL.split(|kind| kind.key == BATCHES.key).next().unwrap_or(ALL)
 }

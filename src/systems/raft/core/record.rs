@@ -49,7 +49,6 @@ impl Record {
     pub const KINDS: &'static [&'static str] = &["vote", "term", "entries", "snapshot"];
 
     /// A summary of the record for display.
-    #[doc(hidden)]
     pub fn summary(&self) -> RecordSummary {
         match self {
             Record::HardState(HardState { term, voted_for: Some(node) }) => {

@@ -123,7 +123,6 @@ impl Server {
     }
 
     /// A server that executes nothing. Its host reads the entries up to [`Server::last_applied`] from the log.
-    #[doc(hidden)]
     pub fn without_machine(id: NodeId, voters: NodeSet, config: Arc<Config>) -> Server {
         Server { uses_machine: false, ..Server::new(id, voters, config) }
     }
@@ -283,7 +282,6 @@ impl Server {
 /// Input handling.
 impl Server {
     /// Handles one input.
-    #[doc(hidden)]
     pub fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
         self.log.begin_event();
         self.now_us = now.monotonic_us;

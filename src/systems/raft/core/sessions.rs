@@ -47,7 +47,6 @@ impl Sessions {
     }
 
     /// A request was applied, with this answer.
-    #[doc(hidden)]
     pub fn record(&mut self, client: NodeId, session: Session) {
         match self.position(client) {
             Ok(at) => self.by_client[at].1 = session,

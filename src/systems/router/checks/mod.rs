@@ -152,5 +152,3 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
         }
     }
 }
-
-netsplit_base::aliases! { mod seconds = crate::journal::seconds {} }

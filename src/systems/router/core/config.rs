@@ -202,13 +202,11 @@ impl Regions {
     }
 
     /// Those that are not in the other set.
-    #[doc(hidden)]
     pub fn without(self, other: Regions) -> Regions {
         Regions(self.0 & !other.0)
     }
 
     /// Those that meet a condition.
-    #[doc(hidden)]
     pub fn filter(self, keeps: impl Fn(u8) -> bool) -> Regions {
         self.iter().fold(self, |set, region| set.set(region, keeps(region)))
     }

@@ -349,5 +349,3 @@ encode_fields!(enum Request { 0 => Pay { account, amount }, 1 => Order { region,
 pub struct Response(pub u64);
 
 encode_fields!(Response(value));
-
-netsplit_base::aliases! { use Says = crate::core::message::PaymentResult; }

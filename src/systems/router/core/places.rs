@@ -152,8 +152,6 @@ const DISTANCES: [[u16; COUNT]; COUNT] = [
     [13091, 12862, 11150, 10697, 12435, 18045, 9857, 9625, 9161, 8225, 6401, 11877, 4298, 2582, 7374, 2880, 2097, 2488, 9625, 9351, 0],
 ];
 
-netsplit_base::aliases! { type Place = crate::core::places::MapPlace; }
-
 #[cfg(test)]
 mod tests {
     use super::*;

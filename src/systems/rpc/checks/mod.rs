@@ -312,5 +312,3 @@ fn test_attempt() -> super::core::message::Attempt {
     let (id, ask) = (CallId { client: NodeId(1), seq: 0 }, Ask::Read { account: 0 });
     Attempt { id, origin: id, retries: 0, attempt: 1, key: None, ask, work_us: 0, left_us: 0, call_left_us: 0 }
 }
-
-netsplit_base::aliases! { mod latency = crate::journal::latency {} }

@@ -310,5 +310,3 @@ timers! {
         Hedge = "hedge",
     }
 }
-
-netsplit_base::aliases! { use Says = crate::core::message::ReplyBody; }

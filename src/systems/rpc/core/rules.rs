@@ -398,5 +398,3 @@ impl Rules {
         failed < most
     }
 }
-
-netsplit_base::aliases! { use Door = crate::core::rules::BreakerAdmission; }

@@ -1,6 +1,13 @@
 //! Latency percentiles and histograms for one second of calls.
 
-pub use netsplit_contract::readings::{CLASSES, class_us};
+/// Number of classes: from less than a millisecond to more than a minute.
+pub const CLASSES: usize = 32;
+
+/// Bounds of a latency class, microseconds; they grow by the square root of two per class.
+pub fn class_us(class: usize) -> (u64, u64) {
+    let begin_us = |class: usize| (1_000_000u128 << class.min(64)).isqrt() as u64;
+    (if class == 0 { 0 } else { begin_us(class) }, begin_us(class + 1))
+}
 
 /// The class of a time.
 pub(crate) fn class_of(us: u64) -> usize {

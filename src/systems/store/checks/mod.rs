@@ -99,5 +99,3 @@ impl<D: AnyStore> Checker<D> for StoreChecks {
         }
     }
 }
-
-netsplit_base::aliases! { mod reads = crate::journal::reads {} }

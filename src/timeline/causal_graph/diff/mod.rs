@@ -270,5 +270,3 @@ impl UniqueEvents<'_> {
         (0..self.len()).filter_map(|n| self.get(n))
     }
 }
-
-netsplit_base::aliases! { type Onlies<'a> = crate::causal_graph::diff::UniqueEvents; }

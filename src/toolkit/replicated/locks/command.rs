@@ -220,5 +220,3 @@ encode_fields!(QueuePosition { created, exists, before });
 
 /// The blocker reported to all waiters during a lock-delay. No entry has this revision.
 pub const DELAY: Revision = 0;
-
-netsplit_base::aliases! { type Place = crate::replicated::locks::command::QueuePosition; }

@@ -268,8 +268,6 @@ impl Table {
     }
 }
 
-netsplit_base::aliases! { type Life = crate::replicated::locks::table::LeaseState; }
-
 #[cfg(test)]
 mod tests {
     use super::*;

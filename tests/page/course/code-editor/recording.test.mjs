@@ -153,7 +153,7 @@ test("a recording offers nothing that would change it, and the next run does aga
   await page.keyboard.press("f");
   await settled(page);
   assert.match(await caption(page), /cannot be changed/);
-  const done = await inApp(page, async ({ lab }) => [lab.fork().ok, lab.act({ crash: 0 }).ok, (await lab.searchFailure()).ok]);
+  const done = await inApp(page, ({ lab }) => [lab.fork().ok, lab.act({ crash: 0 }).ok, lab.explore({}).ok]);
   assert.deepEqual(done, [false, false, false]);
   await go(page, "#raft/even-majority");
   await opens(page, "raft/even-majority");

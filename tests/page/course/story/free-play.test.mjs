@@ -41,7 +41,7 @@ test("an action starts no playback with reduced motion or during delivery by han
 test("an embed opens the empty cluster, and plays after an action up to its limit", async (t) => {
   const { page } = await lab.visit(t, { path: "embed.html?actions=1&to=50ms#paxos" });
   await settled(page);
-  assert.equal(await read(page, "freePlay"), null);
+  assert.equal((await read(page, "kind")).introduction, null);
   await propose(page);
   assert.equal((await read(page, "cursor")).at_us, 50_000);
 });

@@ -7,13 +7,13 @@ use super::lag::Lag;
 use super::{Arguments, plan, recording, save};
 use crate::{Cli, Command as Subcommand, Failure};
 use clap::Parser;
-use netsplit::base::NodeId;
-use netsplit::base::time::MS;
-use netsplit::contract::verdict::Status;
-use netsplit::sim::plan::{Action, Cut};
-use netsplit::sim::trace::{Event, NoTrace};
-use netsplit::systems::own::driver::{Command, Driver, Overload};
-use netsplit::systems::own::maelstrom::{Causes, Summary, is_over};
+use netsplit_base::NodeId;
+use netsplit_base::time::MS;
+use netsplit_contract::verdict::Status;
+use netsplit_own::driver::{Command, Driver, Overload};
+use netsplit_own::maelstrom::{Causes, Summary, is_over};
+use netsplit_sim::plan::{Action, Cut};
+use netsplit_sim::trace::{Event, NoTrace};
 use programs::{Design, Design::*, Program};
 use std::collections::BTreeMap;
 
@@ -198,7 +198,7 @@ fn the_evidence_of_a_wrong_total_has_no_reply_of_another_server() {
     for seed in 1..=5 {
         let driver = test(CHALLENGE_4, seed, SendsOnce);
         let witness = driver.run().verdicts().into_iter().find_map(|verdict| verdict.witness).unwrap();
-        let (mut replay, mut last) = (netsplit::systems::open(&driver.recorded().unwrap()).unwrap(), None);
+        let (mut replay, mut last) = (netsplit_toolkit::open(&driver.recorded().unwrap()).unwrap(), None);
         while last.is_none_or(|event: Event| Some(&event.id) != witness.events.last()) {
             last = Some(replay.step(&mut NoTrace).unwrap());
         }
@@ -261,7 +261,7 @@ fn assert_saved_files_say(status: Status, flags: &str, driver: Driver) {
     assert_eq!(file("violation.svg").exists(), status == Status::Violated, "{flags}");
 
     let Ok(recording) = recording::load(&file("run.json"), |_| ()) else { panic!("the recording does not open") };
-    let mut replay = netsplit::systems::open(&recording.plan).unwrap();
+    let mut replay = netsplit_toolkit::open(&recording.plan).unwrap();
     while replay.step(&mut NoTrace).is_some() {}
     assert_eq!(Summary::of(&*replay).unwrap().status, status, "{flags}");
     assert_eq!(replay.violation_count() > 0, status == Status::Violated, "{flags}");

@@ -2,7 +2,7 @@
 
 use super::store::{Store, error};
 use Design::*;
-use netsplit::base::time::SECOND;
+use netsplit_base::time::SECOND;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

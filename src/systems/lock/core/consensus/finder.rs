@@ -46,5 +46,3 @@ impl LeaderFinder {
         self.hops = 0;
     }
 }
-
-netsplit_base::aliases! { type Finder = crate::core::consensus::finder::LeaderFinder; }

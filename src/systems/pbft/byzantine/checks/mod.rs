@@ -158,10 +158,7 @@ impl<P: Protocol, D: Deployment<Node = Node<P>>> Checker<D> for Checks {
         if let Some(node) = event.node().filter(|node| is_step && node.0 < self.group.replicas) {
             self.replica_step(node, event, world);
         }
-        // A search over orders of events delays messages at will, so no progress can be demanded.
-        if world.budgets().is_none() {
-            self.progress.step(event, world);
-        }
+        self.progress.step(event, world);
         self.read_returns(event, world);
         if self.progress.is_due(&self.group) {
             let faulty = self.faulty(world);
@@ -173,7 +170,7 @@ impl<P: Protocol, D: Deployment<Node = Node<P>>> Checker<D> for Checks {
 
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
         let why_unknown = |property| match property {
-            "bft-progress" if world.budgets().is_none() => self.progress.why_unknown(self.faulty(world), &self.group, world),
+            "bft-progress" => self.progress.why_unknown(self.faulty(world), &self.group, world),
             "true-replies" => self.execution.why_unknown(),
             _ => None,
         };

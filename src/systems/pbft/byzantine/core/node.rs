@@ -109,7 +109,6 @@ impl<P: Protocol> Node<P> {
         Node { id, config, kind, observed: Vec::new(), received: (id, Vec::new()), last_write: None }
     }
 
-    #[doc(hidden)]
     pub fn replica(&self) -> Option<&P> {
         if let NodeKind::Replica(replica) = &self.kind { Some(replica) } else { None }
     }

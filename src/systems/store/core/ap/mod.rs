@@ -25,9 +25,7 @@ pub use message::{Message, Record, Timer};
 pub use object::{Content, Object, Version};
 pub use replica::Replica;
 pub(crate) use replica::{Cause, Change};
-#[doc(hidden)]
 pub use update::{Context, Update};
-#[doc(hidden)]
 pub use vector::{Actor, Dependencies, Dot, Stamp, Vector};
 
 use super::config::Config as StoreConfig;

@@ -43,21 +43,16 @@ impl Encode for Content {
 /// A write that has not been replaced.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Version {
-    #[doc(hidden)]
     pub dot: Dot,
-    #[doc(hidden)]
     pub stamp: Stamp,
     /// After a failover, one request can have two versions.
-    #[doc(hidden)]
     pub op: OpId,
-    #[doc(hidden)]
     pub content: Content,
 }
 
 encode_fields!(Version { dot, stamp, op, content });
 
 impl Version {
-    #[doc(hidden)]
     pub fn is_register(&self) -> bool {
         matches!(self.content, Content::Value(_) | Content::Deleted)
     }
@@ -79,10 +74,8 @@ impl Version {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Object {
     /// Sorted by dot.
-    #[doc(hidden)]
     pub versions: Vec<Version>,
     /// All writes that this copy reflects. Those without a version were replaced.
-    #[doc(hidden)]
     pub seen: Vector<Actor>,
     /// With session guarantees: what the writers had read and written, on any key.
     pub(crate) dependencies: Dependencies,
@@ -96,7 +89,6 @@ impl Object {
         self.versions.binary_search_by_key(&dot, |version| version.dot)
     }
 
-    #[doc(hidden)]
     pub fn has(&self, dot: Dot) -> bool {
         self.find(dot).is_ok()
     }
@@ -182,13 +174,11 @@ impl Object {
         reads.clone().next().is_some() && reads.all(|other| other != read)
     }
 
-    #[doc(hidden)]
     pub fn values(&self) -> Vec<u64> {
         let value = |version: &Version| if let Content::Value(value) = version.content { Some(value) } else { None };
         distinct(self.versions.iter().filter_map(value).collect())
     }
 
-    #[doc(hidden)]
     pub fn sum(&self) -> i64 {
         self.versions.iter().filter_map(Version::share).fold(0, i64::saturating_add)
     }
@@ -208,7 +198,6 @@ impl Object {
         fields
     }
 
-    #[doc(hidden)]
     pub fn latest(&self) -> Stamp {
         self.versions.iter().map(|version| version.stamp).max().unwrap_or(Stamp::MIN)
     }

@@ -9,7 +9,6 @@ use std::sync::Arc;
 
 /// What a client knows of a key, and sends with a write.
 #[derive(Clone, Debug, Default)]
-#[doc(hidden)]
 pub struct Context {
     /// The merge of all its answers. The coordinator merges it first, so a vector never has gaps.
     pub(super) known: Arc<Object>,
@@ -27,7 +26,6 @@ impl Context {
 }
 
 /// A write at its coordinator.
-#[doc(hidden)]
 pub struct Update<'a> {
     pub id: OpId,
     pub op: Op,

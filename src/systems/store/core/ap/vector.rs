@@ -4,7 +4,6 @@ use netsplit_base::{NodeId, encode_fields};
 
 /// A replica as a writer. After losing records it takes a new epoch, so that it reuses no dot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[doc(hidden)]
 pub struct Actor {
     pub node: NodeId,
     pub epoch: u64,
@@ -14,7 +13,6 @@ encode_fields!(Actor { node, epoch });
 
 /// An actor's `n`-th write to a key, from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[doc(hidden)]
 pub struct Dot {
     pub actor: Actor,
     pub n: u32,
@@ -24,7 +22,6 @@ encode_fields!(Dot { actor, n });
 
 /// A wall clock reading. Only hybrid clocks use the count (Kulkarni et al. 2014).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[doc(hidden)]
 pub struct Stamp {
     pub wall_us: i64,
     pub count: u32,
@@ -43,13 +40,11 @@ impl Stamp {
 
 /// Positive counters, sorted by `K`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct Vector<K>(Vec<(K, u32)>);
 
 encode_fields!(Vector<K>(counters));
 
 /// A version vector for each key.
-#[doc(hidden)]
 pub type Dependencies = Vector<(u32, Actor)>;
 
 impl<K> Default for Vector<K> {

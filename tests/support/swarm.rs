@@ -5,25 +5,25 @@
 //! that liveness can be demanded too. It stays within a tolerance: what a protocol does not claim to survive is left out, or
 //! confined to a few victims.
 
-use super::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cluster, Cut, DiskAct, Plan, PlannedAction, Selector};
 use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence};
 use netsplit_base::sorted;
 use netsplit_base::time::{MS, SECOND};
 use netsplit_node::Class;
+use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cluster, Cut, DiskAct, Plan, PlannedAction, Selector};
 
 /// When faults strike, and what the protocol claims to survive.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Spec {
+pub(crate) struct Spec {
     /// No fault before, microseconds.
-    pub start_us: u64,
+    pub(crate) start_us: u64,
     /// No fault from here on, microseconds; everything is healed at this time.
-    pub end_us: u64,
+    pub(crate) end_us: u64,
     /// How many servers may lose data on disk. Corruption and misdirected writes hit the same servers throughout a run. A
     /// minority keeps recovery possible.
-    pub damaged_disks_max: u16,
+    pub(crate) damaged_disks_max: u16,
     /// Servers may restart with an empty disk. Raft does not claim to survive that.
-    pub amnesia: bool,
+    pub(crate) amnesia: bool,
 }
 
 /// A kind of trouble that the swarm switches on or off as a whole.
@@ -82,7 +82,7 @@ const SYSTEM_ACTION_TRIES: usize = 16;
 const GAPS_US: [u64; 4] = [300 * MS, SECOND, 3 * SECOND, 8 * SECOND];
 
 /// The faults of a run: a function of the plan's seed, its cluster and the spec.
-pub fn generate(plan: &Plan, spec: &Spec) -> Vec<PlannedAction> {
+pub(crate) fn generate(plan: &Plan, spec: &Spec) -> Vec<PlannedAction> {
     let mut swarm = Swarm { cluster: plan.cluster, spec, actions: Vec::new(), victims: Vec::new() };
     let mut choice = Sequence::new(plan.seed, Purpose::Nemesis, u64::MAX);
     let mut servers: Vec<NodeId> = swarm.servers();
@@ -102,7 +102,7 @@ pub fn generate(plan: &Plan, spec: &Spec) -> Vec<PlannedAction> {
 
 /// A system's own actions for a run, in order of time: random `verbs` on random servers, as far as the system `accepts` them.
 /// They have their own draws, so they change no fault of [`generate`].
-pub fn system_actions(plan: &Plan, spec: &Spec, verbs: &[&str], accepts: impl Fn(&Action) -> bool) -> Vec<PlannedAction> {
+pub(crate) fn system_actions(plan: &Plan, spec: &Spec, verbs: &[&str], accepts: impl Fn(&Action) -> bool) -> Vec<PlannedAction> {
     let mut draws = Sequence::new(plan.seed, Purpose::Nemesis, u64::MAX - 1);
     let mut actions = Vec::new();
     if verbs.is_empty() || !draws.chance(SYSTEM_ACTIONS_PPM) {
@@ -340,46 +340,4 @@ fn none() -> ChannelPatch {
 fn around(node: NodeId, nodes: &[NodeId]) -> Vec<(NodeId, NodeId)> {
     let others = nodes.iter().copied().filter(|other| *other != node);
     others.flat_map(|other| [(node, other), (other, node)]).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn spec() -> Spec {
-        Spec { start_us: SECOND, end_us: 30 * SECOND, damaged_disks_max: 1, amnesia: false }
-    }
-
-    fn faults(seed: u64) -> Vec<PlannedAction> {
-        let mut plan = Plan::new("raft", 3, seed);
-        plan.cluster.clients = 2;
-        generate(&plan, &spec())
-    }
-
-    #[test]
-    fn a_seed_gives_one_schedule_in_order_of_time() {
-        assert_eq!(faults(4), faults(4));
-        assert_ne!(faults(4), faults(5));
-        assert!(faults(4).is_sorted_by_key(|planned| planned.at_us));
-    }
-
-    #[test]
-    fn servers_keep_their_memory_unless_amnesia_is_allowed() {
-        let empty = |planned: &PlannedAction| matches!(planned.action, Action::Restart { node, empty: true } if node.0 < 3);
-        assert!(!(0..200).flat_map(faults).any(|planned| empty(&planned)));
-    }
-
-    #[test]
-    fn damage_is_confined_to_the_victims() {
-        for seed in 0..200 {
-            let damaged: std::collections::BTreeSet<NodeId> = faults(seed)
-                .into_iter()
-                .filter_map(|planned| match planned.action {
-                    Action::Disk { node, act: DiskAct::Corrupt(_) | DiskAct::Misdirect(_) } => Some(node),
-                    _ => None,
-                })
-                .collect();
-            assert!(damaged.len() <= 1, "seed {seed}: {damaged:?}");
-        }
-    }
 }
