@@ -9,6 +9,7 @@ use netsplit_drawing::scene::Scene;
 use netsplit_drawing::svg::to_svg;
 use netsplit_sim::plan::{Cluster, Plan, Setting};
 use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit::past::Past;
 use netsplit_toolkit::{self as systems, ViewInput};
 use netsplit_words::Names;
 use std::cell::OnceCell;
@@ -33,11 +34,13 @@ fn run() -> Box<dyn Run> {
 }
 
 pub fn frames() -> Work {
-    let view = systems::entry("router").and_then(|entry| entry.views.iter().find(|view| view.id == "map")).expect("a map");
+    let view =
+        systems::entry("router").and_then(|entry| entry.pictures.views.iter().find(|view| view.id == "map")).expect("a map");
     let options = ViewOptions { naming: Naming::None, ..ViewOptions::sized(1140.0, 600.0) };
     RUN.with(|cell| {
         let run = &**cell.get_or_init(run);
-        let look = ViewInput { run, names: Names::of(run), now_us: run.now_us() as f64, options: &options };
+        let look =
+            ViewInput { run, names: Names::of(run), now_us: run.now_us() as f64, options: &options, past: Past::default() };
         let mut picture = Scene::new(0.0, 0.0, "");
         for _ in 0..FRAMES {
             picture = (view.draw)(&look);

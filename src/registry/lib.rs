@@ -2,6 +2,7 @@
 //! crate defines the table of `netsplit_base::linked`.
 
 use netsplit_toolkit::Entry;
+use netsplit_toolkit::registry::SystemIds;
 
 /// Declares the lists of systems from their ids, features and crates.
 macro_rules! register {
@@ -14,7 +15,10 @@ macro_rules! register {
         /// The id of each system and the text of its `template.toml`, which may be empty.
         pub static TEMPLATES: &[(&str, &str)] = &[$(#[cfg(feature = $feature)] ($feature, $system::rows::TEMPLATE)),+];
 
+        static IDS: SystemIds = SystemIds(&[$($feature),+]);
+
         netsplit_base::link![
+            IDS,
             $(
                 #[cfg(feature = $feature)] $system::rows::PACKAGE,
                 #[cfg(feature = $feature)] $system::rows::ENGLISH,
@@ -46,6 +50,6 @@ register! {
 }
 
 #[test]
-fn the_toolkit_has_the_id_of_every_system() {
-    assert_eq!(Vec::from_iter(SYSTEMS.iter().map(|entry| entry.id)), netsplit_toolkit::IDS);
+fn each_feature_is_the_id_of_its_system() {
+    assert_eq!(Vec::from_iter(SYSTEMS.iter().map(|entry| entry.id)), IDS.0);
 }

@@ -2,12 +2,15 @@
 
 use super::library;
 use super::schema::Scenario;
-use netsplit_toolkit::{DUPLICATES, TEACHING_ORDER, entries, entry};
+use netsplit_base::sorted;
+use netsplit_toolkit::{entries, entry};
 
 /// The ids of all tracks, in teaching order.
 pub fn tracks() -> Vec<&'static str> {
-    let mut tracks = TEACHING_ORDER.to_vec();
-    for entry in entries() {
+    let mut systems = Vec::from_iter(entries());
+    sorted::sort_by_key(&mut systems, |entry| entry.teaching_order);
+    let mut tracks = Vec::new();
+    for entry in systems {
         if !tracks.contains(&entry.shelf.id) {
             tracks.push(entry.shelf.id);
         }
@@ -44,7 +47,7 @@ pub fn replaced() -> Vec<&'static str> {
 /// The ids of the scenarios that only their addresses lead to.
 pub fn unlisted() -> Vec<&'static str> {
     let mut ids = replaced();
-    ids.extend(DUPLICATES);
+    ids.extend(entries().flat_map(|entry| entry.unlisted));
     ids
 }
 

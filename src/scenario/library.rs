@@ -63,8 +63,8 @@ pub fn empty_cluster(system: &str) -> Option<Plan> {
 /// The scenario that demonstrates this mutant, preferably one with no other broken rule.
 pub fn of_mutant(system: &str, mutant: &str) -> Option<&'static Scenario> {
     let alone = |scenario: &&Scenario| scenario.system == system && scenario.twin.is_some() && scenario.plan.mutants == [mutant];
-    let beside_others = || entry(system)?.beside_others.iter().find(|known| known.0 == mutant);
-    all().iter().find(alone).or_else(|| find(beside_others()?.1))
+    let harm_scenarios = || entry(system)?.harm_scenarios.iter().find(|known| known.0 == mutant);
+    all().iter().find(alone).or_else(|| find(harm_scenarios()?.1))
 }
 
 /// A scenario's entry in the catalog.

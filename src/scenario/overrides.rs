@@ -32,7 +32,7 @@ impl Overrides {
         let changes_setup = self.servers.is_some() || self.clients.is_some() || !self.settings.is_empty();
         if changes_setup
             && plan.is_playground()
-            && let Some(setup) = systems::playground_setup(&plan.system)
+            && let Some(setup) = systems::playground_of(&plan.system).setup
         {
             (setup.adjust)(&mut plan);
             // The adjustment may change settings, but the caller's values win.

@@ -1,11 +1,13 @@
 //! What a system tells the board of faults and the playground's buttons.
 
+use crate::playground_of;
 use netsplit_base::NodeId;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::{CheckedWorld, System};
 use netsplit_sim::kernel::Kernel;
 use netsplit_sim::links::Link;
 use netsplit_sim::plan::{Action, DiskSettings, Plan};
+use netsplit_words::Lang;
 
 /// A run at the cursor, and the faults that matter to its system.
 pub struct BoardSpec<'a> {
@@ -125,6 +127,11 @@ impl MainFault {
 }
 
 impl<'a> BoardSpec<'a> {
+    /// The board that a single run's system describes.
+    pub fn of(run: &'a dyn Run, lang: Lang) -> Option<BoardSpec<'a>> {
+        (playground_of(run.info().id).board)(run, lang)
+    }
+
     /// Down, Paused and Cut off for every node, both sliders, and a write. `None` if the run is of another system.
     pub fn usual<S: System>(run: &'a dyn Run) -> Option<BoardSpec<'a>> {
         let world = CheckedWorld::<S>::of(run)?.world();

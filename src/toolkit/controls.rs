@@ -1,49 +1,10 @@
 //! Controls in a system's own terms, such as "blind a checker". The page shows them without knowing the system.
 
-use super::ViewInput;
-use super::past::Past;
 use netsplit_base::NodeId;
 use netsplit_contract::run::Run;
-use netsplit_drawing::scene::Scene;
-use netsplit_sim::plan::{Action, Operation, Plan};
+use netsplit_sim::plan::{Action, Plan};
 use netsplit_words::Lang;
 use serde::Serialize;
-use std::ops::Range;
-
-/// The controls that a system offers beyond the faults and settings that all systems share.
-#[derive(Debug)]
-pub struct Controls {
-    /// Lists of switches, in the order of the toolbar.
-    pub boards: &'static [Board],
-    /// Whether a per-node setting has any effect on this node.
-    pub uses_setting: fn(&dyn Run, NodeId, &str) -> bool,
-    /// The settings with named values that the page offers beside the name of a run with this plan.
-    pub featured: fn(&Plan) -> &'static [&'static str],
-    /// The faults at the cursor that only the system can name.
-    pub faults: fn(&dyn Run, Lang) -> Vec<Fault>,
-    /// The words for a request that injects or ends a fault. The suffix of their key is `.title`, `.you` or empty, as for any action.
-    pub request_words: fn(&Operation, Lang, &str) -> Option<String>,
-    /// The rows of the system's scrolling table, if it has one other than the log view.
-    pub table_rows: fn(&ViewInput<'_>) -> Option<TableRows>,
-    /// The views that may read the trace, by id. The lab calls these functions instead of [`View::draw`](super::View::draw), which
-    /// passes `Past::default()` to them. An id `VIEW:SYSTEM` draws the view for a pair's other run, if that is of the named system.
-    pub draw_past: &'static [(&'static str, DrawPast)],
-    /// The system's phases and curve on the time bar, from the start of the run up to its present.
-    pub overlay: fn(&dyn Run, Lang) -> Option<Overlay>,
-    /// The mode of a run, if the system's settings change its views or the page's words.
-    pub mode: fn(&dyn Run) -> Option<&'static Mode>,
-    /// Whether the toolbar offers to deliver every message by hand.
-    pub delivers_by_hand: bool,
-    /// The number of servers that a plan's settings and design call for. `None` if the user chooses it, or if the design is invalid.
-    pub servers: fn(&Plan) -> Option<u16>,
-    /// The commands at the cursor, in the order of the toolbar. Every view offers them.
-    pub commands: fn(&dyn Run, Lang) -> Vec<CommandGroup>,
-    /// The plan that a command's action needs if the run's own plan cannot serve, such as one with a further node. The page then
-    /// replays the run with that plan, and takes the same command there.
-    pub plan_for_command: fn(&Plan, &Action) -> Option<Plan>,
-    /// The request form's values for a verb at the cursor.
-    pub prefill: fn(&dyn Run, &str) -> Prefill,
-}
 
 /// What the page offers in one mode of a system.
 #[derive(Debug)]
@@ -54,32 +15,6 @@ pub struct Mode {
     pub views: &'static [&'static str],
     /// The initial keys of the request form, which the clients get in turn. If empty, all clients start with the same key.
     pub client_keys: &'static [&'static str],
-}
-
-/// Draws a view from the run at the cursor and its earlier events.
-pub type DrawPast = fn(&ViewInput<'_>, Past<'_>) -> Scene;
-
-/// The visible rows of a table, and the number of all its rows.
-type TableRows = (Range<usize>, usize);
-
-impl Controls {
-    /// No switches, and every per-node setting applies to every node.
-    pub const NONE: Controls = Controls {
-        boards: &[],
-        uses_setting: |_, _, _| true,
-        featured: |_| &[],
-        faults: |_, _| Vec::new(),
-        request_words: |_, _, _| None,
-        table_rows: |_| None,
-        draw_past: &[],
-        overlay: |_, _| None,
-        mode: |_| None,
-        delivers_by_hand: false,
-        servers: |_| None,
-        commands: |_, _| Vec::new(),
-        plan_for_command: |_, _| None,
-        prefill: |_, _| Prefill::default(),
-    };
 }
 
 /// Values that the run supplies to the request form.

@@ -59,12 +59,12 @@ pub fn as_of(mut plan: Plan, behaviour: u32) -> Plan {
 
 /// Spells the keys of a plan as earlier releases read them, for which `k03` was `k3`. True if that changes a key.
 pub fn respell_keys(plan: &mut Plan) -> bool {
-    // The items of an order and proposed values are words, which always kept their spelling.
-    let has_items = plan.system == "bus";
+    // Words, such as proposed values, always kept their spelling.
+    let has_words = entry(&plan.system).is_some_and(|entry| entry.keys_are_words);
     let mut has_changed = false;
     let mut respell = |operation: &mut Operation| {
         if let Some(key) = keys::former_spelling(&operation.key)
-            && !has_items
+            && !has_words
             && operation.verb != "propose"
         {
             operation.key = key;

@@ -6,7 +6,6 @@
 //! A reader understands each piece of a text, or refuses the text and quotes that piece. It skips only comments and titles on top.
 
 use super::ViewInput;
-use super::past::Past;
 use netsplit_base::names::plain;
 use netsplit_drawing::scene::Scene;
 use netsplit_sim::plan::{Action, Plan};
@@ -31,7 +30,7 @@ pub struct Question {
     /// The answer for the selection; `None` without a starting point, or once the run has left the question behind.
     pub answer: fn(&ViewInput<'_>, Answers) -> Option<GivenAnswer>,
     /// Draws `view` for any run of the system; `None` leaves it to the usual painter.
-    pub draw: fn(&ViewInput<'_>, Past<'_>, Answers) -> Option<Scene>,
+    pub draw: fn(&ViewInput<'_>, Answers) -> Option<Scene>,
 }
 
 impl Question {

@@ -2,8 +2,8 @@
 
 use super::board::BoardSpec;
 use super::node_kinds::NodeKinds;
-use super::registry::{Hooks, Package};
-use super::{Entry, IDS, entry};
+use super::registry::Package;
+use super::{Entry, Playground, entry, known_ids};
 use netsplit_base::linked;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::{CheckedWorld, System};
@@ -23,12 +23,12 @@ pub fn add<S: System>(texts: &'static [(&'static str, &'static str)]) -> Result<
     if guests.contains(&(id, type_name::<S>())) {
         return Ok(());
     }
-    if IDS.contains(&id) || entry(id).is_some() {
+    if known_ids().contains(&id) || entry(id).is_some() {
         return Err(id);
     }
-    let hooks = Hooks { board: |run, _| BoardSpec::usual::<S>(run), node_kinds: &NodeKinds::ANY, ..Hooks::NONE };
-    let entry = Box::leak(Box::new(Entry::new(id, S::info, open::<S>)));
-    linked::add(Package { entry, scenarios: &[], free_play: &[], hooks });
+    let playground = Playground { board: |run, _| BoardSpec::usual::<S>(run), ..Playground::NONE };
+    let entry = Entry { node_kinds: &NodeKinds::ANY, playground, ..Entry::new(id, S::info, open::<S>) };
+    linked::add(Package { entry: Box::leak(Box::new(entry)), scenarios: &[], free_play: &[] });
     linked::add(Texts(texts));
     guests.push((id, type_name::<S>()));
     Ok(())

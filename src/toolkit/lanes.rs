@@ -5,7 +5,7 @@
 
 use super::ViewInput;
 use super::fault_log::{Change, Skew};
-use super::past::{Fate, Flight, Past};
+use super::past::{Fate, Flight};
 use netsplit_base::{NodeId, OpId, sorted};
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::lanes::chart::{Arrow, ArrowEnd, Bracket, Chart, Hatch, HatchPlace};
@@ -82,10 +82,10 @@ pub fn bracket(words: &impl ViewFrame, key: &str, args: &[(&str, &str)], from: (
 /// Adds the hatches for the crashes, pauses, clock skews and partitions of the lanes that have a node.
 ///
 /// Most hatches that ended before the span are left out. One stays, so an empty list means that the lanes have had no fault.
-pub fn add_faults(chart: &mut Chart, input: &ViewInput<'_>, past: Past<'_>) {
+pub fn add_faults(chart: &mut Chart, input: &ViewInput<'_>) {
     let nodes: Vec<(usize, NodeId)> = chart.lanes.iter().enumerate().filter_map(|(n, lane)| Some((n, lane.node?))).collect();
     let (lang, span_us, first_us) = (input.options.lang, chart.span_us, chart.span_us.0);
-    for outage in past.outages_around(input.run, span_us) {
+    for outage in input.past.outages_around(input.run, span_us) {
         if outage.to_us.is_some_and(|to_us| to_us < first_us) && !chart.hatches.is_empty() {
             continue;
         }
@@ -102,7 +102,7 @@ pub fn add_faults(chart: &mut Chart, input: &ViewInput<'_>, past: Past<'_>) {
             });
         }
     }
-    past.read_faults(input.run, |log| {
+    input.past.read_faults(input.run, |log| {
         for &(lane, node) in &nodes {
             let along = |skew: &Skew| Vec::from_iter(skew_text(lang, *skew).map(|text| (HatchPlace::Along(lane), text)));
             chart.hatches.extend(hatches(log.skews(node, span_us), first_us, &along));

@@ -10,6 +10,7 @@ pub mod board;
 pub mod controls;
 pub mod corrections;
 pub mod diagram;
+mod entry;
 pub mod event_kinds;
 pub mod fault_log;
 pub mod given;
@@ -29,21 +30,19 @@ mod setting_hints;
 pub mod size;
 pub mod timeouts;
 pub mod topology;
-mod view_list;
+mod view;
 
-pub use registry::listed_choice;
+pub use entry::{Category, DefaultValue, Entry, Narration, Number, Pictures, Playground, Summary, VALUE};
 pub use registry::{
-    below_ring, board_spec, caption_facts, design_notices, entries, event_kinds, explanations, is_always_told, is_close_up,
-    is_failure, is_refusal, key_event_kinds, linked, live_logs, log_ends, majorities, node_kinds, own_cluster, playground_setup,
-    program_facts, question, remove_added_servers, service_at, summary, topology_of,
+    caption_facts, design_notices, entries, entry, event_kinds, is_always_told, is_close_up, is_failure, is_left_out, is_refusal,
+    known_ids, linked, listed_choice, narration_of, node_kinds, pictures_of, playground_of, program_facts, question, service_at,
+    topology_of,
 };
-pub use size::sized;
-pub use size::sized_by_name;
-pub use view_list::PastView;
+pub use size::{sized, sized_by_name};
+pub use view::{Axis, View, ViewInput};
 
 use crate::setting_hints::with_values;
-use netsplit_base::{NoteKind, RunSide};
-use netsplit_contract::corrections::Correction;
+use netsplit_base::RunSide;
 use netsplit_contract::design;
 use netsplit_contract::excerpts::{self, Excerpts};
 use netsplit_contract::inspect::SystemInfo;
@@ -53,231 +52,23 @@ use netsplit_contract::program;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::{CheckedWorld, System};
 use netsplit_contract::validate::{self, OpenError};
-use netsplit_drawing::actors::Actors;
-use netsplit_drawing::layout::ViewOptions;
-use netsplit_drawing::scene::Scene;
 use netsplit_sim::naming::NodeNames;
 use netsplit_sim::plan::Plan;
-use netsplit_words::Names;
-use serde::Serialize;
-use std::fmt;
-
-/// The ids of all systems, linked or not, in the order of the registry.
-pub const IDS: &[&str] =
-    &["raft", "clock", "lock", "rpc", "router", "store", "region", "paxos", "commit", "pbft", "hotstuff", "bus", "own"];
-
-/// The catalog's sections in the order of the course. A section that is not listed comes after them.
-pub const TEACHING_ORDER: [&str; 10] =
-    ["agree", "lock", "order", "router", "stores", "rpc", "region", "bus", "paxos", "byzantine"];
-
-/// Variants that repeat a lesson, and that lists leave out.
-pub const DUPLICATES: [&str; 3] = ["raft/leader-crash", "raft/write-at-risk", "raft/first-election"];
-
-/// The systems whose playgrounds are offered first, in that order.
-pub const FEATURED: [&str; 4] = ["raft", "lock", "clock", "router"];
-
-/// The scenarios in another catalog section than their system's: pairs of a scenario's id and that section's id.
-const CATEGORY_OVERRIDES: &[(&str, &str)] = &[("raft/two-faced-server", "byzantine")];
-
-/// A system's entry in the registry.
-#[derive(Debug)]
-pub struct Entry {
-    /// Its name in plans and links.
-    pub id: &'static str,
-    /// Returns the system's description.
-    pub info: fn() -> &'static SystemInfo,
-    /// Builds the run of a plan whose common parts have been checked: [`live`] of its deployment.
-    pub open: fn(&Plan) -> Result<Box<dyn Run>, OpenError>,
-    /// Corrections to the behavior of earlier versions, oldest first.
-    pub corrections: &'static [Correction],
-    /// The kinds of its records by number.
-    pub records: &'static [&'static str],
-    /// The id of the base system that this one runs on. Texts for messages, timers and records fall back to those of the base,
-    /// then to those of any other system whose notes are in [`SystemInfo::notes`].
-    pub rests_on: Option<&'static str>,
-    /// The source text of `core/rules.rs`, from which the page shows excerpts.
-    pub rules: &'static str,
-    /// The note kinds that are not in [`SystemInfo::notes`], mainly those of verdicts. A test checks that each has a text.
-    pub says: &'static [&'static NoteKind],
-    /// The system's English texts, for programs that list them. The lab reads them from the catalog.
-    pub words: &'static [(&'static str, &'static str)],
-    /// The broken rules that need other broken rules to do visible harm: pairs of a mutant id and the id of a scenario that shows it.
-    pub beside_others: &'static [(&'static str, &'static str)],
-    /// Its views in addition to the cluster and space-time views, which every system has.
-    pub views: &'static [View],
-    /// Its own switches, and which nodes use which settings.
-    pub controls: controls::Controls,
-    /// The catalog section that lists its scenarios.
-    pub shelf: Category,
-    /// The scenario whose nodes, settings, network and pace an empty cluster starts with.
-    pub template: &'static str,
-    /// The request form's default verb. If the run does not support it, the form uses the first supported verb.
-    pub usual_verb: &'static str,
-    /// The request form's numeric arguments, by verb. Unlisted verbs have none.
-    pub numbers: &'static [(&'static str, &'static [Number])],
-}
-
-impl Entry {
-    /// An entry with defaults, for `Entry { records: RECORDS, ..Entry::new(id, info, open) }`. All lists and texts are empty,
-    /// and the catalog section has the system's id and includes its broken rules.
-    pub const fn new(
-        id: &'static str,
-        info: fn() -> &'static SystemInfo,
-        open: fn(&Plan) -> Result<Box<dyn Run>, OpenError>,
-    ) -> Entry {
-        Entry {
-            id,
-            info,
-            open,
-            corrections: &[],
-            records: &[],
-            rests_on: None,
-            rules: "",
-            says: &[],
-            words: &[],
-            beside_others: &[],
-            views: &[],
-            controls: controls::Controls::NONE,
-            shelf: Category { id, broken_rules: true },
-            template: "",
-            usual_verb: "",
-            numbers: &[],
-        }
-    }
-
-    /// Whether its servers run the user's code, which needs an [engine](netsplit_contract::program::Engine).
-    pub fn runs_programs(&self) -> bool {
-        runs_programs(self.id)
-    }
-
-    /// The catalog section that lists one of its scenarios.
-    pub fn shelf_of(&self, scenario: &str) -> Category {
-        let other = CATEGORY_OVERRIDES.iter().find(|(id, _)| *id == scenario);
-        other.map_or(self.shelf, |(_, id)| Category { id, ..self.shelf })
-    }
-
-    /// The ids of the systems whose cores run inside this one: its base, then every other system whose notes it lists.
-    pub fn reused(&self) -> impl Iterator<Item = &'static str> {
-        let (id, base, notes) = (self.id, self.rests_on, (self.info)().notes);
-        let has_notes_of = move |other: &str| notes.iter().any(|note| note.key.split('.').next() == Some(other));
-        let others = IDS.iter().copied().filter(move |other| *other != id && Some(*other) != base);
-        base.into_iter().chain(others.filter(move |other| has_notes_of(other)))
-    }
-}
-
-/// A section of the catalog, with a title key such as `shelf.agree`. Systems may share one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Category {
-    /// The id used in URLs.
-    pub id: &'static str,
-    /// Whether scenarios with broken rules are listed here too, after the others.
-    pub broken_rules: bool,
-}
-
-/// A numeric argument of a request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Number {
-    /// Key of its label.
-    pub key: &'static str,
-    /// The initial value.
-    pub usual: DefaultValue,
-}
-
-/// The default value of a numeric argument in the request form.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[serde(rename_all = "lowercase")]
-pub enum DefaultValue {
-    /// A value that no request has written yet.
-    New,
-    /// The last value sent from the form.
-    Last,
-    /// A fixed value.
-    #[serde(untagged)]
-    Is(u32),
-}
-
-/// A value to write.
-pub const VALUE: Number = Number { key: "ask.value", usual: DefaultValue::New };
-
-/// A view that only some systems have.
-#[derive(Debug)]
-pub struct View {
-    /// Its id, as [`SystemInfo::views`] lists it; `view.log.name` is its name.
-    pub id: &'static str,
-    /// The axis to pan and zoom along. If only part of the view shows time, the scene gives that part the view's name.
-    pub axis: Axis,
-    /// Draws the view.
-    pub draw: fn(&ViewInput<'_>) -> Scene,
-}
-
-/// The axis along which a view pans and zooms.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Axis {
-    /// The view chooses what is visible. If it has a time axis, that still covers [`ViewOptions::span`].
-    None,
-    /// The stage, through a camera: [`ViewOptions::camera`].
-    Stage,
-    /// Log positions: [`ViewOptions::log`].
-    Positions,
-    /// Time, left to right: [`ViewOptions::span`], with this minimum in microseconds.
-    Time(u64),
-    /// Also time, but shows the span ahead of the cursor unless another is requested.
-    Ahead,
-}
-
-/// The input for drawing a view.
-#[derive(Clone, Copy)]
-pub struct ViewInput<'a> {
-    /// The run at the cursor.
-    pub run: &'a dyn Run,
-    /// The names of nodes.
-    pub names: Names,
-    /// The cursor, microseconds.
-    pub now_us: f64,
-    /// The viewer's display options.
-    pub options: &'a ViewOptions,
-}
-
-impl<'a> ViewInput<'a> {
-    pub fn actors(&self) -> Actors<'a> {
-        Actors { names: self.names, now_us: self.now_us, options: self.options }
-    }
-}
-
-impl fmt::Debug for ViewInput<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("ViewInput").field("now_us", &self.now_us).field("options", self.options).finish_non_exhaustive()
-    }
-}
 
 /// The [`Entry::open`] of a deployment.
 pub fn live<S: System>(plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
     Ok(Box::new(CheckedWorld::<S>::open(plan)?))
 }
 
-/// Looks up a system's registry entry by name.
-pub fn entry(name: &str) -> Option<&'static Entry> {
-    registry::package(name).map(|package| package.entry)
-}
-
-/// Whether the named system exists, but is not linked into this module.
-pub fn is_left_out(name: &str) -> bool {
-    IDS.contains(&name) && entry(name).is_none()
-}
-
 /// Whether the named system runs the user's code. Without an engine, as on the command line, its runs wait.
 pub fn runs_programs(system: &str) -> bool {
-    system == "own"
+    entry(system).is_some_and(|entry| entry.runs_programs)
 }
 
 /// The mode of a run, if its system has modes.
 pub fn mode_of(run: &dyn Run) -> Option<&'static controls::Mode> {
-    (entry(run.info().id)?.controls.mode)(run)
+    (entry(run.info().id)?.mode)(run)
 }
-
-/// The last views of the store. A lesson offers them only if it opens one of them.
-pub const SPECIAL_VIEWS: &[&str] = &["quorums", "sequence"];
 
 /// The ids of the views that apply to a run.
 pub fn views_of(run: &dyn Run) -> &'static [&'static str] {
@@ -320,7 +111,12 @@ pub fn open(plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
 /// The entry of the system that a plan names in the field `place`.
 fn known(name: &str, place: &str) -> Result<&'static Entry, OpenError> {
     entry(name).ok_or_else(|| {
-        OpenError::new(place, "unknown-system", format!("no system is called \"{name}\""), format!("known: {}", IDS.join(", ")))
+        OpenError::new(
+            place,
+            "unknown-system",
+            format!("no system is called \"{name}\""),
+            format!("known: {}", known_ids().join(", ")),
+        )
     })
 }
 
@@ -363,7 +159,7 @@ fn open_pair(entry: &Entry, plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
     let hint = "use settings that give both runs the same nodes";
     let different_nodes =
         || OpenError::new("second.settings", "bad-value", "the nodes of the two runs have different names", hint);
-    if other.is_none() && (entry.controls.servers)(&plan.alone(RunSide::Second)).is_some_and(|own| own != plan.cluster.servers) {
+    if other.is_none() && (entry.servers)(&plan.alone(RunSide::Second)).is_some_and(|own| own != plan.cluster.servers) {
         return Err(different_nodes());
     }
     let second = open_single(other.unwrap_or(entry), &beside(first.info(), plan).plan_alone(plan, RunSide::Second))

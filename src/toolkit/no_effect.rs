@@ -147,7 +147,7 @@ fn covers(subject: Subject, part: Part, run: &dyn Run) -> bool {
 fn rules_and_settings(plan: &Plan, run: &dyn Run) -> Vec<(String, Part)> {
     let info = run.info();
     let path = |name: &str| format!("{}.{name}", if info.choices(name).is_empty() { "settings" } else { "choices" });
-    let is_used_at = |node, name| entry(info.id).is_none_or(|entry| (entry.controls.uses_setting)(run, node, name));
+    let is_used_at = |node, name| entry(info.id).is_none_or(|entry| (entry.uses_setting)(run, node, name));
     let mut parts = Vec::new();
     for name in info.settings.iter().map(|known| known.name) {
         if plan.setting(name).is_some() {

@@ -1,7 +1,6 @@
 //! The trace up to the cursor, for views that show how a run came to its state.
 //!
-//! Such a view is a `PastView`, or is listed in [`Controls::draw_past`](super::controls::Controls::draw_past).
-//! Its cost grows with the events that it reads, so it reads the visible times only.
+//! A view's cost grows with the events that it reads, so it reads the visible times only.
 
 use super::ViewInput;
 use super::attention::Attention;
@@ -19,7 +18,7 @@ use std::ops::{Range, RangeInclusive};
 const EVENTS_MAX: u64 = 20_000;
 
 /// A view's reading of the first and last time of the stretch that its axis compresses.
-pub type FindIdle = fn(&ViewInput<'_>, Past<'_>) -> Option<(u64, u64)>;
+pub type FindIdle = fn(&ViewInput<'_>) -> Option<(u64, u64)>;
 
 /// The recorded events of one run up to the cursor. In a pair, their ids do not name the run.
 pub trait Trace {

@@ -12,7 +12,7 @@ use netsplit_sim::resize::{renumbered, resized};
 pub fn servers_for(plan: &Plan) -> Option<u16> {
     design::check(plan).ok()?;
     let mut runs = plan.runs().iter().map(|which| plan.alone(*which));
-    runs.find_map(|alone| (entry(&alone.system)?.controls.servers)(&alone))
+    runs.find_map(|alone| (entry(&alone.system)?.servers)(&alone))
 }
 
 /// The plan with the number of servers that its settings and design call for. See [`resized`] for what happens to its nodes.

@@ -40,6 +40,8 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("epoch.name", "epoch"),
     ("asked", "Its own server"),
     ("unanswered", "The client does not try another server."),
+    ("ask.expected", "Expected value"),
+    ("ask.new", "New value"),
     ("ask.value", "Value"),
     ("who.role", "{name}, the {role} of {epoch}"),
     ("who.subject", "{name}, the {role} of {epoch},"),

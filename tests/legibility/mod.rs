@@ -52,7 +52,7 @@ fn pictures(lab: &Playback, lesson: &Lesson, window: &Window, lang: Lang) -> Vec
         1 => (window.whole.0, window.of_pair.1),
         _ => window.of_pair,
     };
-    let view = entry(&lesson.system).and_then(|entry| entry.views.iter().find(|view| view.id == lesson.view));
+    let view = entry(&lesson.system).and_then(|entry| entry.pictures.views.iter().find(|view| view.id == lesson.view));
     let span = match view.map(|view| view.axis) {
         Some(Axis::Time(least_us @ 1..)) if lab.stage().lesson_span(&lesson.view).is_none() => {
             Some((0.0, lab.cursor().at_us.max(least_us) as f64))
@@ -167,7 +167,7 @@ macro_rules! systems {
 
         #[test]
         fn every_system_is_drawn() {
-            assert_eq!([$(stringify!($system)),*].len(), SYSTEMS.iter().filter(|entry| !entry.runs_programs()).count());
+            assert_eq!([$(stringify!($system)),*].len(), SYSTEMS.iter().filter(|entry| !entry.runs_programs).count());
         }
     };
 }

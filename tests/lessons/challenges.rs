@@ -74,7 +74,7 @@ fn acted(plan: &Plan, actions: &[(u64, Action)]) -> Plan {
 
 fn all_challenges() -> impl Iterator<Item = Compiled> {
     let has_exercises =
-        |track: &str| netsplit_registry::SYSTEMS.iter().any(|entry| entry.runs_programs() && entry.shelf.id == track);
+        |track: &str| netsplit_registry::SYSTEMS.iter().any(|entry| entry.runs_programs && entry.shelf.id == track);
     let tracks = rows::course(Lang::En).tracks.into_iter().filter(move |track| !has_exercises(track.id));
     let ids = tracks.map(|track| track.challenge.expect("every track ends in a challenge"));
     ids.map(|id| built_in(id))

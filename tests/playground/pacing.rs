@@ -109,7 +109,7 @@ impl Viewer {
 }
 
 fn systems() -> impl Iterator<Item = &'static str> {
-    SYSTEMS.iter().filter(|entry| !entry.runs_programs()).map(|entry| entry.id)
+    SYSTEMS.iter().filter(|entry| !entry.runs_programs).map(|entry| entry.id)
 }
 
 fn keys(shown: &[Shown]) -> Vec<&'static str> {

@@ -17,7 +17,7 @@ use netsplit_words::Lang;
 const CLIENT: NodeId = NodeId(5);
 
 pub(super) fn systems() -> impl Iterator<Item = &'static str> {
-    SYSTEMS.iter().filter(|entry| !entry.runs_programs()).map(|entry| entry.id)
+    SYSTEMS.iter().filter(|entry| !entry.runs_programs).map(|entry| entry.id)
 }
 
 fn scenario(system: &str) -> Compiled {

@@ -79,7 +79,7 @@ fn every_view_with_a_time_axis_takes_the_span_of_a_playground() {
     for system in SYSTEMS.iter().filter(|system| system.id != "own") {
         let id = format!("{}/play", system.id);
         let lab = lab_at(plan_of(&id), 3_000_000);
-        for view in system.views.iter().filter(|view| lab.scene(view.id, &ViewOptions::sized(1026.0, 434.0)).is_some()) {
+        for view in system.pictures.views.iter().filter(|view| lab.scene(view.id, &ViewOptions::sized(1026.0, 434.0)).is_some()) {
             let is_declared = matches!(view.axis, Axis::Time(_) | Axis::Ahead);
             if !is_declared && knots(&lab, view.id, None).is_empty() {
                 continue;

@@ -23,7 +23,7 @@ fn watch(lab: &mut Playback, seconds: u32) -> u64 {
 
 #[test]
 fn free_play_starts_at_once_and_leaves_room_for_the_reader() {
-    for id in SYSTEMS.iter().filter(|entry| !entry.runs_programs()).map(|entry| entry.id) {
+    for id in SYSTEMS.iter().filter(|entry| !entry.runs_programs).map(|entry| entry.id) {
         let (_, Compiled { plan, lesson }) = file::read(id, &read(&format!("src/systems/{id}/free-play.toml"))).expect(id);
         let scripted = plan.workload.operations.len();
         let mut lab = lab(plan, lesson.pace_us_per_ms);

@@ -207,7 +207,7 @@ fn a_cured_storm_ends_with_its_recovery() {
 
 #[test]
 fn no_lesson_hangs_when_nothing_gets_through() {
-    for entry in SYSTEMS.iter().filter(|entry| !entry.runs_programs()) {
+    for entry in SYSTEMS.iter().filter(|entry| !entry.runs_programs) {
         let scenario = built_in(entry.template);
         let mut plan = scenario.plan.clone();
         plan.network.default.loss_ppm = 1_000_000;
@@ -290,7 +290,7 @@ fn every_kind_of_changed_setting_is_named() {
 
 #[test]
 fn old_defaults_count_as_no_change_and_the_lesson_ends() {
-    for entry in SYSTEMS.iter().filter(|entry| !entry.runs_programs()) {
+    for entry in SYSTEMS.iter().filter(|entry| !entry.runs_programs) {
         let scenario = built_in(entry.template);
         let mut lab = opened(&scenario, &as_of(scenario.plan.clone(), 1));
         assert_eq!(lab.run().changes(), [], "{}", entry.id);

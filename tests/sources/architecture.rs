@@ -367,7 +367,7 @@ fn names_of_systems() -> BTreeSet<&'static str> {
         let info = (entry.info)();
         let events = info.notes.iter().map(|kind| last(kind.key)).filter(|name| name.contains('-'));
         let roles = info.roles.iter().map(|role| last(role.key)).filter(|name| !EVERYDAY.contains(name));
-        events.chain(roles).chain(entry.views.iter().map(|view| view.id)).chain([entry.id]).collect::<Vec<_>>()
+        events.chain(roles).chain(entry.pictures.views.iter().map(|view| view.id)).chain([entry.id]).collect::<Vec<_>>()
     };
     SYSTEMS.iter().flat_map(|entry| of(entry)).collect()
 }

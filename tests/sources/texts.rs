@@ -331,8 +331,8 @@ fn every_kind_of_note_has_a_sentence_that_uses_its_own_arguments() {
 
 #[test]
 fn every_key_event_is_a_note_with_a_short_callout_that_uses_its_arguments() {
-    for entry in SYSTEMS.iter().filter(|entry| netsplit_toolkit::playground_setup(entry.id).is_some()) {
-        let events = netsplit_toolkit::key_event_kinds(entry.id);
+    for entry in SYSTEMS.iter().filter(|entry| entry.playground.setup.is_some()) {
+        let events = entry.narration.key_events;
         assert!(!events.is_empty(), "{}", entry.id);
         for listed in events {
             let kind = kinds().find(|kind| kind.key == listed.note).expect(listed.note);

@@ -17,6 +17,7 @@ use netsplit_sim::plan::{
     Action, ChannelPatch, ChannelRule, Cluster, Cut, DiskAct, Operation, Plan, Selector, Setting, Workload,
 };
 use netsplit_sim::trace::{Event, EventKind, NoTrace, Sink};
+use netsplit_toolkit::past::Past;
 use netsplit_toolkit::{ViewInput, open};
 use netsplit_words::{Lang, Names, side_letter};
 
@@ -222,7 +223,13 @@ fn impossible_clusters_and_requests_are_refused() {
 }
 
 fn picture(run: &dyn Run, options: &ViewOptions) -> Scene {
-    (ENTRY.views[0].draw)(&ViewInput { run, names: Names::of(run), now_us: run.now_us() as f64, options })
+    (ENTRY.pictures.views[0].draw)(&ViewInput {
+        run,
+        names: Names::of(run),
+        now_us: run.now_us() as f64,
+        options,
+        past: Past::default(),
+    })
 }
 
 #[test]

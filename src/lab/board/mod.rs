@@ -20,7 +20,6 @@ use netsplit_contract::pair::part;
 use netsplit_contract::run::Run;
 use netsplit_sim::plan::Action;
 use netsplit_toolkit::board::BoardSpec;
-use netsplit_toolkit::board_spec;
 use netsplit_words::{self as words, Lang, render};
 
 /// The greatest number of faults that a board lists.
@@ -116,7 +115,7 @@ pub(crate) struct Board<'a> {
 
 impl<'a> Board<'a> {
     pub(crate) fn of(open: &'a OpenRun, whole: &'a dyn Run, which: RunSide) -> Option<Board<'a>> {
-        Some(Board { open, spec: board_spec(part(whole, which), open.lang())?, lang: open.lang() })
+        Some(Board { open, spec: BoardSpec::of(part(whole, which), open.lang())?, lang: open.lang() })
     }
 
     /// Delivery by hand holds all links, which is no fault.

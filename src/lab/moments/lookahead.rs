@@ -6,8 +6,8 @@ use netsplit_sim::plan::Intervention;
 use netsplit_sim::trace::{Event, Sink};
 use netsplit_timeline::player::Player;
 use netsplit_timeline::{Session, Stepped};
-use netsplit_toolkit::key_event_kinds;
 use netsplit_toolkit::key_events::{KeyEventKind, Occurrence};
+use netsplit_toolkit::narration_of;
 use netsplit_view::rows::is_action;
 
 // These times are on screen, at the chosen speed, in milliseconds.
@@ -164,7 +164,7 @@ impl Lookahead {
         }
         let node = event.node()?;
         let run = part(self.player.run(), event.id.which());
-        for kind in key_event_kinds(run.info().id) {
+        for kind in narration_of(run).key_events {
             if !kind.follows.is_empty() && !self.seen.iter().any(|seen| kind.follows.contains(&seen.meaning)) {
                 continue;
             }

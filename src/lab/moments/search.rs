@@ -13,8 +13,9 @@ use netsplit_timeline::MarkShape;
 use netsplit_timeline::outages::{ServiceChange, lasting};
 use netsplit_timeline::player::Player;
 use netsplit_timeline::steps::Point;
+use netsplit_toolkit::board::BoardSpec;
 use netsplit_toolkit::board::OwnFault;
-use netsplit_toolkit::{board_spec, key_event_kinds};
+use netsplit_toolkit::narration_of;
 use netsplit_view::problem::Problem;
 
 /// Finds the places first, and then visits each one for its words.
@@ -104,7 +105,7 @@ impl KeyMomentSearch {
             places.push(Place { point, found: Found::KeyEvent(Box::new(key_event.clone())) });
         }
         replica.add_violations(&mut places, *first);
-        let is_paced = replica.kind.can_be_paced() && !key_event_kinds(replica.session.run().info().id).is_empty();
+        let is_paced = replica.kind.can_be_paced() && !narration_of(replica.session.run()).key_events.is_empty();
         if lookahead.found().is_empty() && !is_paced {
             replica.add_service_changes(&mut places, self.from.at_us, self.to_us);
         }
@@ -168,7 +169,7 @@ impl KeyMomentSearch {
     /// A system's own switch works through a request. So the picture of such a press comes when the request has arrived and the
     /// figures have caught up, but before the next press. If it has not arrived by then, it is told as an order on its way.
     fn wait_for_orders(&mut self, moment: &mut KeyMoment, actions: &[Action], before: &Player, is_last_of_instant: bool) {
-        let Some(spec) = board_spec(part(before.run(), RunSide::First), self.replica.lang()) else { return };
+        let Some(spec) = BoardSpec::of(part(before.run(), RunSide::First), self.replica.lang()) else { return };
         let flipped = Vec::from_iter(spec.own_faults.iter().filter(|fault| actions.iter().any(|own| fault.is_flipped_by(own))));
         if flipped.is_empty() {
             return;
@@ -239,7 +240,7 @@ impl OpenRun {
     /// Seeks to a time, and returns whether all these faults have begun or ended by then.
     fn shows_flipped(&mut self, flipped: &[&OwnFault], at_us: u64) -> bool {
         self.session.seek_time(at_us);
-        let Some(spec) = board_spec(self.session.part(RunSide::First), self.lang()) else { return false };
+        let Some(spec) = BoardSpec::of(self.session.part(RunSide::First), self.lang()) else { return false };
         flipped.iter().all(|before| {
             let now = spec.own_faults.iter().find(|now| (now.node, now.label) == (before.node, before.label));
             now.is_some_and(|now| now.is_in_effect == before.active.is_none())

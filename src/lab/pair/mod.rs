@@ -85,7 +85,7 @@ impl OpenRun {
 
     pub(crate) fn featured(&self) -> Vec<FeaturedSetting> {
         let plan = self.session().plan().alone(self.focus());
-        let names = entry(self.session().run().info().id).map_or(&[][..], |entry| (entry.controls.featured)(&plan));
+        let names = entry(self.session().run().info().id).map_or(&[][..], |entry| (entry.playground.featured_settings)(&plan));
         let settings = self.rules().settings.into_iter().filter(|setting| names.contains(&setting.name));
         settings
             .map(|setting| FeaturedSetting {

@@ -7,8 +7,8 @@ use netsplit_contract::inspect::{NodeStatus, Scope};
 use netsplit_contract::run::Run;
 use netsplit_sim::links::Link;
 use netsplit_sim::plan::{Action, Cut, Plan};
-use netsplit_toolkit::controls::{Board, CommandGroup, Controls, Switch, SwitchGroup};
-use netsplit_toolkit::{entry, mode_of, size};
+use netsplit_toolkit::controls::{Board, CommandGroup, Switch, SwitchGroup};
+use netsplit_toolkit::{Entry, Playground, entry, mode_of, playground_of, size};
 use netsplit_view::notices::{NoticeRow, notices};
 use netsplit_view::skipped;
 use netsplit_view::skipped::Extent;
@@ -110,7 +110,7 @@ impl OpenRun {
         groups
     }
 
-    /// See [`Controls::plan_for_command`].
+    /// See [`Playground::plan_for_command`].
     pub fn plan_for_command(&self, action: &Action) -> Option<Plan> {
         (self.controls().plan_for_command)(&self.session.plan(), action)
     }
@@ -167,7 +167,7 @@ impl OpenRun {
         if run.info().id != self.session.whole().info().id {
             return names;
         }
-        let uses_setting = self.controls().uses_setting;
+        let Some(&Entry { uses_setting, .. }) = entry(self.session.run().info().id) else { return Vec::new() };
         for (name, scope) in run.info().scopes {
             if *scope == Scope::Node && uses_setting(run, node, name) {
                 names.push(*name);
@@ -201,8 +201,8 @@ impl OpenRun {
         rows
     }
 
-    pub(crate) fn controls(&self) -> &'static Controls {
-        entry(self.session.run().info().id).map_or(&Controls::NONE, |entry| &entry.controls)
+    pub(crate) fn controls(&self) -> &'static Playground {
+        playground_of(self.session.run().info().id)
     }
 
     /// The switches of all the system's boards.

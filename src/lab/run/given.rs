@@ -7,6 +7,7 @@ use netsplit_drawing::layout::ViewOptions;
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::player::Player;
 use netsplit_toolkit::given::{Answers, GivenAnswer, Mistake, Question};
+use netsplit_toolkit::past::Past;
 use netsplit_toolkit::{self as systems, ViewInput};
 use netsplit_view::problem::Problem;
 use netsplit_view::rows::RowContext;
@@ -87,7 +88,13 @@ impl OpenRun {
     pub(crate) fn question_at(&self, player: &Player, answers: Answers) -> Option<GivenAnswer> {
         let RowContext { lang, names } = *self.context_of(RunSide::First);
         let options = &ViewOptions { lang, ..ViewOptions::default() };
-        let input = ViewInput { run: part(player.run(), RunSide::First), names, now_us: player.moment().at_us as f64, options };
+        let input = ViewInput {
+            run: part(player.run(), RunSide::First),
+            names,
+            now_us: player.moment().at_us as f64,
+            options,
+            past: Past::default(),
+        };
         (Question::of(&self.plans[0])?.answer)(&input, answers)
     }
 }

@@ -17,7 +17,7 @@ use netsplit_scenario::{Compiled, Lesson, free_play};
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::Predicate;
 use netsplit_toolkit::playground::Setup;
-use netsplit_toolkit::playground_setup;
+use netsplit_toolkit::playground_of;
 use netsplit_words as words;
 use serde::Serialize;
 use std::cell::OnceCell;
@@ -90,7 +90,7 @@ impl RunKind {
         match scenario {
             None => RunKind::of_plan(plan, run, None),
             Some(scenario) if is_only_playground(&scenario) => RunKind::of_plan(plan, run, Some(scenario.lesson)),
-            Some(scenario) => match playground_setup(&plan.system) {
+            Some(scenario) => match playground_of(&plan.system).setup {
                 Some(setup) if scenario.lesson.is_walkthrough() && plan.taken_over_at().is_some() => {
                     let texts = Some(scenario.lesson.clone());
                     RunKind::playground(plan, setup, scenario, texts)
@@ -137,7 +137,7 @@ impl RunKind {
         let Some(origin) = free_play::of_plan(plan) else { return RunKind::Custom(None) };
         // An origin without a script matches every plan without requests, even one with a schedule of faults.
         let has_own_schedule = !plan.is_playground() && origin.plan.faults != plan.faults;
-        match playground_setup(&plan.system) {
+        match playground_of(&plan.system).setup {
             Some(setup) if !has_own_schedule => RunKind::playground(plan, setup, origin, texts),
             _ => RunKind::Custom(Some(Box::new(origin))),
         }

@@ -141,7 +141,7 @@ impl OpenRun {
     fn is_featured(&self, change: &Change, plan: &Plan) -> bool {
         let Change::Setting { of: Owner::Run(run), setting, .. } = change else { return false };
         let controls = self.with_focus(*run, || self.controls());
-        (controls.featured)(&plan.alone(*run)).contains(&setting.name)
+        (controls.featured_settings)(&plan.alone(*run)).contains(&setting.name)
     }
 
     /// Names a difference from the scenario, with its value in this run.

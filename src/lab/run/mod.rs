@@ -41,6 +41,7 @@ use netsplit_timeline::{Predicate, Session};
 use netsplit_toolkit::ViewInput;
 use netsplit_toolkit::fault_log::FaultLog;
 use netsplit_toolkit::given::Answers;
+use netsplit_toolkit::past::Past;
 use netsplit_view::rows::RowContext;
 use netsplit_words::{self as words, Names};
 use std::cell::RefCell;
@@ -189,6 +190,12 @@ impl OpenRun {
     }
 
     pub(crate) fn view_input<'a>(&'a self, options: &'a ViewOptions) -> ViewInput<'a> {
-        ViewInput { run: self.session.run(), names: self.row_context().names, now_us: self.now_us(), options }
+        ViewInput {
+            run: self.session.run(),
+            names: self.row_context().names,
+            now_us: self.now_us(),
+            options,
+            past: Past::default(),
+        }
     }
 }

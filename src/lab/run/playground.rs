@@ -116,7 +116,7 @@ impl OpenRun {
 
     /// The ids that [`Setup::omitted`] lists for every run.
     pub(crate) fn omitted(&self) -> Vec<&'static str> {
-        let omitted_for = |plan: &Plan| systems::playground_setup(&plan.system).map_or(&[][..], |setup| (setup.omitted)(plan));
+        let omitted_for = |plan: &Plan| systems::playground_of(&plan.system).setup.map_or(&[][..], |setup| (setup.omitted)(plan));
         let mut ids = omitted_for(&self.plans[0]).to_vec();
         ids.retain(|id| self.plans.iter().all(|plan| omitted_for(plan).contains(id)));
         ids
@@ -132,7 +132,7 @@ impl OpenRun {
         for branch in self.session.branches() {
             actions.extend(self.session.script_on(branch.id).iter().map(|done| &done.action));
         }
-        systems::remove_added_servers(&mut plan, &actions);
+        (self.controls().remove_added_servers)(&mut plan, &actions);
         plan.settings.retain(|setting| setting.name != KEPT_BEHAVIOUR);
         if let Some(second) = &mut plan.second {
             second.settings.retain(|setting| setting.name != KEPT_BEHAVIOUR);

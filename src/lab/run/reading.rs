@@ -10,7 +10,7 @@ use netsplit_contract::run::Run;
 use netsplit_sim::plan::{Action, Intervention, Operation};
 use netsplit_sim::trace::Event;
 use netsplit_timeline::{Before, Mark, MarkShape};
-use netsplit_toolkit::{Number, SPECIAL_VIEWS, caption_facts, entry, program_facts, topology_of, views_of};
+use netsplit_toolkit::{Number, caption_facts, entry, pictures_of, program_facts, topology_of, views_of};
 use netsplit_view::help::HelpText;
 use netsplit_view::rows::{
     About, AskRow, CutRow, EnabledRow, EntryRow, EventRow, FateRow, GroupRow, LinkRow, MessageRow, NodeRow, NumberRow,
@@ -382,13 +382,13 @@ impl OpenRun {
 
     /// The systems of both runs, each with only the views of its mode and lesson.
     fn systems_in_their_modes(&self) -> [SystemInfo; 2] {
-        let offers_all = self.lesson().is_none_or(|lesson| {
-            let mut opened = lesson.story.written.views.iter().chain([&lesson.view]);
-            opened.any(|view| SPECIAL_VIEWS.contains(&view.as_str()))
-        });
         RunSide::BOTH.map(|which| self.session.part(which)).map(|run| {
-            let all = views_of(run);
-            let views = if offers_all { all } else { all.strip_suffix(SPECIAL_VIEWS).unwrap_or(all) };
+            let (all, advanced) = (views_of(run), pictures_of(run).advanced_views);
+            let offers_all = self.lesson().is_none_or(|lesson| {
+                let mut opened = lesson.story.written.views.iter().chain([&lesson.view]);
+                opened.any(|view| advanced.contains(&view.as_str()))
+            });
+            let views = if offers_all { all } else { all.strip_suffix(advanced).unwrap_or(all) };
             SystemInfo { views, ..*run.info() }
         })
     }

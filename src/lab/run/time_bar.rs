@@ -120,7 +120,8 @@ impl OpenRun {
     }
 
     fn overlay(&self) -> Option<Overlay> {
-        let overlay = (self.controls().overlay)(self.session.furthest_run(), self.row_context().lang)?;
+        let overlay =
+            (netsplit_toolkit::pictures_of(self.session.run()).overlay)(self.session.furthest_run(), self.row_context().lang)?;
         Some(Overlay { curve: thinned(&overlay.curve, self.session.run().now_us()), ..overlay })
     }
 

@@ -7,7 +7,7 @@ use netsplit_scenario::Compiled;
 use netsplit_scenario::measure::Reading;
 use netsplit_scenario::walkthrough::Route;
 use netsplit_sim::plan::{FROM_STOP, Plan};
-use netsplit_toolkit::{playground, playground_setup};
+use netsplit_toolkit::{playground, playground_of};
 use netsplit_view::rows::filled_text;
 use serde::Serialize;
 
@@ -56,7 +56,7 @@ impl OpenRun {
     pub fn plan_from_stop(&self) -> Option<Plan> {
         let stop = self.walkthrough()?.stop;
         let mut plan = self.session.plan();
-        playground_setup(&plan.system)?;
+        playground_of(&plan.system).setup?;
         plan.interventions.truncate(self.session.player().next_intervention());
         playground::set_in(&mut plan.settings, FROM_STOP, stop as i64 + 1);
         Some(plan)

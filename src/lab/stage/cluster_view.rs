@@ -12,7 +12,7 @@ use netsplit_drawing::scene::Scene;
 use netsplit_drawing::sides::sides_of;
 use netsplit_toolkit::diagram::DiagramInput;
 use netsplit_toolkit::past::Past;
-use netsplit_toolkit::{ViewInput, below_ring, entry, own_cluster};
+use netsplit_toolkit::{ViewInput, entry, pictures_of};
 use netsplit_view::cluster::{ChipRow, ClusterInput, Context, run_scene};
 use netsplit_words::{self as words, Lang};
 
@@ -32,18 +32,19 @@ impl Stage<'_> {
         let verdicts = if run.violation_count() > 0 && !self.playing { run.verdicts() } else { Vec::new() };
         let evidence = self.latest_evidence(&verdicts);
         let links = &self.shown_links();
-        let view_input = self.run.view_input(options);
+        let view_input = self.view_input(options);
         // An enlarged ring needs the strip's room.
         if self.run.kind.is_live()
             && options.camera.zoom() <= 1.0
-            && let Some(strip) = below_ring(&view_input)
+            && let Some(strip) = (pictures_of(view_input.run).below_ring)(&view_input)
         {
             return above_strip(strip, options, |above| self.peers_scene(links, evidence, above));
         }
-        let Some(draw) = own_cluster(&view_input) else { return self.peers_scene(links, evidence, options) };
+        let Some(draw) = (pictures_of(view_input.run).cluster)(&view_input) else {
+            return self.peers_scene(links, evidence, options);
+        };
         let shows_all = self.shows_all_nodes(options);
-        let input =
-            DiagramInput { view_input, past: Past::of(self), evidence, shows_all, links, sides: &view_input.actors().sides(run) };
+        let input = DiagramInput { view_input, evidence, shows_all, links, sides: &view_input.actors().sides(run) };
         self.beneath_chips(options, |beneath| draw_diagram(draw, &input, beneath.height))
     }
 

@@ -24,7 +24,7 @@ use netsplit_judge::Model;
 use netsplit_toolkit::given::Answers;
 use netsplit_toolkit::past::Past;
 use netsplit_toolkit::replicated::log_grid::{log_rows, log_window};
-use netsplit_toolkit::{self as systems, entry, views_of};
+use netsplit_toolkit::{self as systems, ViewInput, entry, pictures_of, views_of};
 use netsplit_view::history::{HistoryView, Position};
 use netsplit_view::space_time;
 use netsplit_words as words;
@@ -110,25 +110,26 @@ impl<'a> Stage<'a> {
         }
     }
 
-    /// Draws one of the system's own views, with the run's trace if the view reads it.
+    /// The input of a view, with the run's trace.
+    fn view_input<'b>(&'b self, options: &'b ViewOptions) -> ViewInput<'b> {
+        ViewInput { past: Past::of(self), ..self.run.view_input(options) }
+    }
+
+    /// Draws one of the system's own views.
     fn system_view(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
-        let system = entry(self.run.row_context().names.system)?;
-        let declared = system.views.iter().find(|known| known.id == view)?;
-        let with_past = self.run.controls().draw_past.iter().find(|(id, _)| *id == view);
-        Some(self.beneath_chips(options, |options| match (self.question_scene(view, options), with_past) {
-            (Some(scene), _) => scene,
-            (None, Some((_, draw))) => draw(&self.run.view_input(options), Past::of(self)),
-            (None, None) => (declared.draw)(&self.run.view_input(options)),
+        let declared = pictures_of(self.run.session.run()).views.iter().find(|known| known.id == view)?;
+        Some(self.beneath_chips(options, |options| match self.question_scene(view, options) {
+            Some(scene) => scene,
+            None => (declared.draw)(&self.view_input(options)),
         }))
     }
 
     /// The focused run in a view of the other run's system, if that system can draw it.
     fn borrowed_view(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
-        let owner = entry(self.run.other_run().info().id)?;
         let system = self.run.row_context().names.system;
-        // The owner lists such a painter as `VIEW:SYSTEM`.
-        let (_, draw) = owner.controls.draw_past.iter().find(|(id, _)| id.split_once(':') == Some((view, system)))?;
-        Some(self.beneath_chips(options, |options| draw(&self.run.view_input(options), Past::of(self))))
+        let mut lent = pictures_of(self.run.other_run()).lent_views.iter();
+        let (_, declared) = lent.find(|(borrower, known)| *borrower == system && known.id == view)?;
+        Some(self.beneath_chips(options, |options| (declared.draw)(&self.view_input(options))))
     }
 
     fn missing_view(&self, view: &str, options: &ViewOptions) -> Scene {
@@ -184,7 +185,7 @@ impl<'a> Stage<'a> {
         }
         // Some views pose their question about any run.
         let options = ViewOptions::sized(960.0, 600.0);
-        let posed = (question.draw)(&self.run.view_input(&options), Past::of(self), Answers::Hidden);
+        let posed = (question.draw)(&self.view_input(&options), Answers::Hidden);
         posed.is_some().then_some(question.view)
     }
 
@@ -193,7 +194,7 @@ impl<'a> Stage<'a> {
         let nodes = self.run.session.run().node_sketches();
         let options = &ViewOptions { height: options.height - self.strip_above(options), ..options.clone() };
         if let Some(system) = entry(self.run.row_context().names.system)
-            && let Some((rows, of)) = (system.controls.table_rows)(&self.run.view_input(options))
+            && let Some((rows, of)) = (system.pictures.table_rows)(&self.run.view_input(options))
         {
             return LogPartRow { first: 1, last: 1, newest: 1, row: rows.start, rows: rows.len(), of };
         }
@@ -213,7 +214,7 @@ impl<'a> Stage<'a> {
     /// The picture that replaces a view's usual one.
     pub(crate) fn question_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
         let question = self.run.question().filter(|question| question.view == view)?;
-        (question.draw)(&self.run.view_input(options), Past::of(self), self.run.answers)
+        (question.draw)(&self.view_input(options), self.run.answers)
     }
 }
 

@@ -7,7 +7,7 @@ use netsplit_scenario::lesson::Lesson;
 use netsplit_scenario::schema::Action;
 use netsplit_scenario::verify::ending_within;
 use netsplit_scenario::{Compiled, library};
-use netsplit_toolkit::past::{FindIdle, Past};
+use netsplit_toolkit::past::FindIdle;
 use netsplit_toolkit::{Axis, entry, is_close_up};
 
 /// The greatest number of events that are played ahead, for each of a lesson's runs, to find its ending.
@@ -34,7 +34,7 @@ impl Stage<'_> {
     /// other views, without a script, and if the run has gone far beyond the script or the cursor is before it.
     pub fn lesson_span(&self, view: &str) -> Option<(u64, u64)> {
         let entries = self.run.session.systems().0.map(|info| entry(info.id));
-        let mut views = entries.iter().flatten().flat_map(|entry| entry.views);
+        let mut views = entries.iter().flatten().flat_map(|entry| entry.pictures.views);
         let axis = &views.find(|known| known.id == view)?.axis;
         match *axis {
             Axis::Time(least_us) => self.scripted_span(least_us, CHART_LEAD_PERCENT),
@@ -108,7 +108,7 @@ impl Stage<'_> {
         ended.kind.script()?.length_us.get_or_init(|| Some(script_us));
         let (from_us, to_us) = Stage::paused(&ended).scripted_span(0, LANES_LEAD_PERCENT)?;
         let options = ViewOptions { span: Some((from_us as f64, to_us as f64)), ..ViewOptions::default() };
-        find(&ended.view_input(&options), Past::of(&Stage::paused(&ended)))
+        find(&Stage::paused(&ended).view_input(&options))
     }
 }
 

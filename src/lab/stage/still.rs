@@ -3,7 +3,7 @@
 use super::Stage;
 use netsplit_drawing::layout::{Naming, ViewOptions};
 use netsplit_drawing::still::{StatusCard, stage_size};
-use netsplit_toolkit::own_cluster;
+use netsplit_toolkit::pictures_of;
 use netsplit_view::rows::{EndingRow, VerdictRow};
 use netsplit_words as words;
 
@@ -46,7 +46,8 @@ impl<'a> Stage<'a> {
     fn still_rows(&self, view: &str) -> usize {
         let mut rows = self.run.session.run().cluster().nodes();
         let (width, height) = stage_size(rows, &[]);
-        let has_own_layout = own_cluster(&self.run.view_input(&ViewOptions::sized(width, height))).is_some();
+        let has_own_layout =
+            (pictures_of(self.run.session.run()).cluster)(&self.run.view_input(&ViewOptions::sized(width, height))).is_some();
         if has_own_layout && view != "space-time" {
             rows = rows.min(GROUPED_ROWS);
         }

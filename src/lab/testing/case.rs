@@ -146,7 +146,7 @@ fn changed_plan(source: &Source, options: &Options) -> Tested<Plan> {
 /// The plan with a control of the playground's setup at this value.
 fn with_control(plan: Plan, source: &Source, id: &str, value: i64) -> Tested<Plan> {
     if plan.is_playground()
-        && let Some(setup) = systems::playground_setup(&plan.system)
+        && let Some(setup) = systems::playground_of(&plan.system).setup
         && let Some(control) = setup.controls.iter().find(|control| control.id == id)
     {
         return Ok(setup.changed(plan, control, value, &source.plan));

@@ -9,7 +9,7 @@ use netsplit_share::link::{Attachments, Link, NAME_MAX};
 use netsplit_share::link_text;
 use netsplit_sim::plan::Intervention;
 use netsplit_timeline::{Predicate, Session};
-use netsplit_toolkit::{IDS, program_facts};
+use netsplit_toolkit::{known_ids, program_facts};
 use netsplit_words::{self as words, Lang};
 
 /// Where `make run` and `netsplit-page serve` offer the lab.
@@ -42,7 +42,7 @@ impl Case {
             Some(_) => String::new(),
             None => format!("To repeat this run, set NETSPLIT_SEED={}. ", plan.seed),
         };
-        if IDS.contains(&plan.system.as_str()) {
+        if known_ids().contains(&plan.system.as_str()) {
             lines.push(format!("{repeat}To watch it, open:"));
         } else {
             lines.push(format!("{repeat}The page lacks your system, but `simulate` takes this link with the option `system`:"));

@@ -27,7 +27,7 @@ impl Compiler<'_> {
     pub(super) fn exercise(&mut self, scenario: &text::Scenario, plan: &Plan) -> Option<Exercise> {
         let written = scenario.exercise.as_ref()?;
         if !systems::runs_programs(&scenario.system) {
-            let system = systems::entries().find(|entry| entry.runs_programs()).map_or("", |entry| entry.id);
+            let system = systems::entries().find(|entry| entry.runs_programs).map_or("", |entry| entry.id);
             self.error(
                 "exercise",
                 format!("{} does not run your code", scenario.system),

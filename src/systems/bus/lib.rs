@@ -40,11 +40,9 @@ use netsplit_contract::validate::{OpenError, check_operations};
 use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::controls::Controls;
 use netsplit_toolkit::node_kinds::NodeKinds;
-use netsplit_toolkit::registry::Hooks;
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{DefaultValue, Entry, Number, live};
+use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, live};
 use std::sync::{Arc, OnceLock};
 
 pub use netsplit_node::prelude;
@@ -55,42 +53,24 @@ netsplit_base::link![rows::ENGLISH];
 
 const TOTAL: Number = Number { key: "bus.ask.total", usual: DefaultValue::Is(80) };
 
-const HOOKS: Hooks = Hooks {
-    topology: views::cluster::topology,
-    cluster: views::cluster::of,
-    explanations: explain::explanations,
-    is_always_told: explain::is_always_told,
-    design_notices: explain::design_notices,
-    playground: Some(&playground::SETUP),
-    key_events: key_events::EVENTS,
-    board: board::spec,
-    close_ups: &["saga"],
-    is_refusal: |key| key.starts_with("bus.nothing-to-"),
-    service: |run, at_us| Probe::judge(run, at_us, service::judge),
-    node_kinds: &NODE_KINDS,
-    event_kinds: &event_kinds::EVENT_KINDS,
-    ..Hooks::NONE
-};
-
 const NODE_KINDS: NodeKinds = NodeKinds { kinds: &[("service", "half-done")], unprompted: "sagas", ..NodeKinds::NONE };
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
-    records: Record::KINDS,
     corrections: CORRECTIONS,
+    records: Record::KINDS,
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
-    controls: Controls {
-        servers: |plan| setup::design(plan).ok().map(|design| design.servers()),
-        uses_setting,
-        commands: controls::commands,
-        mode: controls::mode,
-        prefill: controls::prefill,
-        table_rows: views::ledger::rows,
-        overlay: views::overlay,
-        ..Controls::NONE
-    },
+    keys_are_words: true,
+    servers: |plan| setup::design(plan).ok().map(|design| design.servers()),
+    uses_setting,
+    design_notices: explain::design_notices,
+    mode: controls::mode,
+    node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    teaching_order: 8,
     template: "bus/shop",
     usual_verb: "order",
     numbers: &[
@@ -99,9 +79,31 @@ pub static ENTRY: Entry = Entry {
         ("cancel", &[Number { key: "bus.ask.order", usual: DefaultValue::Is(1) }]),
         ("publish", &[Number { key: "bus.ask.event", usual: DefaultValue::Is(1) }]),
     ],
+    playground: Playground {
+        setup: Some(&playground::SETUP),
+        board: board::spec,
+        commands: controls::commands,
+        prefill: controls::prefill,
+        ..Playground::NONE
+    },
+    pictures: Pictures {
+        views: &[views::flow::VIEW, views::lanes::VIEW, views::saga::VIEW, views::ledger::VIEW],
+        close_ups: &["saga"],
+        cluster: views::cluster::of,
+        topology: views::cluster::topology,
+        table_rows: views::ledger::rows,
+        overlay: views::overlay,
+        ..Pictures::NONE
+    },
+    narration: Narration {
+        key_events: key_events::EVENTS,
+        explanations: explain::explanations,
+        is_always_told: explain::is_always_told,
+        is_refusal: |key| key.starts_with("bus.nothing-to-"),
+        ..Narration::NONE
+    },
     ..Entry::new("bus", info, live::<EventBus>)
-}
-.with_views(netsplit_toolkit::view_list![views::flow::VIEW, views::lanes::VIEW, views::saga::VIEW, views::ledger::VIEW]);
+};
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 const BEHAVIOUR: u32 = 2;

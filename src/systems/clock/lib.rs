@@ -50,11 +50,9 @@ use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::naming::NodeNames;
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::controls::Controls;
 use netsplit_toolkit::node_kinds::NodeKinds;
-use netsplit_toolkit::registry::Hooks;
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{Category, Entry, VALUE, live};
+use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
 pub use netsplit_node::prelude;
@@ -62,29 +60,6 @@ pub use netsplit_node::prelude;
 netsplit_toolkit::rows!();
 #[cfg(test)]
 netsplit_base::link![rows::PACKAGE, rows::ENGLISH];
-
-const HOOKS: Hooks = Hooks {
-    is_refusal: |key| {
-        let of_commands =
-            ["clock.not-ready", "clock.owns-nothing", "clock.has-share", "clock.no-such-process", "clock.keeps-silent"];
-        of_commands.contains(&key) || key == "clock.too-many-siblings"
-    },
-    playground: Some(&playground::SETUP),
-    question: || Some(&given::QUESTION),
-    design_notices: given::notices,
-    explanations: given::story::explanations,
-    key_events: key_events::EVENTS,
-    board: board::spec,
-    caption_facts: views::cluster::captions::facts,
-    close_ups: &["clocks", "intervals", "wall", "lamport", "vector"],
-    topology: views::cluster::topology,
-    cluster: views::cluster::view,
-    service: |run, at_us| Probe::judge(run, at_us, service::judge),
-    summary: summary::of,
-    node_kinds: &NODE_KINDS,
-    event_kinds: &event_kinds::EVENT_KINDS,
-    ..Hooks::NONE
-};
 
 /// A plan that chooses no algorithm gets Lamport's clock and a vector. No notice names this fact, so it has no text.
 const DEFAULT_CLOCKS: Condition = Condition::Own(&Fact {
@@ -126,20 +101,46 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
-    controls: Controls { request_words: show::command_words, mode: views::mode, servers: given::servers, ..Controls::NONE },
+    servers: given::servers,
+    design_notices: given::notices,
+    mode: views::mode,
+    node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "order", broken_rules: false },
+    teaching_order: 3,
     template: "clock/vectors-tell",
     usual_verb: "put",
     numbers: &[("put", &[VALUE]), ("broadcast", &[VALUE])],
+    playground: Playground {
+        setup: Some(&playground::SETUP),
+        is_featured: true,
+        question: || Some(&given::QUESTION),
+        board: board::spec,
+        ..Playground::NONE
+    },
+    pictures: Pictures {
+        views: &[views::clocks::VIEW, views::intervals::VIEW, views::clocks::WALL, views::clocks::LAMPORT, views::clocks::VECTOR],
+        close_ups: &["clocks", "intervals", "wall", "lamport", "vector"],
+        cluster: views::cluster::view,
+        topology: views::cluster::topology,
+        ..Pictures::NONE
+    },
+    narration: Narration {
+        key_events: key_events::EVENTS,
+        explanations: given::story::explanations,
+        caption_facts: views::cluster::captions::facts,
+        request_words: show::command_words,
+        summary: summary::of,
+        is_refusal: |key| {
+            let of_commands =
+                ["clock.not-ready", "clock.owns-nothing", "clock.has-share", "clock.no-such-process", "clock.keeps-silent"];
+            of_commands.contains(&key) || key == "clock.too-many-siblings"
+        },
+        ..Narration::NONE
+    },
     ..Entry::new("clock", info, live::<Clocks>)
-}
-.with_views(netsplit_toolkit::view_list![
-    views::clocks::VIEW,
-    views::intervals::VIEW,
-    views::clocks::WALL,
-    views::clocks::LAMPORT,
-    views::clocks::VECTOR
-]);
+};
 
 /// The behavior version. It rises with every correction that changes a run.
 pub const BEHAVIOUR: u32 = 7;

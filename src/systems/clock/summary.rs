@@ -6,7 +6,7 @@ use super::show::request_text;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_sim::history::PENDING;
-use netsplit_toolkit::registry::Summary;
+use netsplit_toolkit::Summary;
 use netsplit_words::{self as words, Lang, render};
 
 /// How many lost commands get a sentence each.

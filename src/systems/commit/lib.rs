@@ -32,11 +32,9 @@ use netsplit_contract::validate::{OpenError, check_operations};
 use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::plan::{Cluster, Generator, Operation, Plan};
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::controls::Controls;
 use netsplit_toolkit::node_kinds::NodeKinds;
-use netsplit_toolkit::registry::Hooks;
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{Category, DefaultValue, Entry, Number, VALUE, live};
+use netsplit_toolkit::{Category, DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live};
 use std::sync::OnceLock;
 
 pub use netsplit_node::prelude;
@@ -44,18 +42,6 @@ pub use netsplit_node::prelude;
 netsplit_toolkit::rows!();
 #[cfg(test)]
 netsplit_base::link![rows::ENGLISH];
-
-const HOOKS: Hooks = Hooks {
-    topology: views::cluster::topology,
-    cluster: views::cluster::of,
-    playground: Some(&playground::SETUP),
-    key_events: key_events::EVENTS,
-    board: board::spec,
-    service: |run, at_us| Probe::judge(run, at_us, service::judge),
-    node_kinds: &NODE_KINDS,
-    event_kinds: &event_kinds::EVENT_KINDS,
-    ..Hooks::NONE
-};
 
 const NODE_KINDS: NodeKinds = NodeKinds {
     kinds: &[("participant in-doubt", "stored.*")],
@@ -70,19 +56,26 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
-    controls: Controls {
-        faults: show::faults,
-        overlay: show::overlay,
-        uses_setting: |run, node, _| node != COORDINATOR && !run.cluster().is_client(node),
-        ..Controls::NONE
-    },
+    uses_setting: |run, node, _| node != COORDINATOR && !run.cluster().is_client(node),
+    node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "paxos", broken_rules: true },
+    teaching_order: 9,
     template: "commit/no-vote",
     usual_verb: "put",
     numbers: &[("put", &[VALUE]), ("veto", &[Number { key: "commit.ask.participant", usual: DefaultValue::Is(1) }])],
+    playground: Playground { setup: Some(&playground::SETUP), board: board::spec, faults: show::faults, ..Playground::NONE },
+    pictures: Pictures {
+        views: &[views::votes::VIEW],
+        cluster: views::cluster::of,
+        topology: views::cluster::topology,
+        overlay: show::overlay,
+        ..Pictures::NONE
+    },
+    narration: Narration { key_events: key_events::EVENTS, ..Narration::NONE },
     ..Entry::new("commit", info, live::<TwoPhaseCommit>)
-}
-.with_views(netsplit_toolkit::view_list![views::votes::VIEW]);
+};
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 const BEHAVIOUR: u32 = 1;

@@ -32,10 +32,9 @@ use netsplit_raft as raft;
 use netsplit_sim::plan::{KEPT_BEHAVIOUR, Plan};
 use netsplit_sim::traitor::{Lie, LieKind};
 use netsplit_toolkit::node_kinds::NodeKinds;
-use netsplit_toolkit::registry::Hooks;
 use netsplit_toolkit::replicated::requests;
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{Category, Entry, live};
+use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, live};
 use std::sync::OnceLock;
 
 pub use netsplit_node::prelude;
@@ -43,17 +42,6 @@ pub use netsplit_node::prelude;
 netsplit_toolkit::rows!();
 #[cfg(test)]
 netsplit_base::link![rows::ENGLISH];
-
-const HOOKS: Hooks = Hooks {
-    playground: Some(&playground::SETUP),
-    key_events: key_events::EVENTS,
-    board: board::spec,
-    below_ring: views::chain::draw,
-    service: |run, at_us| Probe::judge(run, at_us, service::judge),
-    node_kinds: &NODE_KINDS,
-    event_kinds: &event_kinds::EVENT_KINDS,
-    ..Hooks::NONE
-};
 
 const NODE_KINDS: NodeKinds = NodeKinds {
     kinds: &[("leader follower timed-out retired", "stored.* last-request order"), ("client", "outstanding replies")],
@@ -65,14 +53,21 @@ const NODE_KINDS: NodeKinds = NodeKinds {
 pub static ENTRY: Entry = Entry {
     corrections: &[Correction { since: 2, mutant: None, settings: &[(KEPT_BEHAVIOUR, 1)], concerns: Correction::all }],
     records: Record::KINDS,
+    reuses: &["pbft"],
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
-    views: &[views::BLOCKS],
+    node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "byzantine", broken_rules: true },
+    teaching_order: 10,
     template: "hotstuff/three-blocks",
     usual_verb: "put",
     numbers: requests::NUMBERS,
+    playground: Playground { setup: Some(&playground::SETUP), board: board::spec, ..Playground::NONE },
+    pictures: Pictures { views: &[views::BLOCKS], below_ring: views::chain::draw, ..Pictures::NONE },
+    narration: Narration { key_events: key_events::EVENTS, ..Narration::NONE },
     ..Entry::new("hotstuff", Replica::info, live::<HotStuff>)
 };
 

@@ -45,11 +45,10 @@ use netsplit_sim::naming::NodeNames;
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
 use netsplit_toolkit::node_kinds::NodeKinds;
-use netsplit_toolkit::registry::Hooks;
 use netsplit_toolkit::replicated::locks::command::Mode;
 use netsplit_toolkit::replicated::log_grid;
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{DefaultValue, Entry, Number, VALUE, live};
+use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
 pub use netsplit_node::prelude;
@@ -61,20 +60,6 @@ netsplit_base::link![rows::PACKAGE, rows::ENGLISH];
 /// The name of the resource.
 const STORAGE: &str = "Storage";
 const WORK_MS: Number = Number { key: "lock.ask.work", usual: DefaultValue::Is(100) };
-
-const HOOKS: Hooks = Hooks {
-    playground: Some(&playground::SETUP),
-    key_events: key_events::EVENTS,
-    board: board::spec,
-    topology: views::cluster::topology,
-    cluster: views::cluster::view,
-    service: |run, at_us| Probe::judge(run, at_us, service::judge),
-    is_always_told: |key| matches!(key, "lock.restarts-leases" | "lock.restarts-logged-leases"),
-    failures: &["lock.fails", "lock.gives-up", "lock.not-extended", "lock.cancels-job", "lock.works-on", "lock.write-unknown"],
-    node_kinds: &NODE_KINDS,
-    event_kinds: &event_kinds::EVENT_KINDS,
-    ..Hooks::NONE
-};
 
 const NODE_KINDS: NodeKinds = NodeKinds {
     kinds: &[
@@ -105,16 +90,39 @@ const NODE_KINDS: NodeKinds = NodeKinds {
 pub static ENTRY: Entry = Entry {
     corrections: CORRECTIONS,
     records: self::core::message::Record::KINDS,
-    rests_on: Some("raft"),
+    base: Some("raft"),
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
+    node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    teaching_order: 2,
     template: "lock/holder-crash",
     usual_verb: "acquire",
     numbers: &[("write", &[VALUE]), ("use", &[WORK_MS, VALUE]), ("read", &[WORK_MS])],
+    playground: Playground { setup: Some(&playground::SETUP), is_featured: true, board: board::spec, ..Playground::NONE },
+    pictures: Pictures {
+        views: &[views::leases::VIEW, log_grid::VIEW],
+        cluster: views::cluster::view,
+        topology: views::cluster::topology,
+        ..Pictures::NONE
+    },
+    narration: Narration {
+        key_events: key_events::EVENTS,
+        failures: &[
+            "lock.fails",
+            "lock.gives-up",
+            "lock.not-extended",
+            "lock.cancels-job",
+            "lock.works-on",
+            "lock.write-unknown",
+        ],
+        is_always_told: |key| matches!(key, "lock.restarts-leases" | "lock.restarts-logged-leases"),
+        ..Narration::NONE
+    },
     ..Entry::new("lock", info, live::<Locks>)
-}
-.with_views(netsplit_toolkit::view_list![views::leases::VIEW, log_grid::VIEW]);
+};
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 5;

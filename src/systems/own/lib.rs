@@ -71,11 +71,9 @@ use netsplit_judge::{Isolation, Model};
 use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::controls::Controls;
 use netsplit_toolkit::node_kinds::NodeKinds;
-use netsplit_toolkit::registry::Hooks;
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{Category, Entry, live};
+use netsplit_toolkit::{Category, Entry, Pictures, Playground, live};
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::OnceLock;
@@ -87,16 +85,6 @@ netsplit_toolkit::rows!();
 netsplit_base::link![rows::ENGLISH];
 
 const ID: &str = "own";
-
-const HOOKS: Hooks = Hooks {
-    program_facts: facts::of,
-    log_ends: logs::ends,
-    board: board::spec,
-    service: |run, at_us| Probe::judge(run, at_us, service::judge),
-    node_kinds: &NODE_KINDS,
-    event_kinds: &event_kinds::EVENT_KINDS,
-    ..Hooks::NONE
-};
 
 const NODE_KINDS: NodeKinds = NodeKinds {
     kinds: &[("server follower candidate leader", "epoch")],
@@ -115,11 +103,17 @@ pub static ENTRY: Entry = Entry {
     records: &["value"],
     says: checks::notes::ALL,
     words: words::TEXTS,
-    numbers: requests::NUMBERS,
-    views: &[logs::VIEW],
-    controls: Controls { overlay: show::overlay, prefill: requests::prefill, mode: requests::mode, ..Controls::NONE },
+    runs_programs: true,
+    program_facts: facts::of,
+    mode: requests::mode,
+    node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "code", broken_rules: false },
     template: "own/broadcast",
+    numbers: requests::NUMBERS,
+    playground: Playground { board: board::spec, prefill: requests::prefill, ..Playground::NONE },
+    pictures: Pictures { views: &[logs::VIEW], log_ends: logs::ends, overlay: show::overlay, ..Pictures::NONE },
     ..Entry::new(ID, info, live::<Own>)
 };
 

@@ -40,11 +40,10 @@ use netsplit_raft::{self as raft, Raft};
 use netsplit_sim::plan::{Cluster, Generator, Operation, Plan};
 use netsplit_sim::{Deployment, World};
 use netsplit_toolkit::node_kinds::NodeKinds;
-use netsplit_toolkit::registry::Hooks;
 use netsplit_toolkit::replicated::log_grid;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::timeouts::{self, Configs};
-use netsplit_toolkit::{Category, Entry, live};
+use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, View, live};
 use std::sync::{Arc, OnceLock};
 
 pub use netsplit_node::prelude;
@@ -52,19 +51,6 @@ pub use netsplit_node::prelude;
 netsplit_toolkit::rows!();
 #[cfg(test)]
 netsplit_base::link![rows::ENGLISH];
-
-const HOOKS: Hooks = Hooks {
-    topology: views::cluster::topology,
-    cluster: views::cluster::of,
-    playground: Some(&playground::SETUP),
-    key_events: key_events::EVENTS,
-    board: board::spec,
-    caption_facts: captions::facts,
-    service: |run, at_us| Probe::judge(run, at_us, service::judge),
-    node_kinds: &NODE_KINDS,
-    event_kinds: &event_kinds::EVENT_KINDS,
-    ..Hooks::NONE
-};
 
 const NODE_KINDS: NodeKinds = NodeKinds {
     kinds: &[
@@ -82,19 +68,32 @@ const NODE_KINDS: NodeKinds = NodeKinds {
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
     records: Record::KINDS,
+    reuses: &["raft"],
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
-    controls: controls::CONTROLS,
+    uses_setting: controls::uses_setting,
+    mode: controls::mode,
+    node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "paxos", broken_rules: true },
+    teaching_order: 9,
     template: "paxos/one-value",
     usual_verb: "put",
     numbers: netsplit_toolkit::replicated::requests::NUMBERS,
+    playground: Playground { setup: Some(&playground::SETUP), board: board::spec, delivers_by_hand: true, ..Playground::NONE },
+    pictures: Pictures {
+        views: &[views::BALLOTS, views::lanes::VIEW, log_grid::SLOTS_VIEW, views::SLOTS],
+        lent_views: &[("raft", View { draw: views::draw_raft, ..views::SLOTS })],
+        cluster: views::cluster::of,
+        topology: views::cluster::topology,
+        overlay: views::overlay,
+        ..Pictures::NONE
+    },
+    narration: Narration { key_events: key_events::EVENTS, caption_facts: captions::facts, ..Narration::NONE },
     ..Entry::new("paxos", info, live::<Paxos>)
-}
-.with_views(
-    netsplit_toolkit::view_list![views::BALLOTS, views::lanes::VIEW, log_grid::SLOTS_VIEW, views::SLOTS; ("slots:raft", views::draw_raft)],
-);
+};
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 const BEHAVIOUR: u32 = 2;

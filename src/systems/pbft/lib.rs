@@ -35,10 +35,9 @@ use netsplit_sim::World;
 use netsplit_sim::plan::{Action, KEPT_BEHAVIOUR, Plan};
 use netsplit_sim::traitor::{Lie, LieKind, TraitorAct};
 use netsplit_toolkit::node_kinds::NodeKinds;
-use netsplit_toolkit::registry::Hooks;
 use netsplit_toolkit::replicated::requests;
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{Category, Entry, live};
+use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, live};
 use std::sync::OnceLock;
 
 pub use netsplit_node::prelude;
@@ -46,17 +45,6 @@ pub use netsplit_node::prelude;
 netsplit_toolkit::rows!();
 #[cfg(test)]
 netsplit_base::link![rows::ENGLISH];
-
-const HOOKS: Hooks = Hooks {
-    playground: Some(&playground::SETUP),
-    key_events: key_events::EVENTS,
-    board: board::spec,
-    service: |run, at_us| Probe::judge(run, at_us, service::judge),
-    failures: &["pbft.client-abandons", "pbft.client-gives-up"],
-    node_kinds: &NODE_KINDS,
-    event_kinds: &event_kinds::EVENT_KINDS,
-    ..Hooks::NONE
-};
 
 const NODE_KINDS: NodeKinds = NodeKinds {
     kinds: &[
@@ -78,13 +66,23 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
+    node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "byzantine", broken_rules: true },
+    teaching_order: 10,
     template: "pbft/silent-primary",
     usual_verb: "put",
     numbers: requests::NUMBERS,
+    playground: Playground { setup: Some(&playground::SETUP), board: board::spec, ..Playground::NONE },
+    pictures: Pictures { views: &[views::REPLICAS, views::PHASES, views::NUMBERS], ..Pictures::NONE },
+    narration: Narration {
+        key_events: key_events::EVENTS,
+        failures: &["pbft.client-abandons", "pbft.client-gives-up"],
+        ..Narration::NONE
+    },
     ..Entry::new("pbft", Replica::info, live::<Pbft>)
-}
-.with_views(netsplit_toolkit::view_list![views::REPLICAS, views::PHASES, views::NUMBERS]);
+};
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 const BEHAVIOUR: u32 = 3;

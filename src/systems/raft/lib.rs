@@ -49,9 +49,7 @@ use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::plan::{Action, Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::traitor::Lie;
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::controls::Controls;
 use netsplit_toolkit::node_kinds::NodeKinds;
-use netsplit_toolkit::registry::Hooks;
 use netsplit_toolkit::replicated::calls;
 use netsplit_toolkit::replicated::machine::{self, ApplyResult};
 use netsplit_toolkit::replicated::quorum::NodeSet;
@@ -59,7 +57,7 @@ use netsplit_toolkit::replicated::requests::{self, VERBS};
 use netsplit_toolkit::replicated::text::{answer_text, op_text};
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::timeouts::{self, Configs};
-use netsplit_toolkit::{Category, Entry, live};
+use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, live};
 use std::sync::{Arc, OnceLock};
 
 pub use netsplit_node::prelude;
@@ -67,23 +65,6 @@ pub use netsplit_node::prelude;
 netsplit_toolkit::rows!();
 #[cfg(test)]
 netsplit_base::link![rows::ENGLISH, given::ENGLISH];
-
-const HOOKS: Hooks = Hooks {
-    is_refusal: |key| key.starts_with("raft.refuses-"),
-    majorities: majorities::of,
-    live_logs: views::log::live::of,
-    log_ends: majorities::log_ends::of,
-    playground: Some(&playground::SETUP),
-    question: given::question,
-    key_events: key_events::EVENTS,
-    board: board::spec,
-    remove_added_servers: controls::remove_added_servers,
-    caption_facts: captions::facts,
-    service: |run, at_us| Probe::judge(run, at_us, service::judge),
-    node_kinds: &NODE_KINDS,
-    event_kinds: &event_kinds::EVENT_KINDS,
-    ..Hooks::NONE
-};
 
 const NODE_KINDS: NodeKinds = NodeKinds {
     kinds: &[
@@ -112,20 +93,43 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
-    controls: Controls {
-        uses_setting: |run, node, _| !run.cluster().is_client(node),
-        mode: views::offer::mode,
-        commands: controls::commands,
-        plan_for_command: controls::plan_for_command,
-        ..Controls::NONE
-    },
+    uses_setting: |run, node, _| !run.cluster().is_client(node),
+    mode: views::offer::mode,
+    node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "agree", broken_rules: false },
+    teaching_order: 1,
+    other_shelves: &[("raft/two-faced-server", "byzantine")],
+    unlisted: &["raft/leader-crash", "raft/write-at-risk", "raft/first-election"],
     template: "raft/leader-crash",
     usual_verb: "put",
     numbers: requests::NUMBERS,
+    playground: Playground {
+        setup: Some(&playground::SETUP),
+        is_featured: true,
+        question: given::question,
+        board: board::spec,
+        commands: controls::commands,
+        plan_for_command: controls::plan_for_command,
+        remove_added_servers: controls::remove_added_servers,
+        ..Playground::NONE
+    },
+    pictures: Pictures {
+        views: &[views::log::VIEW, views::lanes::LANES, views::lanes::MEMBERS, views::snapshot::VIEW],
+        majorities: majorities::of,
+        live_logs: views::log::live::of,
+        log_ends: majorities::log_ends::of,
+        ..Pictures::NONE
+    },
+    narration: Narration {
+        key_events: key_events::EVENTS,
+        caption_facts: captions::facts,
+        is_refusal: |key| key.starts_with("raft.refuses-"),
+        ..Narration::NONE
+    },
     ..Entry::new("raft", info, live::<Raft>)
-}
-.with_views(netsplit_toolkit::view_list![views::log::VIEW, views::lanes::LANES, views::lanes::MEMBERS, views::snapshot::VIEW]);
+};
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 4;

@@ -103,8 +103,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.traitor.unconvicted", "Raft does not sign its messages, so no server can prove that {node} lied."),
     ("raft.asked", "The client's guess"),
     ("raft.unanswered", "After a timeout the client tries the other servers, and one of them may accept the request."),
-    ("raft.ask.expected", "Expected value"),
-    ("raft.ask.new", "New value"),
     ("raft.epoch.name", "term"),
     ("raft.epoch", "term {n}"),
     ("raft.role.follower", "follower"),

@@ -45,11 +45,10 @@ use netsplit_sim::links::Distances;
 use netsplit_sim::plan::{Cluster, Generator, Operation, Plan};
 use netsplit_sim::{Deployment, World};
 use netsplit_toolkit::node_kinds::NodeKinds;
-use netsplit_toolkit::registry::Hooks;
 use netsplit_toolkit::replicated::kv::KvResult;
 use netsplit_toolkit::replicated::text::answer_text;
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{DefaultValue, Entry, Number, VALUE, live};
+use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
 pub use netsplit_node::prelude;
@@ -59,19 +58,6 @@ netsplit_toolkit::rows!();
 netsplit_base::link![rows::ENGLISH];
 
 // Its settings name the router's places.
-const HOOKS: Hooks = Hooks {
-    topology: views::cluster::topology,
-    cluster: views::cluster::of,
-    is_refusal: |key| matches!(key, "region.is-writer" | "region.has-lost-disk"),
-    playground: Some(&playground::SETUP),
-    key_events: key_events::EVENTS,
-    board: controls::board::spec,
-    service: |run, at_us| Probe::judge(run, at_us, service::judge),
-    node_kinds: &NODE_KINDS,
-    event_kinds: &event_kinds::EVENT_KINDS,
-    ..netsplit_router::HOOKS
-};
-
 const NODE_KINDS: NodeKinds = NodeKinds {
     kinds: &[("replica writer", "stored.* backlog"), ("controller", "write-latency rto")],
     needs: &[("writer", &[Condition::Is("mode", Mode::Strong as i64), Condition::Is("mode", Mode::OneWriter as i64)])],
@@ -83,17 +69,43 @@ const NODE_KINDS: NodeKinds = NodeKinds {
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
     records: Record::KINDS,
-    rests_on: Some("router"),
+    base: Some("router"),
+    reuses: &["raft"],
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
-    controls: controls::CONTROLS,
+    uses_setting: controls::uses_setting,
+    listed_choice: netsplit_router::listed_choice,
+    node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    teaching_order: 7,
     template: "region/same-seat",
     usual_verb: "put",
     numbers: &[("put", &[VALUE]), ("book", &[VALUE]), ("cas", &[EXPECTED, VALUE]), ("add", &[AMOUNT])],
+    playground: Playground {
+        setup: Some(&playground::SETUP),
+        board: controls::board::spec,
+        boards: controls::BOARDS,
+        faults: controls::faults,
+        featured_settings: setup::featured,
+        ..Playground::NONE
+    },
+    pictures: Pictures {
+        views: &[views::map::VIEW, views::replicas::VIEW, views::lanes::VIEW],
+        cluster: views::cluster::of,
+        topology: views::cluster::topology,
+        table_rows: views::replicas::rows,
+        overlay: controls::overlay::overlay,
+        ..Pictures::NONE
+    },
+    narration: Narration {
+        key_events: key_events::EVENTS,
+        is_refusal: |key| matches!(key, "region.is-writer" | "region.has-lost-disk"),
+        ..netsplit_router::NARRATION
+    },
     ..Entry::new("region", info, live::<GlobalTable>)
-}
-.with_views(netsplit_toolkit::view_list![views::map::VIEW, views::replicas::VIEW, views::lanes::VIEW]);
+};
 
 const EXPECTED: Number = Number { key: "region.ask.expected", usual: DefaultValue::Last };
 const AMOUNT: Number = Number { key: "store.ask.amount", usual: DefaultValue::Is(1) };

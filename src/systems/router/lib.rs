@@ -46,9 +46,8 @@ use netsplit_sim::naming::NodeNames;
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
 use netsplit_toolkit::node_kinds::NodeKinds;
-use netsplit_toolkit::registry::Hooks;
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{DefaultValue, Entry, Number, live};
+use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, live};
 use std::sync::{Arc, OnceLock};
 
 pub use netsplit_node::prelude;
@@ -56,23 +55,6 @@ pub use netsplit_node::prelude;
 netsplit_toolkit::rows!();
 #[cfg(test)]
 netsplit_base::link![rows::ENGLISH];
-
-pub const HOOKS: Hooks = Hooks {
-    listed_choice: |word| Some(self::core::places::PLACES[usize::from(self::core::places::named(word)?)].name),
-    playground: Some(&playground::SETUP),
-    key_events: key_events::EVENTS,
-    topology: topology::of,
-    cluster: views::cluster::of,
-    board: controls::board::spec,
-    caption_facts: key_events::caption_facts,
-    service: |run, at_us| Probe::judge(run, at_us, service::judge),
-    is_always_told: |key| key.starts_with("router.payment-") || key == notes::CHANGE_UNKNOWN.key,
-    summary: summary::of,
-    is_refusal: |key| [notes::HAS_NO_DRAIN.key, notes::HAS_NO_ERRORS.key, notes::HAS_NO_DELAY.key].contains(&key),
-    node_kinds: &NODE_KINDS,
-    event_kinds: &event_kinds::EVENT_KINDS,
-    ..Hooks::NONE
-};
 
 const NODE_KINDS: NodeKinds = NodeKinds {
     kinds: &[("serving full", "noticed-after left-after detection failover"), ("payments", "value"), ("users", "latency")],
@@ -87,12 +69,48 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
-    views: &[views::map::VIEW, views::load::VIEW, views::health::VIEW, views::regions::VIEW],
-    controls: controls::CONTROLS,
+    uses_setting: controls::uses_setting,
+    listed_choice,
+    node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    teaching_order: 4,
     template: "router/region-down",
     usual_verb: "pay",
     numbers: &[("pay", &[AMOUNT]), ("weigh", &[WEIGHT]), ("fail", &[PERCENT]), ("slow", &[DELAY])],
+    playground: Playground {
+        setup: Some(&playground::SETUP),
+        is_featured: true,
+        board: controls::board::spec,
+        boards: controls::BOARDS,
+        faults: controls::active::faults,
+        ..Playground::NONE
+    },
+    pictures: Pictures {
+        views: &[views::map::VIEW, views::load::VIEW, views::health::VIEW, views::regions::VIEW],
+        cluster: views::cluster::of,
+        topology: topology::of,
+        overlay: controls::overlay::overlay,
+        ..Pictures::NONE
+    },
+    narration: NARRATION,
     ..Entry::new("router", info, live::<Router>)
+};
+
+/// A place as the list of choices spells it: `Virginia` for `us-east-1`.
+pub fn listed_choice(word: &str) -> Option<&'static str> {
+    Some(self::core::places::PLACES[usize::from(self::core::places::named(word)?)].name)
+}
+
+/// The system `region` routes its users in the same way, and tells it in the same words.
+pub const NARRATION: Narration = Narration {
+    key_events: key_events::EVENTS,
+    caption_facts: key_events::caption_facts,
+    request_words: controls::orders::words,
+    summary: summary::of,
+    is_always_told: |key| key.starts_with("router.payment-") || key == notes::CHANGE_UNKNOWN.key,
+    is_refusal: |key| [notes::HAS_NO_DRAIN.key, notes::HAS_NO_ERRORS.key, notes::HAS_NO_DELAY.key].contains(&key),
+    ..Narration::NONE
 };
 
 const AMOUNT: Number = Number { key: "router.ask.amount", usual: DefaultValue::Is(5) };

@@ -4,7 +4,7 @@ use super::Router;
 use super::journal::seconds::Rate;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
-use netsplit_toolkit::registry::Summary;
+use netsplit_toolkit::Summary;
 use netsplit_words::{self as words, Lang, render};
 
 /// The traffic of a whole run.

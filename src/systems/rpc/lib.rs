@@ -40,9 +40,8 @@ use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
 use netsplit_toolkit::node_kinds::NodeKinds;
-use netsplit_toolkit::registry::Hooks;
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{DefaultValue, Entry, Number, live};
+use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, live};
 use std::sync::{Arc, OnceLock};
 
 pub use netsplit_node::prelude;
@@ -53,20 +52,6 @@ netsplit_base::link![rows::PACKAGE, rows::ENGLISH];
 
 const AMOUNT: Number = Number { key: "rpc.ask.amount", usual: DefaultValue::Is(5) };
 const CALL: Number = Number { key: "rpc.ask.call", usual: DefaultValue::Is(1) };
-
-const HOOKS: Hooks = Hooks {
-    topology: views::cluster::topology,
-    cluster: views::cluster::of,
-    playground: Some(&playground::SETUP),
-    key_events: key_events::EVENTS,
-    board: board::spec,
-    service: |run, at_us| Probe::judge(run, at_us, service::judge),
-    is_refusal: |key| key == "rpc.nothing-to-redrive",
-    failures: &["rpc.fails", "rpc.gives-up"],
-    node_kinds: &NODE_KINDS,
-    event_kinds: &event_kinds::EVENT_KINDS,
-    ..Hooks::NONE
-};
 
 const NODE_KINDS: NodeKinds = NodeKinds {
     kinds: &[
@@ -90,7 +75,11 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
-    beside_others: &[
+    node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    teaching_order: 6,
+    harm_scenarios: &[
         ("late_reply_ignored", "rpc/slow-server"),
         ("no_cancel", "rpc/slow-server"),
         ("ignores_deadline", "rpc/metastable"),
@@ -101,9 +90,21 @@ pub static ENTRY: Entry = Entry {
     template: "rpc/first-call",
     usual_verb: "charge",
     numbers: &[("charge", &[AMOUNT]), ("faulty", &[AMOUNT]), ("reuse", &[AMOUNT, CALL])],
+    playground: Playground { setup: Some(&playground::SETUP), board: board::spec, ..Playground::NONE },
+    pictures: Pictures {
+        views: &[views::requests::VIEW, views::plot::VIEW],
+        cluster: views::cluster::of,
+        topology: views::cluster::topology,
+        ..Pictures::NONE
+    },
+    narration: Narration {
+        key_events: key_events::EVENTS,
+        failures: &["rpc.fails", "rpc.gives-up"],
+        is_refusal: |key| key == "rpc.nothing-to-redrive",
+        ..Narration::NONE
+    },
     ..Entry::new("rpc", info, live::<Calls>)
-}
-.with_views(netsplit_toolkit::view_list![views::requests::VIEW, views::plot::VIEW]);
+};
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 5;

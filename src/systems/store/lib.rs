@@ -45,11 +45,9 @@ use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::links::Distances;
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::controls::Controls;
 use netsplit_toolkit::node_kinds::NodeKinds;
-use netsplit_toolkit::registry::Hooks;
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{Category, DefaultValue, Entry, Number, VALUE, live};
+use netsplit_toolkit::{Category, DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live};
 use std::sync::{Arc, OnceLock};
 
 pub use netsplit_node::prelude;
@@ -65,8 +63,11 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("core/rules.rs"),
     says: join!(label::ALL, checks::cp::notes::ALL, checks::ap::notes::ALL),
     words: words::TEXTS,
-    controls: Controls { featured: setup::featured, table_rows: views::replicas::rows, ..Controls::NONE },
+    node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "stores", broken_rules: true },
+    teaching_order: 5,
     template: "store/one-partition",
     usual_verb: "put",
     numbers: &[
@@ -84,21 +85,26 @@ pub static ENTRY: Entry = Entry {
         ("unassign", &[FIELD, QUORUM]),
         ("fields", &[QUORUM]),
     ],
+    playground: Playground {
+        setup: Some(&playground::SETUP),
+        board: board::spec,
+        featured_settings: setup::featured,
+        ..Playground::NONE
+    },
+    pictures: Pictures {
+        views: &[views::lanes::VIEW, views::replicas::VIEW, views::quorums::VIEW, views::order::VIEW],
+        advanced_views: &[views::quorums::VIEW.id, views::order::VIEW.id],
+        cluster: views::cluster::of,
+        topology: views::cluster::topology,
+        table_rows: views::replicas::rows,
+        ..Pictures::NONE
+    },
+    narration: Narration {
+        key_events: key_events::EVENTS,
+        is_always_told: |key| key == "store.ap.answers-from",
+        ..Narration::NONE
+    },
     ..Entry::new("store", info, live::<Store>)
-}
-.with_views(netsplit_toolkit::view_list![views::lanes::VIEW, views::replicas::VIEW, views::quorums::VIEW, views::order::VIEW]);
-
-const HOOKS: Hooks = Hooks {
-    topology: views::cluster::topology,
-    cluster: views::cluster::of,
-    playground: Some(&playground::SETUP),
-    key_events: key_events::EVENTS,
-    is_always_told: |key| key == "store.ap.answers-from",
-    board: board::spec,
-    service: |run, at_us| Probe::judge(run, at_us, service::judge),
-    node_kinds: &NODE_KINDS,
-    event_kinds: &event_kinds::EVENT_KINDS,
-    ..Hooks::NONE
 };
 
 const NODE_KINDS: NodeKinds = NodeKinds {

@@ -21,7 +21,6 @@ pub use frame::Diagram;
 pub use layout::{Body, Heading, Layout};
 
 use super::ViewInput;
-use super::past::Past;
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{LinkView, MessageView, ViolationEvidence};
 use netsplit_drawing::geometry::{Area, Point};
@@ -32,11 +31,13 @@ use netsplit_drawing::scene::{Role, Scene};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_words as words;
 
+/// Draws a system's own cluster view, usually with [`draw`].
+pub type DrawCluster = fn(&DiagramInput<'_>) -> Scene;
+
 /// What a system's own cluster view is drawn from.
 #[derive(Clone, Copy)]
 pub struct DiagramInput<'a> {
     pub view_input: ViewInput<'a>,
-    pub past: Past<'a>,
     /// The evidence that is shown. Other nodes are dimmed.
     pub evidence: Option<&'a ViolationEvidence>,
     /// True if the nodes outside the evidence are not dimmed.

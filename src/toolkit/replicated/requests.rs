@@ -9,8 +9,8 @@ use netsplit_sim::plan::{Cluster, Generator, Operation};
 
 pub const VERBS: &[&str] = &["get", "put", "delete", "cas", "append", "add", "sum", "enqueue", "dequeue", "insert", "members"];
 
-const EXPECTED: Number = Number { key: "raft.ask.expected", usual: DefaultValue::Last };
-const NEW: Number = Number { key: "raft.ask.new", usual: DefaultValue::New };
+const EXPECTED: Number = Number { key: "ask.expected", usual: DefaultValue::Last };
+const NEW: Number = Number { key: "ask.new", usual: DefaultValue::New };
 
 /// The request form's numbers, by verb.
 pub const NUMBERS: &[(&str, &[Number])] = &[

@@ -31,7 +31,7 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, nodes: &[&NodeView]) 
     if servers.is_empty() {
         return;
     }
-    for log in &netsplit_toolkit::log_ends(run, &servers) {
+    for log in &(netsplit_toolkit::pictures_of(run).log_ends)(run, &servers) {
         draw_log(labels, frame, log);
     }
 }

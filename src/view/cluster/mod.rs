@@ -49,6 +49,7 @@ use netsplit_drawing::sides::sides_of_links;
 use netsplit_node::MessageKind;
 use netsplit_sim::plan::{Cluster, Cut};
 use netsplit_toolkit::past::Past;
+use netsplit_toolkit::pictures_of;
 use netsplit_toolkit::programs::ProgramFacts;
 use netsplit_toolkit::replicated::log_grid;
 use netsplit_toolkit::replicated::log_grid::live::{self, Columns, LiveLogs};
@@ -129,7 +130,7 @@ pub fn run_scene(
     past: Past<'_>,
     context: Context<'_>,
 ) -> Scene {
-    let majorities = run.and_then(|run| netsplit_toolkit::majorities(run, past));
+    let majorities = run.and_then(|run| (pictures_of(run).majorities)(run, past));
     let banner = run.and_then(|run| Banner::of(input, run, past.backdated()));
     let head = head_height(input, banner.as_ref(), &context);
     let live_logs = run.and_then(|run| live_logs(input, run, past, head, majorities.as_ref()?));
@@ -172,7 +173,7 @@ fn live_logs(input: &ClusterInput<'_>, run: &dyn Run, past: Past<'_>, head: f64,
         _ => live::Layout::new(shared, input.cluster().servers, options.height).columns,
     };
     let followed = if subject == Subject::Tally { facts.write.as_ref().map(|write| write.index) } else { None };
-    netsplit_toolkit::live_logs(&ViewInput { run, names, now_us, options }, past, nodes, Columns { count, followed })
+    (pictures_of(run).live_logs)(&ViewInput { run, names, now_us, options, past }, nodes, Columns { count, followed })
 }
 
 /// A playground has the plain grid, a walkthrough its simpler table, and any other run a grid with a tally.

@@ -1,8 +1,9 @@
 //! Rows for the course: its tracks and the playgrounds.
 
 use super::system::system_name;
+use netsplit_base::sorted;
 use netsplit_scenario::{course, library};
-use netsplit_toolkit::{FEATURED, entries};
+use netsplit_toolkit::{Entry, entries};
 use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 
@@ -76,22 +77,20 @@ pub fn course(lang: Lang) -> CourseRow {
 }
 
 fn playgrounds(lang: Lang) -> Vec<PlaygroundEntry> {
-    let mut systems = FEATURED.to_vec();
-    for entry in entries() {
-        if !systems.contains(&entry.id) {
-            systems.push(entry.id);
-        }
-    }
-    systems.into_iter().filter_map(|system| playground_of(lang, system)).collect()
+    let mut systems = Vec::from_iter(entries());
+    // The others keep the order of the registry.
+    sorted::sort_by_key(&mut systems, |entry| if entry.playground.is_featured { entry.teaching_order } else { u8::MAX });
+    systems.into_iter().filter_map(|entry| playground_of(lang, entry)).collect()
 }
 
-fn playground_of(lang: Lang, system: &'static str) -> Option<PlaygroundEntry> {
+fn playground_of(lang: Lang, entry: &Entry) -> Option<PlaygroundEntry> {
+    let system = entry.id;
     let scenario = library::find(&format!("{system}/play"))?;
     Some(PlaygroundEntry {
         id: &scenario.id,
         system,
         name: words::name(lang, &format!("system.{system}.playground"), system_name(lang, system)),
-        featured: FEATURED.contains(&system),
+        featured: entry.playground.is_featured,
         walkthrough: course::walkthrough(system),
     })
 }

@@ -226,7 +226,7 @@ impl RowContext {
     /// Further notes on an event whose words depend on the run, such as the reason why a rule does not match.
     pub fn explanations(&self, run: &dyn Run, event: &Event) -> Vec<NoteRow> {
         let row = |(key, level, text)| NoteRow { key, level, text, rule: None };
-        systems::explanations(run, event, self.lang).into_iter().map(row).collect()
+        (systems::narration_of(run).explanations)(run, event, self.lang).into_iter().map(row).collect()
     }
 
     /// The row of the event with index `n`.

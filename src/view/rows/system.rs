@@ -252,7 +252,7 @@ impl RowContext {
     }
 
     fn view(&self, system: &str, id: &'static str) -> ViewText {
-        let own = entry(system).and_then(|entry| entry.views.iter().find(|view| view.id == id));
+        let own = entry(system).and_then(|entry| entry.pictures.views.iter().find(|view| view.id == id));
         let (axis, least_us) = match own.map_or(Axis::None, |view| view.axis) {
             Axis::None if id == "space-time" => (Some("time"), 0),
             Axis::None if id == "cluster" => (Some("stage"), 0),

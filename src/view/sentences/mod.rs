@@ -10,7 +10,7 @@ use netsplit_contract::run::Run;
 use netsplit_sim::plan::Action;
 use netsplit_sim::trace::{Event, EventClass, EventKind};
 use netsplit_sim::traitor::notes::{is_second_face, is_tells};
-use netsplit_toolkit::{entry, explanations, is_always_told};
+use netsplit_toolkit::{entry, is_always_told, narration_of};
 use netsplit_words::{Lang, Names, fill_note, format, sentence, text};
 
 pub use finding::{FindingRow, FindingStep, finding_rows};
@@ -83,11 +83,11 @@ pub fn only_story_key(run: &dyn Run, event: &Event, notes: &[Note]) -> Option<&'
     let main = notes.iter().rfind(|note| note.kind.level == Level::Story)?;
     let is_routine = matches!(event.kind, EventKind::Delivered | EventKind::TimerFired | EventKind::Persisted);
     let has_more = notes.iter().any(|note| is_second_face(note) || is_always_told(note.kind.key));
-    (is_routine && !has_more && explanations(run, event, Lang::En).is_empty()).then_some(main.kind.key)
+    (is_routine && !has_more && (narration_of(run).explanations)(run, event, Lang::En).is_empty()).then_some(main.kind.key)
 }
 
 /// Looks up a key in the system, then in the system it is built on, then in the common texts: `raft.epoch.name`, `epoch.name`.
 pub fn system_text(lang: Lang, system: &str, key: &str) -> &'static str {
     let of = |system: &str| text(lang, &format!("{system}.{key}"));
-    of(system).or_else(|| entry(system)?.rests_on.and_then(of)).or_else(|| text(lang, key)).unwrap_or_default()
+    of(system).or_else(|| entry(system)?.base.and_then(of)).or_else(|| text(lang, key)).unwrap_or_default()
 }

@@ -395,7 +395,7 @@ fn own_words(lang: Lang, action: &Action, ending: &str, args: &Args, names: &Nam
     };
     match action {
         Action::Request { operation, .. } => {
-            (entry(names.system)?.controls.request_words)(operation, lang, ending).or_else(|| own("request", &operation.verb))
+            (entry(names.system)?.narration.request_words)(operation, lang, ending).or_else(|| own("request", &operation.verb))
         }
         Action::System { verb, .. } => own("action", verb),
         _ => None,

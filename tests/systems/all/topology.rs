@@ -71,7 +71,7 @@ fn plan_to_follow(id: &str) -> Plan {
 }
 
 fn built_in_systems() -> impl Iterator<Item = &'static str> {
-    SYSTEMS.iter().filter(|entry| !entry.runs_programs()).map(|entry| entry.id)
+    SYSTEMS.iter().filter(|entry| !entry.runs_programs).map(|entry| entry.id)
 }
 
 fn unplayed(plan: &Plan) -> Playback {

@@ -144,7 +144,7 @@ fn the_phases_of_a_failover_add_up_to_the_rto() {
     click(&mut playback, "Fail over to Ireland");
     seek_seconds(&mut playback, 210);
     let run = playback.run().session().run();
-    let overlay = (region::ENTRY.controls.overlay)(run, Lang::En).expect("an overlay");
+    let overlay = (region::ENTRY.pictures.overlay)(run, Lang::En).expect("an overlay");
     let [decision, promotion, retries] = &overlay.phases[..] else { panic!("{:?}", overlay.phases) };
     assert_eq!((decision.from_us, decision.to_us), (2 * SECOND, Some(promotion.from_us)));
     assert_eq!((promotion.from_us / SECOND, promotion.to_us), (4, Some(retries.from_us)));

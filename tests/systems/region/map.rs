@@ -10,12 +10,13 @@ use netsplit_contract::run::Run;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
 use netsplit_sim::plan::{Action, ClockPlan, Cut, Plan};
+use netsplit_toolkit::past::Past;
 use netsplit_toolkit::{ViewInput, entry};
 use netsplit_words::{self as words, Lang, Names};
 
 fn draw(run: &dyn Run, options: &ViewOptions) -> Scene {
-    let view = &entry("region").expect("the system").views[0];
-    (view.draw)(&ViewInput { run, names: Names::of(run), now_us: run.now_us() as f64, options })
+    let view = &entry("region").expect("the system").pictures.views[0];
+    (view.draw)(&ViewInput { run, names: Names::of(run), now_us: run.now_us() as f64, options, past: Past::default() })
 }
 
 fn picture(plan: &Plan, at_ms: u64) -> Scene {
@@ -24,10 +25,10 @@ fn picture(plan: &Plan, at_ms: u64) -> Scene {
 
 /// The lane view of the whole run, without the trace.
 fn lanes(plan: &Plan, at_ms: u64) -> Scene {
-    let view = entry("region").expect("the system").views.iter().find(|view| view.id == "lanes").expect("the view");
+    let view = entry("region").expect("the system").pictures.views.iter().find(|view| view.id == "lanes").expect("the view");
     let (run, now_us) = (run(plan, at_ms * MS), (at_ms * MS) as f64);
     let options = ViewOptions { span: Some((0.0, now_us)), ..ViewOptions::sized(1100.0, 600.0) };
-    (view.draw)(&ViewInput { run: &*run, names: Names::of(&*run), now_us, options: &options })
+    (view.draw)(&ViewInput { run: &*run, names: Names::of(&*run), now_us, options: &options, past: Past::default() })
 }
 
 /// The card of the lane view.
@@ -90,7 +91,7 @@ fn each_rule_has_its_own_outcome_in_the_lanes() {
 fn the_time_bar_names_the_lag_of_the_slowest_link() {
     let plan = two_bookings(&[]);
     let overlay =
-        (entry("region").expect("the system").controls.overlay)(&*run(&plan, 6 * SECOND), Lang::En).expect("an overlay");
+        (entry("region").expect("the system").pictures.overlay)(&*run(&plan, 6 * SECOND), Lang::En).expect("an overlay");
     let longest = overlay.curve_label.strip_prefix("lag: up to").expect("the label");
     assert_has(&says(&picture(&plan, 6_000), "link:3:4"), &[&format!("Last lag{longest}")]);
 }
@@ -187,7 +188,7 @@ fn the_parts_of_the_rto_name_what_the_user_waited_for() {
         plan.cluster.clients = 1;
         keep_busy(&mut plan, 190, &["put"]);
         let run = run(&plan, 190 * SECOND);
-        let bands = (entry("region").expect("the system").controls.overlay)(&*run, Lang::En).expect("an overlay").phases;
+        let bands = (entry("region").expect("the system").pictures.overlay)(&*run, Lang::En).expect("an overlay").phases;
         let names = bands.iter().filter_map(|band| band.labels[0].split(char::is_numeric).next()).map(str::trim);
         assert_eq!(Vec::from_iter(names), expected, "{settings:?}");
     }

@@ -19,7 +19,7 @@ fn plan() -> Plan {
 }
 
 fn switches(run: &dyn Run, plan: &Plan) -> Vec<Switch> {
-    let boards = ENTRY.controls.boards.iter().filter(|board| board.view == "map");
+    let boards = ENTRY.playground.boards.iter().filter(|board| board.view == "map");
     boards.flat_map(|board| (board.groups)(run, plan, Lang::En)).flat_map(|group| group.switches).collect()
 }
 

@@ -10,6 +10,7 @@ use netsplit_drawing::scene::{Form, Scene, Shape};
 use netsplit_drawing::svg::{to_inline_svg, to_svg};
 use netsplit_sim::plan::{Action, Cluster, Cut, Plan, PlannedAction, Setting};
 use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit::past::Past;
 use netsplit_toolkit::{ViewInput, entry, open};
 use netsplit_words::{Lang, Names};
 
@@ -33,9 +34,9 @@ fn map(run: &dyn Run, options: &ViewOptions) -> Scene {
 }
 
 fn draw(view: &str, run: &dyn Run, options: &ViewOptions) -> Scene {
-    let views = entry("router").expect("it is there").views;
+    let views = entry("router").expect("it is there").pictures.views;
     let view = views.iter().find(|own| own.id == view).expect("there is such a view");
-    (view.draw)(&ViewInput { run, names: Names::of(run), now_us: run.now_us() as f64, options })
+    (view.draw)(&ViewInput { run, names: Names::of(run), now_us: run.now_us() as f64, options, past: Past::default() })
 }
 
 #[test]

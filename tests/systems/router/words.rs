@@ -18,6 +18,7 @@ use netsplit_sim::trace::NoTrace;
 use netsplit_timeline::Session;
 use netsplit_toolkit::ViewInput;
 use netsplit_toolkit::controls::Change;
+use netsplit_toolkit::past::Past;
 use netsplit_view::sentences::{action_sentence, action_title};
 use netsplit_words::{Lang, Names, node_name};
 
@@ -43,7 +44,7 @@ fn order(verb: &str, region: &str, args: &[u64]) -> Action {
 /// The plan with the first switch for each command flipped after 1 s.
 fn switched(mut plan: Plan, commands: &[&str]) -> Plan {
     let start = run(&plan, SECOND / 2);
-    let switches = ENTRY.controls.boards.iter().flat_map(|board| (board.groups)(&*start, &plan, Lang::En));
+    let switches = ENTRY.playground.boards.iter().flat_map(|board| (board.groups)(&*start, &plan, Lang::En));
     let switches: Vec<_> = switches.flat_map(|group| group.switches).collect();
     for command in commands {
         let found = switches.iter().find(|switch| switch.command == *command).and_then(|switch| switch.change.clone());
@@ -60,9 +61,9 @@ fn playback(plan: &Plan, until_s: u64, lang: Lang) -> Playback {
 }
 
 fn view(id: &str, run: &dyn Run, lang: Lang) -> Scene {
-    let view = ENTRY.views.iter().find(|view| view.id == id).expect("a view");
+    let view = ENTRY.pictures.views.iter().find(|view| view.id == id).expect("a view");
     let options = ViewOptions { lang, ..ViewOptions::sized(1140.0, 600.0) };
-    (view.draw)(&ViewInput { run, names: Names::of(run), now_us: run.now_us() as f64, options: &options })
+    (view.draw)(&ViewInput { run, names: Names::of(run), now_us: run.now_us() as f64, options: &options, past: Past::default() })
 }
 
 #[test]

@@ -9,9 +9,9 @@ use netsplit_scenario::{Compiled, file, toml, verify, verify_fix, verify_twin, w
 use netsplit_sim::pair::SecondRun;
 use netsplit_sim::plan::{Action, Cluster, Plan};
 use netsplit_toolkit as systems;
-use netsplit_toolkit::registry::{Hooks, Package};
+use netsplit_toolkit::registry::Package;
 
-static TOY: Package = Package { entry: &toy::ENTRY, scenarios: &[], free_play: &[], hooks: Hooks::NONE };
+static TOY: Package = Package { entry: &toy::ENTRY, scenarios: &[], free_play: &[] };
 netsplit_base::link![TOY, netsplit_raft::rows::PACKAGE, netsplit_raft::rows::ENGLISH];
 
 const FILE: &str = r#"system = "toy"

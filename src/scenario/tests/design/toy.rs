@@ -12,16 +12,13 @@ use netsplit_node::{Core, Effects, Input};
 use netsplit_sim::plan::{Cluster, Generator, Operation, Plan};
 use netsplit_sim::trace::Event;
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::controls::Controls;
 use netsplit_toolkit::{Entry, live};
 use serde_json::Value;
 use std::convert::Infallible;
 use std::sync::LazyLock;
 
-pub(crate) static ENTRY: Entry = Entry {
-    controls: Controls { servers: |plan| Some(names(plan).ok()?.len() as u16), ..Controls::NONE },
-    ..Entry::new("toy", Toy::info, live::<Toy>)
-};
+pub(crate) static ENTRY: Entry =
+    Entry { servers: |plan| Some(names(plan).ok()?.len() as u16), ..Entry::new("toy", Toy::info, live::<Toy>) };
 
 fn names(plan: &Plan) -> Result<Vec<String>, OpenError> {
     let design: Value = serde_json::from_str(plan.design.as_deref().unwrap_or("{}")).expect("the lab has checked the JSON");

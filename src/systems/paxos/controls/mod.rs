@@ -1,24 +1,21 @@
 //! What the page offers in each mode.
 
+use super::Paxos;
 use super::requests::CITIES;
-use super::{Paxos, views};
 use netsplit_base::NodeId;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
-use netsplit_toolkit::controls::{Controls, Mode};
-
-pub(super) const CONTROLS: Controls =
-    Controls { mode, uses_setting, overlay: views::overlay, delivers_by_hand: true, ..Controls::NONE };
+use netsplit_toolkit::controls::Mode;
 
 static SINGLE: Mode = Mode { id: "paxos.single", views: &["ballots", "lanes", "cluster", "space-time"], client_keys: &CITIES };
 static MULTI: Mode = Mode { id: "paxos.multi", views: &["cluster", "log", "slots", "space-time", "history"], client_keys: &[] };
 
 /// Only the servers of the multi mode elect a leader.
-fn uses_setting(run: &dyn Run, node: NodeId, _: &str) -> bool {
+pub(super) fn uses_setting(run: &dyn Run, node: NodeId, _: &str) -> bool {
     !run.cluster().is_client(node) && mode(run).is_some_and(|mode| mode.id == MULTI.id)
 }
 
-fn mode(run: &dyn Run) -> Option<&'static Mode> {
+pub(super) fn mode(run: &dyn Run) -> Option<&'static Mode> {
     let is_single = CheckedWorld::<Paxos>::of(run)?.world().deployment().config.is_single();
     Some(if is_single { &SINGLE } else { &MULTI })
 }

@@ -16,10 +16,10 @@ use netsplit_drawing::lanes::chart::{Arrow, ArrowEnd, Band, BandState, Bracket, 
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_toolkit::lanes::{self, Interest};
 use netsplit_toolkit::past::{Flight, Past};
-use netsplit_toolkit::{Axis, PastView, ViewInput};
+use netsplit_toolkit::{Axis, View, ViewInput};
 use netsplit_words as words;
 
-pub(crate) const VIEW: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw };
+pub(crate) const VIEW: View = View { id: "lanes", axis: Axis::Ahead, draw };
 
 const ACCEPTOR: NodeId = NodeId(0);
 const USUAL_SPAN_US: u64 = 1_000_000;
@@ -28,13 +28,13 @@ const CHANGES_MAX: usize = 48;
 /// Among more arrows than this, labels would cover their neighbors.
 const LABELED_MAX: usize = 10;
 
-fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(input: &ViewInput<'_>) -> Scene {
     let mut chart = Chart { span_us: lanes::span(input, USUAL_SPAN_US), ..Chart::default() };
     if let Some(live) = CheckedWorld::<Paxos>::of(input.run).filter(|live| live.world().deployment().config.is_single()) {
         let frame = Frame { input, checks: live.checks() };
         let detailed_from_us = frame.add_lanes(&mut chart);
-        frame.add_requests(&mut chart, past, detailed_from_us);
-        lanes::add_faults(&mut chart, input, past);
+        frame.add_requests(&mut chart, input.past, detailed_from_us);
+        lanes::add_faults(&mut chart, input);
         chart.card = frame.card();
     }
     chart.draw(input.actors(), input.run)

@@ -31,7 +31,7 @@ pub(super) struct Frame<'a> {
 }
 
 impl<'a> Frame<'a> {
-    pub(super) fn new(&ViewInput { run, names, now_us, options }: &ViewInput<'a>) -> Option<Frame<'a>> {
+    pub(super) fn new(&ViewInput { run, names, now_us, options, .. }: &ViewInput<'a>) -> Option<Frame<'a>> {
         let live = CheckedWorld::<Pbft>::of(run)?;
         let (world, actors) = (live.world(), Actors { names, now_us, options });
         let config = &world.deployment().config;

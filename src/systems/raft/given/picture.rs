@@ -19,7 +19,6 @@ use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_drawing::value::{Value, ValueState};
 use netsplit_toolkit::ViewInput;
 use netsplit_toolkit::given::Answers;
-use netsplit_toolkit::past::Past;
 use netsplit_toolkit::replicated::text::assignment;
 use netsplit_words as words;
 
@@ -37,10 +36,10 @@ struct Picture<'a> {
     safe: Option<usize>,
 }
 
-pub(super) fn draw(input: &ViewInput<'_>, past: Past<'_>, answers: Answers) -> Option<Scene> {
+pub(super) fn draw(input: &ViewInput<'_>, answers: Answers) -> Option<Scene> {
     let facts = Facts::of(input)?;
     // A still has a card for the answer, but none for the question.
-    let has_title = input.options.height >= TITLED_MIN || (past.attention().is_still && answers == Answers::Hidden);
+    let has_title = input.options.height >= TITLED_MIN || (input.past.attention().is_still && answers == Answers::Hidden);
     let layout = Layout::new(&facts, answers, if has_title { TITLE } else { 0.0 })?;
     let is_shown = answers == Answers::Shown;
     let ballots = if is_shown { Ballots::of(&facts) } else { None };

@@ -3,11 +3,11 @@
 pub(super) mod board;
 mod clocks;
 mod outages;
-mod overlay;
+pub(super) mod overlay;
 mod writer;
 
 use super::core::config::{Config, Mode};
-use super::{GlobalTable, setup, views};
+use super::{GlobalTable, setup};
 use netsplit_base::NodeId;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
@@ -15,34 +15,26 @@ use netsplit_router::controls::serving;
 use netsplit_router::core::config::Config as Routing;
 use netsplit_sim::World;
 use netsplit_sim::plan::Plan;
-use netsplit_toolkit::controls::{Board, Controls, Fault, SwitchGroup};
+use netsplit_toolkit::controls::{Board, Fault, SwitchGroup};
 use netsplit_words::{self as words, Lang};
 
-pub(super) const CONTROLS: Controls = Controls {
-    boards: &[
-        Board { id: "region.board.outages", view: "world", groups: outages::switches },
-        Board { id: "region.board.writer", view: "world", groups: writer::switches },
-        Board { id: "region.board.clocks", view: "world", groups: clocks::switches },
-        Board { id: "router.board.serving", view: "world", groups: places },
-        Board { id: "region.board.outages", view: "lanes", groups: outages::switches },
-        Board { id: "region.board.writer", view: "lanes", groups: writer::switches },
-        Board { id: "region.board.clocks", view: "lanes", groups: clocks::switches },
-    ],
-    uses_setting,
-    featured: setup::featured,
-    faults,
-    table_rows: views::replicas::rows,
-    overlay: overlay::overlay,
-    ..Controls::NONE
-};
+pub(super) const BOARDS: &[Board] = &[
+    Board { id: "region.board.outages", view: "world", groups: outages::switches },
+    Board { id: "region.board.writer", view: "world", groups: writer::switches },
+    Board { id: "region.board.clocks", view: "world", groups: clocks::switches },
+    Board { id: "router.board.serving", view: "world", groups: places },
+    Board { id: "region.board.outages", view: "lanes", groups: outages::switches },
+    Board { id: "region.board.writer", view: "lanes", groups: writer::switches },
+    Board { id: "region.board.clocks", view: "lanes", groups: clocks::switches },
+];
 
 /// Only the place can be set per node. DNS is everywhere, and the controller is in the first region.
-fn uses_setting(_: &dyn Run, node: NodeId, _: &str) -> bool {
+pub(super) fn uses_setting(_: &dyn Run, node: NodeId, _: &str) -> bool {
     node != Routing::DNS && node != Config::CONTROLLER
 }
 
 /// The regions with a skewed clock or without their disk.
-fn faults(run: &dyn Run, lang: Lang) -> Vec<Fault> {
+pub(super) fn faults(run: &dyn Run, lang: Lang) -> Vec<Fault> {
     let texts = regions(run, lang).flat_map(|region| region.lost_disk().into_iter().chain(clocks::fault(&region)));
     texts.map(|text| Fault { text, links: Vec::new() }).collect()
 }

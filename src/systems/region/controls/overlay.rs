@@ -16,7 +16,7 @@ const PROMOTION_HUE: u8 = 4;
 /// The number of latest outages whose phases are shown.
 const OUTAGES_MAX: usize = 50;
 
-pub(super) fn overlay(run: &dyn Run, lang: Lang) -> Option<Overlay> {
+pub(crate) fn overlay(run: &dyn Run, lang: Lang) -> Option<Overlay> {
     let live = CheckedWorld::<GlobalTable>::of(run)?;
     let (config, checks) = (&live.world().deployment().config, live.checks());
     let outages = checks.outages.all.iter_from(checks.outages.all.len().saturating_sub(OUTAGES_MAX));

@@ -61,7 +61,7 @@ impl KeyRequest {
 
 /// The state of regions.
 impl<'a> Frame<'a> {
-    pub(super) fn new(&ViewInput { run, names, now_us, options }: &ViewInput<'a>) -> Option<Frame<'a>> {
+    pub(super) fn new(&ViewInput { run, names, now_us, options, .. }: &ViewInput<'a>) -> Option<Frame<'a>> {
         let live = CheckedWorld::<GlobalTable>::of(run)?;
         let world = live.world();
         let now_us = run.now_us().max(now_us as u64);

@@ -9,7 +9,7 @@ use netsplit_toolkit::controls::Fault;
 use netsplit_words::{self as words, Lang};
 
 /// The conditions of regions, then broken links, then blind checkers, then regions that no checker reaches.
-pub(super) fn faults(run: &dyn Run, lang: Lang) -> Vec<Fault> {
+pub(crate) fn faults(run: &dyn Run, lang: Lang) -> Vec<Fault> {
     let (Some(config), Some(traffic)) = (config_of(run), traffic_of(run)) else { return Vec::new() };
     let name = |node| words::node_name(lang, node, run.naming());
     let conditions = traffic.regions.iter().flat_map(|region| conditions::sentences(lang, region, &name(region.node)));

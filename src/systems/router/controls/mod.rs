@@ -1,10 +1,10 @@
 //! The views' switches, and which settings belong to which kind of node.
 
-mod active;
+pub(super) mod active;
 pub(super) mod board;
 mod faults;
-mod orders;
-mod overlay;
+pub(super) mod orders;
+pub(super) mod overlay;
 pub mod serving;
 
 use super::Router;
@@ -13,32 +13,25 @@ use super::traffic::place_name;
 use netsplit_base::NodeId;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
-use netsplit_toolkit::controls::{Board, Controls};
+use netsplit_toolkit::controls::Board;
 use netsplit_words::{self as words, Lang};
 
-pub(super) const CONTROLS: Controls = Controls {
-    boards: &[
-        Board { id: "router.board.regions", view: "map", groups: faults::regions },
-        Board { id: "router.board.links", view: "map", groups: faults::links },
-        Board { id: "router.board.checkers", view: "map", groups: faults::checkers },
-        Board { id: "router.board.serving", view: "map", groups: serving::places },
-        Board { id: "router.board.regions", view: "load", groups: faults::regions },
-        Board { id: "router.board.links", view: "load", groups: faults::links },
-        Board { id: "router.board.regions", view: "health", groups: faults::regions },
-        Board { id: "router.board.links", view: "health", groups: faults::links },
-        Board { id: "router.board.checkers", view: "health", groups: faults::checkers },
-        Board { id: "router.board.regions", view: "cluster", groups: faults::regions },
-        Board { id: "router.board.probes", view: "cluster", groups: faults::checked_regions },
-        Board { id: "router.board.checkers", view: "cluster", groups: faults::checkers },
-    ],
-    uses_setting,
-    faults: active::faults,
-    overlay: overlay::overlay,
-    request_words: orders::words,
-    ..Controls::NONE
-};
+pub(super) const BOARDS: &[Board] = &[
+    Board { id: "router.board.regions", view: "map", groups: faults::regions },
+    Board { id: "router.board.links", view: "map", groups: faults::links },
+    Board { id: "router.board.checkers", view: "map", groups: faults::checkers },
+    Board { id: "router.board.serving", view: "map", groups: serving::places },
+    Board { id: "router.board.regions", view: "load", groups: faults::regions },
+    Board { id: "router.board.links", view: "load", groups: faults::links },
+    Board { id: "router.board.regions", view: "health", groups: faults::regions },
+    Board { id: "router.board.links", view: "health", groups: faults::links },
+    Board { id: "router.board.checkers", view: "health", groups: faults::checkers },
+    Board { id: "router.board.regions", view: "cluster", groups: faults::regions },
+    Board { id: "router.board.probes", view: "cluster", groups: faults::checked_regions },
+    Board { id: "router.board.checkers", view: "cluster", groups: faults::checkers },
+];
 
-fn uses_setting(run: &dyn Run, node: NodeId, name: &str) -> bool {
+pub(super) fn uses_setting(run: &dyn Run, node: NodeId, name: &str) -> bool {
     config_of(run).is_some_and(|config| match name {
         "place" => node != Config::DNS && node != Config::PAYMENTS,
         "check_interval_us" | "connect_timeout_us" | "check_timeout_us" | "check_threshold" => config.checker_at(node).is_some(),

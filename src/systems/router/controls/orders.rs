@@ -5,7 +5,7 @@ use crate::core::places::named;
 use netsplit_sim::plan::Operation;
 use netsplit_words::{self as words, Lang};
 
-pub(super) fn words(operation: &Operation, lang: Lang, suffix: &str) -> Option<String> {
+pub(crate) fn words(operation: &Operation, lang: Lang, suffix: &str) -> Option<String> {
     let (kind, n) = match (operation.verb.as_str(), &operation.args[..]) {
         ("drain", []) => ("drain", 0),
         ("undrain", []) => ("drain.off", 0),

@@ -11,7 +11,7 @@ use netsplit_toolkit::controls::{Overlay, Phase};
 use netsplit_words::render::count;
 use netsplit_words::{self as words, Lang};
 
-pub(super) fn overlay(run: &dyn Run, lang: Lang) -> Option<Overlay> {
+pub(crate) fn overlay(run: &dyn Run, lang: Lang) -> Option<Overlay> {
     let live = CheckedWorld::<Router>::of(run)?;
     let (config, seconds) = (live.world().deployment().config(), live.checks().seconds());
     let name = |period: &Period| place_name(lang, config.regions[usize::from(period.region)].place);

@@ -34,7 +34,7 @@ const POINTS: f64 = 300.0;
 const STRENGTHS: [f64; 3] = [0.85, 0.45, 0.65];
 
 fn draw(view_input: &ViewInput<'_>) -> Scene {
-    let &ViewInput { run, names, now_us, options } = view_input;
+    let &ViewInput { run, names, now_us, options, .. } = view_input;
     let Some(traffic) = traffic_of(run) else { return Scene::new(options.width, options.height, "") };
     let (from, count) = window(options, now_us);
     let mut seconds = seconds_of(run, from.max(0.0) as u64);

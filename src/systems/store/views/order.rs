@@ -12,10 +12,9 @@ use netsplit_drawing::marks::Head;
 use netsplit_drawing::scene::{Anchor, Role, Scene, Text};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_judge::{Budget, History, Judgment, Model, ModelStatus, judge};
-use netsplit_toolkit::past::Past;
-use netsplit_toolkit::{Axis, PastView, ViewInput};
+use netsplit_toolkit::{Axis, View, ViewInput};
 
-pub(crate) const VIEW: PastView = PastView { id: "sequence", axis: Axis::None, draw };
+pub(crate) const VIEW: View = View { id: "sequence", axis: Axis::None, draw };
 
 /// Each frame searches for the order anew, so the history and the search are bounded.
 const HISTORY_MAX: usize = 200;
@@ -34,9 +33,9 @@ struct Card<'a> {
     returned: u32,
 }
 
-fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(input: &ViewInput<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);
-    let Some(frame) = &Frame::new(input, past.attention()) else { return sheet.finish(String::new()) };
+    let Some(frame) = &Frame::new(input, input.past.attention()) else { return sheet.finish(String::new()) };
     let Some(consistency) =
         input.run.consistency().filter(|it| it.is_complete() && it.monitor().operations().len() <= HISTORY_MAX)
     else {

@@ -22,24 +22,24 @@ use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::lanes::chart::{CONTEXT, Chart};
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_toolkit::past::{Outage, Past};
-use netsplit_toolkit::{Axis, PastView, ViewInput, lanes};
+use netsplit_toolkit::{Axis, View, ViewInput, lanes};
 
 /// The view.
-pub(crate) const VIEW: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw };
+pub(crate) const VIEW: View = View { id: "lanes", axis: Axis::Ahead, draw };
 
 /// The distance from the followed order's number within which its neighbors are looked for.
 const NEAR: u32 = 16;
 /// The most orders that are shown behind a poison message.
 const BEHIND_MAX: usize = 2;
 
-fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(input: &ViewInput<'_>) -> Scene {
     let Some(mut frame) = Frame::new(input) else { return Scene::new(input.options.width, input.options.height, "") };
     let is_forgotten = |trace: &&EventTrace| Some(trace.since_us) <= frame.checks.itineraries.forgotten_until_us();
     if frame.traces.first().is_some_and(is_forgotten) {
         frame.order = frame.ledger.known.last().copied();
         frame.traces = frame.order.map(|order| frame.traces_of(order)).unwrap_or_default();
     }
-    let reader = Reader::new(&frame, past);
+    let reader = Reader::new(&frame, input.past);
     let mut chart = Chart {
         span_us: reader.span_us,
         lanes: reader.route.stations.iter().map(|station| reader.lane(*station)).collect(),
@@ -52,7 +52,7 @@ fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     if let Some(lane) = reader.route.lane(Station::Database) {
         chart.lanes[lane].pins = reader.pins();
     }
-    lanes::add_faults(&mut chart, input, past);
+    lanes::add_faults(&mut chart, input);
     chart.draw(input.actors(), input.run)
 }
 

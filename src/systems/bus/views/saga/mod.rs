@@ -13,21 +13,20 @@ use super::canvas::Canvas;
 use super::frame::Frame;
 use super::outcome;
 use netsplit_drawing::scene::{Role, Scene};
-use netsplit_toolkit::past::Past;
-use netsplit_toolkit::{Axis, PastView, ViewInput};
+use netsplit_toolkit::{Axis, View, ViewInput};
 
 /// The view. Its time axis spans one order, however long the run is, or else its lesson.
-pub(crate) const VIEW: PastView = PastView { id: "saga", axis: Axis::None, draw };
+pub(crate) const VIEW: View = View { id: "saga", axis: Axis::None, draw };
 
 /// The color of compensations.
 const UNDO: Role = Role::Epoch(1);
 
-fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(input: &ViewInput<'_>) -> Scene {
     let frame = Frame::new(input);
     let Some((frame, saga)) = frame.as_ref().and_then(|frame| Some((frame, Saga::new(frame)?))) else {
         return Scene::new(input.options.width, input.options.height, "");
     };
-    let (mut canvas, layout) = (Canvas::new(frame), Layout::new(frame, &saga, past.lesson_span()));
+    let (mut canvas, layout) = (Canvas::new(frame), Layout::new(frame, &saga, input.past.lesson_span()));
     head::draw(&mut canvas, &layout, &saga);
     steps::draw(&mut canvas, &layout, &saga);
     balances::draw(&mut canvas, &layout, &saga);

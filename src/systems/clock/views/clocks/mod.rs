@@ -35,16 +35,13 @@ use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_toolkit::given::Answers;
 use netsplit_toolkit::past::Past;
-use netsplit_toolkit::{Axis, PastView, ViewInput};
+use netsplit_toolkit::{Axis, View, ViewInput};
 use netsplit_words as words;
 
-pub(crate) const VIEW: PastView = PastView { id: "clocks", axis: Axis::None, draw: |input, past| draw(input, past, None) };
-pub(crate) const WALL: PastView =
-    PastView { id: "wall", axis: Axis::None, draw: |input, past| draw(input, past, Some(ClockKind::Wall)) };
-pub(crate) const LAMPORT: PastView =
-    PastView { id: "lamport", axis: Axis::None, draw: |input, past| draw(input, past, Some(ClockKind::Lamport)) };
-pub(crate) const VECTOR: PastView =
-    PastView { id: "vector", axis: Axis::None, draw: |input, past| draw(input, past, Some(ClockKind::Vector)) };
+pub(crate) const VIEW: View = View { id: "clocks", axis: Axis::None, draw: |input| draw(input, None) };
+pub(crate) const WALL: View = View { id: "wall", axis: Axis::None, draw: |input| draw(input, Some(ClockKind::Wall)) };
+pub(crate) const LAMPORT: View = View { id: "lamport", axis: Axis::None, draw: |input| draw(input, Some(ClockKind::Lamport)) };
+pub(crate) const VECTOR: View = View { id: "vector", axis: Axis::None, draw: |input| draw(input, Some(ClockKind::Vector)) };
 
 /// The names of the two compared things. The first pair that names no node is used.
 const LETTERS: [[&str; 2]; 3] = [["A", "B"], ["X", "Y"], ["α", "β"]];
@@ -88,21 +85,21 @@ struct Frame<'a> {
     actors: Vec<Actor>,
 }
 
-pub(crate) fn draw_question(input: &ViewInput<'_>, past: Past<'_>, answers: Answers) -> Option<Scene> {
-    Some(draw_frame(&Frame::new(input, past, None, answers)?, past))
+pub(crate) fn draw_question(input: &ViewInput<'_>, answers: Answers) -> Option<Scene> {
+    Some(draw_frame(&Frame::new(input, None, answers)?, input.past))
 }
 
 /// Draws the view.
-fn draw(input: &ViewInput<'_>, past: Past<'_>, only: Option<ClockKind>) -> Scene {
+fn draw(input: &ViewInput<'_>, only: Option<ClockKind>) -> Scene {
     let mut sheet = Sheet::new(input.options);
     let stage = Area { left: 0.0, top: 0.0, width: input.options.width, height: input.options.height };
-    let Some(frame) = Frame::new(input, past, only, Answers::Shown) else {
+    let Some(frame) = Frame::new(input, only, Answers::Shown) else {
         let text = words::word(input.options.lang, "clocks.none");
         let label = Label::new("", 12.0, Role::Muted).wrapped(text, 16.0, Role::Muted, stage.width - 24.0, 3);
         sheet.label(&label, &[(stage.middle(), Anchor::Middle)]);
         return sheet.finish(text.to_owned());
     };
-    draw_frame(&frame, past)
+    draw_frame(&frame, input.past)
 }
 
 fn draw_frame(frame: &Frame<'_>, past: Past<'_>) -> Scene {
@@ -155,7 +152,7 @@ impl ViewFrame for Frame<'_> {
 
 impl<'a> Frame<'a> {
     /// The frame of a run with logical clocks; `None` for any other run.
-    fn new(input: &'a ViewInput<'a>, past: Past<'_>, only: Option<ClockKind>, answers: Answers) -> Option<Frame<'a>> {
+    fn new(input: &'a ViewInput<'a>, only: Option<ClockKind>, answers: Answers) -> Option<Frame<'a>> {
         let run = CheckedWorld::<Clocks>::of(input.run)?;
         if matches!(run.world().deployment().mode(), Mode::TrueTime | Mode::Sync) {
             return None;
@@ -164,7 +161,7 @@ impl<'a> Frame<'a> {
         let verdicts =
             if input.run.violation_count() > 0 && answers == Answers::Shown { input.run.verdicts() } else { Vec::new() };
         let evidence: Vec<_> = verdicts.iter().filter_map(|verdict| verdict.witness.as_ref()).collect();
-        let action_us = past.attention().latest_us().filter(|_| run.world().plan().is_playground() && evidence.is_empty());
+        let action_us = input.past.attention().latest_us().filter(|_| run.world().plan().is_playground() && evidence.is_empty());
         let selected = input.options.selected.as_deref();
         let mut compared = selection::compared(log, selected, action_us, &evidence);
         let explains_rule = only.is_some() && selected.is_none() && !selection::is_new_local_pair(log, &compared);
@@ -185,7 +182,7 @@ impl<'a> Frame<'a> {
             run,
             log,
             only,
-            has_hints: !past.attention().is_still,
+            has_hints: !input.past.attention().is_still,
             answers,
             letters: match lasting {
                 Some(ranks) => ranks.map(|rank| LASTING_LETTERS[rank]),

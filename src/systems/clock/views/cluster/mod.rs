@@ -29,8 +29,8 @@ use netsplit_drawing::layout::{LayoutKind, NARROW};
 use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::diagram::DrawCluster;
 use netsplit_toolkit::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
-use netsplit_toolkit::registry::DrawCluster;
 use netsplit_toolkit::topology::{self, Topology};
 use netsplit_words as words;
 

@@ -25,20 +25,20 @@ use netsplit_sim::kernel::Process;
 use netsplit_toolkit::ViewInput;
 use netsplit_toolkit::partitions::{self, Partition};
 use netsplit_toolkit::past::{Flight, Past};
-use netsplit_toolkit::{Axis, PastView};
+use netsplit_toolkit::{Axis, View};
 use netsplit_words as words;
 
-pub(crate) const VIEW: PastView = PastView { id: "intervals", axis: Axis::None, draw };
+pub(crate) const VIEW: View = View { id: "intervals", axis: Axis::None, draw };
 
 /// Draws the view.
-fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(input: &ViewInput<'_>) -> Scene {
     let Some(run) = CheckedWorld::<Clocks>::of(input.run) else {
         return Scene::new(input.options.width, input.options.height, "");
     };
     let world = run.world();
     let now_us = (input.now_us as u64).max(world.kernel().now_us());
-    let partitions = partitions::since(0, past, input.run.cluster().servers.into(), input.options.lang, input.names);
-    let moment = &Moment { input, past, world, config: &world.deployment().config, now_us, partitions };
+    let partitions = partitions::since(0, input.past, input.run.cluster().servers.into(), input.options.lang, input.names);
+    let moment = &Moment { input, past: input.past, world, config: &world.deployment().config, now_us, partitions };
     match run.checks().readings() {
         Readings::Commits(commits) => commits::draw(moment, commits),
         Readings::Estimates(estimates) => exchanges::draw(moment, estimates),

@@ -13,15 +13,14 @@ use netsplit_drawing::geometry::Area;
 use netsplit_drawing::label::Label;
 use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
-use netsplit_toolkit::past::Past;
-use netsplit_toolkit::{Axis, PastView, ViewInput};
+use netsplit_toolkit::{Axis, View, ViewInput};
 
 /// The view.
-pub(crate) const VIEW: PastView = PastView { id: "votes", axis: Axis::None, draw };
+pub(crate) const VIEW: View = View { id: "votes", axis: Axis::None, draw };
 
-fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(input: &ViewInput<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);
-    let Some(frame) = Frame::new(input, past.attention()) else { return sheet.finish(String::new()) };
+    let Some(frame) = Frame::new(input, input.past.attention()) else { return sheet.finish(String::new()) };
     let layout = Layout::new(input.options, frame.participants().count());
     network::draw_links(&mut sheet, &frame, &layout);
     let figure = frame.figure();

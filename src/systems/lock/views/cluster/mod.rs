@@ -32,8 +32,8 @@ use netsplit_drawing::sheet::Sheet;
 use netsplit_drawing::value::{Value, ValueState};
 use netsplit_node::Class;
 use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::diagram::DrawCluster;
 use netsplit_toolkit::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
-use netsplit_toolkit::registry::DrawCluster;
 use netsplit_toolkit::topology::{self, Topology};
 use netsplit_words as words;
 
@@ -78,7 +78,7 @@ fn scene(input: &DiagramInput<'_>) -> Scene {
     let (layout, sizes) = layout::of(input, &facts);
     // The keys explain a violation among clients, so its evidence must not dim them.
     let evidence = input.evidence.filter(|evidence| evidence.nodes.iter().any(|node| facts.node(*node).is_some()));
-    let is_narrated = view_input.options.callout_elsewhere && !input.past.attention().is_live;
+    let is_narrated = view_input.options.callout_elsewhere && !input.view_input.past.attention().is_live;
     let picture = Picture { view_input, faulty_links: input.links, facts, sizes, is_narrated };
     let mut links = input.links.to_vec();
     for link in &mut links {

@@ -17,7 +17,7 @@ use netsplit_contract::system::CheckedWorld;
 use netsplit_sim::plan::{Action, ClockAct, Plan};
 use netsplit_toolkit::ViewInput;
 use netsplit_toolkit::partitions;
-use netsplit_toolkit::past::{Outage, Past};
+use netsplit_toolkit::past::Outage;
 use netsplit_words::{Lang, Names};
 
 fn empty(lang: Lang, names: Names, now_us: f64, config: &Config) -> Chart {
@@ -55,10 +55,10 @@ fn empty(lang: Lang, names: Names, now_us: f64, config: &Config) -> Chart {
 }
 
 /// The chart of a run; `None` if it is not one of locks.
-pub(super) fn of_run(input: &ViewInput<'_>, past: Past<'_>) -> Option<Chart> {
+pub(super) fn of_run(input: &ViewInput<'_>) -> Option<Chart> {
     let live = CheckedWorld::<Locks>::of(input.run)?;
     let (checks, history) = (live.checks(), &live.checks().history);
-    let (actions, failover) = (past.actions(), &history.service.failover);
+    let (actions, failover) = (input.past.actions(), &history.service.failover);
     let jump = |(event, action): &(netsplit_sim::trace::Event, Action)| match *action {
         Action::Clock { node, act: ClockAct::Jump(by_us) } => Some((node, event.at_us, by_us)),
         _ => None,
@@ -67,7 +67,7 @@ pub(super) fn of_run(input: &ViewInput<'_>, past: Past<'_>) -> Option<Chart> {
         complete_from_us: complete_from_us(checks),
         expects_writes: !history.sent.is_empty() || plans_writes(live.world().plan()),
         first_key: netsplit_contract::keys::first_of(live.world().plan()),
-        is_live: past.attention().is_live,
+        is_live: input.past.attention().is_live,
         link_fault: link_fault(input.run),
         waits: history.waits.all(),
         leaders: history.service.leaders.all(),
@@ -76,11 +76,12 @@ pub(super) fn of_run(input: &ViewInput<'_>, past: Past<'_>) -> Option<Chart> {
         logs_from_us: failover.countdowns.forgotten_us.max(failover.logged.forgotten_us),
         delays: history.service.delays.all(),
         values: history.values.all(),
-        outages: past.outages(),
+        outages: input.past.outages(),
         jumps: actions.iter().filter_map(jump).collect(),
         ..empty(input.options.lang, input.names, input.now_us, live.world().deployment().config())
     };
-    chart.partitions = partitions::since(chart.complete_from_us, past, chart.names.cluster.nodes(), chart.lang, chart.names);
+    chart.partitions =
+        partitions::since(chart.complete_from_us, input.past, chart.names.cluster.nodes(), chart.lang, chart.names);
     if chart.is_on_raft {
         chart.leases = history.service.grants.all();
     } else {

@@ -22,16 +22,15 @@ use crate::leases::LeasesView;
 use netsplit_contract::inspect::NodeView;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
-use netsplit_toolkit::past::Past;
-use netsplit_toolkit::{Axis, PastView, ViewInput};
+use netsplit_toolkit::{Axis, View, ViewInput};
 use netsplit_words::Names;
 
 /// The view.
-pub(crate) const VIEW: PastView = PastView { id: "leases", axis: Axis::Ahead, draw: draw_past };
+pub(crate) const VIEW: View = View { id: "leases", axis: Axis::Ahead, draw: draw_view };
 
 /// Draws the view of a run, with the pauses, crashes, partitions and clock jumps of its past.
-fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
-    match collect::of_run(input, past) {
+fn draw_view(input: &ViewInput<'_>) -> Scene {
+    match collect::of_run(input) {
         Some(chart) => draw(&chart, input.options),
         None => Scene::new(input.options.width, input.options.height, ""),
     }

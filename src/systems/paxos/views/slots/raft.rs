@@ -24,7 +24,7 @@ const RECENT_US: u64 = 1_000_000;
 const ENTRIES_MAX: f64 = 5.0;
 const SERVERS_MAX: usize = 9;
 
-pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+pub(crate) fn draw(input: &ViewInput<'_>) -> Scene {
     let (mut sheet, frame) = (Sheet::new(input.options), Frame(input));
     let world = CheckedWorld::<Raft>::of(input.run).map(CheckedWorld::world);
     let with_core = |node: NodeView| world?.core(node.id).as_server().map(|server| (node, server));
@@ -32,7 +32,7 @@ pub(crate) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
     let page = Page::new(input.options, servers.len());
     draw_table(&mut sheet, &frame, &servers, &page);
     let headline = ["raft.no-hole", "raft.in-order"].map(|key| frame.word(key));
-    finish(sheet, &page, headline, (reason(&frame, past), Fill::Solid(Role::Raised)))
+    finish(sheet, &page, headline, (reason(&frame, input.past), Fill::Solid(Role::Raised)))
 }
 
 fn reason(frame: &Frame<'_>, past: Past<'_>) -> String {

@@ -23,11 +23,11 @@ use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_sim::World;
 use netsplit_toolkit::past::Past;
-use netsplit_toolkit::{Axis, PastView, ViewInput, lanes, partitions};
+use netsplit_toolkit::{Axis, View, ViewInput, lanes, partitions};
 use netsplit_words as words;
 
-pub(crate) const LANES: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw: draw_lanes };
-pub(crate) const MEMBERS: PastView = PastView { id: "members", axis: Axis::Ahead, draw: draw_members };
+pub(crate) const LANES: View = View { id: "lanes", axis: Axis::Ahead, draw: draw_lanes };
+pub(crate) const MEMBERS: View = View { id: "members", axis: Axis::Ahead, draw: draw_members };
 
 const USUAL_SPAN_US: u64 = 3_000_000;
 /// The hue of learners and of new voters.
@@ -105,9 +105,9 @@ struct Band {
     texts: Vec<String>,
 }
 
-fn draw_lanes(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw_lanes(input: &ViewInput<'_>) -> Scene {
     let subject = if follows_change(input) { Subject::Voters } else { Subject::Terms };
-    draw(input, past, LANES.id, subject)
+    draw(input, LANES.id, subject)
 }
 
 /// A playground offers only the Lanes view, which turns to the voters while a change of members is under way or in sight.
@@ -118,11 +118,11 @@ fn follows_change(input: &ViewInput<'_>) -> bool {
     checked.world().plan().is_playground() && change.steps.last().is_some_and(|step| !step.is_committed || step.at_us >= from_us)
 }
 
-fn draw_members(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
-    draw(input, past, MEMBERS.id, Subject::Voters)
+fn draw_members(input: &ViewInput<'_>) -> Scene {
+    draw(input, MEMBERS.id, Subject::Voters)
 }
 
-fn draw(input: &ViewInput<'_>, past: Past<'_>, view: &str, subject: Subject) -> Scene {
+fn draw(input: &ViewInput<'_>, view: &str, subject: Subject) -> Scene {
     let mut sheet = Sheet::new(input.options);
     let Some(frame) = Frame::of(input, subject) else { return sheet.finish(String::new()) };
     let layout = &frame.layout;
@@ -137,7 +137,7 @@ fn draw(input: &ViewInput<'_>, past: Past<'_>, view: &str, subject: Subject) -> 
         Subject::Terms => frame.draw_terms(&mut sheet),
         Subject::Voters => frame.draw_voters(&mut sheet),
     };
-    frame.draw_partitions(&mut sheet, past);
+    frame.draw_partitions(&mut sheet, input.past);
     frame.draw_servers(&mut sheet);
     frame.draw_writes(&mut sheet);
     // Two lines must fit.

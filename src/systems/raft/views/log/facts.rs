@@ -11,7 +11,6 @@ use netsplit_drawing::tally::Tally;
 use netsplit_node::Outcome;
 use netsplit_sim::World;
 use netsplit_toolkit::ViewInput;
-use netsplit_toolkit::past::Past;
 use netsplit_toolkit::replicated::machine::ApplyResult;
 use netsplit_toolkit::replicated::majorities::{Stage, Write};
 use netsplit_toolkit::replicated::text::{label_of, spaced};
@@ -41,7 +40,7 @@ pub(super) struct Facts<'a> {
 impl<'a> Facts<'a> {
     /// Gathers what the log view needs to draw a row of entries for each server. `None` if the view must use its grid instead:
     /// the logs are too long or not fully recorded, or the run has a traitor or a feature that rows cannot show.
-    pub(super) fn read(input: &ViewInput<'a>, past: Past<'_>) -> Option<Facts<'a>> {
+    pub(super) fn read(input: &ViewInput<'a>) -> Option<Facts<'a>> {
         let checked = CheckedWorld::<Raft>::of(input.run)?;
         let world = checked.world();
         let records = checked.checks().entries(input.run.executed())?;
@@ -56,7 +55,7 @@ impl<'a> Facts<'a> {
             Facts { world, servers, records, followed: None, retry: None, tally: None, voter: None, refusers: Vec::new() };
         facts.followed = facts.write_to_follow();
         facts.retry = facts.latest_retry();
-        facts.follow_election(input, past);
+        facts.follow_election(input);
         Some(facts)
     }
 
@@ -88,8 +87,8 @@ impl<'a> Facts<'a> {
 
     /// Adds the latest election, if it is newer than the followed write. It sets `refusers`. If a committed write is at stake or
     /// a term has two leaders, it also sets the tally and its callout, and points `followed` at the tally's write.
-    fn follow_election(&mut self, input: &ViewInput<'_>, past: Past<'_>) {
-        let Some(majorities) = majorities::of(input.run, past) else { return };
+    fn follow_election(&mut self, input: &ViewInput<'_>) {
+        let Some(majorities) = majorities::of(input.run, input.past) else { return };
         let Some(group) = &majorities.group else { return };
         if matches!(group.stage, Stage::Replicating | Stage::Committed) {
             return;

@@ -9,7 +9,6 @@ use netsplit_drawing::scene::{Role, Scene};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_sim::World;
 use netsplit_toolkit::ViewInput;
-use netsplit_toolkit::past::Past;
 use netsplit_toolkit::replicated::log_grid::{self, Configuration, Extras, Window};
 use netsplit_toolkit::replicated::quorum::NodeSet;
 use netsplit_toolkit::replicated::text::store_text;
@@ -18,9 +17,9 @@ use netsplit_words::{self as words, render};
 /// The broken rules that mislead a leader about its followers' logs.
 pub(super) const MISLEADING: [Mutant; 3] = [Mutant::AckLastIndex, Mutant::StaleAckOtherLeadership, Mutant::SnapshotOffByOne];
 
-pub(super) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+pub(super) fn draw(input: &ViewInput<'_>) -> Scene {
     let Some(world) = CheckedWorld::<Raft>::of(input.run).map(CheckedWorld::world) else { return (log_grid::VIEW.draw)(input) };
-    let takeover = Takeover::of(world, past);
+    let takeover = Takeover::of(world, input.past);
     log_grid::draw_with(input, &|node, window| extras(input, world, takeover.as_ref(), node, window).unwrap_or_default())
 }
 

@@ -22,18 +22,18 @@ const SHOWN_US: u64 = 300_000;
 const SEARCHED: usize = 32;
 
 /// The logs in a grid. `None` if the run is not Raft's.
-pub(crate) fn of(input: &ViewInput<'_>, past: Past<'_>, nodes: &[NodeView], columns: Columns) -> Option<LiveLogs> {
+pub(crate) fn of(input: &ViewInput<'_>, nodes: &[NodeView], columns: Columns) -> Option<LiveLogs> {
     let world = CheckedWorld::<Raft>::of(input.run)?.world();
-    let recent = Recent::read(past, input.now_us as u64);
+    let recent = Recent::read(input.past, input.now_us as u64);
     let newest = members::servers(world).map(|server| server.log().last_index()).max()?;
     let kept = Vec::from_iter(columns.followed.into_iter().chain(disputed(world, nodes, &recent)));
     let windows = live::windows(columns.count, newest, &kept);
-    let leader = if past.attention().is_live { members::leader(world) } else { None };
+    let leader = if input.past.attention().is_live { members::leader(world) } else { None };
     let logs = members::servers(world).map(|server| log_of(input, world, server, &windows, leader)).collect();
     let mut refusals = recent.refusals;
     refusals.retain(|refusal| is_campaigning(world, refusal.candidate));
     let payloads = payloads(world, input.options.lang);
-    let table = past.attention().is_walkthrough.then(|| table::of(input, world, past, &refusals));
+    let table = input.past.attention().is_walkthrough.then(|| table::of(input, world, &refusals));
     let covered_remarks = &["raft.remark.snapshot", "raft.remark.installing"];
     Some(LiveLogs { windows, followed: columns.followed, logs, refusals, payloads, covered_remarks, table })
 }

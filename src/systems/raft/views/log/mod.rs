@@ -20,12 +20,11 @@ use netsplit_drawing::actors::Actors;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::scene::Scene;
 use netsplit_drawing::sheet::Sheet;
-use netsplit_toolkit::past::Past;
 use netsplit_toolkit::replicated::log_grid::{self, log_rows, log_window};
-use netsplit_toolkit::{PastView, ViewInput};
+use netsplit_toolkit::{View, ViewInput};
 use netsplit_words as words;
 
-pub(crate) const VIEW: PastView = PastView { id: log_grid::VIEW.id, axis: log_grid::VIEW.axis, draw };
+pub(crate) const VIEW: View = View { id: log_grid::VIEW.id, axis: log_grid::VIEW.axis, draw };
 
 /// The run at the cursor, as the rows show it.
 struct Frame<'a> {
@@ -47,9 +46,9 @@ impl ViewFrame for Frame<'_> {
     }
 }
 
-fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
-    let Some(frame) = Frame::of(input, past) else {
-        return terms::draw(input, past).unwrap_or_else(|| grid::draw(input, past));
+fn draw(input: &ViewInput<'_>) -> Scene {
+    let Some(frame) = Frame::of(input) else {
+        return terms::draw(input).unwrap_or_else(|| grid::draw(input));
     };
     let mut sheet = Sheet::new(input.options);
     frame.draw_sides(&mut sheet);
@@ -66,8 +65,8 @@ fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
 
 impl<'a> Frame<'a> {
     /// `None` if the run needs the grid. The rows do not scroll, so they are used only where the grid would not either.
-    fn of(input: &'a ViewInput<'a>, past: Past<'_>) -> Option<Frame<'a>> {
-        let (mut facts, nodes) = (Facts::read(input, past)?, input.run.node_sketches());
+    fn of(input: &'a ViewInput<'a>) -> Option<Frame<'a>> {
+        let (mut facts, nodes) = (Facts::read(input)?, input.run.node_sketches());
         if log_window(&nodes, None, input.options).first > 1 || log_rows(&nodes, input.options).len() < facts.servers.len() {
             return None;
         }
@@ -76,7 +75,7 @@ impl<'a> Frame<'a> {
             Layout::new(&facts, input.run.cluster().clients, input.options)
         })?;
         let sides = Some(input.actors().sides(input.run)).filter(|sides| sides.len() > 1).unwrap_or_default();
-        Some(Frame { input, facts, layout, nodes, sides, is_still: past.attention().is_still })
+        Some(Frame { input, facts, layout, nodes, sides, is_still: input.past.attention().is_still })
     }
 
     fn majority(&self) -> usize {

@@ -8,13 +8,12 @@ use netsplit_drawing::scene::Role as Hue;
 use netsplit_sim::World;
 use netsplit_sim::kernel::Flight;
 use netsplit_toolkit::ViewInput;
-use netsplit_toolkit::past::Past;
 use netsplit_toolkit::replicated::log_grid::live::Refusal;
 use netsplit_toolkit::replicated::log_grid::table::{Count, Table, Token};
 use netsplit_toolkit::replicated::text::{label_of, spaced};
 use netsplit_words::{self as words, Lang};
 
-pub(super) fn of(input: &ViewInput<'_>, world: &World<Raft>, past: Past<'_>, refusals: &[Refusal]) -> Table {
+pub(super) fn of(input: &ViewInput<'_>, world: &World<Raft>, refusals: &[Refusal]) -> Table {
     let mut tokens = Vec::new();
     for (slot, flight) in world.kernel().flights() {
         if let Some(message) = world.payload(slot)
@@ -32,11 +31,11 @@ pub(super) fn of(input: &ViewInput<'_>, world: &World<Raft>, past: Past<'_>, ref
             waiting.push((client, spaced(&label_of(&operation.request.op))));
         }
     }
-    Table { count: count(input, world, past, refusals), tokens, waiting }
+    Table { count: count(input, world, refusals), tokens, waiting }
 }
 
 /// The votes of the newest election until a follower hears of its winner, and then the confirmations.
-fn count(input: &ViewInput<'_>, world: &World<Raft>, past: Past<'_>, refusals: &[Refusal]) -> Option<Count> {
+fn count(input: &ViewInput<'_>, world: &World<Raft>, refusals: &[Refusal]) -> Option<Count> {
     let lang = input.options.lang;
     let counter = members::contender(world)?;
     let id = counter.id();
@@ -46,7 +45,7 @@ fn count(input: &ViewInput<'_>, world: &World<Raft>, past: Past<'_>, refusals: &
     let agreed = if !counter.is_leader() {
         counter.votes().iter().collect()
     } else if is_election {
-        let (_, won) = past.milestones().find(|(_, note)| note.kind.mark == Some(Milestone::Epoch))?;
+        let (_, won) = input.past.milestones().find(|(_, note)| note.kind.mark == Some(Milestone::Epoch))?;
         NodesArg::read(won.args[1], input.run.cluster().servers).named
     } else if last > 1 {
         let followers = counter.followers().map(|(node, progress)| (node, progress.match_index));

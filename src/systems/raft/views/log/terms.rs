@@ -18,7 +18,6 @@ use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_sim::World;
 use netsplit_toolkit::ViewInput;
-use netsplit_toolkit::past::Past;
 use netsplit_toolkit::replicated::log_grid::entry::{EntryBox, EntryStyle};
 use netsplit_toolkit::replicated::log_grid::triangle;
 use netsplit_words as words;
@@ -60,8 +59,8 @@ impl ViewFrame for Frame<'_> {
 }
 
 /// `None` if hues can tell the terms apart, or the logs do not fit. Ids: `node:0`, `entry:0:5`, `deleted:0:5:2` and `repair:0`.
-pub(super) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Option<Scene> {
-    let frame = Frame::of(input, past)?;
+pub(super) fn draw(input: &ViewInput<'_>) -> Option<Scene> {
+    let frame = Frame::of(input)?;
     let mut sheet = Sheet::new(input.options);
     for index in 1..=COLUMNS {
         let x = frame.cell(frame.reference, index).middle().x;
@@ -79,11 +78,11 @@ pub(super) fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Option<Scene> {
 }
 
 impl<'a> Frame<'a> {
-    fn of(input: &'a ViewInput<'a>, past: Past<'_>) -> Option<Frame<'a>> {
+    fn of(input: &'a ViewInput<'a>) -> Option<Frame<'a>> {
         let checked = CheckedWorld::<Raft>::of(input.run)?;
         let world = checked.world();
         let is_short = checked.checks().entries(input.run.executed()).is_some();
-        if is_short || past.attention().is_live || needs_grid(world) || !members::servers(world).all(fits) {
+        if is_short || input.past.attention().is_live || needs_grid(world) || !members::servers(world).all(fits) {
             return None;
         }
         let freshest = members::servers(world).max_by_key(|server| (server.log().last_term(), server.log().last_index()))?;
@@ -101,7 +100,7 @@ impl<'a> Frame<'a> {
             input,
             world,
             reference,
-            takeover: Takeover::of(world, past),
+            takeover: Takeover::of(world, input.past),
             first: Area { left, top: HEAD, width, height },
         })
     }

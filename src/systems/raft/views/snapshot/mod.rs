@@ -20,11 +20,10 @@ use netsplit_drawing::label::{Label, fitting};
 use netsplit_drawing::layout::Placement;
 use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::{Sheet, rounded};
-use netsplit_toolkit::past::Past;
-use netsplit_toolkit::{Axis, PastView, ViewInput};
+use netsplit_toolkit::{Axis, View, ViewInput};
 use netsplit_words::{self as words, render};
 
-pub(crate) const VIEW: PastView = PastView { id: "snapshot", axis: Axis::None, draw };
+pub(crate) const VIEW: View = View { id: "snapshot", axis: Axis::None, draw };
 
 /// The facts with their places.
 struct Frame<'a> {
@@ -47,13 +46,14 @@ impl ViewFrame for Frame<'_> {
     }
 }
 
-fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(input: &ViewInput<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);
-    let facts = CheckedWorld::<Raft>::of(input.run).and_then(|run| Facts::read(run.world(), past, &input.run.cut_links()));
+    let facts = CheckedWorld::<Raft>::of(input.run).and_then(|run| Facts::read(run.world(), input.past, &input.run.cut_links()));
     let Some(facts) = facts else { return sheet.finish(String::new()) };
     let (layout, hue) = (Layout::new(&facts, input.options), Role::epoch(facts.source.term().max(1)));
     let sides = input.actors().sides(input.run);
-    let frame = Frame { input, facts, layout, nodes: input.run.node_sketches(), sides, hue, is_still: past.attention().is_still };
+    let frame =
+        Frame { input, facts, layout, nodes: input.run.node_sketches(), sides, hue, is_still: input.past.attention().is_still };
     frame.draw_servers(&mut sheet);
     frame.draw_source(&mut sheet);
     if let Some(follower) = &frame.facts.follower {

@@ -19,27 +19,26 @@ use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::lanes::chart::{Bracket, Chart, Lane};
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_toolkit::lanes::{self, Interest, LANES_MAX};
-use netsplit_toolkit::past::Past;
-use netsplit_toolkit::{Axis, PastView, ViewInput};
+use netsplit_toolkit::{Axis, View, ViewInput};
 
 /// The view.
-pub(crate) const VIEW: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw: draw_past };
+pub(crate) const VIEW: View = View { id: "lanes", axis: Axis::Ahead, draw: draw_view };
 
-fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
-    let mut chart = read(input, past);
+fn draw_view(input: &ViewInput<'_>) -> Scene {
+    let mut chart = read(input);
     if chart.lanes.iter().all(|lane| lane.backlog.is_none()) {
-        chart.fixed_idle_us = past.lesson_idle_us(|input, past| read(input, past).idle_us());
-        chart.is_axis_fixed = past.is_moved();
+        chart.fixed_idle_us = input.past.lesson_idle_us(|input| read(input).idle_us());
+        chart.is_axis_fixed = input.past.is_moved();
     }
     chart.draw(input.actors(), input.run)
 }
 
-fn read(input: &ViewInput<'_>, past: Past<'_>) -> Chart {
+fn read(input: &ViewInput<'_>) -> Chart {
     let Some(frame) = Frame::new(input) else { return Chart::default() };
     let is_steady = frame.config.has_steady_traffic;
     let span_us = lanes::span(input, if is_steady { 60 * SECOND } else { 5 * SECOND });
-    let (key, requests) = (frame.key(past.first_key()), Request::latest(&frame));
-    let mut reader = Reader { frame: &frame, span_us, key, requests, chosen: past.lanes(), regions: Vec::new() };
+    let (key, requests) = (frame.key(input.past.first_key()), Request::latest(&frame));
+    let mut reader = Reader { frame: &frame, span_us, key, requests, chosen: input.past.lanes(), regions: Vec::new() };
     // Of simultaneous pins, the last one gets the best place.
     sorted::sort_by_key(&mut reader.requests, |request| (request.at_us, !request.op.is_read(), Some(request.key()) == key));
     reader.regions = if is_steady { reader.traffic_lanes() } else { reader.key_lanes() };
@@ -55,9 +54,9 @@ fn read(input: &ViewInput<'_>, past: Past<'_>) -> Chart {
     if is_steady {
         reader.add_traffic(&mut chart)
     } else {
-        reader.add_values(&mut chart, past)
+        reader.add_values(&mut chart, input.past)
     }
-    lanes::add_faults(&mut chart, input, past);
+    lanes::add_faults(&mut chart, input);
     chart
 }
 

@@ -32,8 +32,8 @@ use netsplit_drawing::links::Route;
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::diagram::DrawCluster;
 use netsplit_toolkit::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
-use netsplit_toolkit::registry::DrawCluster;
 
 const CHECKS: Role = Role::Epoch(CHECKS_HUE - 1);
 const CACHES: Role = Role::Epoch(CACHES_HUE - 1);
@@ -66,13 +66,13 @@ pub(crate) fn of(view_input: &ViewInput<'_>) -> Option<DrawCluster> {
 }
 
 fn draw(input: &DiagramInput<'_>) -> Scene {
-    let ViewInput { run, names, now_us, options } = input.view_input;
+    let ViewInput { run, names, now_us, options, .. } = input.view_input;
     let Some(facts) = Facts::of(run, now_us as u64) else { return Scene::new(options.width, options.height, "") };
     let picture = Picture {
         facts: &facts,
         grid: Grid::new(&facts.traffic, options),
         map: MapInput { traffic: &facts.traffic, statuses: &[], links: input.links, names, now_us, options },
-        is_fast: input.past.attention().speed >= REAL_TIME,
+        is_fast: input.view_input.past.attention().speed >= REAL_TIME,
     };
     let mut layout = picture.grid.layout(&facts.traffic);
     if picture.grid.has_details && options.draft.is_none() && input.links.is_empty() && !facts.needs_payments(run) {

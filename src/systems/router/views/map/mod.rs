@@ -53,7 +53,7 @@ pub(super) const TRAFFIC: Role = Role::Epoch(0);
 
 /// Draws a view from the traffic at the cursor. A run without traffic has an empty picture.
 pub(super) fn with_input(view_input: &ViewInput<'_>, draw: impl FnOnce(&MapInput<'_>) -> Option<Scene>) -> Scene {
-    let &ViewInput { run, names, now_us, options } = view_input;
+    let &ViewInput { run, names, now_us, options, .. } = view_input;
     let nodes = 0..names.cluster.nodes() as u16;
     let statuses: Vec<NodeStatus> = nodes.filter_map(|node| run.status(NodeId(node))).collect();
     let links = &shared_fault::remove(run, run.links());

@@ -29,13 +29,13 @@ use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
 use netsplit_sim::World;
 use netsplit_toolkit::past::{Outage, Past};
-use netsplit_toolkit::{Axis, PastView, ViewInput};
+use netsplit_toolkit::{Axis, View, ViewInput};
 use netsplit_words::Names;
 use stage::Stage;
 use tally::Tally;
 
 /// The view.
-pub(crate) const VIEW: PastView = PastView { id: "requests", axis: Axis::Ahead, draw };
+pub(crate) const VIEW: View = View { id: "requests", axis: Axis::Ahead, draw };
 
 /// The most clients that get a lane each.
 const CLIENTS_MAX: u16 = 4;
@@ -89,8 +89,8 @@ pub fn requests_scene(input: &RequestsInput<'_>) -> Scene {
 }
 
 /// Draws the view of a run.
-fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
-    let &ViewInput { run, names, options, now_us } = input;
+fn draw(input: &ViewInput<'_>) -> Scene {
+    let &ViewInput { run, names, options, now_us, past } = input;
     let requests = requests_of(run).unwrap_or_default();
     let input = RequestsInput { requests: &requests, nodes: &run.node_sketches(), names, options };
     let Some(checked) = CheckedWorld::<Calls>::of(run) else { return requests_scene(&input) };

@@ -24,8 +24,8 @@ use netsplit_drawing::links::Route;
 use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_toolkit::ViewInput;
+use netsplit_toolkit::diagram::DrawCluster;
 use netsplit_toolkit::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
-use netsplit_toolkit::registry::DrawCluster;
 use netsplit_toolkit::topology::{Topology, clients, servers};
 use quorums::Quorums;
 
@@ -52,7 +52,7 @@ pub(crate) fn of(view_input: &ViewInput<'_>) -> Option<DrawCluster> {
 
 fn scene(input: &DiagramInput<'_>) -> Scene {
     let view_input = &input.view_input;
-    let Some(frame) = &Frame::new(view_input, input.past.attention()) else {
+    let Some(frame) = &Frame::new(view_input, input.view_input.past.attention()) else {
         return Scene::new(view_input.options.width, view_input.options.height, "");
     };
     let mut layout = Layout::new(view_input);

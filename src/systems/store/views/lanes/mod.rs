@@ -21,22 +21,22 @@ use netsplit_drawing::lanes::chart::{Chart, Lane};
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_toolkit::lanes::{self, Interest, LANES_MAX};
 use netsplit_toolkit::past::Past;
-use netsplit_toolkit::{Axis, PastView, ViewInput};
+use netsplit_toolkit::{Axis, View, ViewInput};
 use netsplit_words as words;
 
-pub(crate) const VIEW: PastView = PastView { id: "lanes", axis: Axis::Ahead, draw };
+pub(crate) const VIEW: View = View { id: "lanes", axis: Axis::Ahead, draw };
 
 /// The length of the axis, unless the viewer asks for another.
 const USUAL_SPAN_US: u64 = 2_000_000;
 
-fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(input: &ViewInput<'_>) -> Scene {
     let mut chart = Chart { span_us: lanes::span(input, USUAL_SPAN_US), ..Chart::default() };
     if let Some(live) = CheckedWorld::<Store>::of(input.run) {
         let record = Record::read(live, chart.span_us);
         let mut frame =
             Frame { input, live, record, replicas: Vec::new(), overwrites: Vec::new(), is_calm: true, start_us: chart.span_us.0 };
-        frame.add_lanes(&mut chart, past);
-        lanes::add_faults(&mut chart, input, past);
+        frame.add_lanes(&mut chart, input.past);
+        lanes::add_faults(&mut chart, input);
         let is_faultless = chart.hatches.is_empty() && frame.config().rules == Rules::RIGHT;
         frame.is_calm = is_faultless && live.checks().conflicts() == 0;
         // A cart keeps its earlier items, whose hues would mix with those of the writes during a fault.

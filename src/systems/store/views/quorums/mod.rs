@@ -14,11 +14,10 @@ use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_drawing::value::{Value, ValueState};
-use netsplit_toolkit::past::Past;
-use netsplit_toolkit::{Axis, PastView, ViewInput};
+use netsplit_toolkit::{Axis, View, ViewInput};
 use netsplit_words::render;
 
-pub(crate) const VIEW: PastView = PastView { id: "quorums", axis: Axis::None, draw };
+pub(crate) const VIEW: View = View { id: "quorums", axis: Axis::None, draw };
 
 const ROWS_MAX: usize = 3;
 /// The height from which a value has its note on a line of its own, pixels.
@@ -45,9 +44,9 @@ impl Row<'_> {
     }
 }
 
-fn draw(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw(input: &ViewInput<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);
-    let Some(frame) = &Frame::new(input, past.attention()) else { return sheet.finish(String::new()) };
+    let Some(frame) = &Frame::new(input, input.past.attention()) else { return sheet.finish(String::new()) };
     let width = (input.options.width - 8.0).min(960.0);
     let stage = Area { left: (input.options.width - width) / 2.0, top: 2.0, width, height: input.options.height - 4.0 };
     let (margin, table) = stage.split_left(width * if input.options.width < NARROW { 0.31 } else { 0.26 });

@@ -21,10 +21,10 @@ use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
 use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_drawing::tally::{STRIP, Tally};
 use netsplit_toolkit::past::Past;
-use netsplit_toolkit::{Axis, PastView, ViewInput};
+use netsplit_toolkit::{Axis, View, ViewInput};
 
 /// The view.
-pub(crate) const VIEW: PastView = PastView { id: "phases", axis: Axis::None, draw: draw_past };
+pub(crate) const VIEW: View = View { id: "phases", axis: Axis::None, draw: draw_view };
 
 /// The greatest number of replicas whose arrows have heads, and whose messages in flight are drawn.
 const FEW: u16 = 7;
@@ -94,14 +94,14 @@ impl Grid {
     }
 }
 
-fn draw_past(input: &ViewInput<'_>, past: Past<'_>) -> Scene {
+fn draw_view(input: &ViewInput<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);
     let Some(frame) = Frame::new(input) else { return sheet.finish(String::new()) };
     let story = Story::new(&frame);
     let change = story.change.as_ref().filter(|_| story.dispute.is_none());
     let tally = if frame.config.group.replicas <= FEW { dilemma::tally(&frame, &story) } else { None };
     let mut phases = match change {
-        Some(change) => phases_of_change(&frame, &story, change, past),
+        Some(change) => phases_of_change(&frame, &story, change, input.past),
         None => Vec::from(progress::of_number(&frame, &story)),
     };
     if tally.is_some() {
