@@ -1,6 +1,6 @@
 //! Basic types that all other modules use.
 //!
-//! Ids, virtual time, stateless random draws, the canonical encoding behind fingerprints, cheaply cloned lists, JSON, and the
+//! Ids, virtual time, stateless random draws, the canonical encoding behind fingerprints, cheaply cloned lists, a JSON reader, and the
 //! notes with which cores explain events. Nothing here depends on protocols, worlds or screens.
 
 // The unit tests need crates that are only built natively.
@@ -9,7 +9,6 @@
 pub mod chunked;
 pub mod encode;
 pub mod ids;
-pub mod json;
 pub mod json_reader;
 pub mod key_names;
 pub mod linked;

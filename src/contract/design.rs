@@ -5,9 +5,9 @@ use super::program::is_recording;
 use super::run::Run;
 use super::validate::OpenError;
 use netsplit_base::RunSide;
-use netsplit_base::json::too_deep;
+use netsplit_json::Value;
+use netsplit_json::too_deep;
 use netsplit_sim::plan::Plan;
-use serde_json::Value;
 
 /// The maximum length of a design, bytes.
 const LENGTH_MAX: usize = 64 * 1024;
@@ -30,7 +30,7 @@ pub fn check(plan: &Plan) -> Result<(), OpenError> {
         return error("the design is nested too deeply".into(), format!("at most {DEPTH_MAX} levels"));
     }
     let hint = "write the JSON text of an object";
-    match serde_json::from_str(design) {
+    match netsplit_json::parse(design) {
         Ok(Value::Object(_)) => Ok(()),
         Ok(_) => error("the design is not an object".into(), hint.into()),
         Err(why) => error(format!("the design is not JSON: {why}"), hint.into()),

@@ -1,8 +1,8 @@
 //! Nodes that run the user's code. The lab has no interpreter of its own: it asks the [`Engine`] of its thread.
 
 use super::validate::OpenError;
+use netsplit_json::{Value, json};
 use netsplit_sim::plan::Plan;
-use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -158,5 +158,5 @@ impl TestTerms {
 }
 
 pub fn design_of(plan: &Plan) -> Option<Value> {
-    serde_json::from_str(plan.design.as_ref()?).ok().filter(Value::is_object)
+    netsplit_json::parse(plan.design.as_ref()?).ok().filter(Value::is_object)
 }

@@ -786,7 +786,7 @@ pub struct Design(pub String);
 
 impl Serialize for Design {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-        match serde_json::from_str::<serde_json::Value>(&self.0) {
+        match netsplit_json::parse(&self.0) {
             Ok(object) if to.is_human_readable() => object.serialize(to),
             _ => self.0.serialize(to),
         }
@@ -795,8 +795,11 @@ impl Serialize for Design {
 
 impl<'de> Deserialize<'de> for Design {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Design, D::Error> {
-        let json =
-            if from.is_human_readable() { serde_json::Value::deserialize(from)?.to_string() } else { String::deserialize(from)? };
+        let json = if from.is_human_readable() {
+            netsplit_json::Value::deserialize(from)?.to_string()
+        } else {
+            String::deserialize(from)?
+        };
         Ok(Design(json))
     }
 }

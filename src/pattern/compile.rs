@@ -6,7 +6,7 @@ use super::number::Number;
 use super::paths::Paths;
 use super::value_test::{AnyOf, Test};
 use super::{CHARACTERS_MAX, COMBINATIONS_MAX, Cause, Field, Json, Pattern, Refusal, operators, read};
-use netsplit_base::json::outside_strings;
+use netsplit_json::outside_strings;
 
 type Value<'a> = Json<'a, Number>;
 

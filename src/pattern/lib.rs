@@ -31,6 +31,7 @@ mod paths;
 mod read;
 mod refusal;
 mod remark;
+#[cfg(feature = "sentences")]
 pub mod sentences;
 mod strings;
 mod texts;
@@ -44,13 +45,9 @@ pub(crate) use remark::Remark;
 pub use texts::TEXTS;
 
 use field_set::FieldSet;
-use netsplit_words::index::Texts;
 use number::Number;
 use paths::Paths;
 use value_test::{AnyOf, Test};
-
-/// The texts as a row of the linked table.
-pub static ENGLISH: Texts = Texts(TEXTS);
 
 /// The most bytes of a JSON text, be it an event or a pattern.
 pub const BYTES_MAX: usize = 1 << 20;

@@ -2,7 +2,10 @@
 
 use crate::{Decision, Pattern, Place, Reason, Refusal, Remark};
 use netsplit_words::render::{Arg, fill};
-use netsplit_words::{Lang, word};
+use netsplit_words::{Lang, index::Texts, word};
+
+/// The texts as a row of the linked table.
+pub static ENGLISH: Texts = Texts(crate::TEXTS);
 
 /// A refusal with its place: `Field detail.total: An array must not be empty.`
 pub fn pattern_refusal(lang: Lang, refusal: &Refusal) -> String {

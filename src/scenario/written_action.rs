@@ -6,9 +6,9 @@ use super::{compile, schema, toml};
 use netsplit_base::NodeId;
 use netsplit_contract::pair::systems_of;
 use netsplit_contract::run::Run;
+use netsplit_json::Value;
 use netsplit_sim::naming::NodeNames;
 use netsplit_sim::plan::Action;
-use serde_json::Value;
 
 /// The keys whose values name nodes. A program may give a node's number there.
 #[rustfmt::skip]

@@ -17,12 +17,12 @@
 //!
 //! A new field of [`Plan`] needs a `#[serde(default)]` that gives the behavior from before the field existed.
 
-use netsplit_base::json::{DecodeError, decode};
+use netsplit_json::Value;
+use netsplit_json::{DecodeError, decode};
 use netsplit_sim::plan::Plan;
 use netsplit_toolkit::{self as systems, corrections};
 use serde::de::Error;
 use serde::{Serialize, Serializer};
-use serde_json::Value;
 
 /// The systems of the first release, with their versions.
 const FIRST_RELEASE: [(&str, u32); 4] = [("raft", 1), ("clock", 2), ("lock", 2), ("rpc", 3)];
@@ -77,7 +77,7 @@ impl SavedRun {
 
     /// Parses a saved run, ignoring unknown fields.
     pub fn from_json(json: &str) -> Result<SavedRun, DecodeError> {
-        SavedRun::from_value(&serde_json::from_str(json).map_err(DecodeError::custom)?)
+        SavedRun::from_value(&netsplit_json::parse(json).map_err(DecodeError::custom)?)
     }
 
     pub fn from_value(from: &Value) -> Result<SavedRun, DecodeError> {

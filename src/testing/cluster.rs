@@ -1,6 +1,7 @@
 //! The cluster that a Rust test gets. It converts arguments and results, and turns failures into panics.
 
 use netsplit_base::NodeId;
+use netsplit_json::{Value, json};
 use netsplit_lab::playback::{Goals, Playback, ServiceState};
 use netsplit_lab::testing::{Case, Conditions, Driver, Failure, Faults, Request, Tested, duration_us, reading};
 use netsplit_scenario::schema::Action;
@@ -8,7 +9,6 @@ use netsplit_timeline::{Config, Session};
 use netsplit_toolkit as systems;
 use netsplit_words::Lang;
 use serde::de::DeserializeOwned;
-use serde_json::{Value, json};
 use std::cell::{Cell, OnceCell, Ref, RefCell};
 use std::time::Duration;
 
@@ -263,7 +263,7 @@ impl Cluster<'_> {
         let read =
             reading::field(&self.lab(), &mut self.conditions.borrow_mut(), node, field, |us| json!(Duration::from_micros(us)));
         let value = self.expect(read);
-        let Ok(typed) = T::deserialize(&value) else {
+        let Ok(typed) = serde_json::from_str(&value.to_string()) else {
             let found = if value.is_object() { "a `Duration`".to_owned() } else { value.to_string() };
             self.fail(&format!("`{field}` of {node} is {found}, which is not a `{}`.", std::any::type_name::<T>()));
         };

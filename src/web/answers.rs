@@ -1,8 +1,8 @@
 //! Converts Rust values to JavaScript: rows, and results that hold a value or an error.
 
 use js_sys::{JSON, Object, Reflect};
-use netsplit_base::json::to_json;
 use netsplit_drawing::scene::Target;
+use netsplit_json::to_json;
 use netsplit_view::problem::Problem;
 use serde::Serialize;
 use wasm_bindgen::JsValue;

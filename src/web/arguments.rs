@@ -3,7 +3,8 @@
 use super::answers::Fallible;
 use super::tools::tools;
 use js_sys::{ArrayBuffer, JSON, Reflect, Uint8Array};
-use netsplit_base::json::{DecodeError, SAFE_INTEGER_MAX, decode, too_deep};
+use netsplit_json::Value;
+use netsplit_json::{DecodeError, SAFE_INTEGER_MAX, decode, too_deep};
 use netsplit_share::SavedRun;
 use netsplit_share::link::Attachments;
 use netsplit_share::link::PACKED_MAX;
@@ -11,7 +12,6 @@ use netsplit_sim::plan::Plan;
 use netsplit_view::problem::Problem;
 use netsplit_words::Lang;
 use serde::de::DeserializeOwned;
-use serde_json::Value;
 use wasm_bindgen::{JsCast, JsValue};
 
 /// The longest JSON text of an argument, in UTF-16 units; a plan with a hundred thousand interventions is shorter.

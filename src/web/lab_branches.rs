@@ -4,12 +4,12 @@ use super::answers::{Fallible, answer, row};
 use super::lab::{Lab, OpenLab, empty_list, lesson_for};
 use super::tools::tools;
 use netsplit_base::NodeId;
+use netsplit_json::Value;
 use netsplit_lab::call_rows::{Acted, ActedThere};
 use netsplit_lab::compare::ActedInBoth;
 use netsplit_scenario::compile;
 use netsplit_sim::plan::{Action, Operation};
 use netsplit_view::problem::Problem;
-use serde_json::Value;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -170,7 +170,8 @@ impl OpenLab {
     pub(super) fn span_for(&self, read: Arguments, view: &str, options: &JsValue) -> Fallible<Option<(f64, f64)>> {
         let timed = |own: &systems::View| own.id == view && matches!(own.axis, Axis::Time(_) | Axis::Ahead);
         let entries = self.playback.run().session().systems().0.map(|info| systems::entry(info.id));
-        let takes_span = systems::is_close_up(view) || entries.iter().flatten().any(|entry| entry.views.iter().any(timed));
+        let takes_span =
+            systems::is_close_up(view) || entries.iter().flatten().any(|entry| entry.pictures.views.iter().any(timed));
         if takes_span { span_of(read, options) } else { Ok(None) }
     }
 

@@ -5,8 +5,8 @@ use super::arguments::{Arguments, is_absent};
 #[cfg(feature = "tools")]
 use super::exploration::Exploration;
 use super::lab::{Lab, OpenLab};
-use netsplit_base::json::SAFE_INTEGER_MAX;
 use netsplit_contract::validate::MAX_NODES;
+use netsplit_json::SAFE_INTEGER_MAX;
 use netsplit_lab::explore::{Options, STATES_MAX, default_bounds};
 use netsplit_search::{Bounds, Method, Seeds};
 use wasm_bindgen::JsValue;

@@ -7,7 +7,7 @@ use super::lab_exercise::progress_listener;
 use super::lab_time::aborted;
 use super::promises::sliced;
 use js_sys::{Function, Promise};
-use netsplit_base::json::SAFE_INTEGER_MAX;
+use netsplit_json::SAFE_INTEGER_MAX;
 use netsplit_lab::playback::{PendingMove, Sweep, SweepOptions};
 use std::cell::RefCell;
 use std::rc::Rc;

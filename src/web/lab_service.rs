@@ -3,7 +3,7 @@
 use super::answers::row;
 use super::arguments::is_absent;
 use super::lab::Lab;
-use netsplit_base::json::SAFE_INTEGER_MAX;
+use netsplit_json::SAFE_INTEGER_MAX;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

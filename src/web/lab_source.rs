@@ -3,12 +3,12 @@
 use super::answers::Fallible;
 use super::arguments::{Arguments, is_absent};
 use super::tools::tools;
-use netsplit_base::json::to_json;
+use netsplit_json::Value;
+use netsplit_json::to_json;
 use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::overrides::Overrides;
 use netsplit_sim::plan::Plan;
 use netsplit_view::problem::Problem;
-use serde_json::Value;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -6,7 +6,7 @@ use super::lab::{Lab, OpenLab, with};
 use super::promises::{promise, stopwatch};
 use super::tools::tools;
 use js_sys::Promise;
-use netsplit_base::json::SAFE_INTEGER_MAX;
+use netsplit_json::SAFE_INTEGER_MAX;
 use netsplit_lab::playback::{JobId, JobState, PauseOn, StoryStepRow, TickRow};
 use netsplit_scenario as scenario;
 use netsplit_timeline::{Predicate, StepKind, Stop};

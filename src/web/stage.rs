@@ -6,8 +6,8 @@ use super::lab::Lab;
 use super::lab_drawing::view_options;
 use netsplit_base::NodeId;
 use netsplit_drawing::layout::Naming;
+use netsplit_json::Value;
 use netsplit_lab::playback::Census;
-use serde_json::Value;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

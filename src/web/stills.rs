@@ -13,9 +13,9 @@ use super::lab_history::HistoryLook;
 use netsplit_drawing::layout::{Naming, ViewOptions};
 use netsplit_drawing::scene::Scene;
 use netsplit_drawing::still::{Still, stage_size};
+use netsplit_json::{Map, Value};
 use netsplit_lab::playback::{Playback, StillCaption};
 use netsplit_view::space_time::DiagramOptions;
-use serde_json::{Map, Value};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -3,6 +3,7 @@
 use super::answers::Fallible;
 use netsplit_contract::run::Run;
 use netsplit_contract::validate::OpenError;
+use netsplit_json::Value;
 use netsplit_scenario::overrides::Overrides;
 use netsplit_scenario::predicate::actual::role_hint;
 use netsplit_scenario::schema::Scenario;
@@ -14,7 +15,6 @@ use netsplit_share::saved::{FIRST_LESSONS, FirstLessons};
 use netsplit_sim::plan::{Action, Plan};
 use netsplit_timeline::Predicate;
 use netsplit_view::problem::Problem;
-use serde_json::Value;
 
 /// The readers of old links and of scenario files, the player of a lesson's steps, and conveniences that the page does not use.
 #[derive(Debug)]

@@ -3,10 +3,10 @@
 use crate::support::cases::scenario_sample;
 use crate::support::command::netsplit_command;
 use crate::support::lab::{lab_of, seek};
+use netsplit_json::Value;
 use netsplit_scenario::{compile, library};
 use netsplit_share::link_text;
 use netsplit_toolkit::info;
-use serde_json::Value;
 use std::process::Output;
 
 fn netsplit(arguments: &[&str]) -> Output {
@@ -299,7 +299,7 @@ fn a_run_becomes_a_trace_and_a_trace_is_converted() {
     let file = file.to_str().unwrap();
     let events = lines(&["convert", "--from", "shiviz", "--to", "jsonl", file]);
     assert_eq!(events, lines(&["run", "raft/leader-crash", "--until", "300ms", "--to", "jsonl"]));
-    assert!(events.iter().all(|event| event["clock"].is_object() && event["at_us"].is_u64()), "{:?}", events.first());
+    assert!(events.iter().all(|event| event["clock"].is_object() && event["at_us"].as_u64().is_some()), "{:?}", events.first());
     assert_eq!(lines(&["convert", "--to", "jsonl", file]), events, "what it is written in is told by its first line");
     let again = netsplit(&["convert", "--from", "shiviz", "--to", "shiviz", file]);
     assert_eq!(again.stdout, go.stdout, "the layout is the same");
@@ -456,9 +456,9 @@ fn two_executions_are_compared_and_the_first_difference_is_named() {
     let text = String::from_utf8(same.stdout).unwrap();
     assert!(same.status.success() && text.contains("Kein Unterschied"), "{text}");
     let rows = netsplit(&["diff", "--from", "shiviz", "--to", "jsonl", "-a", "one", "-b", "two", &both]);
-    let rows: Vec<serde_json::Value> =
+    let rows: Vec<netsplit_json::Value> =
         String::from_utf8(rows.stdout).unwrap().lines().map(|line| serde_json::from_str(line).unwrap()).collect();
-    assert_eq!((rows.len(), &rows[0]["same"], &rows[0]["only"]), (2, &serde_json::json!(2), &serde_json::json!([1, 1])));
+    assert_eq!((rows.len(), &rows[0]["same"], &rows[0]["only"]), (2, &netsplit_json::json!(2), &netsplit_json::json!([1, 1])));
     let drawn = netsplit(&["diff", "--from", "shiviz", "--to", "svg", "-a", "one", "-b", "two", &both]);
     assert!(String::from_utf8(drawn.stdout).unwrap().contains(">First difference<"));
     unusable(&["diff", "--from", "shiviz", "-b", "three", &both], "unknown execution `three`", "choose from: one, two");

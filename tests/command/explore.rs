@@ -1,7 +1,7 @@
 //! `netsplit explore`: its exit status, its counts, and findings that replay.
 
 use crate::support::command::netsplit_command;
-use serde_json::Value;
+use netsplit_json::Value;
 use std::path::PathBuf;
 use std::sync::LazyLock;
 
@@ -148,10 +148,10 @@ fn a_search_with_a_gap_names_it_and_claims_neither_completeness_nor_a_shortest_r
             out.contains("- The nodes read their clocks") && !out.contains("omplete") && !out.contains("No run with"),
             "{out}"
         );
-        assert_eq!(rows(search, &[], status).last().expect("a summary")["gaps"], serde_json::json!(["clocks"]));
+        assert_eq!(rows(search, &[], status).last().expect("a summary")["gaps"], netsplit_json::json!(["clocks"]));
     }
     assert!(netsplit(unfound, &["--lang", "de"], 3).0.contains("- Die Knoten lesen ihre Uhren"));
-    assert_eq!(summary("explore --system raft --systematic --depth 3")["gaps"], serde_json::json!([]));
+    assert_eq!(summary("explore --system raft --systematic --depth 3")["gaps"], netsplit_json::json!([]));
 }
 
 #[test]

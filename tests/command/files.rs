@@ -1,9 +1,10 @@
 //! No command replaces a file that someone has written or changed, and the commands read saved runs.
 
 use crate::support::command::{netsplit_command, output_for};
-use netsplit_base::json::to_json;
+use crate::support::json::at;
+use netsplit_json::to_json;
+use netsplit_json::{Value, json};
 use netsplit_share::SavedRun;
-use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
 use tempfile::TempDir;
@@ -93,7 +94,7 @@ fn an_error_in_a_saved_run_names_the_file_and_the_key() {
     let folder = TempDir::new().expect("a folder");
     let changed = |pointer: &str, value: Value| {
         let mut run = saved_run();
-        *run.pointer_mut(pointer).expect("a key of a plan") = value;
+        *at(&mut run, pointer).expect("a key of a plan") = value;
         run.to_string()
     };
     for (text, says) in [

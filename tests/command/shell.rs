@@ -2,7 +2,7 @@
 
 #![cfg(unix)]
 
-use serde_json::Value;
+use netsplit_json::Value;
 use std::process::Command;
 
 const EVENT: &str = r#"{"host":"a","event":"x"}"#;

@@ -1,7 +1,7 @@
 //! The status card and the outages that `run` reports.
 
 use crate::support::command::{netsplit_command, output_for};
-use serde_json::Value;
+use netsplit_json::Value;
 
 const SLOW_VOTES: &str = "end = '5 s'\nnetwork.delay = '160 ms to 200 ms'";
 const FAILOVER: &str =
@@ -14,7 +14,7 @@ fn netsplit(arguments: &str, input: &str) -> String {
 }
 
 fn rows(text: &str, kind: &str) -> Vec<Value> {
-    text.lines().map(|line| serde_json::from_str::<Value>(line).expect("JSON")).filter(|row| row["type"] == kind).collect()
+    text.lines().map(|line| netsplit_json::parse(line).expect("JSON")).filter(|row| row["type"] == kind).collect()
 }
 
 fn file(system: &str, servers: u16, clients: u16, rest: &str) -> String {

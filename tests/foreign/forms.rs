@@ -108,7 +108,7 @@ fn an_initial_state_is_skipped_and_a_bad_clock_is_not_blamed_on_the_parser() {
 fn json_opens_in_any_layout_and_spelling() {
     let (a, b) =
         (r#"{"host":"a","clock":{"a":1.0},"event":"asks"}"#, r#"{"host":"b","clock":{"a":"1","b":1e0},"event":"hears"}"#);
-    let pretty = |json: &str| format!("{:#}\n", json.parse::<serde_json::Value>().unwrap());
+    let pretty = |json: &str| format!("{:#}\n", netsplit_json::parse(json).unwrap());
     let (array, wrapped) = (format!("[{a},{b}]"), format!(r#"{{"events":[{a},{b}],"version":2}}"#));
     for json in [pretty(a) + &pretty(b), pretty(&array), pretty(&wrapped), array, wrapped, format!("[\n{a},\n{b},\n")] {
         check(&open(&format!("\n{json}")), BOTH, &[]);
@@ -188,10 +188,10 @@ fn windows_1252_is_read() {
 /// A Jaeger trace. Each span has an id, perhaps a parent, a service and a start.
 fn jaeger(spans: &[(&str, Option<&str>, &str, u64)]) -> String {
     let span = |(id, parent, process, start): &(&str, Option<&str>, &str, u64)| {
-        let references = parent.map(|id| [serde_json::json!({ "spanID": id })]);
-        serde_json::json!({ "spanID": id, "operationName": id, "references": references, "processID": process, "startTime": start, "duration": 9 })
+        let references = parent.map(|id| [netsplit_json::json!({ "spanID": id })]);
+        netsplit_json::json!({ "spanID": id, "operationName": id, "references": references, "processID": process, "startTime": start, "duration": 9 })
     };
-    let spans: serde_json::Value = spans.iter().map(span).collect();
+    let spans: netsplit_json::Value = spans.iter().map(span).collect();
     format!(r#"{{"data":[{{"spans":{spans:#},"processes":{{"p":{{"serviceName":"a"}},"q":{{"serviceName":"b"}}}}}}]}}"#)
 }
 

@@ -226,7 +226,7 @@ fn every_log_survives_both_formats() {
         let (lines, go) = (String::from_utf8(lines).unwrap(), String::from_utf8(go).unwrap());
         assert_eq!(lines.lines().count(), log.counts().1);
         for line in lines.lines() {
-            let value: serde_json::Value = serde_json::from_str(line).unwrap_or_else(|error| panic!("{error}: {line}"));
+            let value: netsplit_json::Value = netsplit_json::parse(line).unwrap_or_else(|error| panic!("{error}: {line}"));
             assert!(value["host"].is_string() && value["clock"].is_object() && value["event"].is_string(), "{line}");
         }
         for (format, again) in [("jsonl", jsonl(&lines)), ("shiviz", shiviz(&go))] {

@@ -168,7 +168,7 @@ fn lines(executions: &[(String, Vec<String>, Vec<Made>)]) -> String {
         let mut before: Vec<(&str, u32)> = Vec::new();
         for (host, heard, text, at_us, fields) in events {
             let host = hosts[*host].as_str();
-            let mut line = serde_json::Map::new();
+            let mut line = netsplit_json::Map::new();
             for (field, value) in fields.iter().filter(|(field, _)| !["host", "event"].contains(&field.as_str())) {
                 line.insert(field.clone(), value.clone().into());
             }
@@ -181,12 +181,12 @@ fn lines(executions: &[(String, Vec<String>, Vec<Made>)]) -> String {
                 line.insert("at_us".to_owned(), (*at_us).into());
             }
             if let Some((heard, n)) = heard.filter(|_| !before.is_empty()).map(|heard| *heard.get(&before)) {
-                line.insert("after".to_owned(), serde_json::json!({ heard: n }));
+                line.insert("after".to_owned(), netsplit_json::json!({ heard: n }));
             }
             let count = counts.entry(host).or_default();
             *count += 1;
             before.push((host, *count));
-            lines.push_str(&serde_json::Value::Object(line).to_string());
+            lines.push_str(&netsplit_json::Value::Object(line).to_string());
             lines.push('\n');
         }
     }

@@ -3,7 +3,7 @@
 use crate::foreign::forms::{check, open, open_all, times};
 use netsplit_import::histories::looks_like_history;
 use netsplit_import::traces::{Imported, write};
-use serde_json::{Value, json};
+use netsplit_json::{Value, json};
 
 /// The shop asks for a price: id, parent, service, kind, name, start and duration.
 type Row = (u8, u8, &'static str, &'static str, &'static str, u64, u64);

@@ -501,9 +501,9 @@ fn the_page_holds_a_picture_of_its_opening_moment() {
 fn the_page_holds_the_beginning_of_its_story() {
     let scenario = opening();
     let compiled = compile(scenario, netsplit_toolkit::info(&scenario.system).expect("it is there")).expect("it compiles");
-    let mut parts = serde_json::json!(netsplit_view::rows::LessonParts::new(Lang::En, &compiled.lesson, &compiled.plan));
+    let parts = netsplit_json::json!(netsplit_view::rows::LessonParts::new(Lang::En, &compiled.lesson, &compiled.plan));
     assert_eq!(parts["asks_after"], 0, "it asks before the first step");
-    let order: Vec<usize> = serde_json::from_value(parts["answer_order"].take()).expect("they are indexes");
+    let order: Vec<usize> = netsplit_json::decode(&parts["answer_order"]).expect("they are indexes");
     let Lesson { question, about, steps, prediction, .. } = compiled.lesson;
     let prediction = prediction.expect("it asks for a prediction");
     let option = |answer: &String| format!(r#"<label><input type="radio" name="opening-guess">{answer}</label>"#);

@@ -46,7 +46,7 @@ fn the_exit_status_is_the_verdict() {
 
 #[test]
 fn json_names_the_lines_of_the_evidence() {
-    let report: serde_json::Value = serde_json::from_str(&check("--json delivered-twice.jsonl", "").1).unwrap();
+    let report: netsplit_json::Value = netsplit_json::parse(&check("--json delivered-twice.jsonl", "").1).unwrap();
     assert_eq!([&report["status"], &report["data_type"]], ["violated", "queue"]);
     assert_eq!(report["evidence"].as_array().unwrap().last().unwrap()["line"], 4);
 }

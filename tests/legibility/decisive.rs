@@ -29,8 +29,8 @@ pub(super) fn listed(id: &str, lang: Lang) -> Vec<(String, String)> {
 /// The number that the story shows and the index of its run, if the cursor is at its ending. The story measures it without the view.
 pub(super) fn figure(lab: &mut Playback) -> Option<(String, usize)> {
     let ending = lab.story()?.ending.filter(|ending| (ending.event, ending.at_us) == (lab.cursor().event, lab.cursor().at_us))?;
-    let figure = &serde_json::json!(ending)["figure"];
-    let run = RunSide::BOTH.iter().position(|run| serde_json::json!(run) == figure["run"])?;
+    let figure = &netsplit_json::json!(ending)["figure"];
+    let run = RunSide::BOTH.iter().position(|run| netsplit_json::json!(run) == figure["run"])?;
     Some((figure["text"].as_str()?.to_owned(), run))
 }
 

@@ -5,12 +5,12 @@ use super::{WINDOWS, pictures};
 use crate::support::lab::seek;
 use crate::support::scenarios::built_in;
 use netsplit_drawing::scene::Form;
+use netsplit_json::Value;
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::schema::Scenario;
 use netsplit_scenario::{Compiled, Lesson, library};
 use netsplit_view::rows::{LessonParts, ScenarioText};
 use netsplit_words::Lang;
-use serde_json::Value;
 use std::collections::BTreeSet;
 
 /// The number of texts and labeled shapes that a run must have added to its picture.
@@ -21,7 +21,7 @@ fn asking() -> impl Iterator<Item = &'static Scenario> {
 }
 
 fn parts(scenario: &Compiled) -> Value {
-    serde_json::to_value(LessonParts::new(Lang::En, &scenario.lesson, &scenario.plan)).unwrap()
+    netsplit_json::to_value(&LessonParts::new(Lang::En, &scenario.lesson, &scenario.plan))
 }
 
 /// The texts and interactive shapes of the picture, without the times on its axis.
@@ -85,7 +85,7 @@ fn the_right_answer_is_shown_first_about_as_often_as_by_chance() {
     let mut by_chance = 0.0;
     for scenario in asking().map(|it| built_in(&it.id)) {
         let prediction = scenario.lesson.prediction.as_ref().unwrap();
-        let mut order: Vec<u32> = serde_json::from_value(parts(&scenario)["answer_order"].take()).unwrap();
+        let mut order: Vec<u32> = netsplit_json::decode(&parts(&scenario)["answer_order"]).unwrap();
         first += f64::from(order[0] == prediction.right);
         by_chance += 1.0 / order.len() as f64;
         order.sort_unstable();

@@ -47,7 +47,7 @@ fn a_last_sentence_that_states_the_rule_moves_into_the_takeaway() {
     ];
     for (id, lang, takeaway) in cases {
         let scenario = built_in(id);
-        let parts = serde_json::to_value(LessonParts::new(lang, &scenario.lesson, &scenario.plan)).unwrap();
+        let parts = netsplit_json::to_value(&LessonParts::new(lang, &scenario.lesson, &scenario.plan));
         assert_eq!(parts["takeaway"], takeaway);
         assert!(takeaway.is_empty() || !parts["paragraphs"].to_string().contains(takeaway), "{id}");
         let mut lab = ended(&scenario);

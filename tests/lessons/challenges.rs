@@ -4,6 +4,7 @@ use crate::support::command::{netsplit_command, output_for};
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::{built_in, from_toml};
 use netsplit_base::NodeId;
+use netsplit_json::{Value, json};
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::verify::with_steps;
 use netsplit_scenario::{Compiled, file, library, verify, write};
@@ -12,7 +13,6 @@ use netsplit_sim::plan::{Action, Cut, Intervention, Moment, Operation, Plan, Set
 use netsplit_toolkit as systems;
 use netsplit_view::rows::{self, ChallengeRow};
 use netsplit_words::Lang;
-use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
@@ -340,7 +340,7 @@ fn all_parts_are_met_exactly_in_a_solution_and_each_has_a_number_and_a_reason() 
             let (parts, run) = (parts(&row), format!("{id}: {:?} in {:?} {:?}", listed(&row), plan.settings, plan.interventions));
             assert_eq!(parts.iter().all(|part| part["met"] == true), row.status == "solved", "{run}");
             let is_complete = |part: &Value| ["figure", "figure_label", "reason"].iter().all(|key| part[key] != "");
-            assert!(parts.iter().all(|part| part["met"].is_boolean() && is_complete(part)), "{run}");
+            assert!(parts.iter().all(|part| part["met"].as_bool().is_some() && is_complete(part)), "{run}");
             statuses.insert(row.status);
         }
         assert_eq!(Vec::from_iter(statuses), ["missed", "solved"], "{id}");
@@ -467,7 +467,7 @@ fn a_link_is_judged_by_the_lecturers_copy_and_not_by_the_lesson_that_it_carries(
     let (_, link) = netsplit(&["link", &lenient, "--solution", "--at", "0s", "--base", "https://course.example/"], "");
     assert_eq!(netsplit(&["run", "--link", "-", "--challenge", &lenient], &link), (0, "Solved at 0.000 s.".to_owned()));
     let (status, json) = netsplit(&["run", "--link", &link, "--challenge", &strict, "--json"], "");
-    let row: serde_json::Value = serde_json::from_str(&json).expect("one line of JSON");
+    let row: netsplit_json::Value = netsplit_json::parse(&json).expect("one line of JSON");
     assert_eq!((status, &row["status"], &row["actions"]), (1, &"forbidden".into(), &2.into()));
 }
 

@@ -464,7 +464,7 @@ fn compare_with_the_second_run(written: &Scenario, scenario: &Compiled) {
     let fix = &scenario.lesson.fix.as_ref().expect("it has a fix");
     let [before, now] = [&scenario.plan, &fix.scenario.plan].map(|plan| {
         let ending = Reader::new(written, scenario, plan).finish();
-        let figure = serde_json::to_value(&ending).expect("it is a row")["figure"].take();
+        let figure = netsplit_json::to_value(&ending)["figure"].take();
         (ending.verdict, figure["text"].clone(), figure["bars"].as_array().map_or(0, Vec::len))
     });
     println!("{} | {} | {before:?} | {now:?}", written.id, fix.label);

@@ -5,6 +5,11 @@ use netsplit_base::ids::PlaceKind;
 use netsplit_base::{Encode, Encoder, EventId, NodeId, Place};
 use netsplit_node::Class;
 use netsplit_raft::core::{Command, Entry, HardState, Message, Record};
+use netsplit_replicated::kv;
+use netsplit_replicated::kv::Key;
+use netsplit_replicated::locks::command;
+use netsplit_replicated::locks::command::{Lease, Mode, QueuePosition as InQueue, Sequencer};
+use netsplit_replicated::machine::{ApplyResult, Op};
 use netsplit_sim::pair::SecondRun;
 use netsplit_sim::plan::{
     Action, Channel, ChannelPatch, ChannelRule, ClockAct, ClockPlan, Cluster, Cut, DiskAct, DiskSettings, Generator,
@@ -12,11 +17,6 @@ use netsplit_sim::plan::{
     Setting, Workload,
 };
 use netsplit_sim::traitor::TraitorAct;
-use netsplit_toolkit::replicated::kv;
-use netsplit_toolkit::replicated::kv::Key;
-use netsplit_toolkit::replicated::locks::command;
-use netsplit_toolkit::replicated::locks::command::{Lease, Mode, QueuePosition as InQueue, Sequencer};
-use netsplit_toolkit::replicated::machine::{ApplyResult, Op};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;

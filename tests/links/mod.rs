@@ -7,7 +7,7 @@ use crate::support::cases::one_in;
 use crate::support::lab::{lab_of, seek};
 use crate::support::scenarios::{built_in, plan_of};
 use netsplit_base::NodeId;
-use netsplit_base::json::to_json;
+use netsplit_json::to_json;
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::library;
 use netsplit_share::link::PACKED_MAX;
@@ -290,9 +290,9 @@ fn a_saved_run_opens_whole() {
 
 #[test]
 fn a_plan_without_a_version_gets_old_rules_only_if_the_first_release_saved_it() {
-    use serde_json::{Value, json};
+    use netsplit_json::{Value, json};
     let read = |json: &Value| SavedRun::from_json(&json.to_string()).expect("it reads");
-    let played: Value = serde_json::from_str(include_str!("saved-run.json")).expect("JSON");
+    let played: Value = netsplit_json::parse(include_str!("saved-run.json")).expect("JSON");
     let mut written = played.clone();
     let put = json!({"verb": "put", "key": "k03", "args": [1], "target": null});
     written["workload"] = json!({"operations": [{"at_us": 1_000_000, "client": 5, "operation": put}], "generator": null});
@@ -308,9 +308,9 @@ fn a_plan_without_a_version_gets_old_rules_only_if_the_first_release_saved_it() 
     }
 
     for line in include_str!("../../src/share/link/released.jsonl").lines().skip(1).step_by(15) {
-        let mut lesson: Value = serde_json::from_str(line).expect("JSON");
-        let version = lesson.as_object_mut().and_then(|keys| keys.remove("behaviour")).expect("a version");
-        assert_eq!(read(&lesson).behaviour, version, "{}", lesson["scenario"]);
+        let mut lesson: Value = netsplit_json::parse(line).expect("JSON");
+        let version = lesson.as_object_mut().and_then(|keys| keys.shift_remove("behaviour")).expect("a version");
+        assert_eq!(version, read(&lesson).behaviour, "{}", lesson["scenario"]);
     }
 }
 

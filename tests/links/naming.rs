@@ -1,8 +1,8 @@
 //! Nodes with names and settings of their own, from the scenario's text to the sentences, and through files and links.
 
-use netsplit_base::json::to_json;
 use netsplit_base::{Fingerprint, NodeId};
 use netsplit_contract::inspect::{Scope, SystemInfo};
+use netsplit_json::to_json;
 use netsplit_scenario::{compile, toml};
 use netsplit_share::{Link, Marks, SavedRun};
 use netsplit_sim::plan::{Moment, Plan};

@@ -2,11 +2,11 @@
 
 use super::kit::{self, reply};
 use crate::support::scenarios::from_toml;
+use netsplit_json::{Value, json};
 use netsplit_scenario::exercise::{Grade, Grader, Shortener, early_ends};
 use netsplit_scenario::{file, write};
 use netsplit_sim::plan::Action;
 use netsplit_toolkit as systems;
-use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::rc::Rc;
 

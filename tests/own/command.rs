@@ -4,7 +4,6 @@
 
 #![cfg(unix)]
 
-use serde_json::Value;
 use std::fs;
 use std::io::{BufRead, BufReader};
 use std::os::unix::fs::PermissionsExt;
@@ -103,7 +102,7 @@ fn a_program_that_does_not_start_gets_a_diagnosis() {
         fs::write(file(n), text).and_then(|()| fs::set_permissions(file(n), PermissionsExt::from_mode(*mode))).unwrap();
     }
     let missing = ends(start("--json --bin {}", &[&file(99)]), 2, &["no such file"]);
-    assert_eq!(serde_json::from_str::<Value>(missing.lines().next().unwrap()).unwrap()["type"], "diagnosis");
+    assert_eq!(netsplit_json::parse(missing.lines().next().unwrap()).unwrap()["type"], "diagnosis");
     let children: Vec<Child> = (0..cases.len()).map(|n| start("--node-count 1 --init-timeout 2 --bin {}", &[&file(n)])).collect();
     for (child, (.., part)) in children.into_iter().zip(cases) {
         ends(child, 2, &[part]);

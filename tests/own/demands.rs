@@ -6,13 +6,13 @@ use netsplit_base::NodeId;
 use netsplit_base::time::{MS, SECOND};
 use netsplit_contract::inspect::Status;
 use netsplit_drawing::layout::ViewOptions;
+use netsplit_json::{Value, json};
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::exercise::{FailingRun, Grader, Shortener, Untestable};
 use netsplit_scenario::{Compiled, file};
 use netsplit_sim::plan::{Action, PlannedAction};
 use netsplit_toolkit::open;
 use netsplit_words::{Lang, Names, verdict_sentence};
-use serde_json::{Value, json};
 
 const REQUESTS: &str = "generator = { from = '500 ms', until = '7 s', every = '250 ms', keys = 1, mix = { VERB = 1 } }";
 
@@ -298,7 +298,7 @@ fn a_tests_states_differ_if_a_fault_has_excused_an_open_request_in_only_one() {
 fn a_shortened_run_drops_the_demands_on_a_whole_run() {
     echo(|input, _| reply(input, json!({"echo": -1})));
     let design = failure(&exercise("echo", 1, "echo", "success = '100 %'\nmessages_per_operation = 5", "")).unwrap().plan.design;
-    let design: Value = serde_json::from_str(&design.unwrap()).unwrap();
+    let design: Value = netsplit_json::parse(&design.unwrap()).unwrap();
     assert_eq!(design["test"], json!({"end_us": 9 * SECOND, "checks": []}));
 }
 

@@ -4,12 +4,12 @@ use super::kit::{self, reply};
 use crate::support::command::netsplit_command;
 use crate::support::scenarios::from_toml;
 use netsplit_contract::program::with_code;
+use netsplit_json::{Value, json};
 use netsplit_scenario::exercise::{FailingRun, Grade, Grader, Shortener, Untestable};
 use netsplit_scenario::{file, library, write};
 use netsplit_search::{Bounds, Coordinator, Explorer, Gap, Goal, Method, Query, Searcher, Seeds, Worker};
 use netsplit_sim::plan::{Action, Moment, Plan};
 use netsplit_toolkit as systems;
-use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 const EXERCISE: &str = r#"system = "own"

@@ -2,9 +2,9 @@
 
 use netsplit_contract::program::{Engine, Program, set_engine};
 use netsplit_contract::run::Run;
+use netsplit_json::{Value, json};
 use netsplit_sim::plan::Plan;
 use netsplit_sim::trace::NoTrace;
-use serde_json::{Value, json};
 use std::rc::Rc;
 
 /// The only code that the engines of these tests do not accept.
@@ -43,7 +43,7 @@ pub(crate) fn engine<P: FnMut(&Value) -> Value + 'static>(start: impl Fn(&Value)
     text_engine(move || {
         let (start, mut handler) = (start.clone(), None);
         move |input: &str| {
-            let input: Value = serde_json::from_str(input).expect("an input is JSON");
+            let input: Value = netsplit_json::parse(input).expect("an input is JSON");
             handler.get_or_insert_with(|| start(&input["start"]))(&input).to_string()
         }
     });

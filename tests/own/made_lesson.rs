@@ -5,11 +5,11 @@ use crate::support::lab::{lab_at, seek};
 use crate::support::scenarios::from_toml;
 use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence};
+use netsplit_json::{Value, json};
 use netsplit_lab::playback::LessonForm;
 use netsplit_lab::verification::{VerifyOptions, verify_file};
 use netsplit_scenario::verify;
 use netsplit_sim::plan::{Action, Cut};
-use serde_json::{Value, json};
 
 fn ping(input: &Value) -> Value {
     let wake_us = (input["now_us"].as_u64().unwrap() / 50_000 + 1) * 50_000;

@@ -6,9 +6,9 @@ use netsplit_base::NodeId;
 use netsplit_base::time::{MS, SECOND};
 use netsplit_contract::run::Run;
 use netsplit_contract::verdict::Status::{self, Holds, Unknown, Violated};
+use netsplit_json::{Value, json};
 use netsplit_own::maelstrom::{Causes, Load, Summary, is_over, write_history};
 use netsplit_sim::plan::{Operation, Plan, PlannedOperation};
-use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -75,7 +75,9 @@ fn answer(workload: &str, lists: &mut Lists, body: &Value) -> Value {
         ("txn", _) => {
             json!({"txn": Value::from_iter(body["txn"].as_array().unwrap().iter().map(|it| step(workload, lists, it)))})
         }
-        ("poll", _) => json!({"msgs": Value::from_iter(body["offsets"].as_object().unwrap().iter().map(|it| batch(lists, it)))}),
+        ("poll", _) => {
+            json!({"msgs": Value::Object(body["offsets"].as_object().unwrap().iter().map(|it| batch(lists, it)).collect())})
+        }
         ("commit_offsets" | "list_committed_offsets", _) => json!({"offsets": null}),
         _ => {
             let value = ["message", "element", "delta", "value", "to", "msg", "type"].iter().find_map(|name| body.get(name));
@@ -293,7 +295,7 @@ fn ids_are_compared_by_content_with_all_their_digits() {
     let judge = |id: fn(u128) -> String, status| {
         kit::text_engine(move || {
             let mut ids = (0..).map(id);
-            move |input: &str| match serde_json::from_str::<Value>(input).unwrap() {
+            move |input: &str| match netsplit_json::parse(input).unwrap() {
                 input if input["message"].is_null() => "{}".to_owned(),
                 input => reply(&input, json!({"id": "ID"})).to_string().replace("\"ID\"", &ids.next().unwrap()),
             }

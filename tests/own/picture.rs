@@ -10,12 +10,12 @@ use netsplit_base::NodeId;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::palette::Theme;
 use netsplit_drawing::svg;
+use netsplit_json::{Value, json};
 use netsplit_lab::playback::Playback;
 use netsplit_sim::plan::{Action, Cut, MessageAct, Operation, Plan};
 use netsplit_toolkit::open;
 use netsplit_view::sentences::action_title;
 use netsplit_words::{Lang, Names};
-use serde_json::{Value, json};
 
 const SIZES: [(f64, f64); 4] = [(540.0, 434.0), (1026.0, 434.0), (640.0, 288.0), (360.0, 280.0)];
 const END_MS: u64 = 12_000;
@@ -216,9 +216,9 @@ fn any_shown_data_stays_within_its_card() {
     starting(|id| {
         let show = match id {
             "n0" => json!({"": "", "<b>": "</text>\u{ffff}\n", "empty": {}, "none": null, "term": -1}),
-            "n1" => json!({"ä".repeat(300): "ü".repeat(5_000), "list": Vec::from_iter(0..5_000)}),
+            "n1" => json!({("ä".repeat(300)): "ü".repeat(5_000), "list": Vec::from_iter(0..5_000)}),
             "n2" => json!({"deep": (0..100).fold(json!(1), |inner, _| json!([inner, {"a": 1.5}]))}),
-            "n3" => (0..200).map(|n| (format!("key {n}"), n)).collect(),
+            "n3" => Value::Object((0..200).map(|n| (format!("key {n}"), n.into())).collect()),
             _ => json!({}),
         };
         json!({"show": show, "send": [{"dest": "n0", "body": {"type": "é\u{7}".repeat(900)}}]})

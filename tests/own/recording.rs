@@ -2,19 +2,20 @@
 
 use crate::own::kit;
 use crate::support::command::netsplit_command;
+use crate::support::json::sort_keys;
 use crate::support::lab::{lab_at, seek};
 use netsplit_base::time::{MS, SECOND};
 use netsplit_base::{NodeId, digest};
 use netsplit_contract::inspect::Status;
 use netsplit_contract::program::with_code;
 use netsplit_contract::run::Run;
+use netsplit_json::{Value, json};
 use netsplit_lab::playback::Playback;
 use netsplit_own::driver::{Command, Driver, Problem, ProblemKind, SERVERS_MAX, TooLarge};
 use netsplit_share::SavedRun;
 use netsplit_sim::plan::{Action, Cut, Generator, Intervention, Moment, Plan, PlannedAction};
 use netsplit_sim::trace::NoTrace;
 use netsplit_toolkit::open;
-use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 const N0: NodeId = NodeId(0);
@@ -341,8 +342,8 @@ fn the_command_line_replays_a_recording() {
     let driver = drive(&plan("broadcast", 3), broadcast, MS, 6 * SECOND);
     let path = format!("{}/recording.json", env!("CARGO_TARGET_TMPDIR"));
     std::fs::write(&path, format!("\u{feff}{}\r\n", saved(&driver))).unwrap();
-    let (sorted, mut run) = (format!("{path}.sorted"), serde_json::from_str::<Value>(&saved(&driver)).unwrap());
-    run.sort_all_objects();
+    let (sorted, mut run) = (format!("{path}.sorted"), netsplit_json::parse(&saved(&driver)).unwrap());
+    sort_keys(&mut run);
     std::fs::write(&sorted, format!("{run:#}")).unwrap();
     let link = netsplit_share::link_text::write(&playback(&driver, 0).run_mut().link(None)).unwrap();
     for (arguments, status, expected) in [

@@ -8,10 +8,10 @@ use netsplit_base::{Fingerprint, NodeId};
 use netsplit_contract::inspect::{NodeStatus, Status};
 use netsplit_contract::program::{code_of, set_engine, with_code};
 use netsplit_contract::run::Run;
+use netsplit_json::{Value, json};
 use netsplit_sim::plan::{Action, ClockAct, DiskAct, Plan, PlannedAction};
 use netsplit_sim::trace::NoTrace;
 use netsplit_toolkit::open;
-use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -46,7 +46,7 @@ fn chatter(input: &Value, state: &mut u64) -> Value {
 
 /// The values at a JSON pointer in the inputs that have one.
 fn values(inputs: &Inputs, pointer: &str) -> Value {
-    inputs.borrow().iter().filter_map(|input| input.pointer(pointer).cloned()).collect()
+    inputs.borrow().iter().filter_map(|input| crate::support::json::at(&mut input.clone(), pointer).cloned()).collect()
 }
 
 fn with_faults(servers: u16, faults: &[(u64, Action)]) -> Plan {

@@ -3,8 +3,8 @@
 use crate::own::kit::{engine, plan, play};
 use netsplit_base::NodeId;
 use netsplit_base::time::MS;
+use netsplit_json::{Value, json};
 use netsplit_sim::plan::{Action, PlannedAction};
-use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::rc::Rc;
 

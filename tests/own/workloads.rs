@@ -5,12 +5,12 @@ use netsplit_base::NodeId;
 use netsplit_base::time::{MS, SECOND};
 use netsplit_contract::inspect::{FieldValue, Status};
 use netsplit_contract::run::Run;
+use netsplit_json::{Value, json};
 use netsplit_judge::Model;
 use netsplit_sim::plan::{Action, Cut, DiskAct, Generator, Operation, Plan, PlannedAction, PlannedOperation};
 use netsplit_toolkit::open;
 use netsplit_view::history::{HistoryView, standings};
 use netsplit_words::{Lang, Names, verdict_sentence};
-use serde_json::{Value, json};
 
 const N0: NodeId = NodeId(0);
 const RESTART: Action = Action::Restart { node: N0, empty: false };
@@ -181,7 +181,7 @@ fn a_crash_after_the_final_reads_is_judged_too() {
 fn a_lasting_fault_is_not_blamed_on_the_code() {
     gossip(true);
     let links = || vec![(NodeId(1), N0), (NodeId(2), N0)];
-    let channel = |set| serde_json::from_value(json!({"channel": {"select": {"to": [0]}, "set": set}})).unwrap();
+    let channel = |set| netsplit_json::decode(&json!({"channel": {"select": {"to": [0]}, "set": set}})).unwrap();
     for fault in [
         ISOLATE,
         Action::Crash(N0),

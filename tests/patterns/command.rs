@@ -1,7 +1,7 @@
 //! `netsplit match`.
 
 use crate::support::command::netsplit_command;
-use serde_json::{Value, json};
+use netsplit_json::json;
 use std::fs;
 use std::path::Path;
 
@@ -27,7 +27,7 @@ fn the_status_and_the_output_say_whether_the_event_matches() {
     let (status, out, _) = run("{}", "--json --lang de p.json e.json");
     let text = "Das Ereignis passt nicht. Das Feld city hat keinen Wert. Es fehlt oder enthält nur Objekte oder leere Arrays.";
     let row = json!({"type": "match", "matches": false, "field": "city", "reason": "absent", "text": text});
-    assert_eq!((status, serde_json::from_str::<Value>(&out).unwrap()), (1, row));
+    assert_eq!((status, netsplit_json::parse(&out).unwrap()), (1, row));
 }
 
 #[test]

@@ -1,9 +1,9 @@
 //! Patterns and events inside the files of AWS's tools.
 
 use super::{list, rows};
+use netsplit_json::{Value, json};
 use netsplit_view::pattern_match::PatternMatch;
 use netsplit_words::Lang;
-use serde_json::{Value, json};
 
 const PATTERN: &str = r#"{"source":["shop"],"detail":{"n":[1]}}"#;
 
@@ -85,7 +85,7 @@ fn a_pattern_that_names_a_key_of_the_envelope_is_tested_against_the_envelope() {
         {"EventPattern": {"a": [1]}} | {"EventPattern": {"a": 1}}
     "#;
     for [pattern, event] in rows(table) {
-        let row = serde_json::to_value(test(pattern, event)).unwrap();
+        let row = netsplit_json::to_value(&test(pattern, event));
         assert!(row["matches"] == true && row.as_object().unwrap().len() == 4, "{row}");
     }
 }

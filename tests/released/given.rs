@@ -22,7 +22,7 @@ fn fingerprint_at_3_s(plan: Plan) -> String {
 
 #[test]
 fn a_given_text_keeps_its_run_in_a_link_a_saved_run_and_a_lesson() {
-    let saved_runs: serde_json::Value = serde_json::from_str(&read("f137bcb", "given-saved-runs.json")).expect("it is JSON");
+    let saved_runs: netsplit_json::Value = netsplit_json::parse(&read("f137bcb", "given-saved-runs.json")).expect("it is JSON");
     let mut lessons = 0;
     for [name, fingerprint, text] in rows("f137bcb", "given-links.txt", 9) {
         let (link, lesson) = link_text::packed_of(&text).and_then(|packed| Link::unpack_with_lesson(&packed)).expect(&name);
@@ -30,7 +30,7 @@ fn a_given_text_keeps_its_run_in_a_link_a_saved_run_and_a_lesson() {
         follow(&row, &link);
         let today = fingerprint_at_3_s(link.plan);
         assert_eq!(today != fingerprint, is_corrected(&row), "{name}");
-        let saved = SavedRun::from_json(&saved_runs[&name].to_string()).and_then(SavedRun::today).expect(&name);
+        let saved = SavedRun::from_json(&saved_runs[name.as_str()].to_string()).and_then(SavedRun::today).expect(&name);
         assert_eq!(fingerprint_at_3_s(saved), today, "{name}");
         if let Some(lesson) = lesson {
             let (_, compiled) = file::read(&name, &lesson).expect(&name);

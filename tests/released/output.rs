@@ -2,9 +2,9 @@
 
 use crate::runs::corrected;
 use crate::{RELEASES, lists, read, rows};
+use netsplit_json::Value;
 use netsplit_toolkit::systems;
 use regex_lite::Regex;
-use serde_json::Value;
 use std::collections::BTreeSet;
 use std::process::Command;
 

@@ -1,24 +1,25 @@
 //! Generates docs/scenario.schema.json.
 
 use super::reference::about_setting;
+use crate::support::json::sort_keys;
 use netsplit_contract::inspect::SystemInfo;
+use netsplit_json::{Map, Value, json};
 use netsplit_scenario::toml::grammar::{Key, SCENARIO, Shape};
 use netsplit_toolkit as systems;
-use serde_json::{Map, Value, json};
 
 pub(super) fn schema() -> Value {
     let mut definitions = Map::new();
     let mut schema = of_shape(&SCENARIO, &mut definitions);
     schema["$schema"] = json!("http://json-schema.org/draft-07/schema#");
     schema["title"] = json!("Netsplit scenario");
-    schema["definitions"] = definitions.into();
+    schema["definitions"] = Value::Object(definitions);
     schema["properties"]["system"]["enum"] = systems::systems().iter().map(|info| info.id).collect();
     schema["allOf"] = systems::systems().into_iter().map(of_system).collect();
-    schema.sort_all_objects();
+    sort_keys(&mut schema);
     schema
 }
 
-fn of_shape(shape: &Shape, definitions: &mut Map<String, Value>) -> Value {
+fn of_shape(shape: &Shape, definitions: &mut Map) -> Value {
     match *shape {
         Shape::Switch => json!({ "type": "boolean" }),
         Shape::Number(i64::MIN, _) => json!({ "type": "integer" }),
@@ -47,7 +48,7 @@ fn of_shape(shape: &Shape, definitions: &mut Map<String, Value>) -> Value {
     }
 }
 
-fn of_table(keys: &[Key], required: fn(&&Key) -> bool, definitions: &mut Map<String, Value>) -> Value {
+fn of_table(keys: &[Key], required: fn(&&Key) -> bool, definitions: &mut Map) -> Value {
     let mut table = closed(keys.iter().map(|key| {
         let mut property = of_shape(key.shape, definitions);
         property["description"] = json!(key.about);
@@ -81,5 +82,5 @@ fn of_system(info: &SystemInfo) -> Value {
 }
 
 fn closed<'a>(properties: impl Iterator<Item = (&'a str, Value)>) -> Value {
-    json!({ "type": "object", "properties": properties.collect::<Value>(), "additionalProperties": false })
+    json!({ "type": "object", "properties": Map::from_iter(properties.map(|(key, schema)| (key.to_owned(), schema))), "additionalProperties": false })
 }

@@ -12,10 +12,10 @@ mod verification;
 mod wrong_passes;
 
 use crate::support::command::netsplit_command;
+use netsplit_json::Value;
 use netsplit_scenario::toml::grammar::{SCENARIO, Shape};
 use netsplit_scenario::{Compiled, file, library, toml, verify, verify_twin};
 use netsplit_toolkit as systems;
-use serde_json::Value;
 use std::fs;
 
 /// The pages whose TOML blocks are whole scenario files.
@@ -178,7 +178,7 @@ fn the_grammar_has_every_field_of_the_types() {
         }
     }
     let everything = toml::parse("", include_str!("../released/96ed6b2/scenario.toml")).unwrap();
-    library::all().iter().chain([&everything]).for_each(|scenario| walk(&serde_json::to_value(scenario).unwrap(), &SCENARIO));
+    library::all().iter().chain([&everything]).for_each(|scenario| walk(&netsplit_json::to_value(scenario), &SCENARIO));
 }
 
 #[test]

@@ -2,13 +2,13 @@
 
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::from_toml;
+use netsplit_json::json;
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::verify::{ends_us, with_steps};
 use netsplit_scenario::{Compiled, file, verify, verify_fix, write};
 use netsplit_sim::plan::Plan;
 use netsplit_view::rows::{LessonParts, ScenarioText};
 use netsplit_words::Lang;
-use serde_json::json;
 
 const LESSON: &str = r#"
 system = "raft"

@@ -55,7 +55,7 @@ fn finish(mut lab: Playback, lies: &[Lie]) -> Ending {
     for _ in 0..20 {
         let story = lab.story().expect("it is a lesson");
         if let Some(ending) = story.ending.filter(|_| story.next == NextMove::End) {
-            let row = serde_json::to_value(&ending).expect("it is a row");
+            let row = netsplit_json::to_value(&ending);
             let summary = row["summary"][0].as_array().into_iter().flatten().filter_map(|it| it["text"].as_str()).collect();
             return Ending { turns, marks: story.marks, as_written: ending.as_written, summary, verdict: ending.verdict };
         }

@@ -315,7 +315,7 @@ fn a_verb_without_texts_has_a_common_sentence() {
 #[test]
 fn a_saved_run_keeps_the_action() {
     let plan = Plan { system: "raft".into(), ..plan(&[action("ring", S3, &[u64::MAX, 2])]) };
-    let json = netsplit_base::json::to_json(&SavedRun::new(plan.clone()));
+    let json = netsplit_json::to_json(&SavedRun::new(plan.clone()));
     assert_eq!(SavedRun::from_json(&json).unwrap().plan, plan);
     let short: Action = serde_json::from_str(r#"{"system":{"verb":"ring","node":2}}"#).unwrap();
     assert_eq!(short, action("ring", S3, &[]));

@@ -363,7 +363,7 @@ fn a_run_with_traitors_rewinds_and_replays_from_json_and_toml() {
     assert!(session.run().traitors().is_empty());
     session.seek_time(end_us);
     assert_eq!(prints(&session), original);
-    let saved = SavedRun::from_json(&netsplit_base::json::to_json(&SavedRun::new(plan.clone()))).unwrap().plan;
+    let saved = SavedRun::from_json(&netsplit_json::to_json(&SavedRun::new(plan.clone()))).unwrap().plan;
     let written = self::plan(&write::run(&plan, None, end_us).expect("a file can hold it"));
     assert_eq!((&saved.interventions, &written.interventions), (&plan.interventions, &plan.interventions));
     assert_eq!([saved, written].map(|plan| prints(&at(end_us, plan))), [original; 2]);

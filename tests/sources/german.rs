@@ -1,6 +1,6 @@
 //! The German texts have one word for each of the field's main terms.
 
-use serde_json::Value;
+use netsplit_json::Value;
 use std::fs;
 use std::path::PathBuf;
 

@@ -5,6 +5,7 @@ use crate::support::cases::{all_cases, one_in, scenario_sample};
 use crate::support::lab::{lab_of, seek};
 use netsplit_base::NodeId;
 use netsplit_drawing::layout::ViewOptions;
+use netsplit_json::Value;
 use netsplit_judge::Model;
 use netsplit_lab::playback::{StoryStepRow, TickRow};
 use netsplit_sim::plan::{
@@ -15,7 +16,6 @@ use netsplit_view::notices::notices;
 use netsplit_words::Lang;
 use regex_lite::Regex;
 use serde::Serialize;
-use serde_json::Value;
 use std::collections::BTreeMap;
 
 const DECLARED: &str = concat!(include_str!("../../src/web/types.d.ts"), include_str!("../../src/web/rows.d.ts"));
@@ -81,7 +81,7 @@ struct Seen {
 
 impl Seen {
     fn check<T: Serialize>(&mut self, name: &'static str, row: &T) {
-        let value = serde_json::to_value(row).expect("rows are plain data");
+        let value = netsplit_json::to_value(row);
         if let Err(why) = fits(&value, name, "", &self.types) {
             panic!("{name}: {why}");
         }

@@ -301,7 +301,7 @@ fn every_language_tells_every_scenario_in_all_its_parts_and_nothing_else() {
             known.insert(key);
         }
         let files = lang.files().into_iter().map(|file| serde_json::from_str(file).expect("a language's file is JSON"));
-        let keys = |file: serde_json::Value| file["lab"].as_object().expect("texts").keys().cloned().collect::<Vec<_>>();
+        let keys = |file: netsplit_json::Value| file["lab"].as_object().expect("texts").keys().cloned().collect::<Vec<_>>();
         let unknown: Vec<_> = files.flat_map(keys).filter(|key| !known.contains(key)).collect();
         assert!(unknown.is_empty(), "{} has texts that nothing asks for: {unknown:?}", lang.code());
     }

@@ -7,11 +7,11 @@ use netsplit_base::time::{MS, SECOND};
 use netsplit_contract::inspect::FieldValue;
 use netsplit_contract::run::Run;
 use netsplit_contract::verdict::Status;
+use netsplit_json::{Value, json};
 use netsplit_scenario::verify::ends_us;
 use netsplit_sim::plan::{Action, Cluster, Cut, NodePlan, Plan, Setting};
 use netsplit_sim::trace::NoTrace;
 use netsplit_toolkit::{naming, open, sized};
-use serde_json::{Value, json};
 
 const HOUR_MS: u64 = 3_600_000;
 const S: i64 = SECOND as i64;
@@ -501,7 +501,7 @@ fn a_saga_stays_open_while_any_copy_of_a_dropped_event_is_left() {
 
 #[test]
 fn samples_of_one_type_differ_in_their_fields_and_totals() {
-    let mut design: Value = serde_json::from_str(include_str!("../../src/systems/bus/design/choreographed.json")).unwrap();
+    let mut design: Value = netsplit_json::parse(include_str!("../../src/systems/bus/design/choreographed.json")).unwrap();
     let sample = |country, total| json!({ "detail-type": "OrderPlaced", "detail": { "country": country, "total": total } });
     design["events"] = json!([sample("DE", 10), sample("CH", 300)]);
     design["rules"][0]["pattern"] = json!({ "detail": { "country": ["CH"] } });
@@ -535,7 +535,7 @@ fn events_that_no_checker_saw_leave_the_verdicts_open() {
 fn a_wrong_design_is_refused_at_its_position() {
     let changed = |pointer: &str, value: Value| {
         let mut design = line(&json!({ "queue": "Work", "retries": 1 }), &json!({ "job": "charge" }));
-        *design.pointer_mut(pointer).expect("the place exists") = value;
+        *crate::support::json::at(&mut design, pointer).expect("the place exists") = value;
         design
     };
     let cases = [

@@ -5,13 +5,13 @@ use super::files::Folder;
 use super::{Done, Failure, compile, programs};
 use netsplit_drawing::palette::Theme;
 use netsplit_drawing::svg::to_browser_svg;
+use netsplit_json::json;
 use netsplit_lab::pictures::{CARD, Kind, Still};
 use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::schema::Scenario;
 use netsplit_scenario::{Compiled, Diagnostic, library};
 use netsplit_view::rows::ScenarioText;
 use netsplit_words::Lang;
-use serde_json::json;
 use std::path::PathBuf;
 
 #[derive(clap::Args)]
@@ -81,12 +81,12 @@ fn draw(folder: &mut Folder<'_>, name: &str, scenario: &Compiled, kind: Kind, si
 
 /// The opening picture's captions by language, as JSON.
 fn words(scenario: &Compiled, opening: &mut Still<'_>) -> String {
-    let mut by_lang = serde_json::Map::new();
+    let mut by_lang = netsplit_json::Map::new();
     for lang in Lang::ALL {
         let ScenarioText { title, question, .. } = ScenarioText::new(lang, &scenario.lesson);
         let picture = opening.scene(Kind::Opening, lang, CARD).map_or_else(String::new, |scene| scene.label);
         by_lang.insert(lang.code().to_owned(), json!({ "picture": picture, "question": question, "title": title }));
     }
     by_lang.sort_keys();
-    serde_json::Value::Object(by_lang).to_string()
+    netsplit_json::Value::Object(by_lang).to_string()
 }

@@ -17,7 +17,7 @@ pub(super) fn is_json(text: &str) -> bool {
 
 /// A valid plan. Each error names the file, and the key or the line.
 pub(super) fn plan(name: &str, text: &str) -> Result<Plan, Diagnostic> {
-    let json = serde_json::from_str(text).map_err(|error| error_in(name, "", format!("this is not JSON: {error}"), ""))?;
+    let json = netsplit_json::parse(text).map_err(|error| error_in(name, "", format!("this is not JSON: {error}"), ""))?;
     let plan = SavedRun::from_value(&json).and_then(SavedRun::today).map_err(|error| {
         error_in(name, error.place.trim_start_matches('.'), error.why, "a saved run has the keys that `lab.plan()` returns")
     })?;

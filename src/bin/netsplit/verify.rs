@@ -83,7 +83,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
 
 fn tell_undecided(id: &str, arguments: &Arguments, out: &mut impl Write) -> io::Result<()> {
     if arguments.json {
-        return json_line(out, "verification", &serde_json::json!({ "scenario": id, "passed": false, "skipped": "code" }));
+        return json_line(out, "verification", &netsplit_json::json!({ "scenario": id, "passed": false, "skipped": "code" }));
     }
     writeln!(out, "Undecided: {id} runs your code, so verify it with `netsplit-page verify`")
 }

@@ -151,7 +151,7 @@ fn is_ambiguous(word: &str) -> bool {
 }
 
 fn quoted(text: &str) -> String {
-    serde_json::Value::from(text).to_string()
+    netsplit_json::Value::from(text).to_string()
 }
 
 /// The first no-break space that stands where YAML needs a space. YAML would read it as a letter.

@@ -4,8 +4,8 @@
 
 use super::Board;
 use super::rows::{ActiveFault, FaultSlider, Press, SliderStop};
-use netsplit_base::json::to_json;
 use netsplit_base::time::MS;
+use netsplit_json::to_json;
 use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, Selector};
 use netsplit_words::{self as words, render};
 

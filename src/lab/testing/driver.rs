@@ -6,6 +6,7 @@ use crate::playback::{Playback, ServiceState};
 use netsplit_base::time::SECOND;
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::{OperationView, Status};
+use netsplit_json::Value;
 use netsplit_scenario::schema::{self, Time};
 use netsplit_scenario::{Diagnostic, written_action};
 use netsplit_sim::plan::{Action, Moment, Refusal};
@@ -14,7 +15,6 @@ use netsplit_timeline::predicate::SERVICE;
 use netsplit_timeline::{Error, Predicate, Stop};
 use netsplit_view::problem::Problem;
 use netsplit_words as words;
-use serde_json::Value;
 
 /// How long a test waits for a role, a result or a verdict.
 pub(super) const PATIENCE: Time = Time { us: 60 * SECOND };

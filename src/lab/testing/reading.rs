@@ -5,13 +5,13 @@ use crate::playback::{Playback, ServiceRow};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::FieldValue;
 use netsplit_contract::stored;
+use netsplit_json::Value;
 use netsplit_scenario::diagnostic::{did_you_mean, nearest};
 use netsplit_scenario::lesson::roles;
 use netsplit_scenario::predicate::actual::{field_values, value_text};
 use netsplit_scenario::predicate::{names_of, tested_field};
 use netsplit_sim::naming::NodeNames;
 use netsplit_timeline::predicate::{Compare, Operand, Test};
-use serde_json::Value;
 
 /// The node with this name, or else the first running node with this role.
 pub(crate) fn node(playback: &Playback, name: &str) -> Tested<NodeId> {

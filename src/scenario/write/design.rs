@@ -2,12 +2,12 @@
 
 use super::layout::quoted;
 use crate::schema::Design;
-use serde_json::{Map, Value};
+use netsplit_json::{Map, Value};
 
 /// The table `[<owner>.design]`; empty without a design.
 pub(super) fn table(owner: &str, design: Option<&Design>) -> String {
     let Some(Design(json)) = design else { return String::new() };
-    let Ok(Value::Object(entries)) = serde_json::from_str(json) else { return String::new() };
+    let Ok(Value::Object(entries)) = netsplit_json::parse(json) else { return String::new() };
     let line = |(name, value): (&String, &Value)| match value {
         Value::Array(items) if items.first().is_some_and(Value::is_object) => {
             format!("{} = [\n  {},\n]\n", key(name), items.iter().map(inline).collect::<Vec<_>>().join(",\n  "))
@@ -33,7 +33,7 @@ pub(super) fn is_writable(json: &str) -> bool {
             _ => value.is_null(),
         }
     }
-    serde_json::from_str(json).is_ok_and(|design: Value| design.is_object() && !has_null(&design))
+    netsplit_json::parse(json).is_ok_and(|design: Value| design.is_object() && !has_null(&design))
 }
 
 fn inline(value: &Value) -> String {
@@ -45,7 +45,7 @@ fn inline(value: &Value) -> String {
     }
 }
 
-fn inline_table(entries: &Map<String, Value>) -> String {
+fn inline_table(entries: &Map) -> String {
     let pairs: Vec<String> = entries.iter().map(|(name, value)| format!(" {} = {}", key(name), inline(value))).collect();
     format!("{{{} }}", pairs.join(","))
 }

@@ -4,9 +4,9 @@ use super::design;
 use crate::recorded::Recorded;
 use crate::schema::{Scenario, Story};
 use crate::toml::grammar::PREDICTION_IN_STORY;
-use netsplit_base::json::to_json;
+use netsplit_json::to_json;
+use netsplit_json::{Map, Value, json};
 use serde::Serialize;
-use serde_json::{Map, Value, json};
 
 pub(super) fn document(scenario: &Scenario, actions: &[Recorded]) -> String {
     let mut root = as_in_file(scenario);
@@ -102,10 +102,10 @@ fn join_logs(plan: &mut Value) -> bool {
 }
 
 /// Moves each subject, claim and view into its caption, as a file has it.
-fn join_captions(story: &mut Map<String, Value>) {
+fn join_captions(story: &mut Map) {
     story.retain(|key, value| key != "walkthrough" || value.as_bool() == Some(true));
     for (key, field) in Story::CAPTION_KEYS {
-        let Some(Value::Array(values)) = story.remove(field) else { continue };
+        let Some(Value::Array(values)) = story.swap_remove(field) else { continue };
         let Some(Value::Array(captions)) = story.get_mut("captions") else { continue };
         for (caption, value) in captions.iter_mut().zip(values).filter(|(_, value)| value != "") {
             if caption.is_string() {
@@ -120,7 +120,7 @@ fn join_captions(story: &mut Map<String, Value>) {
 fn join_prediction(scenario: &mut Value) {
     for (key, field) in PREDICTION_IN_STORY {
         let Some(Value::Object(story)) = scenario.get_mut("story") else { return };
-        let value = story.remove(field).unwrap_or_default();
+        let value = story.swap_remove(field).unwrap_or_default();
         if let Some(Value::Object(prediction)) = scenario.get_mut("prediction") {
             prediction.insert(key.to_owned(), value);
         }
@@ -128,7 +128,7 @@ fn join_prediction(scenario: &mut Value) {
 }
 
 fn tree<T: Serialize + ?Sized>(value: &T) -> Value {
-    serde_json::from_str(&to_json(value)).unwrap_or_default()
+    netsplit_json::parse(&to_json(value)).unwrap_or_default()
 }
 
 /// The entries of a table, without the empty ones that mean the same when they are left out.

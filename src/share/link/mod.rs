@@ -16,13 +16,13 @@
 
 use super::saved::SavedRun;
 use netsplit_base::Fingerprint;
-use netsplit_base::json::{DecodeError, SAFE_INTEGER_MAX, decode, missing_in, outside_strings, to_json, too_deep};
+use netsplit_json::Value;
+use netsplit_json::{DecodeError, SAFE_INTEGER_MAX, decode, missing_in, outside_strings, to_json, too_deep};
 use netsplit_scenario::diagnostic::Diagnostic;
 use netsplit_scenario::library;
 use netsplit_sim::plan::{Moment, Plan};
 use netsplit_toolkit::corrections::as_of;
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 use std::fmt;
 
 pub(crate) mod old;
@@ -289,7 +289,7 @@ fn unpack(bytes: &[u8]) -> Result<(Link, Attachments), LinkError> {
     // Ignoring an unknown field or value would replay a different run.
     let unknown = |DecodeError { place, why }| newer(&place, format!("This lab cannot read {place} in this link: {why}."));
     let content = Content::read(&sent).map_err(unknown)?;
-    let understood = serde_json::from_str(&to_json(&content)).unwrap_or_default();
+    let understood = netsplit_json::parse(&to_json(&content)).unwrap_or_default();
     if let Some(place) = missing_in(&sent, &understood) {
         return Err(unknown(DecodeError { place, why: "unknown field or value".into() }));
     }
@@ -310,13 +310,17 @@ fn unpack(bytes: &[u8]) -> Result<(Link, Attachments), LinkError> {
 /// Parses the JSON of a link whose packed form has `length` bytes.
 fn parse(json: &str, length: usize) -> Result<Value, LinkError> {
     let shallow = &json[..too_deep(json, DEPTH_MAX).unwrap_or(json.len())];
-    let mut reader = serde_json::Deserializer::from_str(shallow).into_iter();
-    let at = match reader.next() {
-        Some(Ok(value)) => {
-            let rest = json[reader.byte_offset()..].trim_start_matches([' ', '\t', '\n', '\r']).len();
-            return if rest == 0 { Ok(value) } else { Err(LinkError::goes_on(json.len() - rest, rest)) };
-        }
-        Some(Err(error)) if !error.is_eof() => {
+    let error = match netsplit_json::parse(shallow) {
+        Ok(value) if shallow.len() == json.len() => return Ok(value),
+        other => other.err(),
+    };
+    let mut values = serde_json::Deserializer::from_str(shallow).into_iter::<serde::de::IgnoredAny>();
+    if let Some(Ok(_)) = values.next() {
+        let rest = json[values.byte_offset()..].trim_start_matches([' ', '\t', '\n', '\r']).len();
+        return Err(LinkError::goes_on(json.len() - rest, rest));
+    }
+    let at = match error {
+        Some(error) if !error.is_eof() => {
             let lines = json.split_inclusive('\n').take(error.line().saturating_sub(1));
             (lines.map(str::len).sum::<usize>() + error.column()).saturating_sub(1)
         }
@@ -331,7 +335,7 @@ fn bad_word(json: &str, at: usize) -> Option<usize> {
     let is_word = |letter: char| letter.is_ascii_alphanumeric() || "+-.".contains(letter);
     let start = json.get(..at)?.trim_end_matches(is_word).len();
     let word = json[start..].split(|letter| !is_word(letter)).next()?;
-    (outside_strings(json).any(|(at, _)| at == start) && serde_json::from_str::<Value>(word).is_err()).then_some(start)
+    (outside_strings(json).any(|(at, _)| at == start) && netsplit_json::parse(word).is_err()).then_some(start)
 }
 
 fn newer(place: &str, message: String) -> LinkError {

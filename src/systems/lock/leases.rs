@@ -10,9 +10,9 @@ use crate::journal::leases::{Leases, Lost};
 use netsplit_base::NodeId;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
+use netsplit_replicated::locks::command::Mode;
 use netsplit_sim::World;
 use netsplit_sim::kernel::Process;
-use netsplit_toolkit::replicated::locks::command::Mode;
 
 /// The data for the Leases view: clients' locks, nodes' keys and the resource's writes, all in true time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -13,9 +13,9 @@ use super::journal::leases::{Belief, Leases};
 use netsplit_base::{NodeId, sorted};
 use netsplit_contract::system::CheckedWorld;
 use netsplit_raft::service::Leadership;
+use netsplit_replicated::locks::command::Lease;
+use netsplit_replicated::locks::table::Waiter;
 use netsplit_sim::World;
-use netsplit_toolkit::replicated::locks::command::Lease;
-use netsplit_toolkit::replicated::locks::table::Waiter;
 use netsplit_toolkit::service::{Expectation, Phrase, Probe, Quorum, Route, Service, ServiceState};
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Locks>) -> Service {

@@ -16,11 +16,11 @@ use netsplit_contract::stored::{Item, Stored};
 use netsplit_contract::system::{Description, NodeDisplay, System};
 use netsplit_node::TimerName;
 use netsplit_raft::Raft;
+use netsplit_replicated::locks::command::{DELAY, Mode};
+use netsplit_replicated::locks::table::Waiter;
 use netsplit_sim::World;
 use netsplit_sim::kernel::Process;
 use netsplit_sim::naming::NodeNames;
-use netsplit_toolkit::replicated::locks::command::{DELAY, Mode};
-use netsplit_toolkit::replicated::locks::table::Waiter;
 
 const NODE: RoleView = RoleView { key: "lock.role.node", letter: 'N', fill: Fill::Outline };
 const STORES: RoleView = RoleView { key: "lock.role.locked", letter: 'N', fill: Fill::Half };

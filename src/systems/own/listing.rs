@@ -111,7 +111,7 @@ pub(super) fn label(world: &World<Own>, journal: &Journal, lang: Lang, place: us
 
 /// A set as on a server's card: its end, or the part around a missing value.
 fn set_text(values: &[i64], missing: Option<i64>) -> String {
-    let json = serde_json::Value::from(values).to_string();
+    let json = netsplit_json::to_value(values).to_string();
     let around = missing.filter(|_| !values.is_empty()).and_then(|value| excerpt::field_around("", &json, value));
     around.unwrap_or_else(|| excerpt::field("", &json)).wordings().next().unwrap_or_default()
 }

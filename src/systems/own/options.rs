@@ -1,8 +1,8 @@
 //! Reads the keys of a design that shape the requests and their checks.
 
 use super::core::options::{ALL_PPM, Options};
+use netsplit_json::Value;
 use netsplit_judge::Isolation;
-use serde_json::Value;
 
 /// A key with a bad value, and the values that it takes.
 type Refusal = (&'static str, String);

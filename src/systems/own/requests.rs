@@ -206,6 +206,6 @@ pub(super) fn response_text(response: &Response) -> String {
 }
 
 /// JSON of numbers and known words, with less punctuation: `[[r 1 null] [w 1 5]]`.
-pub(super) fn plain(json: &serde_json::Value) -> String {
+pub(super) fn plain(json: &netsplit_json::Value) -> String {
     json.to_string().replace("\":", ": ").replace('"', "").replace(',', " ")
 }

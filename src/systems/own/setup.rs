@@ -6,9 +6,9 @@ use super::recording::overload;
 use super::{checks, driver, options};
 use netsplit_contract::program::{RECORDING, TEST, TestTerms, design_of, is_recording};
 use netsplit_contract::validate::OpenError;
+use netsplit_json::Value;
 use netsplit_judge::Isolation;
 use netsplit_sim::plan::Plan;
-use serde_json::Value;
 
 /// The most servers that run the code.
 const SERVERS_MAX: u16 = 9;
@@ -32,9 +32,9 @@ const KEYS: &[&str] = &[
 pub(super) fn read(plan: &Plan) -> Result<(Design, Isolation, String), OpenError> {
     let mut json = design_of(plan).unwrap_or_default();
     if let Some(table) = json.as_object_mut().filter(|_| is_recording(plan)) {
-        table.remove(RECORDING);
+        table.swap_remove(RECORDING);
         for key in overload::KEYS {
-            table.remove(key);
+            table.swap_remove(key);
         }
     }
     if let Some(key) = json.as_object().and_then(|table| table.keys().find(|key| !KEYS.contains(&key.as_str()))) {

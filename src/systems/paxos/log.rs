@@ -10,9 +10,9 @@ use netsplit_base::{NodeId, OpId};
 use netsplit_contract::inspect::{EntryState, EntryView, FieldValue, LogSummary};
 use netsplit_contract::stored::{AcknowledgedWrite, Item, Stored};
 use netsplit_raft::stored::{SEARCHED, acknowledged_in, list_value, write};
+use netsplit_replicated::command::Command;
 use netsplit_sim::World;
 use netsplit_sim::kernel::Process;
-use netsplit_toolkit::replicated::command::Command;
 
 /// Only this many of the newest slots are read for a summary, so a long log costs no more than a short one.
 const RECENT: u64 = 32;

@@ -6,8 +6,8 @@ use netsplit_contract::inspect::SettingInfo;
 use netsplit_contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
 use netsplit_contract::validate::OpenError;
 use netsplit_raft::core as raft;
+use netsplit_replicated::quorum::majority;
 use netsplit_sim::plan::Plan;
-use netsplit_toolkit::replicated::quorum::majority;
 use std::sync::Arc;
 
 /// The greatest quorum size that can be named. Larger clusters use majorities.

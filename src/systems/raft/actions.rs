@@ -4,8 +4,8 @@
 
 use super::core::{Admin, Change, MAX_CHANGING_SERVERS};
 use netsplit_base::NodeId;
+use netsplit_replicated::quorum::NodeSet;
 use netsplit_sim::plan::Cluster;
-use netsplit_toolkit::replicated::quorum::NodeSet;
 
 pub(super) const VERBS: &[&str] =
     &["add-server", "add-learner", "remove-server", "replace-server", "set-voters", "transfer-leadership", "take-snapshot"];

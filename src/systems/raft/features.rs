@@ -7,9 +7,9 @@ use super::core::{Reads, Server};
 use super::{Raft, members};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
+use netsplit_replicated::quorum::NodeSet;
 use netsplit_sim::World;
 use netsplit_toolkit::replicated::log_grid::Installation;
-use netsplit_toolkit::replicated::quorum::NodeSet;
 
 const LEARNER: RoleView = RoleView { key: "raft.role.learner", letter: 'E', fill: Fill::Outline };
 const SPARE: RoleView = RoleView { key: "raft.role.spare", letter: 'N', fill: Fill::Outline };

@@ -4,7 +4,7 @@ use super::core::{Client, Server};
 use super::{Raft, members};
 use netsplit_base::NodeId;
 use netsplit_contract::system::CheckedWorld;
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::quorum::NodeSet;
 use netsplit_toolkit::replicated::text::assignment;
 use netsplit_toolkit::service::{Expectation, Phrase, Probe, Quorum, Route, Service};
 

@@ -10,9 +10,9 @@ use netsplit_contract::inspect::{
 use netsplit_contract::stored::Stored;
 use netsplit_contract::system::{Description, NodeDisplay};
 use netsplit_node::TimerName;
+use netsplit_replicated::quorum::NodeSet;
 use netsplit_sim::kernel::Process;
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::replicated::quorum::NodeSet;
 use netsplit_toolkit::replicated::text::{answer_text, label_of, op_text, store_text};
 
 fn server(node: &Node) -> Option<&Server> {

@@ -6,10 +6,10 @@ use netsplit_base::{NodeId, OpId};
 use netsplit_contract::inspect::{FieldValue, OperationView};
 use netsplit_contract::stored::{AcknowledgedWrite, Item, Stored};
 use netsplit_node::Outcome;
+use netsplit_replicated::kv::{Op, Store};
+use netsplit_replicated::machine;
 use netsplit_sim::World;
 use netsplit_sim::history::History;
-use netsplit_toolkit::replicated::kv::{Op, Store};
-use netsplit_toolkit::replicated::machine;
 use netsplit_toolkit::replicated::text::op_text;
 
 /// Only this many of the newest entries are read, so a long log costs no more than a short one.

@@ -7,9 +7,9 @@ use netsplit_base::random::Sequence;
 use netsplit_contract::consistency::Meaning;
 use netsplit_contract::keys;
 use netsplit_judge::{Call, Value};
+use netsplit_replicated::kv::{Key, KvResult, Op};
 use netsplit_router::core::places::PLACES;
 use netsplit_sim::plan::{Generator, Operation};
-use netsplit_toolkit::replicated::kv::{Key, KvResult, Op};
 use netsplit_toolkit::replicated::{calls, text};
 
 /// The verbs. `book` writes a value only if the key has none.

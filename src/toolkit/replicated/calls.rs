@@ -1,8 +1,8 @@
 //! The key-value store's operations as the judge's calls.
 
-use super::kv::{KvResult, Op};
 use netsplit_contract::consistency::Meaning;
 use netsplit_judge::{Call, Value};
+use netsplit_replicated::kv::{KvResult, Op};
 
 /// An operation with its result, if it has one yet.
 pub fn meaning(op: Op, result: Option<&KvResult>) -> Meaning {

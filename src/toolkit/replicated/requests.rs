@@ -1,10 +1,10 @@
 //! Reads and generates the requests to the key-value store.
 
-use super::kv::{Key, Op};
 use crate::{DefaultValue, Number, VALUE};
 use netsplit_base::NodeId;
 use netsplit_base::random::Sequence;
 use netsplit_contract::keys;
+use netsplit_replicated::kv::{Key, Op};
 use netsplit_sim::plan::{Cluster, Generator, Operation};
 
 pub const VERBS: &[&str] = &["get", "put", "delete", "cas", "append", "add", "sum", "enqueue", "dequeue", "insert", "members"];

@@ -1,9 +1,9 @@
 //! Short display texts for operations and their results.
 
-use super::kv;
-use super::locks::command;
-use super::machine::{ApplyResult, Op};
 use netsplit_contract::keys;
+use netsplit_replicated::kv;
+use netsplit_replicated::locks::command;
+use netsplit_replicated::machine::{ApplyResult, Op};
 use std::fmt::Write;
 
 /// An operation in short: `put x 7`.

@@ -50,7 +50,7 @@ fn a_missed_read_of_the_quorum_challenge_explains_why_all_replicas_end_with_the_
         let plan = switches[0].switched(w, scenario.plan.clone()).and_then(|plan| switches[1].switched(r, plan));
         let mut lab = opened(&scenario, plan.expect("both options exist"));
         seek(&mut lab, scenario.lesson.end_us);
-        let says_repaired = serde_json::json!(lab.run_mut().challenge()).to_string().contains("by read repair");
+        let says_repaired = netsplit_json::json!(lab.run_mut().challenge()).to_string().contains("by read repair");
         let scene = &pictures(&lab, &scenario.lesson, &WINDOWS[0], Lang::En)[0];
         let is_repaired = ["R2", "R3", "R4"].iter().all(|replica| shows(scene, &format!("x = 2 {replica}"), false));
         assert_eq!((says_repaired, is_repaired), (true, true), "W = {}, R = {}", w + 1, r + 1);

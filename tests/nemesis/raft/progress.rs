@@ -8,9 +8,9 @@ use netsplit_contract::inspect::{Field, FieldValue};
 use netsplit_contract::run::Run;
 use netsplit_raft::Raft;
 use netsplit_raft::core::Server;
+use netsplit_replicated::quorum::NodeSet;
 use netsplit_sim::World;
 use netsplit_sim::kernel::Process;
-use netsplit_toolkit::replicated::quorum::NodeSet;
 
 /// By this time, the nemesis has restarted the last server, and late messages have arrived.
 const CALM_US: u64 = HEALED_US + 1_100 * MS;

@@ -12,11 +12,11 @@ use netsplit_base::NodeId;
 use netsplit_base::time::{MS, SECOND};
 use netsplit_contract::inspect::Status;
 use netsplit_contract::run::Run;
+use netsplit_json::json;
 use netsplit_sim::plan::{Action, Cut, Generator, Plan, PlannedAction};
 use netsplit_sim::trace::NoTrace;
 use netsplit_toolkit::open;
 use netsplit_words::{Lang, Names, verdict_sentence};
-use serde_json::json;
 
 fn raft_plan(workload: &str, servers: u16) -> Plan {
     let design = json!({"workload": workload, "code": "", "raft": true}).to_string();

@@ -9,10 +9,10 @@ use crate::support::lab::seek;
 use netsplit_base::NodeId;
 use netsplit_base::time::{MS, SECOND};
 use netsplit_drawing::layout::ViewOptions;
+use netsplit_json::{Value, json};
 use netsplit_sim::plan::{Action, Cut, Operation, Plan};
 use netsplit_toolkit::open;
 use netsplit_words::Lang;
-use serde_json::{Value, json};
 
 /// The stage beside the editor, a wide one, an embed and a phone.
 const SIZES: [(f64, f64); 4] = [(680.0, 440.0), (1026.0, 434.0), (640.0, 288.0), (360.0, 300.0)];

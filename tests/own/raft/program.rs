@@ -1,6 +1,6 @@
 //! A Raft as a program, in several right designs and with the classic bugs. Its line numbers are made up.
 
-use serde_json::{Value, json};
+use netsplit_json::{Value, json};
 use std::collections::VecDeque;
 
 pub(crate) const VOTE_SENT: u32 = 47;

@@ -5,10 +5,10 @@ use crate::own::kit::{engine, play};
 use netsplit_base::time::{MS, SECOND};
 use netsplit_base::{Milestone, Note};
 use netsplit_contract::inspect::Status;
+use netsplit_json::{Value, json};
 use netsplit_sim::plan::Plan;
 use netsplit_sim::trace::{Event, Sink};
 use netsplit_toolkit::open;
-use serde_json::{Value, json};
 
 /// A time in milliseconds, a server, and its answer at that time.
 pub(super) type Cue = (u64, u16, Value);
@@ -137,7 +137,7 @@ fn a_message_at_the_end_of_an_earlier_save_is_not_the_vote() {
             move |input: &Value| {
                 let mut answer = shows(if input["start"].is_object() { "follower 0 - 0 -" } else { "follower 1 n0 0 -" });
                 answer["wake_us"] = (is_voter && input["now_us"] == 0).then_some(10 * MS).into();
-                answer["save"] = (is_voter && input["now_us"] == save_us).then_some([1]).into();
+                answer["save"] = (is_voter && input["now_us"] == save_us).then_some(vec![1]).into();
                 answer["send"] = (input["persisted"] == true).then(|| json!([{"dest": "n0", "body": {"type": "any"}}])).into();
                 answer
             }

@@ -6,9 +6,9 @@ use crate::own::kit::play;
 use crate::support::runs::at;
 use netsplit_base::time::SECOND;
 use netsplit_contract::inspect::Status;
+use netsplit_json::json;
 use netsplit_sim::plan::{Action, Plan};
 use netsplit_toolkit::open;
-use serde_json::json;
 
 /// n0 leads term 1, and n1 has its uncommitted entry.
 const APPENDED: [&str; 4] = ["n0 candidate 1 n0 0 -", "n1 follower 1 n0 0 -", "n0 leader 1 n0 0 1a", "n1 follower 1 n0 0 1a"];

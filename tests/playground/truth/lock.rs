@@ -11,9 +11,9 @@ use netsplit_lock::Locks;
 use netsplit_lock::core::role::Role;
 use netsplit_lock::journal::leases::{Belief, Write};
 use netsplit_raft::core::Command as Logged;
+use netsplit_replicated::locks::command::Command;
+use netsplit_replicated::locks::table::Table;
 use netsplit_sim::plan::{Action, Cut};
-use netsplit_toolkit::replicated::locks::command::Command;
-use netsplit_toolkit::replicated::locks::table::Table;
 
 pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Option<bool> {
     if key.starts_with("raft.") {

@@ -156,7 +156,7 @@ fn keys_and_words_keep_their_spelling() {
 #[test]
 fn an_old_run_keeps_the_key_that_its_release_read() {
     for (system, ask, key) in [("raft", "put k03 7", "k3"), ("paxos", "propose k03", "k03")] {
-        let mut json = serde_json::to_value(from_toml(&asks(system, 3, ask)).plan).expect("JSON");
+        let mut json = netsplit_json::to_value(&from_toml(&asks(system, 3, ask)).plan);
         json["behaviour"] = 1.into();
         assert_eq!(SavedRun::from_value(&json).expect("a run").plan.workload.operations[0].operation.key, key);
     }

@@ -353,7 +353,7 @@ fn links_and_saved_runs_replay_every_action() {
 
     let link =
         link_text::write(&Playback::new(session, Lang::En, Goals::default(), 1.0).run_mut().link(None)).expect("it is short");
-    let saved = SavedRun::from_json(&netsplit_base::json::to_json(&SavedRun::new(plan))).expect("it was just written");
+    let saved = SavedRun::from_json(&netsplit_json::to_json(&SavedRun::new(plan))).expect("it was just written");
     for plan in [link_text::read(&link).expect("it was just written").plan, saved.today().expect("it is of this version")] {
         assert_eq!(session_at(plan, END_US).run().run_fingerprint(), fingerprint);
     }

@@ -177,16 +177,16 @@ impl Summary<'_> {
         #[derive(Serialize)]
         struct Row<'a> {
             subject: &'a str,
-            end: serde_json::Value,
+            end: netsplit_json::Value,
             is_undecided: bool,
             #[serde(flatten)]
             coverage: &'a Coverage,
             elapsed_ms: u64,
         }
         let end = match (self.end, self.outcome.stop) {
-            (None, Some(Stop::LowMemory)) => serde_json::to_value(End::Memory)?,
+            (None, Some(Stop::LowMemory)) => netsplit_json::to_value(&End::Memory),
             (None, Some(Stop::Budget)) => "budget".into(),
-            (end, _) => serde_json::to_value(end)?,
+            (end, _) => netsplit_json::to_value(&end),
         };
         let elapsed_ms = self.outcome.elapsed.as_millis() as u64;
         json_line(

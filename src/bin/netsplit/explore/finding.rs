@@ -56,8 +56,8 @@ pub(super) fn check_destination(arguments: &Arguments) -> Result<(), Diagnostic>
 pub(super) fn save(finding: &Finding, arguments: &Arguments) -> Done {
     let Some(path) = &arguments.save else { return Ok(()) };
     let violation = finding.property.as_ref().map(|property| format!("verdict {property} = violated"));
-    let goal = serde_json::Value::from(violation.or(arguments.until.clone()));
-    let id = serde_json::Value::from(format!("{FINDING_PREFIX}{}", path.file_stem().unwrap_or_default().to_string_lossy()));
+    let goal = netsplit_json::Value::from(violation.or(arguments.until.clone()));
+    let id = netsplit_json::Value::from(format!("{FINDING_PREFIX}{}", path.file_stem().unwrap_or_default().to_string_lossy()));
     let run = write::run(&finding.plan, None, finding.moment.at_us)?;
     let text = format!("id = {id}\n{run}\n[[expect]]\nwhen = {goal}\nthat = {goal}\n");
     Ok(SingleFile::scenario("explore", path).write(&text)?)

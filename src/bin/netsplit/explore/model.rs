@@ -5,11 +5,11 @@ use super::coverage::{Coverage, Levels, Summary};
 use super::monitor::Monitor;
 use crate::output::after_printing;
 use crate::{Done, Failure, json_line};
+use netsplit_json::json;
 use netsplit_scenario::Diagnostic;
 use netsplit_search::breadth::{Expander, Frontier, Model, replay};
 use netsplit_search::models::{Paxos, TwoPhaseCommit};
 use netsplit_search::{End, on_threads};
-use serde_json::json;
 use std::fmt::Display;
 use std::io::{self, Write};
 

@@ -1,10 +1,10 @@
 use super::{Arguments, finish_seek, write_labeled};
 use crate::selection::shape_id;
 use crate::{Done, json_line};
+use netsplit_json::json;
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::Diagnostic;
 use netsplit_sim::plan::Plan;
-use serde_json::json;
 use std::io::Write;
 
 /// Prints nothing for a plan without a starting point.

@@ -9,6 +9,7 @@ use super::output::counted;
 use super::{Done, json_line};
 use netsplit_base::RunSide;
 use netsplit_contract::pair::part;
+use netsplit_json::json;
 use netsplit_lab::status::Monitor;
 use netsplit_scenario::Compiled;
 use netsplit_scenario::verify::with_steps;
@@ -16,7 +17,6 @@ use netsplit_sim::plan::Plan;
 use netsplit_timeline::player::Player;
 use netsplit_view::skipped::{self, Extent};
 use netsplit_words::Lang;
-use serde_json::json;
 use std::io::Write;
 
 /// The runs to play.

@@ -4,7 +4,7 @@ use super::sample::{Figure, Finding, Kind, Sample};
 use crate::json_line;
 use crate::output::counted;
 use netsplit_base::RunSide;
-use serde_json::json;
+use netsplit_json::json;
 use std::io::{self, Write};
 
 /// The labels of the counted lines, in their order. The most important come last.

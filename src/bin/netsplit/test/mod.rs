@@ -32,10 +32,10 @@ pub(super) use save::tested_levels;
 use super::output::after_printing;
 use super::{Done, Failure, json_line, warn};
 use netsplit_contract::verdict::Status;
+use netsplit_json::json;
 use netsplit_own::driver::Driver;
 use netsplit_scenario::Diagnostic;
 use os::Interrupt;
-use serde_json::json;
 use std::hash::{BuildHasher, RandomState};
 use std::io::Write;
 

@@ -3,10 +3,10 @@
 use super::arguments::{Arguments, Distribution};
 use super::nemesis;
 use netsplit_base::NodeId;
+use netsplit_json::json;
 use netsplit_own::maelstrom::Load;
 use netsplit_scenario::Diagnostic;
 use netsplit_sim::plan::{Channel, ChannelPatch, ChannelRule, Cluster, Network, Plan, Selector};
-use serde_json::json;
 
 pub(super) const SERVICES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
 const CLIENTS_MAX: u16 = 500;

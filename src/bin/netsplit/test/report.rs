@@ -3,8 +3,8 @@
 use crate::output::{counted, json_line, one_line};
 use netsplit_contract::run::Run;
 use netsplit_contract::verdict::Status;
+use netsplit_json::json;
 use netsplit_own::maelstrom::{Causes, Check, ErrorCount, Exchange, FaultSpan, Operations, Summary};
-use serde_json::json;
 use std::io::{self, Write};
 use std::path::Path;
 use std::time::Instant;
@@ -40,8 +40,8 @@ pub(super) fn print(run: &dyn Run, context: &Context<'_>, out: &mut impl Write) 
         row["seed"] = context.seed.into();
         row["lag_us"] = context.lag_us.into();
         row["verdict_delay_us"] = (run.now_us() - summary.ended_us + context.stopped.elapsed().as_micros() as u64).into();
-        row["notices"] = context.notices.into();
-        row["saved"] = context.saved.map(Path::to_string_lossy).into();
+        row["notices"] = json!(context.notices);
+        row["saved"] = json!(context.saved.map(Path::to_string_lossy));
         json_line(out, "result", &row)?;
     } else {
         writeln!(out, "{}", screen(&summary, &causes, context).join("\n"))?;

@@ -2,4 +2,4 @@
 
 use netsplit_web as _;
 
-netsplit_base::link![netsplit_bus::rows::PACKAGE, netsplit_bus::rows::ENGLISH, netsplit_pattern::ENGLISH];
+netsplit_base::link![netsplit_bus::rows::PACKAGE, netsplit_bus::rows::ENGLISH, netsplit_pattern::sentences::ENGLISH];

@@ -2,8 +2,8 @@
 
 mod toy;
 
-use netsplit_base::json::to_json;
 use netsplit_base::{NodeId, RunSide};
+use netsplit_json::to_json;
 use netsplit_scenario::schema::Scenario;
 use netsplit_scenario::{Compiled, file, toml, verify, verify_fix, verify_twin, write};
 use netsplit_sim::pair::SecondRun;

@@ -8,12 +8,12 @@ use netsplit_contract::checker::Checker;
 use netsplit_contract::inspect::{Fill, RoleView, SettingInfo, SystemInfo, Verdict};
 use netsplit_contract::system::{NodeDisplay, System};
 use netsplit_contract::validate::OpenError;
+use netsplit_json::Value;
 use netsplit_node::{Core, Effects, Input};
 use netsplit_sim::plan::{Cluster, Generator, Operation, Plan};
 use netsplit_sim::trace::Event;
 use netsplit_sim::{Deployment, World};
 use netsplit_toolkit::{Entry, live};
-use serde_json::Value;
 use std::convert::Infallible;
 use std::sync::LazyLock;
 
@@ -21,7 +21,7 @@ pub(crate) static ENTRY: Entry =
     Entry { servers: |plan| Some(names(plan).ok()?.len() as u16), ..Entry::new("toy", Toy::info, live::<Toy>) };
 
 fn names(plan: &Plan) -> Result<Vec<String>, OpenError> {
-    let design: Value = serde_json::from_str(plan.design.as_deref().unwrap_or("{}")).expect("the lab has checked the JSON");
+    let design: Value = netsplit_json::parse(plan.design.as_deref().unwrap_or("{}")).expect("the lab has checked the JSON");
     let name = |(i, queue): (usize, &Value)| {
         let nameless = || OpenError::new(format!("design.queues[{i}].name"), "bad-design", "a queue needs a name", "");
         queue["name"].as_str().map(str::to_owned).ok_or_else(nameless)

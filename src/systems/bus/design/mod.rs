@@ -7,10 +7,10 @@ use crate::core::jobs::Job;
 use netsplit_base::NodeId;
 use netsplit_base::time::SECOND;
 use netsplit_contract::validate::OpenError;
+use netsplit_json::Value;
 use netsplit_pattern::Json;
 use netsplit_sim::naming::{NAME_MAX, NodeNames};
 use netsplit_sim::plan::Plan;
-use serde_json::Value;
 use std::ops::RangeInclusive;
 
 /// Sets of rules are the bits of a `u32`, and sets of consumers those of a `u16`.
@@ -35,7 +35,7 @@ pub(crate) fn built_in(saga: Saga) -> &'static str {
 /// Reads a design. Targets without a policy of their own get that of `defaults`.
 pub(crate) fn read(text: &str, defaults: &Config) -> Result<Design, OpenError> {
     let value: Value =
-        serde_json::from_str(text).map_err(|wrong| OpenError::new("design", "bad-value", wrong.to_string(), "write JSON"))?;
+        netsplit_json::parse(text).map_err(|wrong| OpenError::new("design", "bad-value", wrong.to_string(), "write JSON"))?;
     let top = Place { value: &value, path: "design".to_owned() }.table(&["events", "rules", "queues", "consumers"])?;
     let kinds = Kind::BUILT_IN.iter().map(|name| (*name).to_owned());
     let (declared, rules, targets, queues, consumers, sources) = Default::default();

@@ -21,11 +21,11 @@ use super::core::script::Script;
 use super::views;
 use netsplit_base::NodeId;
 use netsplit_contract::validate::OpenError;
+use netsplit_json::{Value, json};
 use netsplit_sim::plan::{PLAYGROUND, Plan};
 use netsplit_toolkit::given::{Mistake, Question, excerpt};
 use netsplit_toolkit::playground::set_in;
 use netsplit_words::{self as words, Lang};
-use serde_json::{Value, json};
 
 pub(super) static QUESTION: Question = Question {
     view: "clocks",
@@ -101,7 +101,7 @@ fn doubt(plan: &Plan, lang: Lang) -> Option<Mistake> {
 }
 
 fn design(plan: &Plan) -> Option<Value> {
-    serde_json::from_str(plan.design.as_ref()?).ok()
+    netsplit_json::parse(plan.design.as_ref()?).ok()
 }
 
 fn text(plan: &Plan) -> Option<String> {

@@ -6,10 +6,10 @@
 use super::ledger::Ledger;
 use super::{PropertyId, Violations, notes};
 use netsplit_base::{NodeId, Note, NoteKind, encode_fields};
+use netsplit_replicated::quorum::NodeSet;
 use netsplit_sim::kernel::Process;
 use netsplit_sim::trace::{Boot, Event, EventKind};
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::replicated::quorum::NodeSet;
 
 /// The rounds that a doubt may last without a fault. The longest way takes eight: two for the coordinator's timer, two for the
 /// participant's, the inquiry, the coordinator's write, the answer, and the participant's write.

@@ -7,7 +7,7 @@ use super::notes::{self, note};
 use super::waiting::Waiting;
 use netsplit_base::{NodeId, NodeMap, OpId, WriteId, encode_fields};
 use netsplit_node::{Effects, Input};
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::quorum::NodeSet;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Coordinator {

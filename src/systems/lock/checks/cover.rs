@@ -7,8 +7,8 @@ use crate::core::config::{Config, Variant};
 use crate::core::node::LockNode;
 use crate::core::role::Holder;
 use netsplit_base::{LocalTime, NodeId, Note};
+use netsplit_replicated::quorum::majority;
 use netsplit_sim::trace::Event;
-use netsplit_toolkit::replicated::quorum::majority;
 
 /// Runs the check after any event. Only Redlock has nodes that vote.
 pub(super) fn step<'a, C, N>(

@@ -13,10 +13,10 @@ use crate::core::role::{Holder, Role};
 use crate::core::session::SessionEvent;
 use netsplit_base::{LocalTime, NodeId, Note, encode_fields, sorted};
 use netsplit_raft::core as raft;
+use netsplit_replicated::locks::command::Command;
+use netsplit_replicated::machine::Op;
 use netsplit_sim::trace::Event;
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::replicated::locks::command::Command;
-use netsplit_toolkit::replicated::machine::Op;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The checker's record of each token that a client has asked for.

@@ -14,8 +14,8 @@ use crate::core::session::{Phase, SessionEvent};
 use netsplit_base::encode::{items, list};
 use netsplit_base::{LocalTime, NodeId, Note, encode_fields};
 use netsplit_contract::pauses::Pauses;
+use netsplit_replicated::quorum::majority;
 use netsplit_sim::trace::Event;
-use netsplit_toolkit::replicated::quorum::majority;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of split votes in a row.

@@ -13,9 +13,9 @@ use crate::core::session::SessionEvent;
 use netsplit_base::encode::items;
 use netsplit_base::{Chunked, Encode, Encoder, EventId, NodeId, NodeMap, Note, sorted};
 use netsplit_raft::core::entry;
+use netsplit_replicated::locks::command::{Command, Mode, Revision};
+use netsplit_replicated::locks::table::{Table, Waiter};
 use netsplit_sim::trace::Event;
-use netsplit_toolkit::replicated::locks::command::{Command, Mode, Revision};
-use netsplit_toolkit::replicated::locks::table::{Table, Waiter};
 use std::collections::BTreeMap;
 
 /// Optional values by log index. Clones share the storage.
@@ -209,7 +209,7 @@ fn orphans(event: &Event, node: NodeId, table: &Table, violations: &mut Violatio
 #[cfg(test)]
 mod tests {
     use super::*;
-    use netsplit_toolkit::replicated::locks::command::Lease;
+    use netsplit_replicated::locks::command::Lease;
 
     #[test]
     fn removed_waiters_are_tracked_in_a_log_of_any_length() {

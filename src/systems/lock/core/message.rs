@@ -5,7 +5,7 @@ use netsplit_base::encode::{items, when};
 use netsplit_base::{NodeId, encode_fields};
 use netsplit_node::{RecordSummary, kind_enum, messages, timers};
 use netsplit_raft::core as raft;
-use netsplit_toolkit::replicated::locks::command::{Lease, Mode, Revision, Sequencer};
+use netsplit_replicated::locks::command::{Lease, Mode, Revision, Sequencer};
 
 /// A lock value, unique across all clients and attempts. Real clients draw 20 random bytes. Here it consists of the client, the
 /// operation number (never reused, even after a restart) and the attempt.

@@ -17,8 +17,8 @@ use netsplit_base::encode::{list, when};
 use netsplit_base::{LocalTime, NodeId, Note, WriteId, encode_fields};
 use netsplit_node::{Effects, Input, Slot};
 use netsplit_raft::core as raft;
-use netsplit_toolkit::replicated::locks::command::{Command, CommandResult, Sequencer};
-use netsplit_toolkit::replicated::machine;
+use netsplit_replicated::locks::command::{Command, CommandResult, Sequencer};
+use netsplit_replicated::machine;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
@@ -364,7 +364,7 @@ mod tests {
     use crate::core::config::{Consensus, Variant};
     use crate::core::message::Token;
     use netsplit_node::Effect;
-    use netsplit_toolkit::replicated::locks::command::Mode;
+    use netsplit_replicated::locks::command::Mode;
 
     const CLIENT: NodeId = NodeId(6);
 

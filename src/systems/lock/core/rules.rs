@@ -13,7 +13,7 @@ use super::session::Alarm;
 use netsplit_base::LocalTime;
 use netsplit_base::time::MS;
 use netsplit_node::mutants::mutants;
-use netsplit_toolkit::replicated::locks::command::Revision;
+use netsplit_replicated::locks::command::Revision;
 
 mutants! {
     ReleaseByResource, "release_by_resource", "token_to_release", "exclusion-by-belief", "a failed attempt releases any lock of that name on the client";

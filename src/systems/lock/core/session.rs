@@ -8,7 +8,7 @@ use super::role::Role;
 use netsplit_base::encode::items;
 use netsplit_base::{LocalTime, NodeId, Note, OpId, encode_fields};
 use netsplit_node::{Effects, Outcome};
-use netsplit_toolkit::replicated::locks::command::Mode;
+use netsplit_replicated::locks::command::Mode;
 
 /// One round of requests to all nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,7 +7,7 @@ use super::role::Role;
 use super::session::{Session, SessionEvent};
 use netsplit_base::{LocalTime, Note, OpId, encode_fields};
 use netsplit_node::{Effects, Outcome};
-use netsplit_toolkit::replicated::locks::command::Sequencer;
+use netsplit_replicated::locks::command::Sequencer;
 
 /// What a holder is to write.
 #[derive(Clone, Copy, Debug)]

@@ -8,9 +8,9 @@ use crate::core::resource::{Resource, WriteDecision};
 use crate::core::role::{Holder, Role};
 use crate::core::session::{Phase, SessionEvent};
 use netsplit_base::NodeId;
+use netsplit_replicated::locks::command::Revision;
 use netsplit_sim::trace::Event;
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::replicated::locks::command::Revision;
 use std::collections::VecDeque;
 
 /// The maximum length of each history.

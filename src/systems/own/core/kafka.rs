@@ -3,7 +3,7 @@
 use super::workload::{Op, Response, integer, items};
 use netsplit_base::encode::when;
 use netsplit_base::{encode_fields, key_names};
-use serde_json::{Value, json};
+use netsplit_json::{Value, json};
 use std::sync::Arc;
 
 /// An offset for each of some keys.
@@ -124,7 +124,7 @@ pub fn key_text(key: u32) -> String {
 }
 
 pub fn json<T: serde::Serialize>(entries: &[(u32, T)]) -> Value {
-    entries.iter().map(|(key, value)| (key_text(*key), json!(value))).collect()
+    Value::Object(entries.iter().map(|(key, value)| (key_text(*key), json!(value))).collect())
 }
 
 pub fn offsets(map: &Value, asked: &[u32]) -> Option<Offsets> {

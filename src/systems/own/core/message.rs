@@ -2,8 +2,8 @@
 
 use super::raw::Members;
 use netsplit_base::{Encode, Encoder, NodeId, digest};
+use netsplit_json::Value;
 use netsplit_node::{self as node, Class, messages, timers};
-use serde_json::Value;
 use std::rc::Rc;
 
 /// The body of a message. The network knows its sender and receiver.
@@ -53,7 +53,7 @@ impl Message {
 
     /// Parses the body. It is `Null` if it is nested too deeply or has half a surrogate pair.
     pub fn body(&self) -> Value {
-        serde_json::from_str(self.text()).unwrap_or_default()
+        netsplit_json::parse(self.text()).unwrap_or_default()
     }
 
     /// The body's `type`; empty if it has none.

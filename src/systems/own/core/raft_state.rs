@@ -4,7 +4,7 @@ use super::answer::{Shown, VOTE_FIELDS};
 use super::raw::{Members, parts};
 use super::table::canonical;
 use netsplit_base::{Chunked, key_names};
-use serde_json::Value;
+use netsplit_json::Value;
 use std::rc::Rc;
 use xxhash_rust::xxh3::xxh3_64_with_seed;
 
@@ -148,7 +148,7 @@ impl ShownEntry {
     /// The key and the new value of each request in the entry that has kept the names of its fields.
     pub fn updates(&self) -> Vec<(u32, i64)> {
         let mut updates = Vec::new();
-        collect_updates(&serde_json::from_str::<Value>(&self.json).unwrap_or_default(), &mut updates);
+        collect_updates(&netsplit_json::parse(&self.json).unwrap_or_default(), &mut updates);
         updates
     }
 

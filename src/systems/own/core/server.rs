@@ -13,8 +13,8 @@ use super::step::{Step, Steps};
 use super::tape::Playhead;
 use netsplit_base::random::{Purpose, mix};
 use netsplit_base::{LocalTime, NodeId, Note, encode_fields};
+use netsplit_json::Value;
 use netsplit_node::{Effects, Input, Slot};
-use serde_json::Value;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -98,7 +98,7 @@ impl Server {
 
     /// One of the shown fields.
     pub fn shown_field(&self, name: &str) -> Option<Value> {
-        serde_json::from_str(Members::of(self.shown()?)?.get(name)?).ok()
+        netsplit_json::parse(Members::of(self.shown()?)?.get(name)?).ok()
     }
 
     pub fn role(&self) -> Role {

@@ -13,8 +13,8 @@ use super::workload::code;
 use netsplit_base::random::{Purpose, Sequence};
 use netsplit_base::time::MS;
 use netsplit_base::{Encode, Encoder, NodeId, Note, WriteId};
+use netsplit_json::Value;
 use netsplit_node::{Effects, Input};
-use serde_json::Value;
 use std::collections::VecDeque;
 use std::rc::Rc;
 

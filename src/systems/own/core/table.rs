@@ -2,7 +2,6 @@
 
 use super::raw::parts;
 use netsplit_base::{Chunked, digest, sorted};
-use serde_json::Value;
 use std::rc::Rc;
 
 const BUCKETS: usize = 4096;
@@ -75,7 +74,7 @@ fn respelled(json: &str, depth: usize) -> String {
             sorted::sort_by(&mut members, Ord::cmp);
             format!("{{{}}}", members.join(","))
         }
-        Some(b'"') => serde_json::from_str::<Value>(json).map_or_else(|_| json.to_owned(), |text| text.to_string()),
+        Some(b'"') => netsplit_json::parse(json).map_or_else(|_| json.to_owned(), |text| text.to_string()),
         _ => json.to_owned(),
     }
 }

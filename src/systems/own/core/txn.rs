@@ -2,7 +2,7 @@
 
 use super::workload::{integer, items, key_json};
 use netsplit_base::encode_fields;
-use serde_json::{Value, json};
+use netsplit_json::{Value, json};
 use std::sync::Arc;
 
 /// A step on a key. The reads of a request have no values yet.

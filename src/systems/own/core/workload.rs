@@ -5,10 +5,10 @@ use super::message::Message;
 use super::raw::Members;
 use super::table::canonical;
 use super::txn::{self, TxnStep};
-use netsplit_base::json::SAFE_INTEGER_MAX;
 use netsplit_base::{Encode, Encoder, NodeId, encode_fields, key_names, sorted};
+use netsplit_json::SAFE_INTEGER_MAX;
+use netsplit_json::{Value, json};
 use netsplit_node::Outcome;
-use serde_json::{Value, json};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -164,7 +164,8 @@ impl Op {
     }
 
     pub(super) fn body(&self, msg_id: u64) -> Value {
-        [("type", self.type_name().into())].into_iter().chain(self.fields()).chain([("msg_id", msg_id.into())]).collect()
+        let members = [("type", self.type_name().into())].into_iter().chain(self.fields()).chain([("msg_id", msg_id.into())]);
+        Value::Object(members.map(|(key, value)| (key.to_owned(), value)).collect())
     }
 
     /// The outcome that the body of a reply reports. Go leaves out the error code 0.

@@ -5,8 +5,8 @@ use super::super::core::raw::Members;
 use super::{Command, Problem, ProblemKind};
 use netsplit_base::NodeId;
 use netsplit_base::time::SECOND;
+use netsplit_json::{Value, json};
 use serde::de::IgnoredAny;
-use serde_json::{Value, json};
 use std::rc::Rc;
 
 /// The sender of the setup requests. The workload's clients begin with `c1`.
@@ -131,7 +131,8 @@ impl Protocol {
         match request {
             Setup::Init => (body["node_id"], body["node_ids"]) = (design.address(node).into(), addresses(servers.collect())),
             Setup::Topology => {
-                body["topology"] = servers.map(|node| (design.address(node), addresses(design.neighbors(node)))).collect();
+                body["topology"] =
+                    Value::Object(servers.map(|node| (design.address(node), addresses(design.neighbors(node)))).collect());
             }
         }
         let line = self.line(SETUP_CLIENT, node, &body.to_string());
@@ -142,7 +143,7 @@ impl Protocol {
     /// Repeated replies are ignored.
     fn on_setup_reply(&mut self, node: NodeId, now_us: u64, body: &str) -> Result<(), ProblemKind> {
         let connection = &mut self.connections[node.index()];
-        let body: Value = serde_json::from_str(body).unwrap_or_default();
+        let body: Value = netsplit_json::parse(body).unwrap_or_default();
         let answers = |request: Setup| body["in_reply_to"] == request as u64 && body["type"] == format!("{}_ok", request.name());
         match connection.awaited {
             Some(Setup::Init) if answers(Setup::Init) && self.design.workload == Workload::Broadcast => {

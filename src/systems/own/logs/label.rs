@@ -3,7 +3,7 @@
 use crate::core::raft_state::ShownEntry;
 use netsplit_contract::keys;
 use netsplit_drawing::text::abridged;
-use serde_json::Value;
+use netsplit_json::Value;
 
 /// The label of an entry without a request, as in the lab's own Raft.
 pub(super) const NO_OP: &str = "-";
@@ -13,7 +13,7 @@ const SHOWN_MAX: usize = 7;
 /// `x=7` for a write, `x?` for a read and `x:7>8` for a compare-and-set; `x=7…` if more requests follow. Any other entry shows its first
 /// value.
 pub(super) fn of(entry: &ShownEntry) -> String {
-    let mut json: Value = serde_json::from_str(&entry.json).unwrap_or_default();
+    let mut json: Value = netsplit_json::parse(&entry.json).unwrap_or_default();
     json.as_object_mut().into_iter().for_each(|members| members.retain(|name, _| !["term", "index"].contains(&name.as_str())));
     match &requests(&json)[..] {
         [] => first_value(&json).filter(|text| !is_no_op(text)).unwrap_or_else(|| NO_OP.to_owned()),

@@ -9,8 +9,8 @@ use netsplit_base::NodeId;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_contract::verdict::Status;
+use netsplit_json::{Value, json};
 use netsplit_node::Outcome;
-use serde_json::{Value, json};
 use std::io::{self, Write};
 
 /// Writes all requests, outcomes and faults in the order of time, then the final reads.

@@ -4,8 +4,8 @@ use crate::core::design::Workload;
 use crate::options;
 use crate::requests;
 use netsplit_base::time::SECOND;
+use netsplit_json::{Value, json};
 use netsplit_sim::plan::{Action, Generator, Plan, Setting};
-use serde_json::{Value, json};
 
 /// The requests of a test, and the demands on the replies. The defaults are Maelstrom's.
 #[derive(Clone, Debug)]
@@ -52,7 +52,7 @@ impl Default for Load {
 impl Load {
     /// Completes a plan that has its design, clients and faults. The error names a flag.
     pub fn apply(&self, plan: &mut Plan) -> Result<(), String> {
-        let mut design: Value = plan.design.as_ref().and_then(|text| serde_json::from_str(text).ok()).unwrap_or_default();
+        let mut design: Value = plan.design.as_ref().and_then(|text| netsplit_json::parse(text).ok()).unwrap_or_default();
         let known = super::WORKLOADS.iter().position(|name| design["workload"] == *name);
         let workload = Workload::ALL[known.ok_or_else(|| format!("--workload takes one of {}", super::WORKLOADS.join(", ")))?];
         // Maelstrom's check of `echo` fails on any request without a reply.

@@ -2,7 +2,7 @@
 
 use crate::checks::notes::{NODE_LAGS, RUNNER_LAGS};
 use netsplit_base::Note;
-use serde_json::Value;
+use netsplit_json::Value;
 
 const RUNNER_KEY: &str = "runner_lag_us";
 const NODE_KEY: &str = "node_lag_us";

@@ -29,9 +29,9 @@ use netsplit_contract::checker::{Checker, EventsSeen};
 use netsplit_contract::verdict::Verdict;
 use netsplit_contract::violation::properties;
 use netsplit_node::Outcome;
+use netsplit_replicated::quorum::majority;
 use netsplit_sim::trace::{Boot, Event, EventKind};
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::replicated::quorum::majority;
 use std::sync::Arc;
 
 properties! {

@@ -3,7 +3,7 @@
 use crate::core::message::Request;
 use crate::core::value::Value;
 use netsplit_base::{Chunked, NodeMap, OpId, encode_fields};
-use netsplit_toolkit::replicated::machine::Op;
+use netsplit_replicated::machine::Op;
 
 /// All requests so far.
 #[derive(Clone, Debug, Default)]

@@ -6,7 +6,7 @@ use crate::core::acceptor::Acceptor;
 use crate::core::value::{Ballot, Proposal, SlotNumber, Value};
 use crate::journal::holes::Holes;
 use netsplit_base::{Chunked, Encode, Encoder, EventId, NodeId};
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::quorum::NodeSet;
 
 /// A value that was proposed for a slot in a ballot, with its votes.
 #[derive(Clone, Debug)]

@@ -4,7 +4,7 @@ use super::rules::Rules;
 use netsplit_base::NodeId;
 use netsplit_base::time::{MS, SECOND};
 use netsplit_raft::core as raft;
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// The variant of the protocol.

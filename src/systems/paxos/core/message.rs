@@ -4,7 +4,7 @@ use super::value::{Ballot, Proposal, SlotNumber, Vote};
 use netsplit_base::encode_fields;
 use netsplit_node::{self as node, RecordSummary, kind_enum, messages, timers};
 use netsplit_raft::core as raft;
-use netsplit_toolkit::replicated::machine::ApplyResult;
+use netsplit_replicated::machine::ApplyResult;
 use std::sync::Arc;
 
 /// A message. Every reply names the ballot that it answers, so a late reply cannot be mistaken for a newer one.

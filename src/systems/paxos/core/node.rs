@@ -11,7 +11,7 @@ use super::{client, notes};
 use netsplit_base::{LocalTime, NodeId, Note, encode_fields};
 use netsplit_node::{Core, Effects, Input, RecordSummary};
 use netsplit_raft::core as raft;
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// A node of either mode.

@@ -11,7 +11,7 @@ use super::value::{Ballot, DECREE, Proposal, Value, Vote};
 use netsplit_base::encode::list;
 use netsplit_base::{NodeId, NodeMap, OpId, encode_fields};
 use netsplit_node::{Input, Outcome, Slot};
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// The greatest number of requests that wait for one result.

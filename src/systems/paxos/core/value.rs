@@ -1,7 +1,7 @@
 //! Ballots, slots, and the values that acceptors vote for.
 
 use netsplit_base::{Chunked, encode_fields};
-use netsplit_toolkit::replicated::command::Command;
+use netsplit_replicated::command::Command;
 
 /// The number of one attempt to get values chosen, from 1. Zero stands for no ballot.
 pub(crate) type Ballot = u64;

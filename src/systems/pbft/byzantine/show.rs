@@ -13,8 +13,8 @@ use netsplit_contract::stored::{Item, Stored};
 use netsplit_contract::system::NodeDisplay;
 use netsplit_raft::show::CLIENT;
 use netsplit_raft::stored::{acknowledged_in, list_value};
+use netsplit_replicated::machine::ApplyResult;
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::replicated::machine::ApplyResult;
 use netsplit_toolkit::replicated::text::{answer_text, op_text, store_text};
 
 /// The subjects of signed messages.

@@ -2,8 +2,8 @@
 
 use crate::core::{Index, Log, Server, Term};
 use netsplit_base::{Encode, EventId, NodeId};
+use netsplit_replicated::kv::Store;
 use netsplit_sim::trace::Event;
-use netsplit_toolkit::replicated::kv::Store;
 
 /// A log as the checkers read it. The methods mean the same as those of [`Log`].
 pub trait CheckedLog: Clone + Encode {

@@ -19,8 +19,8 @@ use super::server_change::{CheckedLog, ServerChange, differ, first_difference, r
 use crate::core::Index;
 use netsplit_base::{Chunked, Encoder, EventId, NodeId, Note, encode_fields};
 use netsplit_contract::violation::FirstViolation;
+use netsplit_replicated::kv::Store;
 use netsplit_sim::trace::Event;
-use netsplit_toolkit::replicated::kv::Store;
 
 /// The checker of State Machine Safety.
 #[derive(Clone, Debug, Default)]

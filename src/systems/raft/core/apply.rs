@@ -10,8 +10,8 @@ use super::sessions::Session;
 use super::{notes, quorum};
 use netsplit_base::{NodeId, Note, OpId};
 use netsplit_node::Effects;
-use netsplit_toolkit::replicated::machine::Op;
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::machine::Op;
+use netsplit_replicated::quorum::NodeSet;
 
 /// In a cluster with more voters than this, a leader counts copies only when enough acknowledgments have arrived.
 const FEW: usize = 64;

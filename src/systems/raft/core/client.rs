@@ -8,8 +8,8 @@ use super::notes;
 use netsplit_base::encode::list;
 use netsplit_base::{NodeId, Note, OpId, encode_fields};
 use netsplit_node::{Effects, Input, Outcome};
-use netsplit_toolkit::replicated::machine::ApplyResult;
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::machine::ApplyResult;
+use netsplit_replicated::quorum::NodeSet;
 use std::collections::VecDeque;
 use std::sync::Arc;
 

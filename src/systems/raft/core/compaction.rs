@@ -15,7 +15,7 @@ use super::sessions::Sessions;
 use super::snapshot::{self, Chunk, Header, Item, Snapshot};
 use netsplit_base::{NodeId, Note, encode_fields};
 use netsplit_node::Effects;
-use netsplit_toolkit::replicated::machine::Machine;
+use netsplit_replicated::machine::Machine;
 use std::sync::Arc;
 
 /// The most entries by which a leader postpones a snapshot. A follower that never catches up must not make its log grow forever.

@@ -1,7 +1,7 @@
 //! The settings of a cluster: the same for all its servers and clients.
 
 use super::rules::Rules;
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::quorum::NodeSet;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 

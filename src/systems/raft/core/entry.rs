@@ -1,7 +1,7 @@
 //! Log entries, and runs of entries as messages and records carry them.
 
 use netsplit_base::{Encode, Encoder, encode_fields};
-pub use netsplit_toolkit::replicated::command::Command;
+pub use netsplit_replicated::command::Command;
 use std::ops::Deref;
 use std::sync::Arc;
 

@@ -7,7 +7,7 @@ use super::entry::{Entries, Index, Term};
 use super::snapshot::Chunk;
 use netsplit_base::{NodeId, encode_fields};
 use netsplit_node::messages;
-use netsplit_toolkit::replicated::machine;
+use netsplit_replicated::machine;
 use std::sync::Arc;
 
 /// A message of a Raft cluster. The sender is known from the network.

@@ -8,7 +8,7 @@ use super::server::Server;
 use netsplit_base::encode::items;
 use netsplit_base::{LocalTime, NodeId, encode_fields};
 use netsplit_node::{Core, Effects, Input, RecordSummary, timers};
-use netsplit_toolkit::replicated::{kv, machine};
+use netsplit_replicated::{kv, machine};
 
 /// A server or a client.
 #[derive(Clone, Debug)]

@@ -3,7 +3,7 @@
 use super::membership::Membership;
 use super::rules::Rules;
 use netsplit_base::{NodeId, sorted};
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::quorum::NodeSet;
 
 /// Up to this many values are ranked by counting, which needs no allocation.
 const FEW: usize = 9;

@@ -13,7 +13,7 @@ use super::{notes, quorum};
 use netsplit_base::encode::{list, per_node};
 use netsplit_base::{NodeId, Note, encode_fields};
 use netsplit_node::Effects;
-use netsplit_toolkit::replicated::machine::Op;
+use netsplit_replicated::machine::Op;
 use std::collections::VecDeque;
 
 /// A read at the server that its client asked. A client has at most one.

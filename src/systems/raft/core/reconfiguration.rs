@@ -9,7 +9,7 @@ use super::role::Role;
 use super::server::Server;
 use netsplit_base::Note;
 use netsplit_node::Effects;
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::quorum::NodeSet;
 
 /// The number of slow rounds after which a leader aborts a change (thesis 4.2.1).
 const MAX_SLOW_ROUNDS: u8 = 10;

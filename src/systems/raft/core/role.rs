@@ -9,7 +9,7 @@ use super::sessions;
 use super::transfer::Transfer;
 use netsplit_base::encode::per_node;
 use netsplit_base::{Encode, Encoder, NodeId, encode_fields};
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::quorum::NodeSet;
 
 /// A server's current role.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -11,8 +11,8 @@ use super::membership::Membership;
 use super::role::Votes;
 use netsplit_base::NodeId;
 use netsplit_node::mutants::mutants;
-use netsplit_toolkit::replicated::machine::Op;
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::machine::Op;
+use netsplit_replicated::quorum::NodeSet;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 

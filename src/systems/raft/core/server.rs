@@ -20,9 +20,9 @@ use super::snapshot::Snapshot;
 use netsplit_base::encode::{items, list, when};
 use netsplit_base::{LocalTime, NodeId, Note, encode_fields};
 use netsplit_node::{Effects, Input};
-use netsplit_toolkit::replicated::kv;
-use netsplit_toolkit::replicated::machine::Machine;
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::kv;
+use netsplit_replicated::machine::Machine;
+use netsplit_replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// A server of the cluster (paper figure 2).

@@ -1,7 +1,7 @@
 //! Client sessions, which make a retried request take effect only once (thesis 6.3).
 
 use netsplit_base::{NodeId, encode_fields};
-use netsplit_toolkit::replicated::machine::ApplyResult;
+use netsplit_replicated::machine::ApplyResult;
 
 /// What the state machine remembers of one client.
 #[derive(Clone, Debug, PartialEq, Eq)]

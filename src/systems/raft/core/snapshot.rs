@@ -4,7 +4,7 @@ use super::configurations::Configuration;
 use super::entry::{Index, Term};
 use super::sessions::{Session, Sessions};
 use netsplit_base::{NodeId, encode_fields};
-use netsplit_toolkit::replicated::kv::{Key, Store};
+use netsplit_replicated::kv::{Key, Store};
 use std::sync::Arc;
 
 /// The store, the client sessions and the configuration, as they were when one entry was applied.
@@ -93,7 +93,7 @@ impl Snapshot {
 impl Snapshot {
     /// A snapshot without items that claims to replace a log up to `index`.
     pub(crate) fn of(log: &super::Log, index: Index) -> Snapshot {
-        let membership = super::Membership::of(netsplit_toolkit::replicated::quorum::NodeSet::first(3));
+        let membership = super::Membership::of(netsplit_replicated::quorum::NodeSet::first(3));
         let configuration = super::configurations::Configurations::of(&membership, log).latest;
         let (term, prefix_hash) = log.term(index).zip(log.prefix_hash(index)).unwrap();
         Snapshot { header: Header { index, term, prefix_hash, configuration, item_count: 0 }, items: Vec::new() }

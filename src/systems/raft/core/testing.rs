@@ -4,8 +4,8 @@
 use super::*;
 use netsplit_base::{LocalTime, NoteKind, OpId, WriteId};
 use netsplit_node::{Core, Effect, Effects, Input, Outcome, Slot, TimerName};
-use netsplit_toolkit::replicated::quorum::NodeSet;
-use netsplit_toolkit::replicated::{kv, machine};
+use netsplit_replicated::quorum::NodeSet;
+use netsplit_replicated::{kv, machine};
 use std::collections::VecDeque;
 use std::sync::Arc;
 

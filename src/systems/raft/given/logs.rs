@@ -2,10 +2,10 @@
 
 use crate::core::{Command, Entry, HardState, Record, Term};
 use netsplit_base::NodeId;
-use netsplit_base::json::to_json;
 use netsplit_contract::validate::OpenError;
+use netsplit_json::Value;
+use netsplit_json::to_json;
 use netsplit_sim::plan::Plan;
-use serde_json::Value;
 
 pub(super) const ENTRIES_MAX: usize = 60;
 pub(super) const TERM_MAX: Term = 999;
@@ -104,7 +104,7 @@ pub(crate) fn fit_to_cluster(plan: &mut Plan) {
 }
 
 fn design_of(plan: &Plan) -> Option<Value> {
-    serde_json::from_str(plan.design.as_deref()?).ok()
+    netsplit_json::parse(plan.design.as_deref()?).ok()
 }
 
 fn terms_of(key: &str, written: &Value) -> Result<Vec<Term>, OpenError> {

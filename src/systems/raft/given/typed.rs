@@ -3,16 +3,16 @@
 use super::logs::{ENTRIES_MAX, Flaw, GivenLogs};
 use super::rows::{self, Row, mistake};
 use super::terms;
-use netsplit_base::json::to_json;
 use netsplit_base::names::plain;
 use netsplit_base::{NodeId, sorted};
 use netsplit_drawing::text::joined;
+use netsplit_json::to_json;
+use netsplit_json::{Map, json};
 use netsplit_sim::naming::NodeNames;
 use netsplit_sim::plan::{NodePlan, PLAYGROUND, Plan};
 use netsplit_toolkit::given::Mistake;
 use netsplit_toolkit::playground::set_in;
 use netsplit_words::{self as words, Lang};
-use serde_json::{Map, Value, json};
 
 /// The timeouts are twice the usual ones, so that a lost election is over well before the next one begins.
 const SETTINGS: [(&str, i64); 5] = [
@@ -33,7 +33,7 @@ pub(super) fn read(text: &str, lang: Lang) -> Result<Plan, Mistake> {
     let mut plan = playground(rows.len() as u16);
     name_servers(&mut plan, &mut rows, lang)?;
     check_logs(&plan, &rows, lang)?;
-    let logs: Map<String, Value> = (0..).zip(&rows).map(|(n, row)| (plan.cluster.name(NodeId(n)), json!(row.terms))).collect();
+    let logs: Map = (0..).zip(&rows).map(|(n, row)| (plan.cluster.name(NodeId(n)), json!(row.terms))).collect();
     plan.design = Some(to_json(&json!({ "logs": logs })));
     Ok(plan)
 }

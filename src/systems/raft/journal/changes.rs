@@ -3,10 +3,10 @@
 use crate::checks::RunsRaft;
 use crate::core::{Index, Membership, Server, Term};
 use netsplit_base::NodeId;
+use netsplit_replicated::quorum::NodeSet;
 use netsplit_sim::kernel::Process;
 use netsplit_sim::trace::{Event, EventKind};
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::replicated::quorum::NodeSet;
 use std::cmp::Reverse;
 use std::sync::Arc;
 

@@ -2,7 +2,7 @@
 
 use crate::core::{Entry, Index, Server, Term};
 use netsplit_base::NodeId;
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// The size of the largest cluster that is recorded.

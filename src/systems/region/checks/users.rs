@@ -6,10 +6,10 @@ use crate::core::config::Mode;
 use crate::core::user::User;
 use netsplit_base::encode::list;
 use netsplit_base::{Encoder, NodeId, Note, OpId, encode_fields};
+use netsplit_replicated::kv::KvResult;
 use netsplit_sim::World;
 use netsplit_sim::trace::{Event, EventKind};
 use netsplit_store::core::ap::Object;
-use netsplit_toolkit::replicated::kv::KvResult;
 use std::collections::BTreeMap;
 
 /// The records about users' requests.

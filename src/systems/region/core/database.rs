@@ -2,10 +2,10 @@
 
 use super::message::ABSENT;
 use netsplit_base::{NodeMap, OpId, encode_fields};
+use netsplit_replicated::kv::{KvResult, Op};
 use netsplit_store::core::ap::{Actor, Conflicts, Context, Dependencies, Dot, Object, Stamp, Update, Version};
 use netsplit_store::core::request::Op as StoreOp;
 use netsplit_store::core::rules::Rules as StoreRules;
-use netsplit_toolkit::replicated::kv::{KvResult, Op};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 

@@ -4,10 +4,10 @@ use super::database::Database;
 use netsplit_base::{NodeId, OpId, encode_fields};
 use netsplit_node::{RecordSummary, Slot, kind_enum, messages, timers};
 use netsplit_raft::core as raft;
+use netsplit_replicated::kv::{KvResult, Op};
 use netsplit_router::core::config::Regions;
 use netsplit_router::core::message as routing;
 use netsplit_store::core::ap::{Actor, Dot, Object, Vector};
-use netsplit_toolkit::replicated::kv::{KvResult, Op};
 use std::sync::Arc;
 
 /// The expected value with which a conditional write demands that the key has no value.

@@ -8,9 +8,9 @@ use super::routing;
 use super::user::User;
 use netsplit_base::{LocalTime, NodeId, Note, encode_fields};
 use netsplit_node::{Core, Effects, Input, RecordSummary};
+use netsplit_replicated::kv::KvResult;
 use netsplit_router::core::notes::CANNOT_WRITE;
 use netsplit_router::core::role::Role;
-use netsplit_toolkit::replicated::kv::KvResult;
 use std::sync::Arc;
 
 /// A node of the system.

@@ -9,10 +9,10 @@ use super::node::Node;
 use super::notes;
 use netsplit_base::{NodeId, Note, OpId, encode_fields};
 use netsplit_node::{Effects, Input, Outcome};
+use netsplit_replicated::kv::{KvResult, Op};
 use netsplit_router::core::config::Config as Routing;
 use netsplit_router::core::message as routing;
 use netsplit_store::core::ap::{Actor, Dot, Vector};
-use netsplit_toolkit::replicated::kv::{KvResult, Op};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

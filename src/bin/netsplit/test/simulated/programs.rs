@@ -3,7 +3,7 @@
 use super::store::{Store, error};
 use Design::*;
 use netsplit_base::time::SECOND;
-use serde_json::{Value, json};
+use netsplit_json::{Value, json};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -68,11 +68,11 @@ impl Program {
     }
 
     pub(super) fn receive(&mut self, now_us: u64, line: &str) {
-        let message: Value = serde_json::from_str(line).unwrap();
+        let message: Value = netsplit_json::parse(line).unwrap();
         let body = &message["body"];
         match (body["type"].as_str().unwrap(), self.design) {
             ("init", _) => {
-                (self.me, self.peers) = serde_json::from_value(json!([body["node_id"], body["node_ids"]])).unwrap();
+                (self.me, self.peers) = netsplit_json::decode(&json!([body["node_id"], body["node_ids"]])).unwrap();
                 self.peers.retain(|peer| *peer != self.me);
                 self.reply(&message, json!({}));
             }
@@ -108,9 +108,9 @@ impl Program {
         let (body, mut answer) = (&message["body"], self.store.answer(message));
         match self.design {
             _ if body["msg_id"].is_null() => return,
-            CopiesWrites => {
-                self.tell_peers(&body.as_object().unwrap().clone().into_iter().filter(|it| it.0 != "msg_id").collect())
-            }
+            CopiesWrites => self.tell_peers(&Value::Object(
+                body.as_object().unwrap().clone().into_iter().filter(|it| it.0 != "msg_id").collect(),
+            )),
             CopiesEachStep => {
                 let writes = body["txn"].as_array().unwrap().iter().filter(|step| step[0] != "r");
                 writes.for_each(|step| self.tell_peers(&json!({"type": "txn", "txn": [step]})));
@@ -127,7 +127,7 @@ impl Program {
     fn spread(&mut self, now_us: u64, message: &Value) {
         let (body, from) = (&message["body"], message["src"].as_str().unwrap().to_owned());
         match body["type"].as_str().unwrap() {
-            "all" => drop(self.updates.insert(from, serde_json::from_value(body["values"].clone()).unwrap())),
+            "all" => drop(self.updates.insert(from, netsplit_json::decode(&body["values"]).unwrap())),
             "one" => self.updates.entry(from).or_default().extend(body["value"].as_i64()),
             "read" => {
                 let values = Vec::from_iter(self.updates.values().flatten().copied());

@@ -1,6 +1,6 @@
 //! The right answers of a single server.
 
-use serde_json::{Value, json};
+use netsplit_json::{Value, json};
 use std::collections::BTreeMap;
 
 #[derive(Default)]
@@ -31,7 +31,9 @@ impl Store {
                 list.extend(["value", "to", "msg"].iter().find_map(|name| body.get(name)).cloned());
                 json!({"offset": list.len() - 1})
             }
-            "poll" => json!({"msgs": Value::from_iter(body["offsets"].as_object().unwrap().iter().map(|it| self.batch(it)))}),
+            "poll" => {
+                json!({"msgs": Value::Object(body["offsets"].as_object().unwrap().iter().map(|it| self.batch(it)).collect())})
+            }
             "txn" => json!({"txn": Value::from_iter(body["txn"].as_array().unwrap().iter().map(|step| self.step(step)))}),
             "acquire" if self.holder.get_or_insert(client.clone()) != client => error(11),
             "acquire" => json!({"token": self.requests}),

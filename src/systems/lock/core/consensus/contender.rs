@@ -19,9 +19,9 @@ use netsplit_base::encode::when;
 use netsplit_base::{LocalTime, NodeId, Note, OpId, encode_fields};
 use netsplit_node::{Effects, Input, Outcome};
 use netsplit_raft::core as raft;
-use netsplit_toolkit::replicated::locks::command;
-use netsplit_toolkit::replicated::locks::command::{Command, DELAY, Lease, QueuePosition};
-use netsplit_toolkit::replicated::machine;
+use netsplit_replicated::locks::command;
+use netsplit_replicated::locks::command::{Command, DELAY, Lease, QueuePosition};
+use netsplit_replicated::machine;
 use std::sync::Arc;
 
 /// The maximum number of locks per client.

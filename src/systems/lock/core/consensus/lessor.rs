@@ -6,8 +6,8 @@ use crate::core::message::{Entry, Token};
 use litemap::LiteMap;
 use netsplit_base::encode::list;
 use netsplit_base::{LocalTime, encode_fields};
-use netsplit_toolkit::replicated::locks::command::{Lease, Revision};
-use netsplit_toolkit::replicated::locks::table::{LeaseState, Table};
+use netsplit_replicated::locks::command::{Lease, Revision};
+use netsplit_replicated::locks::table::{LeaseState, Table};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, Debug)]
@@ -124,7 +124,7 @@ fn end_us(measured: &Measured, lock_delay_us: u64) -> u64 {
 mod tests {
     use super::*;
     use netsplit_base::NodeId;
-    use netsplit_toolkit::replicated::locks::command::Command;
+    use netsplit_replicated::locks::command::Command;
 
     /// One lease ends and another begins in the same step, so the table has as many leases as before.
     #[test]

@@ -1,6 +1,6 @@
 //! Locks on a replicated log: etcd's leases and queues, ZooKeeper's recipe, Chubby's lock-delay.
 //!
-//! - [`replica`] is a server: Raft, whose state machine is the table of locks ([`netsplit_toolkit::replicated::locks::table`]),
+//! - [`replica`] is a server: Raft, whose state machine is the table of locks ([`netsplit_replicated::locks::table`]),
 //!   and what only a leader does beside it: measuring leases by its own clock ([`lessor`]) and telling those who watch
 //!   ([`watches`]);
 //! - [`contender`] is the client: a lease with keep-alives, a place in the queue ([`queueing`]), and the waiting;

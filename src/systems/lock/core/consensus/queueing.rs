@@ -1,7 +1,7 @@
 //! A client's view of its queue entry and its lease, in the consensus variant.
 
 use netsplit_base::encode_fields;
-use netsplit_toolkit::replicated::locks::command::{DELAY, Lease, Mode, Revision};
+use netsplit_replicated::locks::command::{DELAY, Lease, Mode, Revision};
 use std::collections::VecDeque;
 
 /// How many keep-alives are remembered.

@@ -11,11 +11,11 @@ use netsplit_base::{Encode, Encoder, LocalTime, NodeId, Note};
 use netsplit_node::{Effects, Input, Slot};
 use netsplit_raft::core as raft;
 use netsplit_raft::core::Server;
-use netsplit_toolkit::replicated::locks::command::{Command, CommandResult, Lease, Mode};
-use netsplit_toolkit::replicated::locks::table::Table;
-use netsplit_toolkit::replicated::machine;
-use netsplit_toolkit::replicated::machine::{Machine, Op};
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::locks::command::{Command, CommandResult, Lease, Mode};
+use netsplit_replicated::locks::table::Table;
+use netsplit_replicated::machine;
+use netsplit_replicated::machine::{Machine, Op};
+use netsplit_replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 /// An observation from a leader's last step, for the checkers.

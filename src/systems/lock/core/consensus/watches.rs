@@ -2,8 +2,8 @@
 
 use crate::core::rules::Rules;
 use netsplit_base::{NodeId, encode_fields};
-use netsplit_toolkit::replicated::locks::command::{Lease, Mode, Revision};
-use netsplit_toolkit::replicated::locks::table::Table;
+use netsplit_replicated::locks::command::{Lease, Mode, Revision};
+use netsplit_replicated::locks::table::Table;
 
 /// A client's request to be notified when an entry is removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -12,7 +12,7 @@ pub struct Watch {
     pub name: u32,
     /// The lease that the queue entry belongs to.
     pub lease: Lease,
-    /// For which entry to go; [`netsplit_toolkit::replicated::locks::command::DELAY`] for the delay.
+    /// For which entry to go; [`netsplit_replicated::locks::command::DELAY`] for the delay.
     pub watched: Revision,
     /// The revision of the waiting client's own entry.
     pub created: Revision,

@@ -8,10 +8,10 @@ use crate::core::message::Token;
 use crate::core::node::NodeEvent;
 use crate::core::role::Role;
 use netsplit_base::NodeId;
+use netsplit_replicated::locks::command::{Command, Lease};
 use netsplit_sim::kernel::Process;
 use netsplit_sim::trace::{Event, EventKind};
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::replicated::locks::command::{Command, Lease};
 
 /// A period in which a Redlock node, or Raft's lock table, reserves a lock for a client.
 #[derive(Clone, Copy, Debug)]

@@ -13,8 +13,8 @@ use netsplit_base::{EventId, LocalTime, NodeId, sorted};
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
+use netsplit_replicated::locks::command::Lease;
 use netsplit_sim::World;
-use netsplit_toolkit::replicated::locks::command::Lease;
 use netsplit_toolkit::{ViewInput, topology};
 
 pub(super) fn facts(view_input: &ViewInput<'_>, live: &CheckedWorld<Locks>) -> Facts {

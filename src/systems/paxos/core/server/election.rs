@@ -7,7 +7,7 @@ use crate::core::notes;
 use crate::core::output::{Observation, Output};
 use crate::core::value::{Ballot, Proposal, SlotNumber, Slots, Vote};
 use netsplit_base::{NodeId, NodeMap};
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::quorum::NodeSet;
 use std::collections::VecDeque;
 
 impl Server {

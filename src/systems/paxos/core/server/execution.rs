@@ -7,8 +7,8 @@ use crate::core::output::{Observation, Output};
 use crate::core::value::{Proposal, SlotNumber, Value, Vote};
 use netsplit_base::NodeId;
 use netsplit_raft::core::{self as raft, Session};
-use netsplit_toolkit::replicated::command::Command;
-use netsplit_toolkit::replicated::{kv, machine};
+use netsplit_replicated::command::Command;
+use netsplit_replicated::{kv, machine};
 use std::sync::Arc;
 
 impl Server {

@@ -20,8 +20,8 @@ use netsplit_base::encode::list;
 use netsplit_base::{NodeId, NodeMap, WriteId, encode_fields};
 use netsplit_node::Input;
 use netsplit_raft::core::{self as raft, Sessions};
-use netsplit_toolkit::replicated::kv::Store;
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::kv::Store;
+use netsplit_replicated::quorum::NodeSet;
 use std::collections::VecDeque;
 use std::sync::Arc;
 

@@ -6,7 +6,7 @@ use crate::core::notes;
 use crate::core::output::{Observation, Output};
 use crate::core::value::{Ballot, Proposal, Vote};
 use netsplit_base::NodeId;
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::quorum::NodeSet;
 use std::sync::Arc;
 
 impl Server {

@@ -5,7 +5,7 @@ use crate::checks::votes::{Round, Votes};
 use crate::core::value::{DECREE, Vote};
 use crate::journal::ballots::Attempt;
 use netsplit_base::{NodeId, sorted};
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::quorum::NodeSet;
 
 /// The greatest number of rows on any stage.
 const ROWS_MAX: usize = 40;

@@ -13,9 +13,9 @@ use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_raft::Raft;
 use netsplit_raft::core::{Server, notes};
+use netsplit_replicated::command::Command;
 use netsplit_toolkit::ViewInput;
 use netsplit_toolkit::past::Past;
-use netsplit_toolkit::replicated::command::Command;
 use netsplit_toolkit::replicated::text::spaced;
 
 /// The time for which a follower's refusal is mentioned, microseconds.

@@ -5,8 +5,8 @@ use crate::byzantine::core::request::{RequestId, SignedRequest};
 use crate::byzantine::core::signature::Digest;
 use netsplit_base::chunked::Chunked;
 use netsplit_base::{EventId, NodeId, Note, OpId, encode_fields};
-use netsplit_toolkit::replicated::kv::KvResult;
-use netsplit_toolkit::replicated::machine::Op;
+use netsplit_replicated::kv::KvResult;
+use netsplit_replicated::machine::Op;
 
 /// A digest with the honest replica that had it first, and the event.
 #[derive(Clone, Copy, Debug)]

@@ -8,8 +8,8 @@ use super::signature::{Key, Signers};
 use netsplit_base::{NodeId, OpId, encode_fields};
 use netsplit_node::{Input, Outcome};
 use netsplit_raft::core::Request;
-use netsplit_toolkit::replicated::kv::KvResult;
-use netsplit_toolkit::replicated::machine::Op;
+use netsplit_replicated::kv::KvResult;
+use netsplit_replicated::machine::Op;
 use std::collections::VecDeque;
 
 /// The greatest number of requests that wait behind the open one.

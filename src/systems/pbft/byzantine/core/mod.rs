@@ -10,4 +10,4 @@ pub mod service;
 pub mod signature;
 
 pub use netsplit_raft::core::Request;
-pub use netsplit_toolkit::replicated::kv;
+pub use netsplit_replicated::kv;

@@ -10,7 +10,7 @@ use super::signature::{Certificate, Key};
 use netsplit_base::{Encode, Encoder, LocalTime, NodeId, Note, WriteId, encode_fields};
 use netsplit_node::{Core, Effects, Input, Message, RecordSummary, Slot, timers};
 use netsplit_raft::core::Request;
-use netsplit_toolkit::replicated::kv::KvResult;
+use netsplit_replicated::kv::KvResult;
 use std::fmt::Debug;
 use std::sync::Arc;
 

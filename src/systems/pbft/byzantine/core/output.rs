@@ -5,7 +5,7 @@ use super::request::SignedRequest;
 use super::signature::{Certificate, Digest, Statement};
 use netsplit_base::{NodeId, Note, NoteKind, WriteId};
 use netsplit_node::Effects;
-use netsplit_toolkit::replicated::kv::KvResult;
+use netsplit_replicated::kv::KvResult;
 
 /// A fact about a replica's last step. It says what the replica did, never whether that was right.
 #[derive(Clone, Debug)]

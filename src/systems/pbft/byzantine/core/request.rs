@@ -2,7 +2,7 @@
 
 use super::signature::{Digest, Key, Kind, Signature, Statement};
 use netsplit_base::{NodeId, encode_fields};
-use netsplit_toolkit::replicated::kv::{self, KvResult};
+use netsplit_replicated::kv::{self, KvResult};
 use std::sync::Arc;
 
 /// The value in every lie: in a wrong reply, a wrong state and an invented request.

@@ -7,7 +7,7 @@ use super::output::{Observation, Output};
 use super::request::{FALSE_VALUE, Reply, RequestId, SignedRequest};
 use super::signature::Digest;
 use netsplit_base::{NodeId, encode_fields};
-use netsplit_toolkit::replicated::kv::{self, KvResult, Store};
+use netsplit_replicated::kv::{self, KvResult, Store};
 use std::sync::Arc;
 
 /// The number of latest requests that a state remembers.

@@ -16,7 +16,7 @@ use netsplit_drawing::label::{Label, fitting};
 use netsplit_drawing::scene::{Anchor, Dash, Role};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::{Sheet, rounded};
-use netsplit_toolkit::replicated::kv::KvResult;
+use netsplit_replicated::kv::KvResult;
 use netsplit_words as words;
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, heading: Area, tiles: &[Area]) {

@@ -3,7 +3,7 @@
 use super::super::state_machine_safety::StateMachineSafety;
 use super::*;
 use crate::core::{HardState, Snapshot, record};
-use netsplit_toolkit::replicated::kv::{Key, Op, Store};
+use netsplit_replicated::kv::{Key, Op, Store};
 use std::sync::Arc;
 
 fn log_of(terms: &[Term]) -> Log {

@@ -4,8 +4,8 @@
 use super::super::testing::*;
 use super::super::*;
 use netsplit_base::random::{Purpose, Sequence};
-use netsplit_toolkit::replicated::kv;
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::kv;
+use netsplit_replicated::quorum::NodeSet;
 use std::collections::BTreeMap;
 
 const SEEDS: u64 = 600;

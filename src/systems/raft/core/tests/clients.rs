@@ -4,10 +4,10 @@ use super::super::testing::*;
 use super::super::*;
 use netsplit_base::OpId;
 use netsplit_node::{Input, Outcome};
-use netsplit_toolkit::replicated::kv;
+use netsplit_replicated::kv;
 use std::sync::Arc;
 
-fn value(items: &[u64]) -> Outcome<netsplit_toolkit::replicated::machine::ApplyResult> {
+fn value(items: &[u64]) -> Outcome<netsplit_replicated::machine::ApplyResult> {
     Outcome::Ok(kv::KvResult::Value(Some(Arc::new(items.to_vec()))).into())
 }
 

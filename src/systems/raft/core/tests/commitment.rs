@@ -2,7 +2,7 @@
 
 use super::super::testing::*;
 use super::super::*;
-use netsplit_toolkit::replicated::kv;
+use netsplit_replicated::kv;
 
 #[test]
 fn an_entry_is_committed_when_a_majority_has_it_on_disk() {

@@ -4,7 +4,7 @@ use super::super::record::{ReplayError, replay};
 use super::super::testing::*;
 use super::super::*;
 use netsplit_node::{Input, Slot};
-use netsplit_toolkit::replicated::kv;
+use netsplit_replicated::kv;
 
 fn hard(term: Term, voted_for: Option<NodeId>) -> Slot<Record> {
     Slot::Intact(Record::HardState(HardState { term, voted_for }))

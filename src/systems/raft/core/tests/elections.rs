@@ -3,7 +3,7 @@
 use super::super::testing::*;
 use super::super::*;
 use netsplit_node::TimerName;
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::quorum::NodeSet;
 
 fn role(cluster: &Cluster, id: NodeId) -> &'static str {
     cluster.server(id).role().name()

@@ -2,7 +2,7 @@
 
 use super::super::testing::*;
 use super::super::*;
-use netsplit_toolkit::replicated::kv;
+use netsplit_replicated::kv;
 
 fn both(of: Mutant, story: impl Fn(Config) -> bool) {
     assert!(story(paper()), "{of:?}: the right rule must hold");

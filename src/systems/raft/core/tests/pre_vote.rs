@@ -2,7 +2,7 @@
 
 use super::super::testing::*;
 use super::super::*;
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::quorum::NodeSet;
 
 fn pre_only() -> Config {
     Config { check_quorum: false, ..Config::default() }

@@ -5,7 +5,7 @@ use super::super::quorum::{is_quorum, reached};
 use super::super::testing::*;
 use super::super::*;
 use netsplit_base::random::{Purpose, Sequence};
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::quorum::NodeSet;
 
 const SETS: u32 = 1 << 7;
 

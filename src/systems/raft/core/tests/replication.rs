@@ -2,7 +2,7 @@
 
 use super::super::testing::*;
 use super::super::*;
-use netsplit_toolkit::replicated::kv;
+use netsplit_replicated::kv;
 
 fn logs_equal(cluster: &Cluster) -> bool {
     cluster.server_ids().all(|id| cluster.server(id).log() == cluster.server(S0).log())

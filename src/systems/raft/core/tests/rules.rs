@@ -3,8 +3,8 @@
 use super::super::rules::{LogEnd, Refusal};
 use super::super::testing::*;
 use super::super::*;
-use netsplit_toolkit::replicated::kv;
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::kv;
+use netsplit_replicated::quorum::NodeSet;
 
 const RIGHT: Rules = Rules::RIGHT;
 

@@ -3,7 +3,7 @@
 use super::super::testing::*;
 use super::super::*;
 use netsplit_node::Slot;
-use netsplit_toolkit::replicated::kv;
+use netsplit_replicated::kv;
 
 fn chunked() -> Config {
     Config { snapshot_chunk_items: 1, ..paper() }

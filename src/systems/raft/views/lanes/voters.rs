@@ -7,7 +7,7 @@ use netsplit_drawing::chip::Fill;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::scene::Role;
 use netsplit_drawing::sheet::Sheet;
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::quorum::NodeSet;
 use netsplit_words::render;
 
 impl Frame<'_> {

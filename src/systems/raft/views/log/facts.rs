@@ -9,9 +9,9 @@ use netsplit_contract::system::CheckedWorld;
 use netsplit_drawing::callout::Callout;
 use netsplit_drawing::tally::Tally;
 use netsplit_node::Outcome;
+use netsplit_replicated::machine::ApplyResult;
 use netsplit_sim::World;
 use netsplit_toolkit::ViewInput;
-use netsplit_toolkit::replicated::machine::ApplyResult;
 use netsplit_toolkit::replicated::majorities::{Stage, Write};
 use netsplit_toolkit::replicated::text::{label_of, spaced};
 

@@ -7,10 +7,10 @@ use netsplit_base::NodeId;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_drawing::selectable::Selectable;
+use netsplit_replicated::quorum::NodeSet;
 use netsplit_sim::World;
 use netsplit_toolkit::ViewInput;
 use netsplit_toolkit::replicated::log_grid::{self, Configuration, Extras, Window};
-use netsplit_toolkit::replicated::quorum::NodeSet;
 use netsplit_toolkit::replicated::text::store_text;
 use netsplit_words::{self as words, render};
 

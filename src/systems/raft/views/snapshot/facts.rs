@@ -3,11 +3,11 @@
 use crate::core::{Index, Server, notes};
 use crate::{Raft, features, members};
 use netsplit_base::{NodeId, Note, OpId};
+use netsplit_replicated::{kv, machine};
 use netsplit_sim::World;
 use netsplit_sim::kernel::Process;
 use netsplit_toolkit::past::Past;
 use netsplit_toolkit::replicated::log_grid::Installation;
-use netsplit_toolkit::replicated::{kv, machine};
 
 /// The greatest number of discarded entries that are looked up, and of recent operations among which they are sought.
 const FOLDED_MAX: Index = 16;

@@ -14,8 +14,8 @@ use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
 use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
 use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_replicated::machine::Op;
 use netsplit_toolkit::replicated::log_grid::entry::EntryBox;
-use netsplit_toolkit::replicated::machine::Op;
 use netsplit_toolkit::replicated::text::label_of;
 use netsplit_words as words;
 

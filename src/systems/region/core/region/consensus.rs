@@ -11,8 +11,8 @@ use netsplit_base::time::MS;
 use netsplit_base::{LocalTime, NodeId, OpId, encode_fields};
 use netsplit_node::{Effects, Input, Slot};
 use netsplit_raft::core::{self as raft, Command, Server};
+use netsplit_replicated::kv::Op;
 use netsplit_store::core::ap::{Actor, Conflicts, Stamp};
-use netsplit_toolkit::replicated::kv::Op;
 use std::sync::Arc;
 
 const TIMERS: [(Timer, raft::Timer); 3] = [

@@ -8,8 +8,8 @@ use netsplit_contract::keys;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::lanes::chart::{Pin, PinKind};
 use netsplit_node::Outcome;
+use netsplit_replicated::kv::{KvResult, Op};
 use netsplit_store::core::ap::Object;
-use netsplit_toolkit::replicated::kv::{KvResult, Op};
 use netsplit_words::render;
 
 /// A request that is not part of the steady traffic. Times are microseconds.

@@ -3,10 +3,10 @@
 use super::{Operation, PropertyId, Violations, notes, replicas};
 use crate::checks::AnyStore;
 use netsplit_base::{Encoder, NodeId, NodeMap, Note, OpId};
+use netsplit_replicated::quorum::majority;
 use netsplit_sim::World;
 use netsplit_sim::kernel::Process;
 use netsplit_sim::trace::{Boot, Event, EventKind};
-use netsplit_toolkit::replicated::quorum::majority;
 use std::collections::BTreeSet;
 
 /// A client's connection to a replica. Moments are counted in the client's requests: those with lower ids had begun.

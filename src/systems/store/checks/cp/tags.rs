@@ -5,9 +5,9 @@ use crate::checks::AnyStore;
 use crate::core::cp::{Replica, Tag, Tagged};
 use netsplit_base::encode::list;
 use netsplit_base::{EventId, NodeId, Note, encode_fields};
+use netsplit_replicated::quorum::majority;
 use netsplit_sim::World;
 use netsplit_sim::trace::Event;
-use netsplit_toolkit::replicated::quorum::majority;
 use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default)]

@@ -10,8 +10,8 @@ use crate::core::region::{ReplyTo, Table};
 use netsplit_base::time::MS;
 use netsplit_base::{LocalTime, Note};
 use netsplit_node::Effects;
+use netsplit_replicated::kv::Op;
 use netsplit_store::core::ap::{Actor, Object, Version};
-use netsplit_toolkit::replicated::kv::Op;
 use std::sync::Arc;
 
 impl Replica {

@@ -1,9 +1,20 @@
 //! JSON that JavaScript can read: `serde_json`, with integers beyond 2^53 as strings and a path in every error.
+//!
+//! Links, recordings and written files depend on the order of keys. The feature of `serde_json` that keeps it would also change the
+//! JSON of every program that uses one of our crates, so [`Value`] is a type of our own.
+
+// The unit tests need crates that are only built natively.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
+mod parse;
+mod value;
+
+pub use parse::{parse, to_value};
+pub use value::{Key, Map, Value};
 
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{self, DeserializeOwned, DeserializeSeed, Error, IntoDeserializer, Unexpected, Visitor};
 use serde::{Serialize, forward_to_deserialize_any};
-use serde_json::Value;
 use serde_json::ser::{CharEscape, CompactFormatter, Formatter};
 use std::{fmt, io, iter};
 
@@ -283,7 +294,7 @@ impl<'de> de::SeqAccess<'de> for Items<'_> {
 
 /// The entries of an object. It adds their key to the path of an error.
 struct Entries<'a> {
-    rest: serde_json::map::Iter<'a>,
+    rest: indexmap::map::Iter<'a, String, Value>,
     current: Option<(&'a String, &'a Value)>,
 }
 
@@ -333,7 +344,6 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
     use serde::Deserialize;
-    use serde_json::json;
 
     #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
     #[serde(rename_all = "kebab-case")]
@@ -379,7 +389,7 @@ mod tests {
             // Numbers that JavaScript holds are what serde_json makes of them.
             let (exact, small) = (Row { size: row.size >> 11, kind: Kind::Bare, ..row }, 0.5);
             let exact = Row { share: small, ..exact };
-            prop_assert_eq!(serde_json::from_str::<Value>(&to_json(&exact)).unwrap(), serde_json::to_value(&exact).unwrap());
+            prop_assert_eq!(parse(&to_json(&exact)).unwrap(), to_value(&exact));
         }
     }
 

@@ -2,7 +2,7 @@
 //! operations into results, in log order.
 
 use super::kv;
-use crate::replicated::locks::{command, table};
+use crate::locks::{command, table};
 use netsplit_base::encode_fields;
 
 /// The operation in a log entry.
