@@ -81,7 +81,7 @@ pub struct NoteKind {
     /// The mark that it leaves on the time bar.
     pub mark: Option<Milestone>,
     /// A key moment: the caption prefers it to other story events.
-    pub weighty: bool,
+    pub is_major: bool,
     /// Part of a leader election.
     pub elects: bool,
 }
@@ -94,7 +94,7 @@ impl NoteKind {
         rule: Option<&'static str>,
         args: &'static [(&'static str, ArgType)],
     ) -> NoteKind {
-        NoteKind { key, level, rule, args, role: None, mark: None, weighty: false, elects: false }
+        NoteKind { key, level, rule, args, role: None, mark: None, is_major: false, elects: false }
     }
 }
 

@@ -188,7 +188,7 @@ pub enum Detail {
     /// All of it: for panels, predicates, screen readers.
     Whole,
     /// What painters draw: without fields, without what a leader knows of the others.
-    Sketch,
+    Brief,
 }
 
 /// A node as painters, panels, predicates and screen readers see it.

@@ -181,7 +181,7 @@ pub trait Run {
 
     /// All nodes as painters need them, by number: cheap enough for every frame of a large cluster. Fields and peers may be
     /// left out.
-    fn node_sketches(&self) -> Vec<NodeView> {
+    fn brief_nodes(&self) -> Vec<NodeView> {
         self.nodes()
     }
     /// A node, before something is done to it.
@@ -200,7 +200,7 @@ pub trait Run {
     // ---- Optional: the network ----
 
     /// The same as painters need them: fields may be left out.
-    fn message_sketches(&self) -> Vec<MessageView> {
+    fn brief_messages(&self) -> Vec<MessageView> {
         self.messages()
     }
     /// Faulty links, except those that are only cut in both directions. A clean split in half gives none.

@@ -37,7 +37,7 @@ pub struct Tolerance {
 /// A circumstance of a run that a property may not survive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Strain<'a> {
+pub enum FailureMode<'a> {
     /// A setting with its value, at one node or at all.
     Setting(&'a str, i64),
     /// A node's loss of its memory.
@@ -80,72 +80,77 @@ impl Tolerance {
         }
     }
 
-    /// Whether the property is promised to a run with all these strains.
-    pub fn bears<'a>(&self, strains: impl IntoIterator<Item = Strain<'a>>) -> bool {
+    /// Whether the property is promised to a run with all these failure modes.
+    pub fn bears<'a>(&self, failure_modes: impl IntoIterator<Item = FailureMode<'a>>) -> bool {
         let (mut lost, mut traitors) = (Vec::new(), Vec::new());
         let count = |nodes: &mut Vec<NodeId>, node| {
             nodes.extend((!nodes.contains(&node)).then_some(node));
             nodes.len()
         };
-        strains.into_iter().all(|strain| match strain {
-            Strain::Setting(name, value) => self.defaults.iter().all(|known| known.name != name || known.default == value),
-            Strain::Restart(node) => !self.memories.contains(&node),
-            Strain::DamagedDisk(_) if !self.damage_is_loss => true,
-            Strain::LostDisk(node) | Strain::DamagedDisk(node) => {
+        failure_modes.into_iter().all(|failure_mode| match failure_mode {
+            FailureMode::Setting(name, value) => self.defaults.iter().all(|known| known.name != name || known.default == value),
+            FailureMode::Restart(node) => !self.memories.contains(&node),
+            FailureMode::DamagedDisk(_) if !self.damage_is_loss => true,
+            FailureMode::LostDisk(node) | FailureMode::DamagedDisk(node) => {
                 !self.disks.contains(&node) || count(&mut lost, node) <= self.lost_disks_max
             }
-            Strain::Drift(ppm) => ppm <= self.drift_ppm_max,
-            Strain::Skew(us) => us <= self.skew_us_max,
-            Strain::Delay(us) => us <= self.delay_us_max,
-            Strain::SlowDisk(us) => us <= self.write_us_max,
-            Strain::Traitor(node) => count(&mut traitors, node) <= self.traitors_max,
-            Strain::Request(at_us, operation) => (self.admits)(self, at_us, operation),
+            FailureMode::Drift(ppm) => ppm <= self.drift_ppm_max,
+            FailureMode::Skew(us) => us <= self.skew_us_max,
+            FailureMode::Delay(us) => us <= self.delay_us_max,
+            FailureMode::SlowDisk(us) => us <= self.write_us_max,
+            FailureMode::Traitor(node) => count(&mut traitors, node) <= self.traitors_max,
+            FailureMode::Request(at_us, operation) => (self.admits)(self, at_us, operation),
         })
     }
 }
 
-impl<'a> Strain<'a> {
-    /// The strains of a plan's settings, network and clocks.
-    pub fn of_setup(plan: &'a Plan) -> Vec<Strain<'a>> {
+impl<'a> FailureMode<'a> {
+    /// The failure modes of a plan's settings, network and clocks.
+    pub fn of_setup(plan: &'a Plan) -> Vec<FailureMode<'a>> {
         let settings = plan.settings.iter().chain(plan.nodes.iter().flat_map(|own| &own.settings));
-        let mut strains: Vec<_> = settings.map(|setting| Strain::Setting(&setting.name, setting.value)).collect();
-        strains.push(Strain::Delay(plan.network.default.delay_us_max.saturating_add(plan.network.default.reorder_us_max)));
+        let mut failure_modes: Vec<_> = settings.map(|setting| FailureMode::Setting(&setting.name, setting.value)).collect();
+        failure_modes
+            .push(FailureMode::Delay(plan.network.default.delay_us_max.saturating_add(plan.network.default.reorder_us_max)));
         for clock in &plan.clocks {
-            strains.extend([Strain::Drift(clock.rate_ppm.unsigned_abs()), Strain::Skew(clock.wall_offset_us.unsigned_abs())]);
+            failure_modes.extend([
+                FailureMode::Drift(clock.rate_ppm.unsigned_abs()),
+                FailureMode::Skew(clock.wall_offset_us.unsigned_abs()),
+            ]);
         }
-        strains
+        failure_modes
     }
 
-    /// The strains of a plan's setup, and of its requests and actions up to a time in microseconds.
-    pub fn of_plan(plan: &'a Plan, until_us: u64) -> Vec<Strain<'a>> {
-        let mut strains = Strain::of_setup(plan);
+    /// The failure modes of a plan's setup, and of its requests and actions up to a time in microseconds.
+    pub fn of_plan(plan: &'a Plan, until_us: u64) -> Vec<FailureMode<'a>> {
+        let mut failure_modes = FailureMode::of_setup(plan);
         let requests = plan.workload.operations.iter().filter(|planned| planned.at_us <= until_us);
-        strains.extend(requests.map(|planned| Strain::Request(planned.at_us, &planned.operation)));
+        failure_modes.extend(requests.map(|planned| FailureMode::Request(planned.at_us, &planned.operation)));
         let faults = plan.faults.iter().map(|fault| (fault.at_us, &fault.action));
         let actions = faults.chain(plan.interventions.iter().map(|done| (done.at.at_us, &done.action)));
-        strains.extend(actions.filter(|(at_us, _)| *at_us <= until_us).filter_map(|(at_us, it)| Strain::of_action(at_us, it)));
-        strains
+        failure_modes
+            .extend(actions.filter(|(at_us, _)| *at_us <= until_us).filter_map(|(at_us, it)| FailureMode::of_action(at_us, it)));
+        failure_modes
     }
 
     /// The worst that an action can do. An action does not say when a pause ends, or how wrong a clock is after a jump.
-    pub fn of_action(at_us: u64, action: &'a Action) -> Option<Strain<'a>> {
+    pub fn of_action(at_us: u64, action: &'a Action) -> Option<FailureMode<'a>> {
         Some(match action {
-            Action::Crash(node) => Strain::Restart(*node),
-            Action::Restart { node, empty: true } => Strain::LostDisk(*node),
-            Action::Disk { node, act: DiskAct::Corrupt(_) | DiskAct::Misdirect(_) } => Strain::DamagedDisk(*node),
-            Action::Clock { act: ClockAct::Rate(rate_ppm), .. } => Strain::Drift(rate_ppm.unsigned_abs()),
-            Action::Clock { act: ClockAct::Jump(_), .. } => Strain::Skew(u64::MAX),
-            Action::Message { act: MessageAct::Delay(by_us), .. } => Strain::Delay(*by_us),
+            Action::Crash(node) => FailureMode::Restart(*node),
+            Action::Restart { node, empty: true } => FailureMode::LostDisk(*node),
+            Action::Disk { node, act: DiskAct::Corrupt(_) | DiskAct::Misdirect(_) } => FailureMode::DamagedDisk(*node),
+            Action::Clock { act: ClockAct::Rate(rate_ppm), .. } => FailureMode::Drift(rate_ppm.unsigned_abs()),
+            Action::Clock { act: ClockAct::Jump(_), .. } => FailureMode::Skew(u64::MAX),
+            Action::Message { act: MessageAct::Delay(by_us), .. } => FailureMode::Delay(*by_us),
             Action::Channel(rule) => match (rule.set.delay_us, rule.set.reorder_us_max) {
                 (None, None) => return None,
                 (delay_us, reorder_us) => {
-                    Strain::Delay(delay_us.map_or(0, |(_, us_max)| us_max).saturating_add(reorder_us.unwrap_or(0)))
+                    FailureMode::Delay(delay_us.map_or(0, |(_, us_max)| us_max).saturating_add(reorder_us.unwrap_or(0)))
                 }
             },
-            Action::Pause(_) | Action::Hold(_) | Action::Slow { .. } => Strain::Delay(u64::MAX),
-            Action::Disk { act: DiskAct::Fsync(_, us_max), .. } => Strain::SlowDisk(*us_max),
-            Action::Traitor { node, .. } => Strain::Traitor(*node),
-            Action::Request { operation, .. } => Strain::Request(at_us, operation),
+            Action::Pause(_) | Action::Hold(_) | Action::Slow { .. } => FailureMode::Delay(u64::MAX),
+            Action::Disk { act: DiskAct::Fsync(_, us_max), .. } => FailureMode::SlowDisk(*us_max),
+            Action::Traitor { node, .. } => FailureMode::Traitor(*node),
+            Action::Request { operation, .. } => FailureMode::Request(at_us, operation),
             // No tolerance limits the other actions.
             Action::Restart { empty: false, .. } | Action::Resume(_) | Action::Release(_) | Action::ResetChannels => return None,
             Action::Cut(_) | Action::Heal(_) | Action::Clog { .. } | Action::SwizzleClog { .. } => return None,

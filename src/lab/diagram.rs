@@ -158,10 +158,6 @@ impl Texts for RunTexts<'_> {
     fn chips(&self) -> Vec<Chip> {
         self.0.stage().chips()
     }
-
-    fn short_chips(&self) -> Vec<String> {
-        self.0.stage().short_chips()
-    }
 }
 
 impl Texts for Stage<'_> {
@@ -178,11 +174,7 @@ impl Texts for Stage<'_> {
     }
 
     fn chips(&self) -> Vec<Chip> {
-        self.stage_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() }).chips
-    }
-
-    fn short_chips(&self) -> Vec<String> {
-        self.stage_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() }).short_texts
+        self.stage_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() })
     }
 }
 

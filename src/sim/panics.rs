@@ -7,7 +7,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 note_kinds! {
     /// A node has panicked while it handled an input.
-    NODE_PANICS = "panic.in-node", ["node": Node] { weighty: true };
+    NODE_PANICS = "panic.in-node", ["node": Node] { is_major: true };
     /// A checker has panicked.
     CHECK_PANICS = "panic.in-check", [];
 }

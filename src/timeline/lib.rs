@@ -20,7 +20,6 @@
 pub mod branch;
 pub mod causal_graph;
 pub mod compare;
-pub mod cone;
 pub mod halving;
 pub mod moving;
 pub mod outages;
@@ -44,7 +43,6 @@ mod tests;
 pub use branch::{BranchId, BranchInfo, BranchName, Divergence, Missed};
 pub use causal_graph::{CausalGraph, RunGraph};
 pub use compare::{Graft, SavedCursors};
-pub use cone::{Aim, Change, Cone, Outside};
 pub use player::{Opened, Stepped};
 pub use predicate::Predicate;
 pub use replay::Replay;

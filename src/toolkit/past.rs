@@ -168,7 +168,7 @@ impl<'a> Past<'a> {
             let sent_us = recent.or_else(|| self.0?.time_of(sent_by)).unwrap_or(event.at_us);
             flights.push(Flight { id: event.item, from, to, kind: event.sub, sent_by, sent_us, end_us: event.at_us, fate });
         });
-        flights.extend(run.message_sketches().iter().map(|message| Flight {
+        flights.extend(run.brief_messages().iter().map(|message| Flight {
             id: message.id,
             from: message.from,
             to: message.to,

@@ -196,7 +196,7 @@ impl OpenLab {
         let lesson = lesson.filter(|lesson| own.is_some() || lesson.fits(&link.plan));
         let mut opened = OpenLab::open_at(read.lang, link.plan.clone(), lesson, own, 0)?;
         opened.playback.follow(&link);
-        opened.playback.set_out();
+        opened.playback.start_job();
         opened.remember_moment();
         Ok(opened)
     }
@@ -231,7 +231,7 @@ impl OpenLab {
         };
         if start_us > 0 {
             playback.seek_time(start_us);
-            playback.set_out();
+            playback.start_job();
         }
         let scenario = lesson.as_ref().map(|lesson| lesson.id.clone()).unwrap_or_default();
         let opened =

@@ -66,7 +66,7 @@ impl Lab {
         answer(self.with(|opened, _| {
             opened.playback.undo().map_err(|error| opened.problem(&error))?;
             opened.remember_plan();
-            opened.playback.set_out();
+            opened.playback.start_job();
             Ok(JsValue::NULL)
         }))
     }

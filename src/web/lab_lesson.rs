@@ -74,7 +74,7 @@ impl Lab {
         answer(self.with(|opened, _| {
             opened.playback.undo_experiment().map_err(|error| opened.problem(&error))?;
             opened.remember_plan();
-            opened.playback.set_out();
+            opened.playback.start_job();
             Ok(JsValue::NULL)
         }))
     }

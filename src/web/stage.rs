@@ -7,7 +7,7 @@ use super::lab_drawing::view_options;
 use netsplit_base::NodeId;
 use netsplit_drawing::layout::Naming;
 use netsplit_json::Value;
-use netsplit_lab::playback::Census;
+use netsplit_lab::playback::NodeCounts;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -42,9 +42,9 @@ impl Lab {
     }
 
     /// How many nodes are running, down or paused, and whether the network is partitioned.
-    #[wasm_bindgen(unchecked_return_type = "Census")]
-    pub fn census(&self) -> JsValue {
-        self.get(row(&Census::default()), |opened| opened.playback.run().census())
+    #[wasm_bindgen(unchecked_return_type = "NodeCounts", js_name = nodeCounts)]
+    pub fn node_counts(&self) -> JsValue {
+        self.get(row(&NodeCounts::default()), |opened| opened.playback.run().node_counts())
     }
 
     /// Which part of the logs the log view shows with these options; null if there is no such view.

@@ -249,8 +249,8 @@ fn ill() -> Moment {
     moment.send(APPEND_RESPONSE, 4, 0, 50, Some(3)).answer = Some(false);
     moment.send(CLIENT_REQUEST, 5, 0, 60, None).count = 40;
     moment.chips = vec![
-        Chip { text: "Election Safety is violated".to_owned(), violated: true },
-        Chip { text: "Broken rule: Half is a majority".to_owned(), violated: false },
+        Chip { text: "Election Safety is violated".to_owned(), short_text: String::new(), violated: true },
+        Chip { text: "Broken rule: Half is a majority".to_owned(), short_text: "Half is a majority".to_owned(), violated: false },
     ];
     moment
 }
@@ -379,7 +379,7 @@ fn link_faults_are_drawn() {
 fn the_evidence_stays_opaque_and_the_rest_dims() {
     let mut moment = calm();
     moment.witness = Some(ViolationEvidence { nodes: vec![NodeId(0), NodeId(2)], ..ViolationEvidence::default() });
-    moment.chips = vec![Chip { text: "Election Safety is violated".to_owned(), violated: true }];
+    moment.chips = vec![Chip { text: "Election Safety is violated".to_owned(), short_text: String::new(), violated: true }];
     golden("cluster-witness", &moment.picture(&ViewOptions::sized(720.0, 460.0)), Theme::Light);
 }
 

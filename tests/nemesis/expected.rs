@@ -1,9 +1,9 @@
-//! Expected violations: those that follow a strain beyond the property's tolerance.
+//! Expected violations: those that follow a failure mode beyond the property's tolerance.
 
 use crate::nemesis::raft::outruns_lease;
 use netsplit_base::NodeId;
 use netsplit_contract::run::Run;
-use netsplit_contract::tolerance::Strain;
+use netsplit_contract::tolerance::FailureMode;
 use netsplit_sim::plan::Plan;
 
 /// A fault that took effect at a node.
@@ -31,20 +31,20 @@ pub(crate) enum FaultKind {
 /// A planned restart, disk fault or delay counts only if it is among the `earlier` faults. A request counts
 /// only if it is later than a message may be.
 pub(crate) fn is_expected(run: &dyn Run, plan: &Plan, name: &str, at_us: u64, earlier: &[Fault]) -> bool {
-    let (tolerance, mut strains) = (run.tolerance(name), Strain::of_plan(plan, at_us));
-    strains.retain(|strain| match strain {
-        Strain::Restart(_) | Strain::LostDisk(_) | Strain::DamagedDisk(_) | Strain::Delay(_) => false,
+    let (tolerance, mut failure_modes) = (run.tolerance(name), FailureMode::of_plan(plan, at_us));
+    failure_modes.retain(|failure_mode| match failure_mode {
+        FailureMode::Restart(_) | FailureMode::LostDisk(_) | FailureMode::DamagedDisk(_) | FailureMode::Delay(_) => false,
         // The swarm's disks are never slow enough to excuse anything.
-        Strain::SlowDisk(_) => false,
-        Strain::Request(at_us, _) => *at_us > tolerance.delay_us_max,
-        Strain::Drift(_) if plan.system == "raft" => outruns_lease(plan, at_us),
+        FailureMode::SlowDisk(_) => false,
+        FailureMode::Request(at_us, _) => *at_us > tolerance.delay_us_max,
+        FailureMode::Drift(_) if plan.system == "raft" => outruns_lease(plan, at_us),
         _ => true,
     });
-    strains.extend(earlier.iter().map(|fault| match fault.kind {
-        FaultKind::Restarted => Strain::Restart(fault.node),
-        FaultKind::Wiped => Strain::LostDisk(fault.node),
-        FaultKind::Damaged => Strain::DamagedDisk(fault.node),
-        FaultKind::Late(delay_us) => Strain::Delay(delay_us),
+    failure_modes.extend(earlier.iter().map(|fault| match fault.kind {
+        FaultKind::Restarted => FailureMode::Restart(fault.node),
+        FaultKind::Wiped => FailureMode::LostDisk(fault.node),
+        FaultKind::Damaged => FailureMode::DamagedDisk(fault.node),
+        FaultKind::Late(delay_us) => FailureMode::Delay(delay_us),
     }));
-    !tolerance.bears(strains)
+    !tolerance.bears(failure_modes)
 }

@@ -128,7 +128,7 @@ fn add_outages(plan: &mut Plan, loses_data: bool, draws: &mut Sequence) {
 fn writers(plan: &Plan) -> Vec<NodeId> {
     let mut run = open(&Plan { faults: Vec::new(), ..plan.clone() }).expect("it opened before");
     while run.executed() < SAMPLE && run.step(&mut NoTrace).is_some() {}
-    run.node_sketches().iter().filter(|node| node.disk.0 > 0).map(|node| node.id).collect()
+    run.brief_nodes().iter().filter(|node| node.disk.0 > 0).map(|node| node.id).collect()
 }
 
 /// The network duplicates half of the messages of some kinds, and either copy may arrive much later than the other.

@@ -243,7 +243,7 @@ fn assert_splits(lab: &mut Playback) {
     press_quick(lab, "demonstration");
     let mut rivals = 0;
     for _ in 0..5_000 {
-        let nodes = lab.run().session().run().node_sketches();
+        let nodes = lab.run().session().run().brief_nodes();
         rivals = rivals.max(nodes.iter().filter(|node| node.role.name() == "candidate" && node.epoch == Some(term)).count());
         if let Some(leader) = nodes.iter().find(|node| node.role.name() == "leader") {
             assert!(leader.epoch > Some(term) && rivals > 1, "{rivals} candidates in term {term}, then {leader:?}");

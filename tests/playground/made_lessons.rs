@@ -29,7 +29,7 @@ fn random_press(lab: &Playback, draws: &mut Sequence) -> Option<Vec<Action>> {
         }
         2 => lab.run().quick_press(draws.pick(&lab.run().quick_actions())?.id, None)?.actions,
         3 => {
-            let message = draws.pick(&lab.run().session().run().message_sketches())?.id;
+            let message = draws.pick(&lab.run().session().run().brief_messages())?.id;
             let act = *draws.pick(&[MessageAct::Drop, MessageAct::Deliver, MessageAct::Duplicate, MessageAct::Delay(50_000)])?;
             vec![Action::Message { message, act }]
         }

@@ -56,7 +56,7 @@ impl Player {
     }
 
     fn leader(&self) -> NodeId {
-        self.lab.run().session().run().node_sketches().iter().find(|node| node.role.fill == Fill::Solid).expect("a leader").id
+        self.lab.run().session().run().brief_nodes().iter().find(|node| node.role.fill == Fill::Solid).expect("a leader").id
     }
 
     fn write_777(&mut self, target: Option<NodeId>) {

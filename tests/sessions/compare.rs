@@ -122,7 +122,7 @@ fn an_action_applies_to_both_branches_and_forks_in_the_past() {
     assert_eq!(lab.run().branches().len(), 4, "both old futures are kept");
     let compared = lab.compared().expect("still");
     assert_eq!((lab.cursor().branch, compared.branch), (2, 3));
-    let down = |lab: &mut Playback| lab.run().census().down;
+    let down = |lab: &mut Playback| lab.run().node_counts().down;
     assert_eq!((down(&mut lab), lab.on_other(down)), (1, Some(2)));
     // Now both are at their ends.
     let acted = lab.act_in_both(vec![Action::Crash(NodeId(2))]).expect("it is near");
@@ -176,7 +176,7 @@ fn undo_in_a_comparison_applies_to_both_branches() {
     settle(&mut lab);
     let now = lab.cursor().at_us;
     assert_eq!(there(&mut lab).1, now);
-    let down = |lab: &mut Playback| lab.run().census().down;
+    let down = |lab: &mut Playback| lab.run().node_counts().down;
     assert_eq!((down(&mut lab), lab.on_other(down)), (0, Some(1)), "S1 is down there, S2 on none");
 
     let mut far = one_far_behind();
@@ -187,7 +187,7 @@ fn undo_in_a_comparison_applies_to_both_branches() {
 #[test]
 fn grouped_actions_are_undone_together_on_each_branch_and_its_forks() {
     let crash = |n| Action::Crash(NodeId(n));
-    let down = |lab: &mut Playback| lab.run().census().down;
+    let down = |lab: &mut Playback| lab.run().node_counts().down;
     let mut lab = lab_of(plan(7));
     seek_both(&mut lab, 1_000_000);
     lab.act_all(vec![crash(0), crash(1)]).expect("they run");
@@ -321,12 +321,12 @@ fn a_glance_shows_the_end_of_a_branch_and_leaves_everything_as_it_was() {
     settle(&mut lab);
     let before = (lab.cursor(), lab.run().session().fingerprint(), there(&mut lab), lab.run().branches());
     let look = |lab: &mut Playback| {
-        (lab.cursor().at_us, lab.run().census().down, lab.scene("cluster", &ViewOptions::sized(192.0, 120.0)))
+        (lab.cursor().at_us, lab.run().node_counts().down, lab.scene("cluster", &ViewOptions::sized(192.0, 120.0)))
     };
     let (at_us, down, picture) = lab.glance(1, look).expect("it exists");
     assert_eq!((at_us, down), (1_800_000, 1));
     assert!(picture.is_some_and(|scene| !scene.shapes.is_empty()));
-    assert_eq!(lab.glance(0, |lab| lab.run().census().down), Ok(0));
+    assert_eq!(lab.glance(0, |lab| lab.run().node_counts().down), Ok(0));
     assert!(lab.glance(9, |_| ()).is_err());
     assert_eq!((lab.cursor(), lab.run().session().fingerprint(), there(&mut lab), lab.run().branches()), before);
 }

@@ -1,6 +1,7 @@
 //! A fork changes only what was changed, on the real systems: over seeds, plans, and kinds of intervention.
 
 use crate::support::cases::case_count;
+use crate::support::influence::Change;
 use crate::support::swarm::{self, Spec};
 use netsplit_base::{EventId, NodeId, Note};
 use netsplit_scenario::{compile, library};
@@ -9,7 +10,7 @@ use netsplit_sim::plan::{
     Selector,
 };
 use netsplit_sim::trace::Event;
-use netsplit_timeline::{BranchId, Change, Config, Session};
+use netsplit_timeline::{BranchId, Config, Session};
 use netsplit_toolkit as systems;
 use proptest::prelude::*;
 use proptest::test_runner::TestRunner;

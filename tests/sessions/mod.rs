@@ -6,6 +6,7 @@ mod false_tests;
 mod fork;
 mod free_play;
 mod headless;
+mod influence;
 mod lesson_parts;
 mod lessons;
 mod moves;

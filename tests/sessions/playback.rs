@@ -516,7 +516,7 @@ fn an_action_on_several_nodes_is_one_undo_step() {
     let two = lab.run().session().fingerprint();
     assert_eq!(lab.act_all(crash(&[1, 2, 9])).expect("one runs").len(), 1, "what cannot be done is left out");
     assert!(lab.act_all(crash(&[0, 1])).is_err(), "and if nothing can, that is said");
-    assert_eq!((lab.run().census().down, lab.run().census().cut), (3, false));
+    assert_eq!((lab.run().node_counts().down, lab.run().node_counts().cut), (3, false));
     for expected in [two, before] {
         lab.undo().expect("there is something to undo");
         finish(&mut lab);
@@ -673,7 +673,7 @@ fn a_call_starts_at_the_target_of_the_previous_call() {
     let crash_far_away = |waits: bool| {
         let mut lab = lab();
         lab.seek_time(400_000_000);
-        lab.set_out();
+        lab.start_job();
         assert!(lab.cursor().busy, "no call goes so far by itself");
         if waits {
             finish(&mut lab);
@@ -691,7 +691,7 @@ fn the_example_of_the_manual_ends_with_the_fingerprint_that_it_names() {
     let compiled = compile(scenario, info(&scenario.system).expect("its system")).expect("it compiles");
     let mut lab = watched(Plan { seed: 7, ..compiled.plan }, Goals::from(&compiled.lesson));
     lab.seek_time(compiled.lesson.start_us);
-    lab.set_out();
+    lab.start_job();
     lab.run_until(somebody_leads(), 600_000_000);
     finish(&mut lab);
     lab.act(Action::Crash(leader(&lab))).expect("it runs");

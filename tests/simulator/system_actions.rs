@@ -1,5 +1,6 @@
 //! Actions in a system's own terms, on a toy system: `ring S3` makes S1 send a message to S3, unless the bell is muted.
 
+use crate::support::influence::Change;
 use crate::support::swarm::{Spec, system_actions};
 use netsplit_base::random::Sequence;
 use netsplit_base::{Encoder, Level, LocalTime, NodeId, RunSide, encode_fields};
@@ -15,7 +16,6 @@ use netsplit_sim::pair::SecondRun;
 use netsplit_sim::plan::{Action, Cluster, Generator, Intervention, Operation, Plan, PlannedAction, Refusal, Setting};
 use netsplit_sim::trace::{Event, EventKind};
 use netsplit_sim::{Deployment, World};
-use netsplit_timeline::cone::Change;
 use netsplit_timeline::{Error, Session};
 use netsplit_toolkit::{self as systems, Entry, live, open_with};
 use netsplit_view::sentences::{action_sentence, action_title};

@@ -1,6 +1,7 @@
 //! Traitors: each act and its refusals, and that runs with traitors rewind, fork and travel like any other.
 
 use crate::support::cases::case_count;
+use crate::support::influence::Change;
 use crate::support::lab::session_of;
 use crate::support::swarm::{self, Spec};
 use netsplit_base::random::{Purpose, Sequence};
@@ -16,7 +17,6 @@ use netsplit_sim::plan::{Action, Cluster, Cut, DiskAct, Operation, Plan, Planned
 use netsplit_sim::resize::resized;
 use netsplit_sim::trace::{Event, EventKind, NoTrace};
 use netsplit_sim::traitor::TraitorAct;
-use netsplit_timeline::cone::Change;
 use netsplit_timeline::{Error, Session};
 use netsplit_toolkit::open;
 use netsplit_words::{Lang, Names, verdict_sentence};

@@ -296,7 +296,7 @@ fn methods<'a>(source: &'a str, heading: &str) -> BTreeSet<&'a str> {
 fn a_pair_forwards_every_method_of_a_run() {
     // A pair is never searched systematically, and the other defaults call methods that it forwards.
     let of_search = ["next_items", "certain_losses", "can_lose_writes", "reads_clocks", "is_stepped", "interchangeable"];
-    let derived = ["fingerprint_up_to", "node_sketches", "node_before", "message_sketches", "cut_links", "fallen"];
+    let derived = ["fingerprint_up_to", "brief_nodes", "node_before", "brief_messages", "cut_links", "fallen"];
     let declared = methods(include_str!("../../src/contract/run.rs"), "pub trait Run {");
     let forwarded = methods(include_str!("../../src/contract/pair.rs"), "impl Run for Pair {");
     assert_eq!(&declared - &forwarded, of_search.into_iter().chain(derived).collect::<BTreeSet<_>>());

@@ -99,7 +99,7 @@ fn declarations() -> String {
         lab::explore { ExplorableRow }
         lab::failure { ShortestRow }
         lab::pair { Partner, RunSummary }
-        lab::playback { BoardRow, BranchRow, Census, ChangeRow, CursorRow, DifferenceRow, FaultRow, LogPartRow, MarkRow }
+        lab::playback { BoardRow, BranchRow, NodeCounts, ChangeRow, CursorRow, DifferenceRow, FaultRow, LogPartRow, MarkRow }
         lab::playback { ExperimentRow, ProgramError, FailedLine, ProgramFailure, ProgramLog, ProgramMessage, ProgramNode }
         lab::playback { FaultBoard, QuickAction }
         lab::playback { Deck, MovableRow, MovedRow, PlaygroundRow, SetupControlRow, SweepRow }

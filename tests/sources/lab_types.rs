@@ -170,7 +170,7 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
         let _ = lab.act(action);
         seen.check("Cursor", &lab.cursor());
         seen.all("QuickAction", &lab.run().quick_actions());
-        seen.check("Census", &lab.run().census());
+        seen.check("NodeCounts", &lab.run().node_counts());
         seen.check("LogPart", &lab.stage().log_part(&ViewOptions::sized(720.0, 460.0)));
     }
     let fates: Vec<_> = lab.run_mut().events(0..u64::MAX).iter().filter_map(|row| lab.run().fate(row.item?)).collect();

@@ -5,6 +5,7 @@
 pub(crate) mod cases;
 pub(crate) mod command;
 pub(crate) mod generated;
+pub(crate) mod influence;
 pub(crate) mod json;
 pub(crate) mod lab;
 pub(crate) mod legibility;

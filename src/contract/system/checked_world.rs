@@ -228,7 +228,7 @@ impl<S: System> CheckedWorld<S> {
         let payload = self.world.payload(slot)?;
         let described = match detail {
             Detail::Whole => S::describe(payload),
-            Detail::Sketch => S::describe_sketch(payload),
+            Detail::Brief => S::describe_briefly(payload),
         };
         let kernel = self.world.kernel();
         let link = (flight.envelope.from, flight.envelope.to);
@@ -446,8 +446,8 @@ impl<S: System> Run for CheckedWorld<S> {
         self.node_views(Detail::Whole)
     }
 
-    fn node_sketches(&self) -> Vec<NodeView> {
-        self.node_views(Detail::Sketch)
+    fn brief_nodes(&self) -> Vec<NodeView> {
+        self.node_views(Detail::Brief)
     }
 
     fn status(&self, id: NodeId) -> Option<NodeStatus> {
@@ -481,8 +481,8 @@ impl<S: System> Run for CheckedWorld<S> {
         self.message_views(Detail::Whole)
     }
 
-    fn message_sketches(&self) -> Vec<MessageView> {
-        self.message_views(Detail::Sketch)
+    fn brief_messages(&self) -> Vec<MessageView> {
+        self.message_views(Detail::Brief)
     }
 
     fn cut_links(&self) -> Vec<(NodeId, NodeId)> {

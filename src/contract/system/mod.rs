@@ -39,7 +39,7 @@ use netsplit_sim::{Deployment, World};
 ///
 /// # Optional members
 ///
-/// - Nodes and messages: [`Self::describe`], [`Self::describe_sketch`], [`Self::stored`], [`Self::entries`],
+/// - Nodes and messages: [`Self::describe`], [`Self::describe_briefly`], [`Self::stored`], [`Self::entries`],
 ///   [`Self::checked_fields`], [`Self::portray_all`].
 /// - Assumptions: [`Self::limit`], [`Self::REQUIREMENTS`].
 /// - Judging the history: [`Self::promised_models`], [`Self::meaning`], [`Self::READS_SIBLINGS`],
@@ -88,7 +88,7 @@ pub trait System: Deployment + 'static {
     }
 
     /// Describes a message without its fields. Override it if that is faster than [`System::describe`].
-    fn describe_sketch(message: &MessageOf<Self>) -> Description {
+    fn describe_briefly(message: &MessageOf<Self>) -> Description {
         Self::describe(message)
     }
 

@@ -88,7 +88,7 @@ impl Board<'_> {
         let label = fault.label;
         match &fault.effect {
             FaultEffect::Crash(roles) => {
-                let mut nodes = self.spec.run.node_sketches();
+                let mut nodes = self.spec.run.brief_nodes();
                 nodes.retain(|node| matches!(node.status, NodeStatus::Running | NodeStatus::Paused));
                 match target(&nodes, roles) {
                     Some(node) => Press::of(Action::Crash(node)),

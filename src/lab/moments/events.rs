@@ -11,7 +11,7 @@ use netsplit_words::{self as words, render};
 impl OpenRun {
     /// The event's row, with the sentence of its note.
     pub(crate) fn caption_of(&self, key_event: &KeyEvent) -> Option<EventRow> {
-        let mut row = EventRow { weighty: true, ..self.event(key_event.position - 1)? };
+        let mut row = EventRow { is_major: true, ..self.event(key_event.position - 1)? };
         let alike = Vec::from_iter((0..row.notes.len()).filter(|index| row.notes[*index].key == key_event.kind.note));
         if row.key != key_event.kind.note || alike.len() > 1 {
             let index = *alike.get(key_event.nth)?;

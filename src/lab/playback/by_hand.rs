@@ -40,7 +40,7 @@ impl Playback {
             limit_us = limit_us.min(self.next_scheduled_us());
             let run = self.run.session.run();
             let routine = run.enabled().into_iter().find(is_routine);
-            let is_busy = routine.is_some() || run.message_sketches().iter().any(|message| !message.waiting);
+            let is_busy = routine.is_some() || run.brief_messages().iter().any(|message| !message.waiting);
             if is_busy && run.next_due_us().is_some_and(|due_us| due_us < limit_us) {
                 self.run.session.step();
             } else if let Some(routine) = routine

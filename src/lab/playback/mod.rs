@@ -39,7 +39,7 @@ pub use {
             ProgramSend, ProgramStep,
         },
         requests::{RequestForm, RouteRow},
-        rows::{BranchRow, Census, InterventionRow, LogPartRow, MarkRow, ProvenanceRow},
+        rows::{BranchRow, InterventionRow, LogPartRow, MarkRow, NodeCounts, ProvenanceRow},
         service::{OutageRow, ServiceRow},
         story::StoryRow,
         time_bar::{RoleSpanRow, ShortMarkRow, TimeBarRow},
@@ -183,7 +183,7 @@ impl Playback {
             && self.pacer().is_some()
         {
             // A lesson's key event, such as a commit, is steady traffic in a playground.
-            routine.weighty &= routine.elects;
+            routine.is_major &= routine.elects;
         }
         let mut update = None;
         if row.events > 0 {
@@ -261,7 +261,7 @@ impl Playback {
 
     /// Runs the current job for a fixed number of events, the same on every machine. Later ticks continue an unfinished job, or
     /// [`settle`](Playback::settle) finishes it before the next call's own work.
-    pub fn set_out(&mut self) {
+    pub fn start_job(&mut self) {
         let mut slices = CALL_EVENTS / SLICE;
         self.work(&mut |_| {
             slices -= 1;
@@ -270,7 +270,7 @@ impl Playback {
         self.transport.begun = self.transport.job;
     }
 
-    /// Finishes the job that [`set_out`](Playback::set_out) left unfinished. A seek need not call this: its target is absolute.
+    /// Finishes the job that [`start_job`](Playback::start_job) left unfinished. A seek need not call this: its target is absolute.
     pub fn settle(&mut self) {
         if self.transport.begun.take().is_some_and(|begun| self.transport.job == Some(begun)) {
             self.work(&mut |_| false);
@@ -289,7 +289,7 @@ impl Playback {
         }
     }
 
-    /// Keeps a preview, finishes a job left by `set_out` and drops any other. Call this before moving the cursor directly.
+    /// Keeps a preview, finishes a job left by `start_job` and drops any other. Call this before moving the cursor directly.
     pub(crate) fn halt(&mut self) {
         self.keep_move();
         self.settle();

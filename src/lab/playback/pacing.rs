@@ -149,7 +149,7 @@ impl Playback {
         let branch = run.session.cursor().branch;
         let taken = press.iter().filter(|done| !run.session.is_missed_on(branch, done.n));
         let actions = Vec::from_iter(taken.map(|done| done.action.clone()));
-        let mut row = EventRow { weighty: true, ..run.latest().filter(|_| !actions.is_empty())? };
+        let mut row = EventRow { is_major: true, ..run.latest().filter(|_| !actions.is_empty())? };
         if press.len() > 1 {
             let mut moment = run.press_moment(&actions, [&before, run.session.player()], &mut Vec::new())?;
             run.retell_as_ordered(&mut moment);

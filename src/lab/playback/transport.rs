@@ -83,7 +83,7 @@ pub(crate) struct Transport {
     pub(super) waited_ms: f64,
     pub(super) pause_on: PauseOn,
     pub(super) job: Option<JobId>,
-    /// The job that `set_out` left unfinished, for `settle` to finish.
+    /// The job that `start_job` left unfinished, for `settle` to finish.
     pub(super) begun: Option<JobId>,
     /// The job that seeks to the cursor of the opened link.
     pub(super) following: Option<JobId>,

@@ -68,7 +68,7 @@ impl OpenRun {
 
     /// The messages in flight from a node, with their receivers.
     fn sent_by(&self, node: NodeId) -> Vec<(EventId, NodeId)> {
-        let messages = self.session.part(RunSide::First).message_sketches().into_iter().filter(|message| message.from == node);
+        let messages = self.session.part(RunSide::First).brief_messages().into_iter().filter(|message| message.from == node);
         messages.map(|message| (message.id, message.to)).collect()
     }
 

@@ -220,7 +220,7 @@ impl OpenRun {
         let latest = self.session.part(event.id.which()).latest_operations(event.node()?);
         let mut ended_now = latest.iter().filter(|operation| operation.returned_us == Some(event.at_us));
         let request = ended_now.find(|operation| self.sent_by_user(operation).is_some())?;
-        let row = EventRow { weighty: true, ..self.event(n)? };
+        let row = EventRow { is_major: true, ..self.event(n)? };
         if !self.is_pair() {
             return Some(row);
         }

@@ -1,6 +1,6 @@
 //! Queries at the cursor: rows for events, marks, nodes, messages, operations and verdicts.
 
-use super::rows::{Census, MarkRow};
+use super::rows::{MarkRow, NodeCounts};
 use super::{OpenRun, SLICE};
 use netsplit_base::ids::PlaceKind;
 use netsplit_base::{EventId, Level, NodeId, Note, RunSide};
@@ -59,7 +59,7 @@ impl OpenRun {
         self.correct_cause(&event, &mut row);
         self.attribute_notes(&event, &mut row);
         if let Some(text) = self.difference_text_at(n) {
-            return Some(EventRow { text, key: "pair.differs", level: Level::Story, weighty: true, ..row });
+            return Some(EventRow { text, key: "pair.differs", level: Level::Story, is_major: true, ..row });
         }
         let text = self.quoting(&event, row.key, row.text);
         Some(EventRow { text: self.attributed(&event, row.key, text), ..row })
@@ -273,18 +273,18 @@ impl OpenRun {
     }
 
     /// The number of nodes in each state.
-    pub fn census(&self) -> Census {
+    pub fn node_counts(&self) -> NodeCounts {
         let run = self.session.run();
-        let mut census = Census { cut: !run.cuts().is_empty(), ..Census::default() };
+        let mut node_counts = NodeCounts { cut: !run.cuts().is_empty(), ..NodeCounts::default() };
         for status in (0..run.cluster().nodes() as u16).filter_map(|node| run.status(NodeId(node))) {
             match status {
-                NodeStatus::Running => census.running += 1,
-                NodeStatus::Paused => census.paused += 1,
-                NodeStatus::Crashed | NodeStatus::Halted => census.down += 1,
-                NodeStatus::NotStarted => census.not_started += 1,
+                NodeStatus::Running => node_counts.running += 1,
+                NodeStatus::Paused => node_counts.paused += 1,
+                NodeStatus::Crashed | NodeStatus::Halted => node_counts.down += 1,
+                NodeStatus::NotStarted => node_counts.not_started += 1,
             }
         }
-        census
+        node_counts
     }
 
     /// Messages in flight.

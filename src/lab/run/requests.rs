@@ -181,7 +181,7 @@ impl OpenRun {
         }
         let updates = [self.result_since(from, from_us), self.change_since(from)];
         let newest = updates.into_iter().flatten().max_by_key(|row| row.n)?;
-        Some(EventRow { weighty: true, ..newest })
+        Some(EventRow { is_major: true, ..newest })
     }
 
     /// The newest event from index `from` onward that ended a notable request of the user, with the result as its text.

@@ -6,7 +6,7 @@ use serde::Serialize;
 /// Node counts by status, and whether the network is partitioned.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub struct Census {
+pub struct NodeCounts {
     /// Number of running nodes.
     pub running: usize,
     /// Number of paused nodes.

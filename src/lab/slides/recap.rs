@@ -71,7 +71,7 @@ fn sentence_of(open: &OpenRun, row: EventRow, until: &Predicate) -> Option<Sente
         Rank::Awaited
     } else if row.level != Level::Story {
         return None;
-    } else if row.weighty || row.n + 1 == open.session.cursor().position {
+    } else if row.is_major || row.n + 1 == open.session.cursor().position {
         Rank::Key
     } else {
         Rank::Routine

@@ -8,7 +8,7 @@ use netsplit_drawing::layout::{STRIP, ViewOptions};
 use netsplit_drawing::scene::Scene;
 use netsplit_sim::plan::Action;
 use netsplit_toolkit::past::Past;
-use netsplit_view::cluster::{Chip, ChipRow, draw_chips};
+use netsplit_view::cluster::{Chip, draw_chips};
 use netsplit_view::rows::RowContext;
 use netsplit_words as words;
 
@@ -20,33 +20,33 @@ const NAMED_RULES_MAX: usize = 2;
 impl Stage<'_> {
     /// Draws a view below the strip of chips.
     pub(crate) fn beneath_chips(&self, options: &ViewOptions, draw: impl FnOnce(&ViewOptions) -> Scene) -> Scene {
-        let ChipRow { chips, short_texts } = self.stage_chips(options);
+        let chips = self.stage_chips(options);
         let lower = if chips.is_empty() { 0.0 } else { STRIP };
         let mut scene = draw(&ViewOptions { height: options.height - lower, ..options.clone() });
         scene.lower(lower);
-        draw_chips(&mut scene.shapes, &chips, &short_texts, Point::new(LEFT, STRIP / 2.0), options.width);
+        draw_chips(&mut scene.shapes, &chips, Point::new(LEFT, STRIP / 2.0), options.width);
         scene
     }
 
     /// The height of the strip of status chips in pixels; 0 if there are no chips.
     pub(crate) fn strip_above(&self, options: &ViewOptions) -> f64 {
-        if self.stage_chips(options).chips.is_empty() { 0.0 } else { STRIP }
+        if self.stage_chips(options).is_empty() { 0.0 } else { STRIP }
     }
 
     /// The left and right x, in pixels, of the chips for broken rules on a stage of this width without verdict chips.
     pub fn broken_rule_chips(&self, width: f64) -> Option<(f64, f64)> {
-        let ChipRow { chips, short_texts } = self.run_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() });
+        let chips = self.run_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() });
         let first = chips.iter().position(|chip| !chip.violated)?;
-        let end = |chips: &[Chip]| draw_chips(&mut Vec::new(), chips, &short_texts, Point::new(LEFT, 0.0), width);
+        let end = |chips: &[Chip]| draw_chips(&mut Vec::new(), chips, Point::new(LEFT, 0.0), width);
         Some((end(&chips[..first]), end(&chips).min(width)))
     }
 
     /// The status chips shown in every view.
-    pub(crate) fn stage_chips(&self, options: &ViewOptions) -> ChipRow {
+    pub(crate) fn stage_chips(&self, options: &ViewOptions) -> Vec<Chip> {
         let mut chips = self.run_chips(options);
         if let Some(fault) = self.shared_fault_text() {
             let text = self.on_all_links(&fault);
-            chips.push(Chip { text, violated: false }, &fault);
+            chips.push(Chip { text, short_text: fault, violated: false });
         }
         chips
     }
@@ -77,11 +77,11 @@ impl Stage<'_> {
     }
 
     /// The chips for a mismatch with the opened link, violations and broken rules.
-    fn run_chips(&self, options: &ViewOptions) -> ChipRow {
-        let mut chips = ChipRow::default();
+    fn run_chips(&self, options: &ViewOptions) -> Vec<Chip> {
+        let mut chips = Vec::new();
         if self.run.provenance().is_some_and(|provenance| provenance.matches == Some(false)) {
             let text = words::format(self.run.row_context().lang, "chip.not-sent", &[]);
-            chips.push(Chip { text, violated: true }, "");
+            chips.push(Chip { text, short_text: String::new(), violated: true });
         }
         if !options.verdicts_elsewhere && !self.run.hides_answers() {
             self.add_violation_chip(&mut chips);
@@ -91,7 +91,7 @@ impl Stage<'_> {
     }
 
     /// Adds one chip for all properties that are violated at the cursor, if there are any.
-    fn add_violation_chip(&self, chips: &mut ChipRow) {
+    fn add_violation_chip(&self, chips: &mut Vec<Chip>) {
         let run = self.run.session.run();
         // A test may find a violation only at its end. That one is backdated to its evidence, where the run has not counted it
         // yet.
@@ -104,11 +104,11 @@ impl Stage<'_> {
         let properties: Vec<&str> = violated.map(|verdict| verdict.property).collect();
         let lang = self.run.row_context().lang;
         let short = if let [only] = properties[..] { words::property_name(lang, only) } else { "" };
-        chips.push(Chip { text: words::violated_properties(lang, &properties), violated: true }, short);
+        chips.push(Chip { text: words::violated_properties(lang, &properties), short_text: short.to_owned(), violated: true });
     }
 
     /// Adds a chip for each broken rule or, if they are many, one with their number.
-    fn add_rule_chips(&self, chips: &mut ChipRow, options: &ViewOptions) {
+    fn add_rule_chips(&self, chips: &mut Vec<Chip>, options: &ViewOptions) {
         let RowContext { lang, names } = *self.run.row_context();
         // The word "broken" would answer the prediction beside the picture.
         let is_open = self.run.hides_answers() || (options.verdicts_elsewhere && self.is_outcome_open());
@@ -116,13 +116,13 @@ impl Stage<'_> {
         let mutants = self.run.mutants();
         if mutants.len() > NAMED_RULES_MAX {
             let text = words::format(lang, &format!("chip.rules-{state}"), &[("n", &mutants.len().to_string())]);
-            chips.push(Chip { text, violated: false }, "");
+            chips.push(Chip { text, short_text: String::new(), violated: false });
             return;
         }
         for mutant in mutants {
             let name = words::mutant_name(lang, names.system, mutant);
             let text = words::format(lang, &format!("chip.rule-{state}"), &[("mutant", name)]);
-            chips.push(Chip { text, violated: false }, name);
+            chips.push(Chip { text, short_text: name.to_owned(), violated: false });
         }
     }
 

@@ -13,7 +13,7 @@ use netsplit_drawing::sides::sides_of;
 use netsplit_toolkit::diagram::DiagramInput;
 use netsplit_toolkit::past::Past;
 use netsplit_toolkit::{ViewInput, entry, pictures_of};
-use netsplit_view::cluster::{ChipRow, ClusterInput, Context, run_scene};
+use netsplit_view::cluster::{ClusterInput, Context, run_scene};
 use netsplit_words::{self as words, Lang};
 
 /// The duration of the pulse animation after a role change, in milliseconds of real time.
@@ -92,15 +92,15 @@ impl Stage<'_> {
     /// The cluster view of a system without a layout of its own. A chain stands in a row instead of a ring.
     fn peers_scene(&self, links: &[LinkView], evidence: Option<&ViolationEvidence>, options: &ViewOptions) -> Scene {
         let run = self.run.session.run();
-        let ChipRow { chips, short_texts } = self.stage_chips(options);
+        let chips = self.stage_chips(options);
         let cuts = run.cuts();
         let sides =
             if self.summarizes_partitions() { Some(sides_of(run.cluster().nodes(), &run.cut_links(), &cuts)) } else { None };
         let layout = if run.is_chain() && options.layout == LayoutKind::Ring { LayoutKind::Row } else { options.layout };
         let options = &ViewOptions { layout, ..options.clone() };
         let input = ClusterInput {
-            nodes: &run.node_sketches(),
-            messages: &if run.cluster().nodes() <= LABELED_NODES { run.messages() } else { run.message_sketches() },
+            nodes: &run.brief_nodes(),
+            messages: &if run.cluster().nodes() <= LABELED_NODES { run.messages() } else { run.brief_messages() },
             links,
             cuts: &cuts,
             islands: sides.as_deref(),
@@ -111,7 +111,7 @@ impl Stage<'_> {
             witness: evidence,
             options,
         };
-        run_scene(&input, &short_texts, Some(run), Past::of(self), self.cluster_context(options))
+        run_scene(&input, Some(run), Past::of(self), self.cluster_context(options))
     }
 
     /// An ending explains the cause of a violation, which its evidence may not name. *Show evidence* selects a node, and still dims.

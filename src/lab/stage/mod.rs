@@ -191,7 +191,7 @@ impl<'a> Stage<'a> {
 
     /// The visible part of the log view. If the system has a scrolling table instead, the table's visible rows.
     pub fn log_part(&self, options: &ViewOptions) -> LogPartRow {
-        let nodes = self.run.session.run().node_sketches();
+        let nodes = self.run.session.run().brief_nodes();
         let options = &ViewOptions { height: options.height - self.strip_above(options), ..options.clone() };
         if let Some(system) = entry(self.run.row_context().names.system)
             && let Some((rows, of)) = (system.pictures.table_rows)(&self.run.view_input(options))

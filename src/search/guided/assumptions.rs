@@ -1,6 +1,6 @@
 //! Keeps a search within what a property [tolerates](Tolerance). A violation beyond that is not the protocol's fault.
 
-use netsplit_contract::tolerance::{Strain, Tolerance};
+use netsplit_contract::tolerance::{FailureMode, Tolerance};
 use netsplit_sim::plan::Plan;
 use netsplit_toolkit as systems;
 
@@ -16,13 +16,13 @@ pub(crate) fn is_promised(plan: &Plan, property: &str) -> bool {
 
 /// Whether all of a plan is within a tolerance.
 pub(super) fn covers(tolerance: &Tolerance, plan: &Plan) -> bool {
-    bears(tolerance, Strain::of_plan(plan, u64::MAX))
+    bears(tolerance, FailureMode::of_plan(plan, u64::MAX))
 }
 
-/// Whether planned strains are within a tolerance, even if their delays add up.
-pub(super) fn bears<'a>(tolerance: &Tolerance, strains: impl IntoIterator<Item = Strain<'a>>) -> bool {
-    tolerance.bears(strains.into_iter().map(|strain| match strain {
-        Strain::Delay(us) => Strain::Delay(us.saturating_mul(DELAYS_MAX)),
+/// Whether planned failure modes are within a tolerance, even if their delays add up.
+pub(super) fn bears<'a>(tolerance: &Tolerance, failure_modes: impl IntoIterator<Item = FailureMode<'a>>) -> bool {
+    tolerance.bears(failure_modes.into_iter().map(|failure_mode| match failure_mode {
+        FailureMode::Delay(us) => FailureMode::Delay(us.saturating_mul(DELAYS_MAX)),
         other => other,
     }))
 }

@@ -128,7 +128,7 @@ impl Coverage {
 /// The protocol state of a run, as a hash: the servers' roles, and how their epochs and logs compare. It ignores which server is
 /// which and all absolute numbers, so a run that only repeats itself reaches no new state.
 pub(super) fn state(run: &dyn Run) -> u64 {
-    let mut servers = run.node_sketches();
+    let mut servers = run.brief_nodes();
     servers.retain(|node| !node.client);
     let last_epoch = |node: &NodeView| node.log.and_then(|log| run.log(node.id, log.last, log.last).pop()).map(|it| it.epoch);
     let marks = |node: &NodeView| [node.epoch, node.log.map(|log| log.last), last_epoch(node)];

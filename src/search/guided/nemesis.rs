@@ -7,7 +7,7 @@ use netsplit_base::random::Sequence;
 use netsplit_base::time::{MS, SECOND};
 use netsplit_contract::byzantine::Choice;
 use netsplit_contract::run::Run;
-use netsplit_contract::tolerance::Strain;
+use netsplit_contract::tolerance::FailureMode;
 use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Plan, Selector};
 use netsplit_sim::trace::EventKind;
 use netsplit_sim::traitor::{TRUTH, TraitorAct, all_lies};
@@ -84,8 +84,8 @@ pub(super) struct Nemesis {
 impl Nemesis {
     pub(super) fn new(plan: &Plan, traitors_max: usize, pace_us: u64, draws: &mut Sequence) -> Nemesis {
         let mut traitors = Vec::new();
-        for strain in Strain::of_plan(plan, u64::MAX) {
-            if let Strain::Traitor(node) = strain
+        for failure_mode in FailureMode::of_plan(plan, u64::MAX) {
+            if let FailureMode::Traitor(node) = failure_mode
                 && !traitors.contains(&node)
             {
                 traitors.push(node);
@@ -256,7 +256,7 @@ fn one_way(run: &dyn Run, node: NodeId, draws: &mut Sequence) -> Vec<(NodeId, No
 
 /// The messages of a kind that is in flight now: those from a node, those to it, or all.
 fn one_kind(run: &dyn Run, node: NodeId, draws: &mut Sequence) -> Selector {
-    let kind = draws.pick(&run.message_sketches()).map(|message| message.kind);
+    let kind = draws.pick(&run.brief_messages()).map(|message| message.kind);
     match draws.range(0, 2) {
         0 => Selector { kind, from: vec![node], ..Selector::default() },
         1 => Selector { kind, to: vec![node], ..Selector::default() },
@@ -266,7 +266,7 @@ fn one_kind(run: &dyn Run, node: NodeId, draws: &mut Sequence) -> Selector {
 
 /// Acts on all or some of the latest messages from or to a node.
 fn on_messages(run: &dyn Run, node: NodeId, acts: &[MessageAct], draws: &mut Sequence) -> Actions {
-    let mut messages = run.message_sketches();
+    let mut messages = run.brief_messages();
     messages.retain(|message| message.from == node || message.to == node);
     if run.program().is_some() && acts.contains(&MessageAct::Duplicate) {
         // As in Maelstrom, the user's code may rely on getting each client's request at most once.

@@ -13,7 +13,7 @@ use netsplit_base::random::{Purpose, Sequence};
 use netsplit_base::time::MS;
 use netsplit_contract::pair::part;
 use netsplit_contract::run::Run;
-use netsplit_contract::tolerance::{Strain, Tolerance};
+use netsplit_contract::tolerance::{FailureMode, Tolerance};
 use netsplit_sim::fault_counts::FaultKind;
 use netsplit_sim::plan::{Action, Intervention, Plan};
 use netsplit_sim::trace::NoTrace;
@@ -69,13 +69,13 @@ impl Kind {
     }
 
     /// What it asks of a system at the least.
-    fn strain(self, node: NodeId) -> Option<Strain<'static>> {
+    fn failure_mode(self, node: NodeId) -> Option<FailureMode<'static>> {
         match self {
-            Kind::Crash => Some(Strain::Restart(node)),
-            Kind::Wipe => Some(Strain::LostDisk(node)),
-            Kind::Pause => Some(Strain::Delay(u64::MAX)),
-            Kind::Skew => Some(Strain::Skew(u64::MAX)),
-            Kind::Traitor => Some(Strain::Traitor(node)),
+            Kind::Crash => Some(FailureMode::Restart(node)),
+            Kind::Wipe => Some(FailureMode::LostDisk(node)),
+            Kind::Pause => Some(FailureMode::Delay(u64::MAX)),
+            Kind::Skew => Some(FailureMode::Skew(u64::MAX)),
+            Kind::Traitor => Some(FailureMode::Traitor(node)),
             Kind::Partition | Kind::Loss | Kind::Delay | Kind::Duplicate | Kind::Disk => None,
         }
     }
@@ -93,7 +93,7 @@ pub struct RandomFaults {
 pub fn tolerated_kinds(run: &dyn Run, plan: &Plan) -> Vec<Kind> {
     let limits = Limits::of(run, plan);
     let mut kinds = Kind::ALL.to_vec();
-    kinds.retain(|kind| (0..plan.cluster.servers).any(|server| limits.allow(kind.strain(NodeId(server)))));
+    kinds.retain(|kind| (0..plan.cluster.servers).any(|server| limits.allow(kind.failure_mode(NodeId(server)))));
     kinds
 }
 
@@ -115,8 +115,8 @@ pub fn draw(player: &Player, plan: &Plan, kinds: &[Kind], until_us: u64) -> Rand
 struct Limits {
     tolerances: Vec<Tolerance>,
     /// The lost and damaged disks so far, which count against the next one.
-    disks: Vec<Strain<'static>>,
-    traitors: Vec<Strain<'static>>,
+    disks: Vec<FailureMode<'static>>,
+    traitors: Vec<FailureMode<'static>>,
 }
 
 impl Limits {
@@ -126,29 +126,29 @@ impl Limits {
             let run = part(run, *which);
             limits.tolerances.extend(run.verdicts().iter().map(|verdict| run.tolerance(verdict.property)));
         }
-        for strain in Strain::of_plan(plan, u64::MAX) {
-            limits.record(strain);
+        for failure_mode in FailureMode::of_plan(plan, u64::MAX) {
+            limits.record(failure_mode);
         }
         limits
     }
 
-    fn record(&mut self, strain: Strain<'_>) {
-        match strain {
-            Strain::LostDisk(node) => self.disks.push(Strain::LostDisk(node)),
-            Strain::DamagedDisk(node) => self.disks.push(Strain::DamagedDisk(node)),
-            Strain::Traitor(node) => self.traitors.push(Strain::Traitor(node)),
+    fn record(&mut self, failure_mode: FailureMode<'_>) {
+        match failure_mode {
+            FailureMode::LostDisk(node) => self.disks.push(FailureMode::LostDisk(node)),
+            FailureMode::DamagedDisk(node) => self.disks.push(FailureMode::DamagedDisk(node)),
+            FailureMode::Traitor(node) => self.traitors.push(FailureMode::Traitor(node)),
             _ => {}
         }
     }
 
-    fn allow(&self, strain: Option<Strain<'_>>) -> bool {
-        let Some(strain) = strain else { return true };
-        let earlier = match strain {
-            Strain::LostDisk(_) => &self.disks[..],
-            Strain::Traitor(_) => &self.traitors,
+    fn allow(&self, failure_mode: Option<FailureMode<'_>>) -> bool {
+        let Some(failure_mode) = failure_mode else { return true };
+        let earlier = match failure_mode {
+            FailureMode::LostDisk(_) => &self.disks[..],
+            FailureMode::Traitor(_) => &self.traitors,
             _ => &[],
         };
-        self.tolerances.iter().all(|tolerance| bears(tolerance, earlier.iter().copied().chain([strain])))
+        self.tolerances.iter().all(|tolerance| bears(tolerance, earlier.iter().copied().chain([failure_mode])))
     }
 
     fn traitors_max(&self) -> usize {
@@ -298,14 +298,14 @@ impl<'a> Rehearsal<'a> {
             return;
         }
         // The simulator does not count the messages that a slow link meets, so this fault waits for traffic.
-        if fault == Fault::Lag && self.player.run().message_sketches().is_empty() {
+        if fault == Fault::Lag && self.player.run().brief_messages().is_empty() {
             return;
         }
         let actions = self.nemesis.strike(fault, self.player.run(), node, self.until_us - now_us, &mut self.draws);
         for (_, action) in &actions {
             // A traitor who writes each message would stop the run until it is told what to write.
             let would_wait = matches!(action, Action::Traitor { act: TraitorAct::Write, .. });
-            if would_wait || !self.limits.allow(Strain::of_action(now_us, action)) {
+            if would_wait || !self.limits.allow(FailureMode::of_action(now_us, action)) {
                 return;
             }
         }
@@ -328,8 +328,8 @@ impl<'a> Rehearsal<'a> {
     }
 
     fn plan_end(&mut self, after_us: u64, action: Action) {
-        if let Some(strain) = Strain::of_action(0, &action) {
-            self.limits.record(strain);
+        if let Some(failure_mode) = FailureMode::of_action(0, &action) {
+            self.limits.record(failure_mode);
         }
         // One heal ends all partitions, so only the latest one stays.
         if nemesis::heals_all(&action) {

@@ -9,7 +9,7 @@ use netsplit_base::time::{MS, SECOND};
 use netsplit_contract::inspect::{SettingInfo, SystemInfo};
 use netsplit_contract::requirements::{Condition, Subject};
 use netsplit_contract::run::Run;
-use netsplit_contract::tolerance::{Strain, Tolerance};
+use netsplit_contract::tolerance::{FailureMode, Tolerance};
 use netsplit_sim::plan::{Channel, ClockPlan, Cluster, DiskSettings, Moment, Plan, Setting};
 use netsplit_toolkit as systems;
 
@@ -54,7 +54,7 @@ impl Variant<'_> {
             return false;
         }
         let Ok(run) = systems::open(&changed) else { return false };
-        if !bears(&run.tolerance(self.property), Strain::of_setup(&changed)) {
+        if !bears(&run.tolerance(self.property), FailureMode::of_setup(&changed)) {
             return false;
         }
         self.plan = changed;

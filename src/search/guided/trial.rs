@@ -15,7 +15,7 @@ use netsplit_base::random::Sequence;
 use netsplit_base::time::MS;
 use netsplit_contract::inspect::Status;
 use netsplit_contract::run::Run;
-use netsplit_contract::tolerance::{Strain, Tolerance};
+use netsplit_contract::tolerance::{FailureMode, Tolerance};
 use netsplit_sim::plan::{Action, Intervention, Plan};
 use netsplit_sim::trace::Event;
 use netsplit_timeline::player::{Player, Stepped};
@@ -243,7 +243,7 @@ impl Trial {
 
     /// Whether an action keeps the run within the tolerance.
     fn allows(&self, at_us: u64, action: &Action) -> bool {
-        bears(&self.tolerance, self.wiped.iter().copied().map(Strain::LostDisk).chain(Strain::of_action(at_us, action)))
+        bears(&self.tolerance, self.wiped.iter().copied().map(FailureMode::LostDisk).chain(FailureMode::of_action(at_us, action)))
     }
 
     fn schedule(&mut self, after_us: u64, action: Action) {

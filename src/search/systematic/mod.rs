@@ -136,7 +136,7 @@ impl Continuations {
         let mut asked = start.clone();
         request.clone().and_then(|request| asked.intervene(request));
         let run = start.player.run();
-        let highest = run.node_sketches().iter().filter_map(|node| node.epoch).max().unwrap_or(0);
+        let highest = run.brief_nodes().iter().filter_map(|node| node.epoch).max().unwrap_or(0);
         let is_about_one_node = any_part(&origin.goal, names_nodes);
         let is_symmetric = bounds.symmetry && !is_about_one_node && start.withheld.is_empty();
         let interchangeable = if is_symmetric { asked.player.run().interchangeable() } else { Vec::new() };

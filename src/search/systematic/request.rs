@@ -37,7 +37,7 @@ fn elects(plan: &Plan) -> bool {
         while run.executed() < IDLE_EVENTS_MAX && run.next_due_us().is_some_and(|due_us| due_us < end_us) {
             run.step(&mut NoTrace);
         }
-        run.node_sketches().iter().filter_map(|node| node.epoch).max()
+        run.brief_nodes().iter().filter_map(|node| node.epoch).max()
     };
     highest_before(1) < highest_before(10 * SECOND)
 }

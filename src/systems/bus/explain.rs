@@ -15,7 +15,7 @@ const RULE_MISSES: &str = "bus.rule-misses";
 
 /// Whether a note with this key gets a line even if another note gives its step the main sentence.
 pub(super) fn is_always_told(key: &str) -> bool {
-    key == RULE_MISSES || key == notes::MATCHES_NONE.key || notes::ALL.iter().any(|kind| kind.weighty && kind.key == key)
+    key == RULE_MISSES || key == notes::MATCHES_NONE.key || notes::ALL.iter().any(|kind| kind.is_major && kind.key == key)
 }
 
 /// The key, level and sentence for each rule of a declared design that misses an event in this step. `run` has executed the step.

@@ -4,6 +4,7 @@ use super::core::config::{BATCH_MAX, Config, QueueType, Saga};
 use super::core::design::{Design, Part};
 use super::core::rules::Rules;
 use super::design;
+use crate::core::config::OldRules;
 use netsplit_base::NodeId;
 use netsplit_base::time::SECOND;
 use netsplit_contract::inspect::Scope;
@@ -88,9 +89,10 @@ pub(super) fn design(plan: &Plan) -> Result<Design, OpenError> {
 /// The settings of each node. A consumer knows the type and the visibility timeout of its queue.
 pub(super) fn configs(plan: &Plan, design: &Design) -> Result<Vec<Config>, OpenError> {
     check_nodes(plan, design)?;
-    let (rules, is_version_1) = (Rules::named(&plan.mutants), plan.predates(2));
-    let takes_cancellations = is_version_1 || !design.has_saga();
-    let at = |node| Config { rules, is_version_1, takes_cancellations, ..settings::config_at(SETTINGS, plan, node) };
+    let rules = Rules::named(&plan.mutants);
+    let old = if plan.predates(2) { OldRules::VERSION_1 } else { OldRules::default() };
+    let takes_cancellations = plan.predates(2) || !design.has_saga();
+    let at = |node| Config { rules, old, takes_cancellations, ..settings::config_at(SETTINGS, plan, node) };
     let of_queue = |queue| match design.queue_node(queue) {
         node if is_fifo_by_name(plan, design, queue) => Config { queue_type: QueueType::Fifo, ..at(node) },
         node => at(node),

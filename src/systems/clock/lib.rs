@@ -26,12 +26,13 @@ mod views;
 mod words;
 
 use crate::checks::{ClockChecks, PROPERTIES};
+use crate::core::config::OldRules;
 use crate::core::config::{Config, ConfigError, Mode};
 use crate::core::message::{Act, Ask, ClockResponse, Message, Request, Timer};
 use crate::core::node::Node;
 use crate::core::notes;
 use crate::core::rules::{MUTANTS, Rules};
-use crate::core::script::{MessageNumber, Script};
+use crate::core::script::Script;
 use crate::core::stamp::Carried;
 use crate::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
 use netsplit_base::NodeId;
@@ -201,8 +202,8 @@ impl Deployment for Clocks {
     }
 
     fn least_delay_us(&self, message: &Message) -> Option<u64> {
-        let Message::Event { n, .. } = message else { return None };
-        self.script.as_ref()?.delay_us(MessageNumber::unpack(*n).receipt?)
+        let Message::Event { receipt, .. } = message else { return None };
+        self.script.as_ref()?.delay_us((*receipt)?)
     }
 
     fn generate(&self, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
@@ -475,7 +476,7 @@ fn config(plan: &Plan) -> Result<Config, OpenError> {
             Some(members) => u16::try_from(members).unwrap_or(u16::MAX),
         },
         rules: Rules::named(&plan.mutants),
-        is_version_3: plan.predates(4),
+        old: if plan.predates(4) { OldRules::VERSION_3 } else { OldRules::default() },
         ..settings::config(SETTINGS, plan)
     };
     let place = |error: &ConfigError| match error {

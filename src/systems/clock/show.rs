@@ -1,6 +1,5 @@
 //! How clock nodes are displayed. The `stamp` field is also drawn on the stage, below its node or beside its message.
 
-use super::core::script::MessageNumber;
 use crate::Clocks;
 use crate::core::broadcaster::Broadcaster;
 use crate::core::client::Client;
@@ -314,8 +313,8 @@ pub(super) fn describe(message: &Message) -> Description {
     let data = FieldValue::Data;
     match message {
         Message::Command(act) => add("clock.field.stamp", data(act_text(act))),
-        Message::Event { n, stamp } => {
-            add("clock.field.event", int(MessageNumber::unpack(*n).send));
+        Message::Event { n, stamp, .. } => {
+            add("clock.field.event", int(*n));
             add_stamp(stamp, &mut add);
         }
         Message::Join { actor, stamp } => {

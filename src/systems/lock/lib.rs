@@ -19,6 +19,7 @@ pub mod views;
 mod words;
 
 use crate::checks::{LockChecks, PROPERTIES};
+use crate::core::config::OldRules;
 use crate::core::config::{Config, ConfigError, Variant};
 use crate::core::message::{Ask, LockResponse, Message, Request, Timer};
 use crate::core::notes;
@@ -390,9 +391,9 @@ fn refuse(error: ConfigError) -> OpenError {
 fn config(plan: &Plan) -> Result<Config, OpenError> {
     let mut config = Config {
         servers: plan.cluster.servers,
-        luck: mix(plan.seed, Purpose::Backoff, 0, 0),
+        seed: mix(plan.seed, Purpose::Backoff, 0, 0),
         rules: Rules::named(&plan.mutants),
-        is_version_3: plan.predates(4),
+        old: if plan.predates(4) { OldRules::VERSION_3 } else { OldRules::default() },
         ..settings::config(SETTINGS, plan)
     };
     if plan.setting("dead_leader_bars") == Some(1) {

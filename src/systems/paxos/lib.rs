@@ -237,8 +237,8 @@ impl System for Paxos {
         show::describe(message)
     }
 
-    fn describe_sketch(message: &Message) -> Description {
-        show::describe_sketch(message)
+    fn describe_briefly(message: &Message) -> Description {
+        show::describe_briefly(message)
     }
 
     /// A server of the multi mode has ballots of its own, so only the single mode's acceptors are alike.

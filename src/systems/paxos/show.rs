@@ -150,9 +150,9 @@ pub(super) fn checked_fields(world: &World<Paxos>, checks: &Checks, node: NodeId
     vec![field("paxos.field.is-chosen", FieldValue::Bool(is_chosen))]
 }
 
-pub(super) fn describe_sketch(message: &Message) -> Description {
+pub(super) fn describe_briefly(message: &Message) -> Description {
     let answer = match message {
-        Message::Client(message) => return raft::show::describe_sketch(message),
+        Message::Client(message) => return raft::show::describe_briefly(message),
         Message::Promise { .. } | Message::Accepted { .. } => Some(true),
         Message::Reject { .. } => Some(false),
         _ => None,
@@ -197,5 +197,5 @@ pub(super) fn describe(message: &Message) -> Description {
         }
     };
     let ballot = message.ballot().map(|ballot| field("paxos.field.ballot", int(ballot)));
-    Description { fields: ballot.into_iter().chain(details.into_iter().flatten()).collect(), ..describe_sketch(message) }
+    Description { fields: ballot.into_iter().chain(details.into_iter().flatten()).collect(), ..describe_briefly(message) }
 }

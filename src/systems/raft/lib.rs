@@ -287,8 +287,8 @@ impl System for Raft {
         show::checked_fields(world, checks, node)
     }
 
-    fn describe_sketch(message: &Message) -> Description {
-        show::describe_sketch(message)
+    fn describe_briefly(message: &Message) -> Description {
+        show::describe_briefly(message)
     }
 
     fn entries(world: &World<Raft>, node: NodeId, first: u64, last: u64) -> Vec<EntryView> {

@@ -64,7 +64,7 @@ pub const CLIENT_AND_STORE_FIELDS: &[(&str, FieldKind)] = &[
 ];
 
 /// What painters draw of a server, whose log is first contradicted at `conflict`.
-fn sketch_server(server: &Server, conflict: Option<u64>) -> NodeDisplay {
+fn brief_server(server: &Server, conflict: Option<u64>) -> NodeDisplay {
     let (role, main_timer) = match server.role() {
         Role::Follower { .. } => (features::voteless_role(server).unwrap_or(FOLLOWER), Timer::Election),
         Role::PreCandidate { .. } => (PRE_CANDIDATE, Timer::Election),
@@ -117,7 +117,7 @@ pub fn describe_server(server: &Server, conflict: Option<u64>) -> NodeDisplay {
         inflight: progress.inflight() as u32,
     });
     let peers = peers.collect();
-    NodeDisplay { fields, peers, ..sketch_server(server, conflict) }
+    NodeDisplay { fields, peers, ..brief_server(server, conflict) }
 }
 
 pub fn describe_client(client: &Client) -> NodeDisplay {
@@ -281,7 +281,7 @@ pub(super) fn describe_nodes(world: &World<Raft>, detail: Detail) -> Vec<NodeDis
         (Node::Client(client), _) => describe_client(client),
         // The server's own log may be among these, but never conflicts with itself.
         (Node::Server(server), Detail::Whole) => describe_with_features(world, server, conflict(server, unlike.iter().copied())),
-        (Node::Server(server), Detail::Sketch) => sketch_server(server, conflict(server, unlike.iter().copied())),
+        (Node::Server(server), Detail::Brief) => brief_server(server, conflict(server, unlike.iter().copied())),
     };
     world.hosts().iter().map(|host| describe_node(&host.core)).collect()
 }
@@ -301,7 +301,7 @@ pub(super) fn checked_fields(world: &World<Raft>, checks: &RaftChecks, node: Nod
     has_committed.into_iter().chain(features::write_pause(world, checks, node)).collect()
 }
 
-pub fn describe_sketch(message: &Message) -> Description {
+pub fn describe_briefly(message: &Message) -> Description {
     let (answer, faint) = match message {
         Message::RequestVoteResponse { granted, .. } => (Some(*granted), false),
         Message::AppendEntries { entries, .. } => (None, entries.is_empty()),
@@ -357,7 +357,7 @@ pub(super) fn last_write(world: &World<Raft>, node: NodeId) -> Option<Vec<NodeId
 
 pub fn describe(message: &Message) -> Description {
     let int = |value: u64| FieldValue::Int(value as i64);
-    let mut described = describe_sketch(message);
+    let mut described = describe_briefly(message);
     let mut add = |key, value| described.fields.push(field(key, value));
     if let Some(term) = message.term() {
         add("raft.field.term", int(term));

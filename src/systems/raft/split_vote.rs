@@ -116,7 +116,7 @@ impl Trial {
     /// Delivers those messages of one server, or of all, that would reach another server anyway.
     fn deliver(&mut self, sender: Option<NodeId>) {
         let cluster = self.run.cluster();
-        for message in self.run.message_sketches() {
+        for message in self.run.brief_messages() {
             let is_between_servers = !cluster.is_client(message.from) && !cluster.is_client(message.to);
             let is_blocked =
                 message.lost || message.waiting || self.run.world().kernel().links.is_cut((message.from, message.to));

@@ -97,7 +97,7 @@ fn cause(trouble: &Trouble) -> &'static str {
 /// The worst case for a region that still `runs`, and so accepts connections, or for one that is down.
 fn limit(config: &Config, runs: bool) -> Wait {
     let detects_us = |checker: &CheckerConfig| match u64::from(checker.threshold) {
-        threshold if config.is_version_1 => threshold * checker.interval_us + checker.timeout_us,
+        threshold if config.old.checks_in_rounds => threshold * checker.interval_us + checker.timeout_us,
         threshold => threshold * (checker.interval_us + if runs { checker.timeout_us } else { checker.connect_timeout_us }),
     };
     let stays_us = |users: &UsersConfig| {

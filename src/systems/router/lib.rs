@@ -121,7 +121,7 @@ const DELAY: Number = Number { key: "router.ask.delay", usual: DefaultValue::Is(
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 3;
 
-/// Version 1 gave a health check one limit of 6 s. Its other faults are behind [`Config::is_version_1`].
+/// Version 1 gave a health check one limit of 6 s. Its other faults are in [`OldRules`](core::config::OldRules).
 /// Version 3 keeps no old rule: users leave a dead address of a multivalue answer.
 const CORRECTIONS: &[Correction] = &[Correction {
     since: 2,

@@ -4,6 +4,7 @@ use super::core::config::{CheckerConfig, Config, REGIONS_MAX, RegionConfig, User
 use super::core::places::{COUNT, PLACES, round_trip_us};
 use super::core::policy::Policy;
 use super::core::rules::Rules;
+use crate::core::config::OldRules;
 use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, mix};
 use netsplit_base::time::SECOND;
@@ -190,9 +191,9 @@ pub fn config(plan: &Plan) -> Result<Config, OpenError> {
         regions: placed((2..regions + 2).map(at).collect())?,
         checkers,
         users: (servers..servers + plan.cluster.clients).enumerate().map(users).collect(),
-        luck: mix(plan.seed, Purpose::Answer, 0, 0),
+        seed: mix(plan.seed, Purpose::Answer, 0, 0),
         rules: Rules::named(&plan.mutants),
-        is_version_1: plan.predates(2),
+        old: if plan.predates(2) { OldRules::VERSION_1 } else { OldRules::default() },
     })
 }
 

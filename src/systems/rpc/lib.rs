@@ -18,6 +18,7 @@ mod words;
 
 use crate::checks::{PROPERTIES, RpcChecks};
 use crate::core::backoff::Backoff;
+use crate::core::config::OldRules;
 use crate::core::config::{Config, ConfigError, Work};
 use crate::core::message::{Ask, Balance, Message, Request, Timer};
 use crate::core::notes;
@@ -383,9 +384,9 @@ fn refuse(error: ConfigError) -> OpenError {
 
 fn config(plan: &Plan) -> Result<Config, OpenError> {
     let mut config = Config {
-        luck: mix(plan.seed, Purpose::Backoff, 0, 0),
+        seed: mix(plan.seed, Purpose::Backoff, 0, 0),
         rules: Rules::named(&plan.mutants),
-        is_version_4: plan.predates(5),
+        old: if plan.predates(5) { OldRules::VERSION_4 } else { OldRules::default() },
         ..settings::config(SETTINGS, plan)
     };
     // Keep the base delay after throttling between the normal base delay and the cap.

@@ -3,6 +3,7 @@
 use super::core::ap::Conflicts;
 use super::core::config::{Config, Mode};
 use super::core::rules::Rules;
+use crate::core::ap::OldRules;
 use netsplit_contract::settings::{self, HOUR_US, OneOf, SettingOf, setting, special_setting};
 use netsplit_contract::validate::OpenError;
 use netsplit_sim::plan::Plan;
@@ -37,7 +38,7 @@ impl OneOf for Mode {
 pub(super) fn config(plan: &Plan) -> Result<Config, OpenError> {
     let (replicas, clients, rules) = (plan.cluster.servers, plan.cluster.clients, Rules::named(&plan.mutants));
     let mut config = Config { replicas, clients, rules, ..settings::config(SETTINGS, plan) };
-    config.ap.is_version_1 = plan.predates(2);
+    config.ap.old = if plan.predates(2) { OldRules::VERSION_1 } else { OldRules::default() };
     if replicas == 0 {
         return Err(OpenError::new("cluster.servers", "bad-value", "a store without members has no quorum", "at least 1"));
     }

@@ -22,7 +22,7 @@ const FAINT: f64 = 0.55;
 pub struct Diagram<'a> {
     pub input: DiagramInput<'a>,
     pub layout: Layout,
-    /// The sketches of all nodes, by number.
+    /// The brief views of all nodes, by number.
     pub nodes: Vec<NodeView>,
     pub sides: Vec<Vec<NodeId>>,
     pub(super) messages: Vec<MessageView>,
@@ -58,9 +58,9 @@ impl<'a> Diagram<'a> {
             input,
             routes: vec![OnceCell::new(); layout.bodies.len().pow(2)],
             layout,
-            nodes: run.node_sketches(),
+            nodes: run.brief_nodes(),
             sides: input.sides(),
-            messages: if body_of.len() <= LABELED_UP_TO { run.messages() } else { run.message_sketches() },
+            messages: if body_of.len() <= LABELED_UP_TO { run.messages() } else { run.brief_messages() },
             topology: topology_of(run),
             content,
             body_of,

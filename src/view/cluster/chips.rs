@@ -17,31 +17,16 @@ const PADDING: f64 = INDENT + 9.0;
 const GAP: f64 = 6.0;
 const RIGHT_MARGIN: f64 = 4.0;
 
-/// Chips with their short texts. The released type [`Chip`] cannot get a field for those.
-#[derive(Default)]
-pub struct ChipRow {
-    pub chips: Vec<Chip>,
-    /// For each chip, the text on a narrow stage, such as the bare name of a broken rule. It is empty if the chip has none.
-    pub short_texts: Vec<String>,
-}
-
-impl ChipRow {
-    pub fn push(&mut self, chip: Chip, short_text: &str) {
-        self.chips.push(chip);
-        self.short_texts.push(short_text.to_owned());
-    }
-}
-
 /// Draws the badges of broken rules and violated properties in a row from `at`, on a stage of this `width`. A chip without room
-/// for its text uses its entry in `short_texts`. Returns the x at which another one would begin.
-pub fn draw_chips(shapes: &mut Vec<Shape>, chips: &[Chip], short_texts: &[String], mut at: Point, width: f64) -> f64 {
+/// for its text uses its short text. Returns the x at which another one would begin.
+pub fn draw_chips(shapes: &mut Vec<Shape>, chips: &[Chip], mut at: Point, width: f64) -> f64 {
     let chips = &chips[..chips.len().min(DRAWN_MAX)];
     let mut sheet = Sheet::new(&ViewOptions::default());
     for (index, chip) in chips.iter().enumerate() {
         let remaining_signs = (chips.len() - index) as f64 * (SIGN_WIDTH + GAP);
         let room = width - RIGHT_MARGIN - at.x - remaining_signs;
         let role = if chip.violated { Role::Violated } else { Role::Ink };
-        let short_text = short_texts.get(index).filter(|text| !text.is_empty()).unwrap_or(&chip.text);
+        let short_text = if chip.short_text.is_empty() { &chip.text } else { &chip.short_text };
         let mut short = Label::new(short_text, Text::LEAST, role);
         // The first chip keeps its words, with an ellipsis if need be. The others shrink to their signs.
         if index == 0 {

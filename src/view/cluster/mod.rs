@@ -33,7 +33,7 @@ mod traitor;
 mod travel;
 mod votes;
 
-pub use chips::{ChipRow, draw_chips};
+pub use chips::draw_chips;
 use faces::Faces;
 use frame::Frame;
 pub use headline::Context;
@@ -69,6 +69,8 @@ const DETAILED: usize = 24;
 pub struct Chip {
     /// What it says, in a few words.
     pub text: String,
+    /// The text on a narrow stage, such as the bare name of a broken rule. It is empty if the chip has none.
+    pub short_text: String,
     /// True if a property is violated: filled red.
     pub violated: bool,
 }
@@ -111,25 +113,12 @@ impl ClusterInput<'_> {
 }
 
 /// Draws the cluster without stored data and results, which only a run has. Ids: `node:0`, `message:...`, `link:0:1`.
-///
-/// A chip whose text has the form `kind: name` shows only the name if the stage is too narrow for both.
 pub fn cluster_scene(input: &ClusterInput<'_>) -> Scene {
-    let mut short_chips = Vec::new();
-    for chip in input.chips {
-        let (_, name) = chip.text.split_once(": ").unwrap_or_default();
-        short_chips.push(name.to_owned());
-    }
-    run_scene(input, &short_chips, None, Past::default(), Context::default())
+    run_scene(input, None, Past::default(), Context::default())
 }
 
-/// Draws the cluster with the data and results of its run. `short_chips` are the short texts of the input's chips.
-pub fn run_scene(
-    input: &ClusterInput<'_>,
-    short_chips: &[String],
-    run: Option<&dyn Run>,
-    past: Past<'_>,
-    context: Context<'_>,
-) -> Scene {
+/// Draws the cluster with the data and results of its run.
+pub fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: Past<'_>, context: Context<'_>) -> Scene {
     let majorities = run.and_then(|run| (pictures_of(run).majorities)(run, past));
     let banner = run.and_then(|run| Banner::of(input, run, past.backdated()));
     let head = head_height(input, banner.as_ref(), &context);
@@ -157,7 +146,7 @@ pub fn run_scene(
     let faces = Faces::of(&frame);
     let rival_costs = context.rival_costs;
     let headline = run.and_then(|run| headline::of(&frame, run, context));
-    Picture { frame: &frame, short_chips, sides: &sides, banner, faces, rival_costs, headline }.draw(past)
+    Picture { frame: &frame, sides: &sides, banner, faces, rival_costs, headline }.draw(past)
 }
 
 /// The facts for a grid of logs beside the ring. `None` if the picture has no grid, which also cannot show a traitor's two logs.

@@ -24,7 +24,6 @@ use netsplit_words as words;
 /// A frame, with the facts that only one part of the picture needs.
 pub(super) struct Picture<'a> {
     pub(super) frame: &'a Frame<'a>,
-    pub(super) short_chips: &'a [String],
     /// The sides of the actual partition. The frame's panels may show a draft instead.
     pub(super) sides: &'a [Vec<NodeId>],
     pub(super) banner: Option<Banner>,
@@ -44,7 +43,7 @@ impl Picture<'_> {
         let mut labels = Labels::new(options);
         let mut chips = Vec::new();
 
-        let chips_width = draw_chips(&mut chips, frame.chips, self.short_chips, FIRST_CHIP, options.width);
+        let chips_width = draw_chips(&mut chips, frame.chips, FIRST_CHIP, options.width);
         labels.sheet.reserve(Area { left: 0.0, top: 0.0, width: chips_width, height: chips_height(frame) });
         reserve_nodes(&mut labels.sheet, frame, &nodes);
         self.draw_panels(&mut sheet, &mut labels);

@@ -38,7 +38,8 @@ pub struct EventRow {
     /// The protocol rule that made the decision, if any.
     pub rule: Option<&'static str>,
     /// A key event, which captions prefer to others of the same level.
-    pub weighty: bool,
+    #[serde(rename = "weighty")]
+    pub is_major: bool,
     /// Whether the event is part of a leader election.
     pub elects: bool,
     /// The notes made during the event.
@@ -250,7 +251,7 @@ impl RowContext {
             level: headline.level,
             text: headline.text,
             rule: headline.rule,
-            weighty: headline.weighty,
+            is_major: headline.is_major,
             elects: about.notes.iter().any(|note| note.kind.elects),
             notes: about.notes.iter().map(note).collect(),
             cause_n: about.cause_n,

@@ -38,7 +38,7 @@ pub struct Headline {
     /// The rule that decided, if one did.
     pub rule: Option<&'static str>,
     /// A key event, which captions prefer to others of the same level.
-    pub weighty: bool,
+    pub is_major: bool,
     /// The rendered, translated sentence.
     pub text: String,
 }
@@ -60,13 +60,13 @@ pub fn headline(lang: Lang, event: &Event, context: Context<'_>, notes: &[Note],
     let EventClass { key, level } = event.class();
     let own = || {
         if let Some(text) = notes.last().filter(|note| is_tells(note)).and_then(|_| for_user(lang, notes, event.node(), names)) {
-            return Headline { key, level, rule: None, weighty: false, text };
+            return Headline { key, level, rule: None, is_major: false, text };
         }
         let mut text = event_sentence(lang, event, context, names);
         if event.by_hand() && (event.kind == EventKind::Invoked || event.is_system_action()) {
             text.extend(for_user(lang, notes, event.node(), names).map(|more| format!(" {more}")));
         }
-        Headline { key, level, rule: None, weighty: false, text }
+        Headline { key, level, rule: None, is_major: false, text }
     };
     // `min_by_key` keeps the first of equals.
     let Some(note) = notes.iter().rev().min_by_key(|note| note.kind.level) else { return own() };
@@ -74,8 +74,8 @@ pub fn headline(lang: Lang, event: &Event, context: Context<'_>, notes: &[Note],
         return own();
     }
     let text = sentence(lang, note, event.node(), names);
-    let NoteKind { key, level, rule, weighty, .. } = *note.kind;
-    Headline { key, level, rule, weighty, text }
+    let NoteKind { key, level, rule, is_major, .. } = *note.kind;
+    Headline { key, level, rule, is_major, text }
 }
 
 /// The key of a routine event's [`headline`], if that is a note and the event's only line in the story. It words nothing.

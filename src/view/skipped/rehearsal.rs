@@ -265,7 +265,7 @@ impl Rehearsal<'_> {
     fn add_unused_rules(mut self, rows: &mut Vec<NoticeRow>) {
         for which in self.plan.runs() {
             let run = part(self.player.run(), *which);
-            for message in run.message_sketches() {
+            for message in run.brief_messages() {
                 self.unused_rules.see(run, (message.from, message.to), message.kind);
             }
         }

@@ -141,10 +141,6 @@ pub trait Texts {
     fn chips(&self) -> Vec<Chip> {
         Vec::new()
     }
-    /// The texts of [`Texts::chips`] on a narrow stage, in the same order. A chip whose text is missing or empty keeps its own.
-    fn short_chips(&self) -> Vec<String> {
-        Vec::new()
-    }
     /// The mandatory chips of an imported trace, from right to left: that it is imported, and its source.
     fn labels(&self) -> Vec<String> {
         Vec::new()

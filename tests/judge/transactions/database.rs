@@ -151,12 +151,12 @@ pub(super) fn generate(shape: &Shape, seed: u64) -> History {
             }
             Some((index, false)) => {
                 let fault = shape.fault.as_ref().filter(|(_, range)| range.contains(&index)).map(|(fault, _)| *fault);
-                let (operation, luck) = (&mut operations[index], database.random.below(100));
-                let is_unknown = luck < shape.unknown_percent;
-                if luck < 95 && !(is_unknown && database.random.below(2) == 0) {
+                let (operation, seed) = (&mut operations[index], database.random.below(100));
+                let is_unknown = seed < shape.unknown_percent;
+                if seed < 95 && !(is_unknown && database.random.below(2) == 0) {
                     database.execute(operation, fault);
                 }
-                if luck >= 95 || fault == Some(Fault::FalseFailure) {
+                if seed >= 95 || fault == Some(Fault::FalseFailure) {
                     operation.outcome = Outcome::Fail;
                 } else if is_unknown {
                     operation.outcome = Outcome::Unknown;

@@ -109,7 +109,7 @@ fn a_voter_that_compares_logs_refuses() {
 #[test]
 fn a_log_that_grows_long_moves_to_the_grid() {
     let mut lab = lab_of(plan_of("raft/leader-crash"));
-    let longest = |lab: &Playback| lab.run().session().run().node_sketches().iter().filter_map(|node| Some(node.log?.last)).max();
+    let longest = |lab: &Playback| lab.run().session().run().brief_nodes().iter().filter_map(|node| Some(node.log?.last)).max();
     for (length, is_short) in [(8, true), (9, false)] {
         while longest(&lab) < Some(length) {
             lab.step().expect("the client keeps writing");

@@ -43,7 +43,7 @@ fn label(scene: &Scene, id: &str) -> String {
 }
 
 fn committed(lab: &Playback) -> u64 {
-    lab.run().session().run().node_sketches().iter().filter_map(|node| Some(node.log.as_ref()?.committed)).max().unwrap_or(0)
+    lab.run().session().run().brief_nodes().iter().filter_map(|node| Some(node.log.as_ref()?.committed)).max().unwrap_or(0)
 }
 
 #[track_caller]
@@ -166,7 +166,7 @@ fn each_lane_ends_in_its_servers_role_and_votes() {
     while lab.cursor().at_us < 500_000 {
         lab.step().expect("the run goes on");
         let scene = lab.scene("lanes", &ViewOptions::sized(1100.0, 622.0)).expect("the run has the view");
-        for node in lab.run().session().run().node_sketches() {
+        for node in lab.run().session().run().brief_nodes() {
             let band = last_band(&scene, node.id.0);
             let is_right = match node.role.name() {
                 "leader" => band.ends_with("Leader of term 2"),

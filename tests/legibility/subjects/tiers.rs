@@ -108,13 +108,13 @@ fn a_split_raft_cluster_shows_both_terms_and_the_waiting_client() {
         plan.cluster.servers = servers;
         let client = plan.cluster.client(0);
         let mut lab = lab_at(plan, 2 * SECOND);
-        let nodes = lab.run().session().run().node_sketches();
+        let nodes = lab.run().session().run().brief_nodes();
         let leader = nodes.iter().find(|node| node.role.name() == "leader").expect("a leader");
         let minority = (0..(servers - 1) / 2).map(|n| NodeId((leader.id.0 + n) % servers));
         act_and_wait(&mut lab, Action::Cut(Cut::Islands(vec![minority.chain([client]).collect()])), 1_500 * MS);
         let scenes = SIZES.map(|size| scene(&lab, Lang::En, size));
         write_sheet(&format!("tiers.raft.{servers}"), &scenes);
-        let nodes = lab.run().session().run().node_sketches();
+        let nodes = lab.run().session().run().brief_nodes();
         let terms = [nodes[leader.id.index()].epoch, nodes.iter().filter_map(|node| node.epoch).max()];
         assert_ne!(terms[0], terms[1], "{servers} servers");
         let shown = texts(&scenes[0]);

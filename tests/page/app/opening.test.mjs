@@ -115,7 +115,7 @@ test("the opening's step crashes the leader and loses its copies, but cuts no li
   const { page } = await lab.visit(t, { path: "#raft/acknowledged-write", calm: true });
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await page.locator(".caption-text", { hasText: "S1 has crashed, and its copies for S3 and S4 are lost." }).waitFor();
-  assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.census().cut), false);
+  assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.nodeCounts().cut), false);
 });
 
 test("the playing opening keeps the caption of the crash, and stops at the refused vote", async (t) => {

@@ -96,7 +96,7 @@ fn sketch(node: NodeView) -> NodeView {
 }
 
 #[test]
-fn sketches_agree_with_the_full_node_views() {
+fn brief_views_agree_with_the_full_node_views() {
     let mut conflicts = 0;
     for seed in 0..6 {
         let mut plan = Plan::new("raft", 5, seed);
@@ -115,11 +115,11 @@ fn sketches_agree_with_the_full_node_views() {
             assert_eq!(run.nodes(), whole, "seed {seed} at {at}");
             conflicts += whole.iter().filter(|node| node.log.is_some_and(|log| log.conflict.is_some())).count();
             ill += whole.iter().filter(|node| node.status != NodeStatus::Running).count();
-            let sketches: Vec<NodeView> = run.node_sketches().into_iter().map(sketch).collect();
+            let sketches: Vec<NodeView> = run.brief_nodes().into_iter().map(sketch).collect();
             assert_eq!(sketches, whole.into_iter().map(sketch).collect::<Vec<_>>());
             let messages: Vec<MessageView> =
                 run.messages().into_iter().map(|message| MessageView { fields: vec![], ..message }).collect();
-            assert_eq!(run.message_sketches(), messages);
+            assert_eq!(run.brief_messages(), messages);
             let cut: Vec<_> = run.links().iter().filter(|link| link.cut).map(|link| (link.from, link.to)).collect();
             assert_eq!(run.cut_links(), cut);
             let listed = run.links_beside_cuts();

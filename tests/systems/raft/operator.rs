@@ -1,6 +1,7 @@
 //! Raft in operation: snapshots on disks that fail, refused requests, removed servers, and the operator's actions in links, saved
 //! runs and forks.
 
+use crate::support::influence::Change;
 use crate::support::lab::session_at;
 use crate::support::runs::{at, others, quiet, run, workload};
 use netsplit_base::time::{MS, SECOND};
@@ -18,7 +19,6 @@ use netsplit_sim::World;
 use netsplit_sim::plan::{Action, Cluster, Cut, DiskAct, Plan, Refusal};
 use netsplit_sim::trace::{Event, Sink};
 use netsplit_timeline::Session;
-use netsplit_timeline::cone::Change;
 use netsplit_toolkit::open;
 use netsplit_view::notices::notices;
 use netsplit_words::Lang;

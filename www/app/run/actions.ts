@@ -38,7 +38,7 @@ export class Actions {
     if (this.run.needsRun()) return;
     const lab = this.run.need();
     // The nodes start at time 0, and a step cannot act on them before that.
-    if (lab.census().not_started > 0 && lab.cursor().at_us === 0) await this.time.seekTime(0);
+    if (lab.nodeCounts().not_started > 0 && lab.cursor().at_us === 0) await this.time.seekTime(0);
     if (lab !== this.run.lab) return;
     if (!this.isDue(n)) return this.time.playUntilStep(n);
     const { isLate } = this;

@@ -95,11 +95,11 @@ class Actions extends Part {
     this.hidden = !this.app.run.traits.allowsActions;
     this.classList.toggle("away", cut !== null);
     // Until the lab loads, show the buttons for a healthy cluster; see `entries/lab/early.ts`.
-    const census = lab?.census() ?? { cut: false, down: 0 };
+    const counts = lab?.nodeCounts() ?? { cut: false, down: 0 };
     const { hasQuickButtons } = this.app.run.traits;
     // The board and Repair everything do this in a playground.
-    const hurt = census.cut && (!hasQuickButtons || this.#isLimited);
-    const down = census.down > 0 && this.#isLimited;
+    const hurt = counts.cut && (!hasQuickButtons || this.#isLimited);
+    const down = counts.down > 0 && this.#isLimited;
     const quick = quickButtons(this.app);
     const focused = this.contains(document.activeElement);
     this.title = this.app.run.isPair ? t("Each action reaches both runs") : "";

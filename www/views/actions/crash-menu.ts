@@ -16,7 +16,7 @@ const namesItsRole = ({ name, role }: NodeRow) => name.toLowerCase().endsWith(ro
 
 export function openCrash(app: App, at: Element) {
   const up = app.lab?.nodes().filter((node) => node.status === "running" || node.status === "paused") ?? [];
-  if (up.length === 0 && app.lab?.census().not_started)
+  if (up.length === 0 && app.lab?.nodeCounts().not_started)
     return app.caption.refuse(t("No node has started yet. Play the run for a moment first."));
   if (up.length === 0) return app.caption.refuse(t("No node is running, so there is nothing to crash."));
   // In a large cluster, list only nodes with an unusual role. The rest can be picked on the stage.

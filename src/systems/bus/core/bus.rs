@@ -263,7 +263,7 @@ impl Bus {
         let jitter = mix(0, Purpose::Workload, key, pending.attempts.into());
         let (backoff_us, left_us) =
             (rules.backoff_us(self.config.backoff_us, pending.attempts, jitter), policy.max_age_us - age_us);
-        let wait_us = if self.config.is_version_1 {
+        let wait_us = if self.config.old.backoff_is_timeout {
             backoff_us.min(left_us)
         } else {
             rules.wait_after_attempt_us(self.config.attempt_timeout_us, backoff_us, pending.attempts < policy.retries, left_us)

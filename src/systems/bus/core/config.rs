@@ -49,8 +49,8 @@ impl QueueType {
 #[derive(Clone, Copy, Debug)]
 pub struct Config {
     pub(crate) rules: Rules,
-    /// In version 1 the backoff is also the timeout of an attempt, and a message becomes a dead letter without a further receive.
-    pub(crate) is_version_1: bool,
+    /// The corrected rules that an old link still needs.
+    pub(crate) old: OldRules,
     /// False in a design with a saga, because no part of one reacts to a cancellation.
     pub(crate) takes_cancellations: bool,
     pub(crate) saga: Saga,
@@ -79,11 +79,25 @@ pub struct Config {
     pub(crate) step_timeout_us: u64,
 }
 
+/// Rules that were corrected. By default none is in force.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct OldRules {
+    /// The backoff is also the timeout of an attempt.
+    pub(crate) backoff_is_timeout: bool,
+    /// A message becomes a dead letter without a further receive.
+    pub(crate) dead_letters_on_timeout: bool,
+}
+
+impl OldRules {
+    /// The rules up to behavior version 1.
+    pub(crate) const VERSION_1: OldRules = OldRules { backoff_is_timeout: true, dead_letters_on_timeout: true };
+}
+
 impl Default for Config {
     fn default() -> Config {
         Config {
             rules: Rules::RIGHT,
-            is_version_1: false,
+            old: OldRules::default(),
             takes_cancellations: true,
             saga: Saga::None,
             first_order: 1,

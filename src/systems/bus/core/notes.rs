@@ -51,17 +51,17 @@ note_kinds! {
     /// One entry of a request fails.
     FAILS_ENTRY = "bus.fails-entry", Story, None, ["order": Int];
     /// The lab ends a rule loop.
-    ENDS_LOOP = "bus.ends-loop", Story, None, ["order": Int] { weighty: true };
+    ENDS_LOOP = "bus.ends-loop", Story, None, ["order": Int] { is_major: true };
     /// The bus tries a target again.
     RETRIES = "bus.retries", Protocol, Some("backoff_us"), ["order": Int, "queue": Node, "n": Int];
     /// A delivery becomes a dead letter.
-    GIVES_UP_TARGET = "bus.gives-up-target", Story, Some("after_last_attempt"), ["order": Int, "queue": Node, "n": Int] { weighty: true };
+    GIVES_UP_TARGET = "bus.gives-up-target", Story, Some("after_last_attempt"), ["order": Int, "queue": Node, "n": Int] { is_major: true };
     /// A delivery is dropped.
-    DROPS = "bus.drops", Story, Some("after_last_attempt"), ["order": Int, "queue": Node, "n": Int] { weighty: true };
+    DROPS = "bus.drops", Story, Some("after_last_attempt"), ["order": Int, "queue": Node, "n": Int] { is_major: true };
     /// A delivery that is too old becomes a dead letter.
-    GIVES_UP_OLD = "bus.gives-up-old", Story, Some("after_last_attempt"), ["order": Int, "queue": Node] { weighty: true };
+    GIVES_UP_OLD = "bus.gives-up-old", Story, Some("after_last_attempt"), ["order": Int, "queue": Node] { is_major: true };
     /// A delivery that is too old is dropped.
-    DROPS_OLD = "bus.drops-old", Story, Some("after_last_attempt"), ["order": Int, "queue": Node] { weighty: true };
+    DROPS_OLD = "bus.drops-old", Story, Some("after_last_attempt"), ["order": Int, "queue": Node] { is_major: true };
     /// The bus replays its archive.
     REPLAYS = "bus.replays", Story, Some("replay_slice"), ["n": Int];
     /// The bus is asked for a replay of an empty archive.
@@ -89,7 +89,7 @@ note_kinds! {
     /// A visibility timeout ends.
     VISIBLE_AGAIN = "bus.visible-again", Story, Some("is_dead_letter"), ["order": Int, "n": Int];
     /// A message becomes a dead letter.
-    DEAD_LETTERS = "bus.dead-letters", Story, Some("is_dead_letter"), ["order": Int, "n": Int] { weighty: true };
+    DEAD_LETTERS = "bus.dead-letters", Story, Some("is_dead_letter"), ["order": Int, "n": Int] { is_major: true };
 
     // Consumers
     /// A batch waits at a consumer that is fully busy.
@@ -149,9 +149,9 @@ note_kinds! {
     /// The orchestrator compensates the first step.
     ASKS_RELEASE = "bus.asks-release", Story, None, ["order": Int];
     /// A saga succeeds.
-    ENDS_DONE = "bus.ends-done", Story, None, ["order": Int] { weighty: true };
+    ENDS_DONE = "bus.ends-done", Story, None, ["order": Int] { is_major: true };
     /// A saga has turned back.
-    ENDS_UNDONE = "bus.ends-undone", Story, None, ["order": Int] { weighty: true };
+    ENDS_UNDONE = "bus.ends-undone", Story, None, ["order": Int] { is_major: true };
     /// A step times out and is compensated.
     TIMES_OUT = "bus.times-out", Story, Some("compensates_after_timeout"), ["order": Int];
     /// A step times out and counts as refused.

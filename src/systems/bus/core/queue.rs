@@ -156,7 +156,7 @@ impl Queue {
     fn end_timeouts(&mut self, now: LocalTime, out: &mut Effects<Node>) {
         let mut exhausted = Vec::new();
         while let Some((_, message)) = self.in_flight.pop_front_if(|(due_us, _)| *due_us <= now.monotonic_us) {
-            let is_dead = self.config.is_version_1 && self.is_exhausted(&message);
+            let is_dead = self.config.old.dead_letters_on_timeout && self.is_exhausted(&message);
             let kind = if is_dead { &notes::DEAD_LETTERS } else { &notes::VISIBLE_AGAIN };
             out.note(note(kind, [message.envelope.event.order, message.receives]));
             exhausted.extend(is_dead.then_some(message.id));

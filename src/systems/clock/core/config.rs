@@ -53,8 +53,22 @@ pub struct Config {
     pub names_from_disk: bool,
     /// The rules in force.
     pub rules: Rules,
-    /// Whether the nodes behave as up to version 3, so that old links keep their runs.
-    pub is_version_3: bool,
+    /// The corrected rules that an old link still needs.
+    pub old: OldRules,
+}
+
+/// Rules that were corrected. By default none is in force.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct OldRules {
+    /// A process whose name on disk is damaged counts on from the names before it.
+    pub counts_on_after_damage: bool,
+    /// A replica starts without a damaged record.
+    pub skips_corrupt_records: bool,
+}
+
+impl OldRules {
+    /// The rules up to behavior version 3.
+    pub const VERSION_3: OldRules = OldRules { counts_on_after_damage: true, skips_corrupt_records: true };
 }
 
 impl Default for Config {
@@ -75,7 +89,7 @@ impl Default for Config {
             deadline_us: 3_000_000,
             names_from_disk: false,
             rules: Rules::RIGHT,
-            is_version_3: false,
+            old: OldRules::default(),
         }
     }
 }

@@ -38,6 +38,8 @@ pub enum Message {
     Event {
         /// The number of the send among the sender's events.
         n: u64,
+        /// In a given diagram, the index of the event that receives the message.
+        receipt: Option<usize>,
         /// Timestamp of the send event.
         stamp: Stamp,
     },
@@ -143,9 +145,14 @@ pub enum Message {
     },
 }
 
+/// Fingerprints count an event's number and its receipt as one word, with the receipt in the top byte.
+fn one_word(n: u64, receipt: Option<usize>) -> u64 {
+    n | (receipt.map_or(0, |index| index as u64 + 1) << 56)
+}
+
 encode_fields!(enum Message by netsplit_node::Message::kind {
     Command(act),
-    Event { n, stamp },
+    Event { n => one_word(*n, *receipt), receipt => (), stamp },
     Join { actor, stamp },
     Share { to, from, n, stamp },
     Leave { to, from, n, stamp },

@@ -80,7 +80,7 @@ note_kinds! {
     /// Answers a read.
     READS = "clock.reads", Protocol, Some("dot_after_read"), ["key": Key, "client": Node, "siblings": Int];
     /// A replica stops, because a key would have more siblings than the lab holds.
-    TOO_MANY_SIBLINGS = "clock.too-many-siblings", Story, None, ["key": Key, "most": Int] { weighty: true };
+    TOO_MANY_SIBLINGS = "clock.too-many-siblings", Story, None, ["key": Key, "most": Int] { is_major: true };
 
     // TrueTime
     /// Takes a timestamp, and waits until it has certainly passed.

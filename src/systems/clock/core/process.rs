@@ -10,7 +10,7 @@ use super::lamport::Lamport;
 use super::message::{Act, Ask, Message, Record, Request, Timer};
 use super::node::Node;
 use super::notes;
-use super::script::{MessageNumber, Script, ScriptedEvent};
+use super::script::{Script, ScriptedEvent};
 use super::stamp::{Actor, Carried, Stamp};
 use super::vector::Vector;
 use netsplit_base::encode::items;
@@ -183,8 +183,8 @@ impl Process {
         let on_disk = starts_on(disk);
         // A disk that remembers no start after some time was emptied. Its old names are taken: only the clock knows a new one.
         let emptied = on_disk == 0 && now.monotonic_us > 0 && !self.config.names_from_disk;
-        // The same goes for a damaged name, after which version 3 counted on.
-        let damaged = has_lost_its_name(disk) && !self.config.names_from_disk && !self.config.is_version_3;
+        // The same goes for a damaged name.
+        let damaged = has_lost_its_name(disk) && !self.config.names_from_disk && !self.config.old.counts_on_after_damage;
         let starts = if emptied || damaged { on_disk.max((now.monotonic_us / 1_000) as u32 + 1) } else { on_disk };
         *self = Process::new(self.id, self.carried, self.config.clone()).following(self.script.clone());
         self.actor = self.config.rules.actor(self.id, starts);
@@ -305,7 +305,7 @@ impl Process {
     /// Sends the stamp of its last event. `receipt` is the scripted event that is to receive it.
     fn post(&mut self, to: NodeId, receipt: Option<usize>, out: &mut Effects<Node>) {
         self.last_receivers |= 1u64.checked_shl(to.0.into()).unwrap_or(0);
-        out.send(to, Message::Event { n: MessageNumber { send: self.events, receipt }.pack(), stamp: self.stamp.peek() });
+        out.send(to, Message::Event { n: self.events, receipt, stamp: self.stamp.peek() });
     }
 
     fn stamp_send(&mut self, now: LocalTime) {
@@ -332,10 +332,9 @@ impl Process {
 
     fn receive(&mut self, from: NodeId, message: Message, now: LocalTime, out: &mut Effects<Node>) {
         match message {
-            Message::Event { n, stamp } => {
+            Message::Event { n, receipt, stamp } => {
                 if self.can(out) && self.believes(from, &stamp, now, out) {
-                    let MessageNumber { send, receipt } = MessageNumber::unpack(n);
-                    self.merge(from, &stamp, now, out, &notes::RECEIVES, send);
+                    self.merge(from, &stamp, now, out, &notes::RECEIVES, n);
                     if let Some(index) = receipt.filter(|index| self.awaits(*index)) {
                         self.complete_scripted(index, out);
                     }

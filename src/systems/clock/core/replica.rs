@@ -80,8 +80,7 @@ impl Replica {
 
     fn start(&mut self, disk: &[Slot<Record>], out: &mut Effects<Node>) {
         *self = Replica::new(self.id, self.config.clone());
-        // Version 3 skipped a damaged record.
-        if disk.iter().any(|slot| matches!(slot, Slot::Corrupt)) && !self.config.is_version_3 {
+        if disk.iter().any(|slot| matches!(slot, Slot::Corrupt)) && !self.config.old.skips_corrupt_records {
             return out.exit(Note::new(&notes::DISK_CORRUPT, []));
         }
         for slot in disk {

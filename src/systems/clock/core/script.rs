@@ -40,23 +40,3 @@ impl Script {
         Some(receipt.at_us - self.events[receipt.source?].at_us)
     }
 }
-
-/// The content of `n` in [`Message::Event`](super::message::Message::Event), which is released and can gain no field.
-pub(crate) struct MessageNumber {
-    /// The number of the send among the sender's events.
-    pub(crate) send: u64,
-    /// The index of the scripted event that receives the message.
-    pub(crate) receipt: Option<usize>,
-}
-
-impl MessageNumber {
-    const SEND_BITS: u32 = 56;
-
-    pub(crate) fn unpack(n: u64) -> MessageNumber {
-        MessageNumber { send: n % (1 << Self::SEND_BITS), receipt: ((n >> Self::SEND_BITS) as usize).checked_sub(1) }
-    }
-
-    pub(crate) fn pack(self) -> u64 {
-        self.send | (self.receipt.map_or(0, |index| index as u64 + 1) << Self::SEND_BITS)
-    }
-}

@@ -23,7 +23,7 @@ note_kinds! {
     /// The last yes vote arrives.
     DECIDES_COMMIT = "commit.decides-commit", Story, Some("may_commit"), ["n": Int];
     /// The decision to commit is on disk.
-    SAVES_COMMIT = "commit.saves-commit", Story, Some("commit_after"), ["n": Int] { mark: Some(Milestone::Commit), weighty: true };
+    SAVES_COMMIT = "commit.saves-commit", Story, Some("commit_after"), ["n": Int] { mark: Some(Milestone::Commit), is_major: true };
     /// A no vote arrives.
     ABORTS_ON_NO = "commit.aborts-on-no", Story, Some("may_commit"), ["n": Int, "participant": Node];
     /// A vote does not arrive in time.
@@ -33,9 +33,9 @@ note_kinds! {
     /// The last acknowledgment arrives.
     FORGETS = "commit.forgets", Protocol, Some("presumed"), ["n": Int];
     /// An inquiry concerns a transaction without a record.
-    PRESUMES_ABORT = "commit.presumes-abort", Story, Some("presumed"), ["n": Int, "participant": Node] { weighty: true };
+    PRESUMES_ABORT = "commit.presumes-abort", Story, Some("presumed"), ["n": Int, "participant": Node] { is_major: true };
     /// A restarted coordinator finds a commit that not all have acknowledged.
-    RECOVERS_COMMIT = "commit.recovers-commit", Story, Some("commit_after"), ["n": Int] { weighty: true };
+    RECOVERS_COMMIT = "commit.recovers-commit", Story, Some("commit_after"), ["n": Int] { is_major: true };
 
     // Participants
     /// A participant locks the key and prepares.
@@ -43,7 +43,7 @@ note_kinds! {
     /// A participant cannot do its part.
     VOTES_NO = "commit.votes-no", Story, Some("votes_yes"), ["n": Int];
     /// Another transaction holds the lock.
-    FINDS_LOCK = "commit.finds-lock", Story, Some("votes_yes"), ["n": Int, "key": Key, "holder": Int] { weighty: true };
+    FINDS_LOCK = "commit.finds-lock", Story, Some("votes_yes"), ["n": Int, "key": Key, "holder": Int] { is_major: true };
     /// A participant in doubt learns of the commit.
     COMMITS = "commit.commits", Story, None, ["n": Int, "key": Key, "from": Node];
     /// A participant in doubt learns of the abort.
@@ -53,21 +53,21 @@ note_kinds! {
     /// A participant in doubt asks the coordinator and the other participants.
     ASKS_PEERS = "commit.asks-peers", Story, Some("after_timeout"), ["n": Int];
     /// A participant in doubt aborts by itself, under a broken rule.
-    ABORTS_ALONE = "commit.aborts-alone", Story, Some("after_timeout"), ["n": Int] { weighty: true };
+    ABORTS_ALONE = "commit.aborts-alone", Story, Some("after_timeout"), ["n": Int] { is_major: true };
     /// A participant in doubt does not ask, under a broken rule.
     ONLY_WAITS = "commit.only-waits", Story, Some("after_timeout"), ["n": Int];
     /// An inquiry reaches a participant that has not voted.
-    ABORTS_UNVOTED = "commit.aborts-unvoted", Story, Some("without_vote"), ["n": Int, "peer": Node] { weighty: true };
+    ABORTS_UNVOTED = "commit.aborts-unvoted", Story, Some("without_vote"), ["n": Int, "peer": Node] { is_major: true };
     /// The answer of a peer does not help.
     STAYS_IN_DOUBT = "commit.stays-in-doubt", Story, Some("after_timeout"), ["n": Int, "peer": Node];
     /// A restarted participant finds a yes vote without a decision.
-    LOCKS_AGAIN = "commit.locks-again", Story, Some("after_timeout"), ["n": Int, "key": Key] { weighty: true };
+    LOCKS_AGAIN = "commit.locks-again", Story, Some("after_timeout"), ["n": Int, "key": Key] { is_major: true };
     /// Commit reaches a participant whose prepared write was lost, under a broken rule.
-    CANNOT_COMMIT = "commit.cannot-commit", Story, Some("vote_after"), ["n": Int] { weighty: true };
+    CANNOT_COMMIT = "commit.cannot-commit", Story, Some("vote_after"), ["n": Int] { is_major: true };
 
     // Disks
     /// A server finds its log missing or damaged.
-    LOG_LOST = "commit.log-lost", Story, None, [] { weighty: true };
+    LOG_LOST = "commit.log-lost", Story, None, [] { is_major: true };
     /// A write fails.
     DISK_FULL = "commit.disk-full", Story, None, [];
 }

@@ -17,7 +17,7 @@ note_kinds! {
     /// A replica does not vote because it is in another view.
     OTHER_VIEW = "hotstuff.other-view", Protocol, None, ["view": Int, "own": Int];
     /// A replica does not vote for a block that conflicts with its lock.
-    KEEPS_LOCK = "hotstuff.keeps-lock", Story, Some("is_safe"), ["view": Int, "lock": Int] { weighty: true };
+    KEEPS_LOCK = "hotstuff.keeps-lock", Story, Some("is_safe"), ["view": Int, "lock": Int] { is_major: true };
     /// A replica ignores a block that does not extend its last committed one.
     IGNORES_OLD = "hotstuff.ignores-old", Protocol, None, ["view": Int, "committed": Int];
     /// The next leader counts a vote.
@@ -27,7 +27,7 @@ note_kinds! {
     /// A replica moves its lock.
     LOCKS = "hotstuff.locks", Protocol, Some("is_safe"), ["view": Int, "child": Int];
     /// A replica commits a block and executes its request.
-    EXECUTES = "hotstuff.executes", Story, Some("committed_block"), ["view": Int, "request": Key] { mark: Some(Milestone::Commit), weighty: true };
+    EXECUTES = "hotstuff.executes", Story, Some("committed_block"), ["view": Int, "request": Key] { mark: Some(Milestone::Commit), is_major: true };
     /// A replica commits a block without a new request.
     COMMITS_EMPTY = "hotstuff.commits-empty", Protocol, Some("committed_block"), ["view": Int];
     /// A replica asks a peer for a block and its ancestors.

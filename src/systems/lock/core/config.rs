@@ -71,11 +71,25 @@ pub struct Config {
     pub consensus: Consensus,
     /// Seed for retry delays. A delay depends only on this and the attempt; clients with equal delays would split the vote
     /// again.
-    pub luck: u64,
+    pub seed: u64,
     /// The rules in force.
     pub rules: Rules,
-    /// Whether the nodes behave as up to version 3, so that old links keep their runs.
-    pub is_version_3: bool,
+    /// The corrected rules that an old link still needs.
+    pub old: OldRules,
+}
+
+/// Rules that were corrected. By default none is in force.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct OldRules {
+    /// The resource starts without a damaged record.
+    pub skips_corrupt_records: bool,
+    /// The resource decides anew on each copy of a write.
+    pub decides_each_copy: bool,
+}
+
+impl OldRules {
+    /// The rules up to behavior version 3.
+    pub const VERSION_3: OldRules = OldRules { skips_corrupt_records: true, decides_each_copy: true };
 }
 
 impl Default for Config {
@@ -94,9 +108,9 @@ impl Default for Config {
             deadline_us: 3_000_000,
             variant: Variant::Redlock,
             consensus: Consensus::default(),
-            luck: 0,
+            seed: 0,
             rules: Rules::RIGHT,
-            is_version_3: false,
+            old: OldRules::default(),
         }
     }
 }
@@ -186,7 +200,7 @@ impl Config {
     pub fn retry_delay_us(&self, token: Token) -> u64 {
         let (least, most) = self.rules.retry_us(self.retry_us_max);
         let attempt = u64::from(token.op) << 32 | u64::from(token.attempt);
-        in_range(mix(self.luck, Purpose::Backoff, u64::from(token.client.0), attempt), least, most)
+        in_range(mix(self.seed, Purpose::Backoff, u64::from(token.client.0), attempt), least, most)
     }
 
     /// The drift allowance for one time to live, in microseconds. The proportional part is rounded down to milliseconds, as in

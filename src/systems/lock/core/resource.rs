@@ -212,8 +212,8 @@ impl Resource {
 
     fn start(&mut self, disk: &[Slot<Record>], now: LocalTime, out: &mut Effects<Role>) {
         *self = Resource { started_us: now.monotonic_us, ..Resource::new(self.config.clone()) };
-        // Without the record, the resource could accept an old holder's write. Version 3 skipped it.
-        if disk.iter().any(|slot| matches!(slot, Slot::Corrupt)) && !self.config.is_version_3 {
+        // Without the record, the resource could accept an old holder's write.
+        if disk.iter().any(|slot| matches!(slot, Slot::Corrupt)) && !self.config.old.skips_corrupt_records {
             return out.exit(Note::new(&notes::DISK_CORRUPT, []));
         }
         for slot in disk {
@@ -242,8 +242,7 @@ impl Resource {
         out: &mut Effects<Role>,
     ) {
         let is_copy = self.recent.iter().any(|(known, number)| *known == write && number.is_none_or(|number| number == seq));
-        // Version 3 decided on each copy.
-        if is_copy && !self.config.is_version_3 {
+        if is_copy && !self.config.old.decides_each_copy {
             return out.note(Note::new(&notes::IGNORES_COPY, [write.value, from.0.into(), write.key.into()]));
         }
         self.remember(write, Some(seq));

@@ -19,13 +19,26 @@ pub(super) struct Steady {
     elected_us: Option<u64>,
     /// Its single leader, with the term.
     leader: Option<(NodeId, u64)>,
-    /// For updates and for reads, the servers that have failed one since the last success, each with the request's event.
-    failures: [Vec<(NodeId, EventId)>; 2],
+    failures: Failures,
+}
+
+/// The servers that have failed a request of each kind since its last success, each with the request's event.
+#[derive(Clone, Debug, Default)]
+struct Failures {
+    updates: Vec<(NodeId, EventId)>,
+    reads: Vec<(NodeId, EventId)>,
+}
+
+impl Failures {
+    fn servers(&self) -> Vec<Vec<NodeId>> {
+        let servers = |failed: &[(NodeId, EventId)]| Vec::from_iter(failed.iter().map(|(server, _)| *server));
+        vec![servers(&self.updates), servers(&self.reads)]
+    }
 }
 
 encode_fields!(Steady {
     since_us, majority, elected_us, leader,
-    failures => Vec::from_iter(failures.iter().map(|failed| Vec::from_iter(failed.iter().map(|(server, _)| *server))))
+    failures => failures.servers()
 });
 
 impl Steady {
@@ -50,7 +63,7 @@ impl Steady {
     /// A server may refuse all requests while another one leads, so only failures at all servers count.
     pub(super) fn returned(&mut self, step: &mut Step<'_>, operation: &Operation, exchange: &Exchange) {
         let (timing, is_read) = (step.world.deployment().timing, operation.request.op.is_read());
-        let failed = &mut self.failures[usize::from(is_read)];
+        let failed = if is_read { &mut self.failures.reads } else { &mut self.failures.updates };
         if calls::response(operation).is_some() {
             return failed.clear();
         }

@@ -4,7 +4,7 @@ use netsplit_base::{Fill, Milestone, note_kinds};
 
 note_kinds! {
     /// The code shows the role `leader`, or a new term in that role.
-    LEADS = "own.leads", ["term": Int] { role: Some(('L', Fill::Solid)), mark: Some(Milestone::Epoch), weighty: true, elects: true };
+    LEADS = "own.leads", ["term": Int] { role: Some(('L', Fill::Solid)), mark: Some(Milestone::Epoch), is_major: true, elects: true };
     /// The code shows the role `candidate`, or a new term in that role.
     CAMPAIGNS = "own.campaigns", ["term": Int] { role: Some(('C', Fill::Half)), elects: true };
     /// The code shows neither of these roles any more.
@@ -16,31 +16,31 @@ note_kinds! {
     /// The saved value is corrupt at a start.
     DAMAGED = "own.finds-damage", [];
     /// The code does not parse.
-    SYNTAX = "own.halted.syntax", ["node": Node] { weighty: true };
+    SYNTAX = "own.halted.syntax", ["node": Node] { is_major: true };
     /// The code throws an error and does not catch it.
-    THROWN = "own.halted.thrown", ["node": Node] { weighty: true };
+    THROWN = "own.halted.thrown", ["node": Node] { is_major: true };
     /// One step takes too long.
-    TIME = "own.halted.time", ["node": Node] { weighty: true };
+    TIME = "own.halted.time", ["node": Node] { is_major: true };
     /// The engine is out of memory.
-    MEMORY = "own.halted.memory", ["node": Node] { weighty: true };
+    MEMORY = "own.halted.memory", ["node": Node] { is_major: true };
     /// Calls are nested too deeply.
-    STACK = "own.halted.stack", ["node": Node] { weighty: true };
+    STACK = "own.halted.stack", ["node": Node] { is_major: true };
     /// Too many messages and saves in one step or one second.
-    MESSAGES = "own.halted.messages", ["node": Node] { weighty: true };
+    MESSAGES = "own.halted.messages", ["node": Node] { is_major: true };
     /// Too many log lines in one step or one second.
-    LOG = "own.halted.log", ["node": Node] { weighty: true };
+    LOG = "own.halted.log", ["node": Node] { is_major: true };
     /// A value is too large.
-    SIZE = "own.halted.size", ["node": Node] { weighty: true };
+    SIZE = "own.halted.size", ["node": Node] { is_major: true };
     /// Too many timers in one second.
-    TIMERS = "own.halted.timers", ["node": Node] { weighty: true };
+    TIMERS = "own.halted.timers", ["node": Node] { is_major: true };
     /// The server's steps fill its share of the lab's memory.
-    RECORDING = "own.halted.recording", ["node": Node] { weighty: true };
+    RECORDING = "own.halted.recording", ["node": Node] { is_major: true };
     /// A message is addressed to no node.
-    DESTINATION = "own.halted.destination", ["node": Node] { weighty: true };
+    DESTINATION = "own.halted.destination", ["node": Node] { is_major: true };
     /// A message has no type.
-    BODY = "own.halted.body", ["node": Node] { weighty: true };
+    BODY = "own.halted.body", ["node": Node] { is_major: true };
     /// The engine's answer is malformed.
-    ANSWER = "own.halted.answer", ["node": Node] { weighty: true };
+    ANSWER = "own.halted.answer", ["node": Node] { is_major: true };
     /// A loop or a recursion exceeds a limit because it never waits.
-    AWAIT = "own.halted.await", ["node": Node] { weighty: true };
+    AWAIT = "own.halted.await", ["node": Node] { is_major: true };
 }

@@ -100,7 +100,7 @@ pub(super) fn draw(input: &ViewInput<'_>) -> Option<Scene> {
 
 /// The servers, with those of one side together. A partition may spare the clients, so they do not count.
 fn rows_by_side(input: &ViewInput<'_>) -> Vec<Row> {
-    let servers = Vec::from_iter(input.run.node_sketches().into_iter().filter(|node| node.log.is_some()));
+    let servers = Vec::from_iter(input.run.brief_nodes().into_iter().filter(|node| node.log.is_some()));
     let sides = sides_of(servers.len(), &input.run.cut_links(), &[]);
     let side_of = |node: &NodeView| sides.iter().position(|side| side.contains(&node.id));
     let mut rows: Vec<Row> = Vec::new();

@@ -9,7 +9,7 @@ const LEADER: Option<(char, Fill)> = Some(('L', Fill::Solid));
 note_kinds! {
     // Proposers and learners
     /// A proposer starts a ballot for the value that it wants.
-    PREPARES = "paxos.prepares", Story, Some("next_ballot"), ["ballot": Int, "value": Key] { weighty: true };
+    PREPARES = "paxos.prepares", Story, Some("next_ballot"), ["ballot": Int, "value": Key] { is_major: true };
     /// A request comes while a ballot is under way. It will get that ballot's result.
     JOINS = "paxos.joins", Story, None, ["value": Key, "wanted": Key];
     /// A proposer refuses a request, because too many are waiting.
@@ -19,19 +19,19 @@ note_kinds! {
     /// A proposer counts a promise, and needs more.
     COUNTS_PROMISE = "paxos.counts-promise", Protocol, None, ["from": Node, "ballot": Int, "count": Int, "needed": Int];
     /// A quorum has promised and reported no vote, so the proposer proposes its own value.
-    PROPOSES_OWN = "paxos.proposes-own", Story, Some("value_to_propose"), ["ballot": Int, "value": Key, "promises": Nodes] { weighty: true };
+    PROPOSES_OWN = "paxos.proposes-own", Story, Some("value_to_propose"), ["ballot": Int, "value": Key, "promises": Nodes] { is_major: true };
     /// A reported vote forces the proposer to propose another value than it wanted.
-    ADOPTS = "paxos.adopts", Story, Some("value_to_propose"), ["ballot": Int, "value": Key, "wanted": Key, "from": Node, "voted_in": Int] { weighty: true };
+    ADOPTS = "paxos.adopts", Story, Some("value_to_propose"), ["ballot": Int, "value": Key, "wanted": Key, "from": Node, "voted_in": Int] { is_major: true };
     /// A reported vote forces the value that the proposer wanted anyway.
-    ADOPTS_SAME = "paxos.adopts-same", Story, Some("value_to_propose"), ["ballot": Int, "value": Key, "from": Node, "voted_in": Int] { weighty: true };
+    ADOPTS_SAME = "paxos.adopts-same", Story, Some("value_to_propose"), ["ballot": Int, "value": Key, "from": Node, "voted_in": Int] { is_major: true };
     /// A proposer proposes its own value although a vote was reported. Only a broken rule does that.
-    IGNORES_VOTE = "paxos.ignores-vote", Story, Some("value_to_propose"), ["ballot": Int, "value": Key, "reported": Key, "from": Node] { weighty: true };
+    IGNORES_VOTE = "paxos.ignores-vote", Story, Some("value_to_propose"), ["ballot": Int, "value": Key, "reported": Key, "from": Node] { is_major: true };
     /// A proposer adopts a vote although a higher one has another value. Only a broken rule does that.
-    PASSES_OVER = "paxos.passes-over", Story, Some("replaces_reported_vote"), ["value": Key, "reported": Key, "from": Node, "voted_in": Int] { weighty: true };
+    PASSES_OVER = "paxos.passes-over", Story, Some("replaces_reported_vote"), ["value": Key, "reported": Key, "from": Node, "voted_in": Int] { is_major: true };
     /// A proposer counts a vote, and needs more.
     COUNTS_VOTE = "paxos.counts-vote", Protocol, Some("counts_toward"), ["from": Node, "ballot": Int, "count": Int, "needed": Int];
     /// A proposer has a quorum of votes.
-    LEARNS = "paxos.learns", Story, Some("counts_toward"), ["value": Key, "ballot": Int, "votes": Nodes] { weighty: true, mark: Some(Milestone::Commit) };
+    LEARNS = "paxos.learns", Story, Some("counts_toward"), ["value": Key, "ballot": Int, "votes": Nodes] { is_major: true, mark: Some(Milestone::Commit) };
     /// A learner hears the chosen value from a proposer.
     IS_TOLD = "paxos.is-told", Story, None, ["from": Node, "value": Key];
     /// A proposer gives up its ballot, because an acceptor has promised a higher one.
@@ -51,7 +51,7 @@ note_kinds! {
     /// An acceptor rejects a Prepare.
     REJECTS_PREPARE = "paxos.rejects-prepare", Protocol, Some("may_promise"), ["from": Node, "ballot": Int, "promised": Int] { elects: true };
     /// An acceptor votes for a word.
-    VOTES = "paxos.votes", Story, Some("may_vote"), ["ballot": Int, "value": Key] { weighty: true };
+    VOTES = "paxos.votes", Story, Some("may_vote"), ["ballot": Int, "value": Key] { is_major: true };
     /// A server votes in one slot.
     VOTES_IN_SLOT = "paxos.votes-in-slot", Protocol, Some("may_vote"), ["ballot": Int, "slot": Int];
     /// A server votes in several slots.
@@ -59,11 +59,11 @@ note_kinds! {
     /// An acceptor rejects an Accept.
     REJECTS_ACCEPT = "paxos.rejects-accept", Story, Some("may_vote"), ["from": Node, "ballot": Int, "promised": Int];
     /// An acceptor starts with an empty or damaged disk, and will not vote.
-    LOST_DISK = "paxos.lost-disk", Story, Some("is_voter"), [] { weighty: true };
+    LOST_DISK = "paxos.lost-disk", Story, Some("is_voter"), [] { is_major: true };
     /// An acceptor without its records ignores a request.
     STAYS_SILENT = "paxos.stays-silent", Protocol, Some("is_voter"), ["from": Node, "ballot": Int];
     /// An acceptor takes part although it lost its records. Only a broken rule does that.
-    REJOINS = "paxos.rejoins", Story, Some("is_voter"), [] { weighty: true };
+    REJOINS = "paxos.rejoins", Story, Some("is_voter"), [] { is_major: true };
     /// A node exits, because its disk is full.
     CANNOT_WRITE = "paxos.cannot-write", Story, None, [];
 
@@ -71,13 +71,13 @@ note_kinds! {
     /// A server has heard no leader, and starts a ballot for all slots from `first` onward.
     CAMPAIGNS = "paxos.campaigns", Story, Some("next_ballot"), ["ballot": Int, "first": Int] { role: CANDIDATE, elects: true };
     /// A quorum has promised, so the candidate leads.
-    LEADS = "paxos.leads", Story, Some("prepare_quorum"), ["ballot": Int, "promises": Nodes, "count": Int, "acceptors": Int] { role: LEADER, mark: Some(Milestone::Epoch), weighty: true, elects: true };
+    LEADS = "paxos.leads", Story, Some("prepare_quorum"), ["ballot": Int, "promises": Nodes, "count": Int, "acceptors": Int] { role: LEADER, mark: Some(Milestone::Epoch), is_major: true, elects: true };
     /// A new leader proposes the reported values of this many slots again.
     PROPOSES_AGAIN = "paxos.proposes-again", Story, Some("replaces_reported_vote"), ["ballot": Int, "count": Int, "first": Int];
     /// A new leader fills this many holes with no-ops.
-    FILLS_HOLES = "paxos.fills-holes", Story, Some("value_for_hole"), ["count": Int, "first": Int] { weighty: true };
+    FILLS_HOLES = "paxos.fills-holes", Story, Some("value_for_hole"), ["count": Int, "first": Int] { is_major: true };
     /// A new leader leaves this many holes empty. Only a broken rule does that.
-    LEAVES_HOLES = "paxos.leaves-holes", Story, Some("value_for_hole"), ["count": Int, "first": Int] { weighty: true };
+    LEAVES_HOLES = "paxos.leaves-holes", Story, Some("value_for_hole"), ["count": Int, "first": Int] { is_major: true };
     /// A leader or a candidate sees another node's ballot that is not lower than its own.
     STEPS_DOWN = "paxos.steps-down", Story, None, ["from": Node, "own": Int, "ballot": Int] { role: FOLLOWER, elects: true };
     /// A follower hears from a new leader.
@@ -91,7 +91,7 @@ note_kinds! {
     /// A leader has a quorum of votes for a slot, and all earlier slots are chosen.
     SLOT_CHOSEN = "paxos.slot-chosen", Story, Some("counts_toward"), ["slot": Int, "votes": Nodes, "count": Int, "acceptors": Int] { mark: Some(Milestone::Commit) };
     /// A leader has a quorum of votes for a slot, which must wait for an earlier one.
-    CHOSEN_OUT_OF_ORDER = "paxos.chosen-out-of-order", Story, Some("counts_toward"), ["slot": Int, "waits_for": Int] { mark: Some(Milestone::Commit), weighty: true };
+    CHOSEN_OUT_OF_ORDER = "paxos.chosen-out-of-order", Story, Some("counts_toward"), ["slot": Int, "waits_for": Int] { mark: Some(Milestone::Commit), is_major: true };
     /// A leader sends the proposals of this many open slots again.
     RESENDS = "paxos.resends", Protocol, None, ["count": Int, "first": Int];
     /// A follower learns from a commit notice that its own votes up to this slot are chosen.

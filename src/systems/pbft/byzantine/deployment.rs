@@ -172,11 +172,11 @@ impl<P: ProtocolAdapter> System for Replicas<P> {
     fn describe(message: &P::Message) -> Description {
         Description {
             fields: show::message_fields(P::statement(message), P::as_reply(message)),
-            ..Self::describe_sketch(message)
+            ..Self::describe_briefly(message)
         }
     }
 
-    fn describe_sketch(message: &P::Message) -> Description {
+    fn describe_briefly(message: &P::Message) -> Description {
         let view = P::statement(message).and_then(show::view_of).or(P::as_reply(message).map(|reply| reply.view));
         Description { epoch: view, faint: P::statement(message).is_none() && P::is_routine(message), ..Description::default() }
     }

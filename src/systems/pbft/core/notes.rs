@@ -25,7 +25,7 @@ note_kinds! {
     /// A replica is prepared.
     IS_PREPARED = "pbft.is-prepared", Story, Some("is_prepared"), ["request": Key, "number": Int, "voters": Nodes];
     /// A replica executes a request.
-    EXECUTES = "pbft.executes", Story, Some("may_execute"), ["request": Key, "number": Int] { mark: Some(Milestone::Commit), weighty: true };
+    EXECUTES = "pbft.executes", Story, Some("may_execute"), ["request": Key, "number": Int] { mark: Some(Milestone::Commit), is_major: true };
     /// A replica passes a number with the null request, or with a request that it has executed before.
     PASSES = "pbft.passes", Protocol, None, ["number": Int];
 
@@ -41,7 +41,7 @@ note_kinds! {
     /// A replica takes a peer's state.
     INSTALLS_STATE = "pbft.installs-state", Story, Some("accepts_state"), ["from": Node, "number": Int];
     /// A replica refuses a state that has another digest than the checkpoint.
-    REFUSES_STATE = "pbft.refuses-state", Story, Some("accepts_state"), ["from": Node, "number": Int] { weighty: true };
+    REFUSES_STATE = "pbft.refuses-state", Story, Some("accepts_state"), ["from": Node, "number": Int] { is_major: true };
 
     // View changes
     /// A replica's view timer expires.
@@ -49,11 +49,11 @@ note_kinds! {
     /// A replica joins a view change of others.
     JOINS = "pbft.joins", Story, Some("joins_view_change"), ["others": Nodes, "view": Int] { elects: true, role: Some(('C', Fill::Half)) };
     /// A primary starts its view, and proposes this many numbers again.
-    STARTS_VIEW = "pbft.starts-view", Story, Some("outranks"), ["view": Int, "reporters": Nodes, "count": Int] { elects: true, weighty: true, mark: Some(Milestone::Epoch), role: Some(('P', Fill::Solid)) };
+    STARTS_VIEW = "pbft.starts-view", Story, Some("outranks"), ["view": Int, "reporters": Nodes, "count": Int] { elects: true, is_major: true, mark: Some(Milestone::Epoch), role: Some(('P', Fill::Solid)) };
     /// A replica starts or restarts as the primary of its view.
     IS_PRIMARY = "pbft.is-primary", Protocol, None, ["view": Int] { role: Some(('P', Fill::Solid)) };
     /// A backup has verified a NEW-VIEW.
     ENTERS_VIEW = "pbft.enters-view", Story, Some("accepts_new_view"), ["view": Int, "primary": Node] { elects: true, role: Some(('B', Fill::Outline)) };
     /// A backup refuses a NEW-VIEW whose proposals do not follow from its reports.
-    REFUSES_NEW_VIEW = "pbft.refuses-new-view", Story, Some("accepts_new_view"), ["view": Int, "primary": Node] { weighty: true };
+    REFUSES_NEW_VIEW = "pbft.refuses-new-view", Story, Some("accepts_new_view"), ["view": Int, "primary": Node] { is_major: true };
 }

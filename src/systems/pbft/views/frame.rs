@@ -35,7 +35,7 @@ impl<'a> Frame<'a> {
         let live = CheckedWorld::<Pbft>::of(run)?;
         let (world, actors) = (live.world(), Actors { names, now_us, options });
         let config = &world.deployment().config;
-        Some(Frame { run, world, checks: live.checks(), config, nodes: run.node_sketches(), actors, options })
+        Some(Frame { run, world, checks: live.checks(), config, nodes: run.brief_nodes(), actors, options })
     }
 
     /// A replica's state; `None` if it has retired.

@@ -64,7 +64,7 @@ note_kinds! {
     /// Counts a vote.
     COUNTS_VOTE = "raft.counts-vote", Protocol, Some("tally"), ["voter": Node, "votes": Nodes, "count": Int, "needed": Int] { elects: true };
     /// Wins the election.
-    BECOMES_LEADER = "raft.becomes-leader", Story, Some("majority"), ["term": Int, "votes": Nodes, "count": Int, "voters": Int] { role: LEADER, mark: Some(Milestone::Epoch), weighty: true, elects: true };
+    BECOMES_LEADER = "raft.becomes-leader", Story, Some("majority"), ["term": Int, "votes": Nodes, "count": Int, "voters": Int] { role: LEADER, mark: Some(Milestone::Epoch), is_major: true, elects: true };
     /// A leader or candidate steps down: it hears of a later term.
     STEPS_DOWN_TERM = "raft.steps-down-term", Story, None, ["from": Node, "old_term": Int, "term": Int] { role: FOLLOWER, elects: true };
     /// A follower moves on to a later term.

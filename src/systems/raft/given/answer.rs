@@ -143,7 +143,7 @@ fn trial(facts: &Facts<'_>, candidate: NodeId) -> Option<(String, Action)> {
     let hops = if config.pre_vote { 3 } else { 1 };
     let travel_us = facts.world.kernel().links.longest_delay_us().saturating_mul(hops);
     let asked_us = travel_us.saturating_add(facts.input.run.now_us() + facts.world.plan().disk.fsync_us_max);
-    for rival in facts.input.run.node_sketches().iter().filter(|node| !node.client && node.id != candidate) {
+    for rival in facts.input.run.brief_nodes().iter().filter(|node| !node.client && node.id != candidate) {
         if facts.absence(rival.id).is_none() && rival.timers.iter().any(|timer| timer.due_us <= asked_us) {
             return None;
         }

@@ -93,7 +93,7 @@ impl<'a> Facts<'a> {
     /// Whether a server is writing, or a message between servers is on its way.
     pub(super) fn is_busy(&self) -> bool {
         let runs = |node: NodeId| node.index() < self.servers.len() && self.absence(node).is_none();
-        let messages = self.input.run.message_sketches();
+        let messages = self.input.run.brief_messages();
         let mut moving = messages.iter().filter(|message| message.due_us.is_some() && message.from.index() < self.servers.len());
         moving.any(|message| runs(message.to))
             || self.servers.iter().any(|server| runs(server.id()) && server.pending_writes() > 0)

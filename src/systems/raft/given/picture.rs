@@ -55,7 +55,7 @@ pub(super) fn draw(input: &ViewInput<'_>, answers: Answers) -> Option<Scene> {
     }
     let picture = Picture { facts, layout, ballots, safe };
     picture.draw_headings(&mut sheet);
-    for node in input.run.node_sketches().iter().filter(|node| !node.client) {
+    for node in input.run.brief_nodes().iter().filter(|node| !node.client) {
         picture.draw_row(&mut sheet, node);
     }
     picture.draw_bracket(&mut sheet);

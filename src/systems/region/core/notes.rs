@@ -21,13 +21,13 @@ note_kinds! {
     /// A read times out, or a write that was never sent.
     REQUEST_FAILS = "region.request-fails", Story, None, ["key": Key];
     /// DNS names another region than before.
-    MOVES = "region.moves", Story, None, ["from": Node, "region": Node] { weighty: true };
+    MOVES = "region.moves", Story, None, ["from": Node, "region": Node] { is_major: true };
 
     // Requests in a region
     /// A write enters the database and the log.
     WRITES = "region.writes", Protocol, Some("writes_own_database"), ["client": Node, "key": Key];
     /// A write loses at once against a stored timestamp that is `by` later. It is acknowledged all the same.
-    DISCARDS_LOCAL = "region.discards-local", Story, Some("timestamp"), ["client": Node, "key": Key, "by": DurationUs] { weighty: true };
+    DISCARDS_LOCAL = "region.discards-local", Story, Some("timestamp"), ["client": Node, "key": Key, "by": DurationUs] { is_major: true };
     /// A request is answered from the cache.
     USES_CACHE = "region.uses-cache", Protocol, Some("cache_may_answer"), ["client": Node, "key": Key];
     /// A request goes on to the region that may execute it.
@@ -41,47 +41,47 @@ note_kinds! {
     /// Entries of a peer's log are applied.
     APPLIES = "region.applies", Protocol, Some("after_remote_write"), ["from": Node, "count": Int];
     /// An incoming write replaces a concurrent one, because its timestamp is `by` later.
-    REPLACES = "region.replaces", Story, Some("after_remote_write"), ["key": Key, "winner": Node, "loser": Node, "by": DurationUs] { weighty: true };
+    REPLACES = "region.replaces", Story, Some("after_remote_write"), ["key": Key, "winner": Node, "loser": Node, "by": DurationUs] { is_major: true };
     /// An incoming write replaces a concurrent one by a tie-break, or because a rule is broken.
-    REPLACES_NOT_LATER = "region.replaces-not-later", Story, Some("after_remote_write"), ["key": Key, "winner": Node, "loser": Node] { weighty: true };
+    REPLACES_NOT_LATER = "region.replaces-not-later", Story, Some("after_remote_write"), ["key": Key, "winner": Node, "loser": Node] { is_major: true };
     /// An incoming write loses against a concurrent one.
     DISCARDS = "region.discards", Story, Some("after_remote_write"), ["key": Key, "winner": Node, "loser": Node];
     /// Concurrent writes are kept side by side.
-    KEEPS_SIBLINGS = "region.keeps-siblings", Story, Some("after_remote_write"), ["key": Key, "count": Int] { weighty: true };
+    KEEPS_SIBLINGS = "region.keeps-siblings", Story, Some("after_remote_write"), ["key": Key, "count": Int] { is_major: true };
     /// A peer has not acknowledged, so its oldest entries are sent again; `count` entries wait for it.
     RESENDS = "region.resends", Protocol, Some("keeps_backlog"), ["peer": Node, "count": Int];
     /// A silent peer's entries are dropped.
     DROPS_BACKLOG = "region.drops-backlog", Story, Some("keeps_backlog"), ["peer": Node, "count": Int];
     /// A peer that was silent has acknowledged every entry that was due.
-    CAUGHT_UP = "region.caught-up", Story, Some("keeps_backlog"), ["peer": Node] { weighty: true };
+    CAUGHT_UP = "region.caught-up", Story, Some("keeps_backlog"), ["peer": Node] { is_major: true };
 
     // The writer region
     /// A failover has chosen this region, which needs some time to start.
-    PREPARES = "region.prepares", Story, None, ["for": DurationUs] { weighty: true };
+    PREPARES = "region.prepares", Story, None, ["for": DurationUs] { is_major: true };
     /// This region accepts writes from now on.
-    BECOMES_WRITER = "region.becomes-writer", Story, None, ["epoch": Int] { weighty: true, mark: Some(Milestone::Epoch) };
+    BECOMES_WRITER = "region.becomes-writer", Story, None, ["epoch": Int] { is_major: true, mark: Some(Milestone::Epoch) };
     /// The writer stops accepting writes for a switchover.
-    STOPS_WRITES = "region.stops-writes", Story, Some("may_hand_over"), ["successor": Node] { weighty: true };
+    STOPS_WRITES = "region.stops-writes", Story, Some("may_hand_over"), ["successor": Node] { is_major: true };
     /// The old writer learns of the new one.
-    STEPS_DOWN = "region.steps-down", Story, None, ["writer": Node] { weighty: true };
+    STEPS_DOWN = "region.steps-down", Story, None, ["writer": Node] { is_major: true };
     /// The database is replaced by that of the new writer.
-    REBUILDS = "region.rebuilds", Story, None, ["writer": Node] { weighty: true };
+    REBUILDS = "region.rebuilds", Story, None, ["writer": Node] { is_major: true };
 
     // The controller
     /// A failover starts, by an operator's order or because DNS finds the writer unhealthy.
-    FAILS_OVER = "region.fails-over", Story, None, ["from": Node, "to": Node] { weighty: true };
+    FAILS_OVER = "region.fails-over", Story, None, ["from": Node, "to": Node] { is_major: true };
     /// A switchover starts.
-    STARTS_SWITCHOVER = "region.starts-switchover", Story, Some("may_hand_over"), ["from": Node, "to": Node] { weighty: true };
+    STARTS_SWITCHOVER = "region.starts-switchover", Story, Some("may_hand_over"), ["from": Node, "to": Node] { is_major: true };
     /// The successor has caught up, and is named the writer.
-    ENDS_SWITCHOVER = "region.ends-switchover", Story, Some("may_hand_over"), ["to": Node] { weighty: true };
+    ENDS_SWITCHOVER = "region.ends-switchover", Story, Some("may_hand_over"), ["to": Node] { is_major: true };
     /// A switchover is given up, because the writer has not confirmed in time that its successor has caught up.
-    CANCELS_SWITCHOVER = "region.cancels-switchover", Story, Some("may_hand_over"), ["to": Node, "after": DurationUs] { weighty: true };
+    CANCELS_SWITCHOVER = "region.cancels-switchover", Story, Some("may_hand_over"), ["to": Node, "after": DurationUs] { is_major: true };
     /// An order names the region that is the writer already.
     IS_WRITER = "region.is-writer", Story, None, ["region": Node];
 
     // Regions and the controller
     /// The disk is empty or damaged, so the node does nothing anymore.
-    HAS_LOST_DISK = "region.has-lost-disk", Story, None, [] { weighty: true };
+    HAS_LOST_DISK = "region.has-lost-disk", Story, None, [] { is_major: true };
 }
 
 /// The kinds that can occur many times a second, a second time at the protocol level.

@@ -130,7 +130,7 @@ impl Checker {
                 self.has_restarted = now_us > 0;
                 out.set_timer(Timer::Check, 0, self.config().interval_us);
             }
-            input if self.config.is_version_1 => self.handle_in_rounds(&input, out),
+            input if self.config.old.checks_in_rounds => self.handle_in_rounds(&input, out),
             Input::Timer(Timer::Check) => self.connect(now_us, out),
             Input::Timer(Timer::Reply) => self.finish(now_us, self.due(now_us, true), None, out),
             Input::Timer(Timer::Report) => self.report(out),

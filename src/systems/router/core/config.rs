@@ -31,11 +31,11 @@ pub struct Config {
     /// The users.
     pub users: Vec<UsersConfig>,
     /// The seed for randomized answers.
-    pub luck: u64,
+    pub seed: u64,
     /// The rules in force.
     pub rules: Rules,
-    /// The plan was made by version 1 of the behavior, and must keep its events.
-    pub is_version_1: bool,
+    /// The corrected rules that an old link still needs.
+    pub old: OldRules,
 }
 
 /// A region.
@@ -90,6 +90,41 @@ pub struct UsersConfig {
 }
 
 /// The defaults of the system's settings, without any regions, checkers or users.
+/// Rules that were corrected. By default none is in force.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct OldRules {
+    /// A health check has one limit for the connection and the reply, and checks start in fixed rounds.
+    pub checks_in_rounds: bool,
+    /// DNS and payments start without a damaged record.
+    pub skips_corrupt_records: bool,
+    /// A checker's report counts forever.
+    pub reports_never_expire: bool,
+    /// DNS does not save which regions are healthy.
+    pub forgets_health: bool,
+    /// Each copy of an order takes effect.
+    pub repeats_orders: bool,
+    /// Geolocation has no records for states, and knows only the first region of an area.
+    pub knows_one_region_per_area: bool,
+    /// A buyer retries in any region, whatever DNS has answered.
+    pub retries_in_any_region: bool,
+    /// A buyer takes a refusal as proof that the payment had no effect.
+    pub trusts_refusals: bool,
+}
+
+impl OldRules {
+    /// The rules up to behavior version 1.
+    pub const VERSION_1: OldRules = OldRules {
+        checks_in_rounds: true,
+        skips_corrupt_records: true,
+        reports_never_expire: true,
+        forgets_health: true,
+        repeats_orders: true,
+        knows_one_region_per_area: true,
+        retries_in_any_region: true,
+        trusts_refusals: true,
+    };
+}
+
 impl Default for Config {
     fn default() -> Config {
         Config {
@@ -102,9 +137,9 @@ impl Default for Config {
             regions: Vec::new(),
             checkers: Vec::new(),
             users: Vec::new(),
-            luck: 0,
+            seed: 0,
             rules: Rules::default(),
-            is_version_1: false,
+            old: OldRules::default(),
         }
     }
 }

@@ -141,7 +141,7 @@ impl Dns {
     }
 
     fn start(&mut self, now_us: u64, disk: Vec<Slot<Record>>, out: &mut Effects<Role>) {
-        if disk.contains(&Slot::Corrupt) && !self.config.is_version_1 {
+        if disk.contains(&Slot::Corrupt) && !self.config.old.skips_corrupt_records {
             return out.exit(Note::new(&notes::DNS_DISK_CORRUPT, []));
         }
         disk.into_iter().filter_map(Slot::intact).for_each(|record| self.apply(record));
@@ -164,7 +164,7 @@ impl Dns {
 
     /// The random draw for the next answer.
     fn draw(&self, to: NodeId) -> u64 {
-        mix(self.config.luck, Purpose::Answer, to.0.into(), self.answers.into())
+        mix(self.config.seed, Purpose::Answer, to.0.into(), self.answers.into())
     }
 
     fn count_answer(&mut self, to: NodeId, regions: Regions) {
@@ -212,8 +212,7 @@ impl Dns {
     fn expire(&mut self, now_us: u64, out: &mut Effects<Role>) -> bool {
         let mut has_expired = false;
         for checker in 0..self.reports.len() {
-            // In version 1 a report counted forever.
-            if !self.config.is_version_1 && self.expiries_us[checker].take_if(|at_us| *at_us <= now_us).is_some() {
+            if !self.config.old.reports_never_expire && self.expiries_us[checker].take_if(|at_us| *at_us <= now_us).is_some() {
                 out.note(Note::new(&notes::DROPS_VOTES, [self.config.checker(checker).0.into(), self.lasts_us(checker)]));
                 has_expired = true;
             }
@@ -227,7 +226,7 @@ impl Dns {
 
     /// Sets the timer for the report that expires first.
     fn arm(&self, now_us: u64, out: &mut Effects<Role>) {
-        if let Some(at_us) = self.expiries_us.iter().flatten().min().filter(|_| !self.config.is_version_1) {
+        if let Some(at_us) = self.expiries_us.iter().flatten().min().filter(|_| !self.config.old.reports_never_expire) {
             out.set_timer(Timer::Silence, at_us - now_us, at_us - now_us);
         }
     }
@@ -246,7 +245,7 @@ impl Dns {
         for region in Regions(healthy.0 ^ self.healthy.0).iter() {
             let record = Record::Health(region, healthy.has(region));
             self.apply(record);
-            if !self.config.is_version_1 {
+            if !self.config.old.forgets_health {
                 out.persist(record);
             }
             let node = u64::from(self.config.region(region).0);
@@ -263,7 +262,7 @@ impl Dns {
 
     fn change(&mut self, from: NodeId, n: u32, order: Order, out: &mut Effects<Role>) {
         let op = OpId { client: from, n };
-        if let Some((_, write)) = self.orders.iter().find(|(applied, _)| *applied == op && !self.config.is_version_1) {
+        if let Some((_, write)) = self.orders.iter().find(|(applied, _)| *applied == op && !self.config.old.repeats_orders) {
             return out.send_after(from, Message::Changed { n }, Some(*write));
         }
         let (region, record) = match order {

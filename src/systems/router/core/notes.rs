@@ -39,11 +39,11 @@ note_kinds! {
 
     // The DNS service
     /// A region is unhealthy. Answers name it only if the policy has no healthy alternative.
-    TAKES_OUT = "router.takes-out", Story, Some("is_healthy"), ["region": Node, "votes": Int, "checkers": Int] { weighty: true };
+    TAKES_OUT = "router.takes-out", Story, Some("is_healthy"), ["region": Node, "votes": Int, "checkers": Int] { is_major: true };
     /// A region is healthy again.
-    PUTS_BACK = "router.puts-back", Story, Some("is_healthy"), ["region": Node, "votes": Int, "checkers": Int] { weighty: true };
+    PUTS_BACK = "router.puts-back", Story, Some("is_healthy"), ["region": Node, "votes": Int, "checkers": Int] { is_major: true };
     /// No region is healthy any more.
-    FINDS_NONE_HEALTHY = "router.finds-none-healthy", Story, Some("eligible"), ["region": Node] { weighty: true };
+    FINDS_NONE_HEALTHY = "router.finds-none-healthy", Story, Some("eligible"), ["region": Node] { is_major: true };
     /// A silent checker's votes no longer count.
     DROPS_VOTES = "router.drops-votes", Story, Some("is_healthy"), ["checker": Node, "for": DurationUs];
     /// All checkers are silent.

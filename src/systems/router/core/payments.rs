@@ -40,7 +40,7 @@ encode_fields!(Known { key, value; skip write });
 impl Payments {
     /// Before its first start.
     pub(super) fn new(config: &Config) -> Payments {
-        Payments { skips_corrupt_records: config.is_version_1, ..Payments::default() }
+        Payments { skips_corrupt_records: config.old.skips_corrupt_records, ..Payments::default() }
     }
 
     /// Balances, sorted by account.

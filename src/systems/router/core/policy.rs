@@ -110,8 +110,7 @@ fn geolocation(config: &Config, records: &Records<'_>, place: u8) -> Regions {
     let country = records.listed.filter(|region| of(region).country == here.country);
     let continent = records.listed.filter(|region| of(region).continent == here.continent);
     let default = if config.has_default { first(records.listed) } else { Regions::default() };
-    // Version 1 had no records for states, and knew only the first region of an area.
-    let areas = if config.is_version_1 {
+    let areas = if config.old.knows_one_region_per_area {
         [first(country), first(country), first(continent), default]
     } else {
         [state, country, continent, default]
@@ -168,9 +167,9 @@ mod tests {
             regions: regions.iter().map(region).collect(),
             checkers: Vec::new(),
             users: Vec::new(),
-            luck: 0,
+            seed: 0,
             rules: Rules::RIGHT,
-            is_version_1: false,
+            old: Default::default(),
         }
     }
 

@@ -226,7 +226,7 @@ impl Region {
             return 0;
         }
         self.draws += 1;
-        let draw = mix(self.config.luck, Purpose::Answer, self.config.region(self.at).0.into(), self.draws);
+        let draw = mix(self.config.seed, Purpose::Answer, self.config.region(self.at).0.into(), self.draws);
         (exact / 100) as u32 + u32::from(in_range(draw, 0, 99) < exact % 100)
     }
 
@@ -241,7 +241,7 @@ impl Region {
 
     fn change(&mut self, from: NodeId, n: u32, order: Order, out: &mut Effects<Role>) {
         let op = OpId { client: from, n };
-        if self.orders.contains(&op) && !self.config.is_version_1 {
+        if self.orders.contains(&op) && !self.config.old.repeats_orders {
             return out.send(from, Message::Changed { n });
         }
         self.orders.push(op);

@@ -333,10 +333,10 @@ impl Client {
 /// Timers.
 impl Client {
     /// Handles the timeouts that made a retry or hedge pointless when its timer fired. On a drifting clock the reply timer can be
-    /// a microsecond late, and version 4 then fired the other timer forever.
+    /// a microsecond late.
     fn catch_up(&mut self, timer: usize, now_us: u64, out: &mut Effects<Role>) {
         self.index();
-        if self.due.next_us(timer).is_some_and(|at_us| at_us <= now_us) && !self.config.is_version_4 {
+        if self.due.next_us(timer).is_some_and(|at_us| at_us <= now_us) && !self.config.old.waits_for_late_timer {
             self.stop_waiting(now_us, out);
         }
     }

@@ -15,7 +15,7 @@ use std::fmt;
 pub struct Config {
     /// Seed for jitter. A delay is a pure function of the seed, the call and the attempt, so different calls get different
     /// delays.
-    pub luck: u64,
+    pub seed: u64,
     /// The node that a client calls.
     pub asks: NodeId,
     /// Number of servers in the chain; the last one does the work.
@@ -70,8 +70,8 @@ pub struct Config {
     pub recovery_us: u64,
     /// The rules in force.
     pub rules: Rules,
-    /// Whether the nodes behave as up to version 4, so that old links keep their runs.
-    pub is_version_4: bool,
+    /// The corrected rules that an old link still needs.
+    pub old: OldRules,
 }
 
 /// When a second copy of an attempt is sent, while the first is in flight.
@@ -158,10 +158,33 @@ impl Trigger {
     }
 }
 
+/// Rules that were corrected. By default none is in force.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct OldRules {
+    /// A client waits for a reply timer that drift has made late, and meanwhile fires the other timer forever.
+    pub waits_for_late_timer: bool,
+    /// A relay rejects an attempt although a forwarded copy of it may have an effect.
+    pub rejects_forwarded_copies: bool,
+    /// A server starts without a damaged record.
+    pub skips_corrupt_records: bool,
+    /// Another request may take a dead letter's id.
+    pub frees_ids_of_dead_letters: bool,
+}
+
+impl OldRules {
+    /// The rules up to behavior version 4.
+    pub const VERSION_4: OldRules = OldRules {
+        waits_for_late_timer: true,
+        rejects_forwarded_copies: true,
+        skips_corrupt_records: true,
+        frees_ids_of_dead_letters: true,
+    };
+}
+
 impl Default for Config {
     fn default() -> Self {
         Config {
-            luck: 0,
+            seed: 0,
             asks: NodeId(0),
             tiers: 1,
             margin_us: 10_000,
@@ -189,7 +212,7 @@ impl Default for Config {
             trigger: Trigger { at_us: 0, for_us: 0, factor: 1 },
             recovery_us: 10_000_000,
             rules: Rules::RIGHT,
-            is_version_4: false,
+            old: OldRules::default(),
         }
     }
 }

@@ -179,9 +179,9 @@ impl Relay {
             return out.note(Note::new(&notes::JOINS, told));
         }
         let stays_away = self.rules.stays_away(self.turned_away.has(&attempt));
-        // A rejection says that the attempt has no effect, but a forwarded duplicate may have one. Version 4 rejected it anyway.
+        // A rejection says that the attempt has no effect, but a forwarded duplicate may have one.
         let is_unsure = self.unresolved.has(&attempt) || self.has_restarted && self.starts.is_some() && attempt.ask.has_effect();
-        if is_unsure && !stays_away && !self.client.config().is_version_4 {
+        if is_unsure && !stays_away && !self.client.config().old.rejects_forwarded_copies {
             return out.note(Note::new(&notes::IGNORES_COPY, told));
         }
         if stays_away || self.starts.is_some() {

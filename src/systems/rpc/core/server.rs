@@ -200,8 +200,8 @@ impl Server {
 
     fn start(&mut self, disk: &[Slot<Record>], now_us: u64, out: &mut Effects<Role>) {
         *self = Server::new(self.config.clone());
-        // Without the record, the server would show a wrong balance and charge a retry again. Version 4 skipped it.
-        if disk.contains(&Slot::Corrupt) && !self.config.is_version_4 {
+        // Without the record, the server would show a wrong balance and charge a retry again.
+        if disk.contains(&Slot::Corrupt) && !self.config.old.skips_corrupt_records {
             return out.exit(Note::new(&notes::DISK_CORRUPT, []));
         }
         let remembers = self.config.rules.remembers_after_restart();
@@ -258,8 +258,9 @@ impl Server {
             return answer(from, &attempt, ReplyBody::Refused(Refusal::SetAside), None, out);
         }
         let known = attempt.key.and_then(|key| self.dedup.get(&key));
-        // A dead letter keeps its id, since a redrive would overwrite the entry of another request. In version 4 it did not.
-        let set_aside = attempt.key.filter(|_| !self.config.is_version_4).and_then(|key| self.dead_letters.payload_of(key));
+        // A dead letter keeps its id, since a redrive would overwrite the entry of another request.
+        let set_aside =
+            attempt.key.filter(|_| !self.config.old.frees_ids_of_dead_letters).and_then(|key| self.dead_letters.payload_of(key));
         if known.map(|known| known.ask).or(set_aside).is_some_and(|ask| !self.config.rules.fits(ask, attempt.ask)) {
             out.note(Note::new(&notes::REFUSES_PAYLOAD, [client, n, nth]));
             return answer(from, &attempt, ReplyBody::Refused(Refusal::OtherPayload), None, out);

@@ -32,7 +32,7 @@ pub(super) fn column(frame: &Frame<'_>, row: Area, replica: NodeId) -> Area {
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, row: Area, heading_left: f64) {
     let heading = Label::new(frame.word("stored-now"), 15.0, Role::Muted).flowed(row.left - heading_left - 4.0);
     sheet.write(&heading, Point::new(heading_left, row.middle().y + NAME_HEIGHT / 2.0), Anchor::Start);
-    for node in frame.input.run.node_sketches().iter().filter(|node| !node.client) {
+    for node in frame.input.run.brief_nodes().iter().filter(|node| !node.client) {
         let area = column(frame, row, node.id);
         let (head, body) = area.split_top(NAME_HEIGHT);
         let name = frame.name(node.id);

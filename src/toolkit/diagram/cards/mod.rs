@@ -52,7 +52,7 @@ pub fn are_wanted(view_input: &ViewInput<'_>) -> bool {
 /// Draws the tiers from left to right.
 pub fn draw(input: &DiagramInput<'_>, tiers: &[Tier], complete: Complete) -> Scene {
     let Grid { layout, has_rows, .. } = places::grid(input, tiers);
-    let nodes = input.view_input.run.node_sketches();
+    let nodes = input.view_input.run.brief_nodes();
     let mut content = Cards { input: *input, tiers, has_rows, complete, nodes, cards: Vec::new() };
     content.cards = layout.bodies.iter().map(|body| (body.node(), content.gather(body))).collect();
     super::draw(input, layout, &content)

@@ -56,7 +56,7 @@ fn draw(view_input: &ViewInput<'_>, kind: Kind, extras: ExtrasOf<'_>) -> Scene {
     let &ViewInput { run, names, options, .. } = view_input;
     // Only leaders are queried for their followers' progress.
     let whole = |node: NodeView| if node.role.fill == Fill::Solid { run.node(node.id).unwrap_or(node) } else { node };
-    let nodes: Vec<NodeView> = run.node_sketches().into_iter().map(whole).collect();
+    let nodes: Vec<NodeView> = run.brief_nodes().into_iter().map(whole).collect();
     let (window, rows) = (log_window(&nodes, options.log.first, options), log_rows(&nodes, options));
     let in_view = |node: &NodeView| rows.contains(&node.id.index());
     let entries_of = |node: &NodeView| if in_view(node) { run.log(node.id, window.first, window.last) } else { Vec::new() };

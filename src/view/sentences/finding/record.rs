@@ -47,7 +47,7 @@ impl Entry {
                 self.request = latest.map(|own| own.request);
             }
             (EventKind::Acted, Some(Action::Message { message, act: MessageAct::Drop })) => {
-                let dropped = run.message_sketches().into_iter().find(|dropped| dropped.id == *message);
+                let dropped = run.brief_messages().into_iter().find(|dropped| dropped.id == *message);
                 let loss =
                     |sub, peer| Event { id: *message, kind: EventKind::Lost, sub, peer, detail: Loss::Chance as u32, ..event };
                 self.loss = dropped.map(|dropped| Box::new(loss(dropped.kind, dropped.to)));

@@ -63,7 +63,7 @@ fn is_routine(record: &Record, evidence: &[usize], at: usize) -> bool {
         let is_from_workload = entry.action.is_none();
         return is_from_workload && evidence.iter().all(|&at| is_election_step(&entries[at]) || is_fault(&entries[at]));
     }
-    let matters = |note: &Note| note.kind.role.is_some() || note.kind.weighty || record.is_by_broken_rule(note);
+    let matters = |note: &Note| note.kind.role.is_some() || note.kind.is_major || record.is_by_broken_rule(note);
     is_election_step(entry) && !entry.notes.iter().any(matters)
 }
 
@@ -145,7 +145,7 @@ impl Past<'_> {
         ranked.extend(candidates.latest_with_note(SEVERAL, &|note| self.record.is_by_broken_rule(note)));
         ranked.extend_from_slice(nearest_causes);
         ranked.extend(key_causes);
-        ranked.extend(candidates.latest_with_note(SEVERAL, &|note| note.kind.weighty));
+        ranked.extend(candidates.latest_with_note(SEVERAL, &|note| note.kind.is_major));
         ranked.extend(candidates.all_if_few(SEVERAL, is_random_loss));
         ranked.extend(near_causes);
         ranked.extend(candidates.latest_with_note(STORY_NOTES_MAX, &|note| note.kind.level == Level::Story));

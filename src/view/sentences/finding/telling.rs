@@ -54,7 +54,7 @@ impl Teller<'_> {
     /// How telling a note is.
     fn weight(&self, note: &Note) -> impl Ord {
         let kind = note.kind;
-        (kind.weighty, self.is_reworded(note), Reverse(kind.level), self.record.is_by_broken_rule(note))
+        (kind.is_major, self.is_reworded(note), Reverse(kind.level), self.record.is_by_broken_rule(note))
     }
 
     /// Whether a fault or request says more than the best note about its consequences.

@@ -125,13 +125,7 @@ impl Drawing<'_> {
     /// Draws the badges for broken rules and violated properties in the strip above the axis, if the diagram shows them.
     pub(super) fn chips(&mut self) {
         if self.diagram.strip && self.options.chips {
-            draw_chips(
-                &mut self.scene.shapes,
-                &self.texts.chips(),
-                &self.texts.short_chips(),
-                Point::new(12.0, STRIP / 2.0),
-                self.options.width,
-            );
+            draw_chips(&mut self.scene.shapes, &self.texts.chips(), Point::new(12.0, STRIP / 2.0), self.options.width);
         }
     }
 

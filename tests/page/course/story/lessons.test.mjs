@@ -19,7 +19,7 @@ async function call(page, part, method, ...args) {
   await drawn(page);
 }
 
-const census = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.census());
+const nodeCounts = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.nodeCounts());
 
 async function dropLesson(page, steps) {
   const text = `system = "raft"\nquestion = "Mine?"\n${steps}\n[plan]\ncluster = { servers = 3, clients = 1 }\nend = "5 s"\n`;
@@ -68,7 +68,7 @@ test("a lesson that passes verify offers every action, also after a reload", asy
       { text = "Crash again", do = { crash = "S1" }, until = "2 operations ok" },
     ]`,
   );
-  assert.equal((await census(page)).running, 4, "a lesson file opens with its nodes started");
+  assert.equal((await nodeCounts(page)).running, 4, "a lesson file opens with its nodes started");
   assert.deepEqual(await press(page, 3), ["Write 1", "Write 2", "Crash"]);
   await page.reload();
   await visit.started();
@@ -154,12 +154,12 @@ test("earlier runs are in one menu, which names their settings", async (t) => {
 test("free play opens with its nodes started, also after a change of settings", async (t) => {
   const { page } = await lab.visit(t, { path: "?tab=settings#raft", calm: true });
   await set(page, "Clients", "3");
-  assert.equal((await census(page)).running, 8);
+  assert.equal((await nodeCounts(page)).running, 8);
   for (const system of ["clock", "lock", "rpc", "router", "store", "region", "commit", "bus", "raft"]) {
     await go(page, `#${system}`);
     await settled(page);
     assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.run.system.id), system);
-    const { running, not_started } = await census(page);
+    const { running, not_started } = await nodeCounts(page);
     assert.ok(running > 0 && not_started === 0, system);
   }
   // Only a challenge or an embed has this button.

@@ -100,7 +100,7 @@ test("Open in the full lab: the same run at the same event, in a window of its o
     (text) => document.querySelector("input[type=range]")?.getAttribute("aria-valuetext")?.split(" of ")[0] === text,
     place(here),
   );
-  await whole.waitForFunction(() => document.querySelector("netsplit-lab").app.lab.census().down === 1);
+  await whole.waitForFunction(() => document.querySelector("netsplit-lab").app.lab.nodeCounts().down === 1);
   assert.deepEqual(visit.complaints, []);
 });
 

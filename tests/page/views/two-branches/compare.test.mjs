@@ -251,7 +251,7 @@ test("acting while the other branch is far behind waits until it has come, says 
       await app.time.seekTime(at_us);
       app.actions.act({ crash: 1 });
       const { hidden } = document.querySelector("netsplit-compare progress");
-      return { hidden, said: app.caption.current.text, down: app.lab.census().down };
+      return { hidden, said: app.caption.current.text, down: app.lab.nodeCounts().down };
     }, at_us);
   const waiting = await crashAt(150_000_000);
   assert.deepEqual([waiting.hidden, waiting.down], [false, 1], "only S1 is down, and has been");

@@ -255,7 +255,7 @@ fn path_between(frame: &Frame<'_>, layout: &Layout, (from, to): (NodeId, NodeId)
 fn draw_messages(canvas: &mut Canvas<'_>, layout: &Layout) {
     let (frame, kernel) = (canvas.frame, canvas.frame.world.kernel());
     let payload = |id| kernel.flights().find(|(_, flight)| flight.id == id).and_then(|(slot, _)| frame.world.payload(slot));
-    for view in frame.input.run.message_sketches().iter().filter(|view| !view.faint).take(MESSAGES_MAX) {
+    for view in frame.input.run.brief_messages().iter().filter(|view| !view.faint).take(MESSAGES_MAX) {
         let Some(message) = payload(view.id).filter(|_| shows_ends(frame, (view.from, view.to))) else { continue };
         let (part, chip) = (frame.actors().way(view), chip_of(frame, message));
         let color = if chip.as_ref().is_some_and(|chip| chip.is_followed) { HUE } else { Role::Muted };

@@ -62,7 +62,7 @@ pub(super) fn draw_links(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) 
 }
 
 pub(super) fn draw_nodes(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
-    let nodes = frame.input.run.node_sketches();
+    let nodes = frame.input.run.brief_nodes();
     for server in frame.world.deployment().config.servers() {
         draw_server(sheet, frame, &nodes[server.index()], layout.center(server), layout.radius);
     }
@@ -110,7 +110,7 @@ fn draw_client(sheet: &mut Sheet, frame: &Frame<'_>, client: NodeId, area: Area)
 pub(super) fn draw_messages(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
     let (actors, half) = (frame.actors(), if layout.is_narrow { 5.0 } else { 7.0 });
     let mut captions = Vec::new();
-    for message in frame.input.run.message_sketches().iter().take(MESSAGES_MAX) {
+    for message in frame.input.run.brief_messages().iter().take(MESSAGES_MAX) {
         let Some(way) = way(frame, layout, message.from, message.to) else { continue };
         let at = way.at(actors.way(message).min(if message.lost { CUT_AT } else { 1.0 }));
         let hue = message.epoch.map_or(Role::Muted, Role::epoch);

@@ -26,7 +26,7 @@ impl Replica {
     pub(super) fn adopt(&mut self, position: &Position, out: &mut Output<'_>) {
         let block = position.highest.statement();
         let is_higher = block.view > self.position.highest.statement().view;
-        let commits = || !self.config.group.is_version_1 && self.committed_by(block).is_some();
+        let commits = || self.config.group.commits_by_older_certificates() && self.committed_by(block).is_some();
         if self.tree.can_extend(block) && (is_higher || commits()) {
             out.save(Record::Certificate(position.highest.into()));
             self.take_certificate(position.highest, out);

@@ -15,7 +15,7 @@ impl Replica {
         let block = message.position()?.highest.statement();
         let matters = match message {
             Message::Proposal(..) => true,
-            Message::CatchUp(_) if !self.config.group.is_version_1 => true,
+            Message::CatchUp(_) if self.config.group.commits_by_older_certificates() => true,
             _ => block.view > self.position.highest.statement().view,
         };
         (matters && self.tree.lacks(block)).then_some(block)

@@ -235,7 +235,7 @@ impl Protocol for Replica {
         let (has_timed_out, is_waiting) = (self.has_timed_out(), !self.service.pending.is_empty());
         let view_us = (!has_timed_out && is_waiting).then(|| self.view_timeout_us());
         out.keep_timer(Timer::View, &mut self.running.view, view_us);
-        let repeats = has_timed_out && (is_waiting || self.config.group.is_version_1);
+        let repeats = has_timed_out && (is_waiting || !self.config.group.rests_when_alone());
         out.keep_timer(Timer::Resend, &mut self.running.resend, repeats.then_some(self.config.group.settings.resend_us));
     }
 

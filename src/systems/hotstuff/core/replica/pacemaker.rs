@@ -71,7 +71,7 @@ impl Replica {
     }
 
     fn send_timeout(&mut self, out: &mut Output<'_>) {
-        let highest = if self.config.group.is_version_1 { 0 } else { self.position.highest.statement().view };
+        let highest = if self.config.group.signs_highest_view() { self.position.highest.statement().view } else { 0 };
         let vote = self.key.sign(timeouts::statement(self.asked_for, highest));
         out.broadcast(&Message::Timeout(vote, self.position.clone().into()));
         self.count_timeout(vote, out);

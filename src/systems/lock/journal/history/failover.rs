@@ -159,10 +159,10 @@ impl Failover {
         if holder == self.logged.open.iter().find(|logged| logged.node == node).map(|logged| logged.token) {
             return;
         }
-        self.logged.end_if(|logged| {
-            logged.until_us = if logged.node == node { at_us } else { OPEN };
-            logged.node == node
-        });
+        if let Some(logged) = self.logged.open.iter_mut().find(|logged| logged.node == node) {
+            logged.until_us = at_us;
+        }
+        self.logged.end_if(|logged| logged.node == node);
         self.logged.open.extend(holder.map(|token| Logged { node, token, from_us: at_us, until_us: OPEN }));
     }
 }

@@ -33,7 +33,7 @@ pub(super) fn facts(view_input: &ViewInput<'_>, live: &CheckedWorld<Locks>) -> F
         storage: config.resource(),
         values: moment.values(),
         writes_in_flight: moment.writes_in_flight(),
-        busy_links: view_input.run.message_sketches().iter().map(|message| (message.from, message.to)).collect(),
+        busy_links: view_input.run.brief_messages().iter().map(|message| (message.from, message.to)).collect(),
         incident: None,
     };
     facts.keys = moment.keys(&facts);

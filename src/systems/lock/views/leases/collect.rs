@@ -150,7 +150,7 @@ fn writes(chart: &Chart, checks: &LockChecks, run: &dyn Run) -> Vec<Write> {
     let mut arrivals: Vec<&leases::Write> = checks.leases().writes().collect();
     let mut messages = None;
     let mut is_under_way = |sent: &Sent| {
-        let messages = messages.get_or_insert_with(|| run.message_sketches());
+        let messages = messages.get_or_insert_with(|| run.brief_messages());
         let is_write = |kind: u8| Kind::of(kind) == Some(Kind::Write);
         let is_queued =
             chart.outage_at(chart.storage(), chart.now_us).is_some_and(|pause| pause.is_pause && pause.from_us <= sent.at_us);

@@ -89,8 +89,8 @@ struct Frame<'a> {
 impl<'a> Frame<'a> {
     fn new(&ViewInput { run, names, now_us, options, .. }: &ViewInput<'a>) -> Option<Frame<'a>> {
         let live = CheckedWorld::<Paxos>::of(run).filter(|live| live.world().deployment().config.is_single())?;
-        let (world, nodes) = (live.world(), run.node_sketches());
-        let messages = if nodes.len() <= FEW { run.messages() } else { run.message_sketches() };
+        let (world, nodes) = (live.world(), run.brief_nodes());
+        let messages = if nodes.len() <= FEW { run.messages() } else { run.brief_messages() };
         Some(Frame {
             run,
             world,

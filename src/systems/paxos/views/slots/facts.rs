@@ -49,7 +49,7 @@ impl<'a> Facts<'a> {
         let row = |(node, reached): (NodeView, usize)| {
             Some(Row { server: live.world().core(node.id).server()?, is_cut_off: reached < votes.quorum, node })
         };
-        Some(Facts { votes, rows: run.node_sketches().into_iter().zip(reached).filter_map(row).collect() })
+        Some(Facts { votes, rows: run.brief_nodes().into_iter().zip(reached).filter_map(row).collect() })
     }
 
     /// The last slot that any server has executed since its start.

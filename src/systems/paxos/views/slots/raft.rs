@@ -28,7 +28,7 @@ pub(crate) fn draw(input: &ViewInput<'_>) -> Scene {
     let (mut sheet, frame) = (Sheet::new(input.options), Frame(input));
     let world = CheckedWorld::<Raft>::of(input.run).map(CheckedWorld::world);
     let with_core = |node: NodeView| world?.core(node.id).as_server().map(|server| (node, server));
-    let servers: Vec<_> = input.run.node_sketches().into_iter().filter_map(with_core).collect();
+    let servers: Vec<_> = input.run.brief_nodes().into_iter().filter_map(with_core).collect();
     let page = Page::new(input.options, servers.len());
     draw_table(&mut sheet, &frame, &servers, &page);
     let headline = ["raft.no-hole", "raft.in-order"].map(|key| frame.word(key));

@@ -48,6 +48,39 @@ pub struct Group {
     pub is_version_1: bool,
 }
 
+/// The rules that version 1 lacks.
+impl Group {
+    /// Whether a replica that has waited in vain sends its oldest request to all.
+    pub fn shares_oldest_request(&self) -> bool {
+        !self.is_version_1
+    }
+
+    /// Whether a checkpoint of PBFT is saved with the decisions before it.
+    pub fn saves_decisions(&self) -> bool {
+        !self.is_version_1
+    }
+
+    /// Whether a replica that asks for a view alone stops asking while it has nothing to execute.
+    pub fn rests_when_alone(&self) -> bool {
+        !self.is_version_1
+    }
+
+    /// Whether a replica of PBFT that has left its view follows the others by asking for decisions.
+    pub fn follows_after_leaving(&self) -> bool {
+        !self.is_version_1
+    }
+
+    /// Whether a replica of HotStuff takes a certificate that is no higher than its own, if it commits a block.
+    pub fn commits_by_older_certificates(&self) -> bool {
+        !self.is_version_1
+    }
+
+    /// Whether a timeout of HotStuff names the view of its highest certificate.
+    pub fn signs_highest_view(&self) -> bool {
+        !self.is_version_1
+    }
+}
+
 impl Group {
     pub fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.replicas).map(NodeId)

@@ -24,9 +24,9 @@ note_kinds! {
     /// A replica answers a repeated request with its saved reply.
     REPEATS_REPLY = "pbft.repeats-reply", Protocol, None, ["request": Key];
     /// A replica refuses a message whose signature does not verify.
-    REFUSES_FORGERY = "pbft.refuses-forgery", Story, Some("is_authentic"), ["from": Node, "signer": Node] { weighty: true };
+    REFUSES_FORGERY = "pbft.refuses-forgery", Story, Some("is_authentic"), ["from": Node, "signer": Node] { is_major: true };
     /// A replica refuses a proposal whose request no client has signed.
-    REFUSES_INVENTED = "pbft.refuses-invented", Story, Some("is_authentic"), ["from": Node, "client": Node] { weighty: true };
+    REFUSES_INVENTED = "pbft.refuses-invented", Story, Some("is_authentic"), ["from": Node, "client": Node] { is_major: true };
     /// A replica refuses a message with a certificate that proves nothing.
     REFUSES_PROOF = "pbft.refuses-proof", Story, Some("quorum"), ["from": Node];
     /// A replica finds records missing from its disk.

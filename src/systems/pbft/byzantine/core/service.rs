@@ -83,7 +83,7 @@ impl Service {
 
     /// Sends the longest waiting request to all replicas. Its client may be gone, and one replica cannot replace a leader.
     pub fn share_oldest<P: Protocol>(&self, group: &Group, out: &mut Output<'_, P>) {
-        if let Some(request) = self.pending.first().filter(|_| !group.is_version_1) {
+        if let Some(request) = self.pending.first().filter(|_| group.shares_oldest_request()) {
             out.broadcast(&(*request).into());
         }
     }

@@ -17,11 +17,11 @@ impl Replica {
         let vote = self.checkpoint_vote(&state);
         out.say(&notes::SIGNS_CHECKPOINT, [state.executed]);
         out.observe(Observation::Reached { number: state.executed, state: vote.statement().digest });
-        if self.config.group.is_version_1 {
-            out.save(Record::Snapshot(state.clone()));
-        } else {
+        if self.config.group.saves_decisions() {
             let decisions = self.log.range(..=state.executed).filter_map(|(_, slot)| slot.decision.clone());
             out.save(Record::Checkpoint(state.clone(), decisions.collect()));
+        } else {
+            out.save(Record::Snapshot(state.clone()));
         }
         out.broadcast(&Message::Checkpoint(vote));
         self.snapshots.push(state);

@@ -15,7 +15,7 @@ impl Replica {
         let has_begun = |slot: &Slot| slot.proposal.is_some() || slot.decision.is_some() || slot.votes.iter().any(is_backed);
         // A replica that asks for a view alone needs no answer while it has nothing to execute.
         let is_joined = || self.asking_for(self.view).count() > usize::from(self.config.group.tolerated);
-        (self.is_changing && (self.config.group.is_version_1 || is_joined()))
+        (self.is_changing && (!self.config.group.rests_when_alone() || is_joined()))
             || self.is_behind
             || !self.service.pending.is_empty()
             || self.executed() < self.low_watermark()
@@ -25,7 +25,7 @@ impl Replica {
 
     /// Notices a message of a view in which the replica does not work. One that has left its view follows by asking for decisions.
     pub(super) fn ignore_view(&mut self, from: NodeId, view: u64, out: &mut Output<'_>) {
-        self.is_behind |= view > self.view || (self.is_changing && !self.config.group.is_version_1);
+        self.is_behind |= view > self.view || (self.is_changing && self.config.group.follows_after_leaving());
         out.say(&notes::IGNORES_VIEW, [from.0.into(), view]);
     }
 

@@ -22,7 +22,7 @@ impl Frame<'_> {
         let pitch = area.height / self.roles.len().max(1) as f64;
         let height = (pitch * 0.8).min(HEIGHT_MAX);
         let sides = self.actors().sides(self.input.run);
-        for (node, periods) in self.input.run.node_sketches().iter().zip(self.roles) {
+        for (node, periods) in self.input.run.brief_nodes().iter().zip(self.roles) {
             let top = area.top + pitch * (f64::from(node.id.0) + 0.5) - height / 2.0;
             let lane = Area { top, height, ..area };
             let head = Area { left: 2.0, width: lane.left - 5.0, ..lane };

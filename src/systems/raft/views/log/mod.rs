@@ -66,7 +66,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
 impl<'a> Frame<'a> {
     /// `None` if the run needs the grid. The rows do not scroll, so they are used only where the grid would not either.
     fn of(input: &'a ViewInput<'a>) -> Option<Frame<'a>> {
-        let (mut facts, nodes) = (Facts::read(input)?, input.run.node_sketches());
+        let (mut facts, nodes) = (Facts::read(input)?, input.run.brief_nodes());
         if log_window(&nodes, None, input.options).first > 1 || log_rows(&nodes, input.options).len() < facts.servers.len() {
             return None;
         }

@@ -68,7 +68,7 @@ pub(super) fn draw(input: &ViewInput<'_>) -> Option<Scene> {
     }
     let heading = Label::new(words::word(frame.lang(), "log.live.entry"), 12.0, Role::Muted);
     sheet.write(&heading, Point::new(6.0, HEAD / 2.0), Anchor::Start);
-    for (server, node) in members::servers(frame.world).zip(&input.run.node_sketches()) {
+    for (server, node) in members::servers(frame.world).zip(&input.run.brief_nodes()) {
         frame.draw_name(&mut sheet, server, node);
         frame.draw_entries(&mut sheet, server);
         frame.draw_repair(&mut sheet, server);

@@ -53,7 +53,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     let (layout, hue) = (Layout::new(&facts, input.options), Role::epoch(facts.source.term().max(1)));
     let sides = input.actors().sides(input.run);
     let frame =
-        Frame { input, facts, layout, nodes: input.run.node_sketches(), sides, hue, is_still: input.past.attention().is_still };
+        Frame { input, facts, layout, nodes: input.run.brief_nodes(), sides, hue, is_still: input.past.attention().is_still };
     frame.draw_servers(&mut sheet);
     frame.draw_source(&mut sheet);
     if let Some(follower) = &frame.facts.follower {

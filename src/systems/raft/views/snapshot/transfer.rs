@@ -168,7 +168,7 @@ impl Frame<'_> {
     fn draw_messages(&self, sheet: &mut Sheet, follower: NodeId) {
         let (world, source, way) = (self.facts.world, self.facts.source.id(), self.layout.way);
         let is_between = |it: &&MessageView| [(source, follower), (follower, source)].contains(&(it.from, it.to));
-        for message in self.input.run.message_sketches().iter().filter(is_between) {
+        for message in self.input.run.brief_messages().iter().filter(is_between) {
             match world.kernel().find(message.id).and_then(|slot| world.payload(slot)) {
                 Some(Message::InstallSnapshot { chunk, .. }) if message.to == follower => self.draw_chunk(sheet, message, chunk),
                 Some(Message::InstallSnapshotResponse { .. }) if message.to == source => {

@@ -78,8 +78,7 @@ impl Users {
             return self.end_payment(at, out);
         }
         let resolver = self.resolver_of(op);
-        // Version 1 retried in any region.
-        let known = if self.config.is_version_1 {
+        let known = if self.config.old.retries_in_any_region {
             self.config.all_regions()
         } else {
             self.resolvers[resolver].usable(now_us).unwrap_or_default()
@@ -156,8 +155,8 @@ impl Users {
             return;
         }
         // A refusal proves nothing: the network may have made a second copy of the payment, which the region accepts before or after
-        // it refuses this one. Version 1 trusted it.
-        self.buyer.purchases[at].unsure |= says == PaymentResult::Failed || !self.config.is_version_1;
+        // it refuses this one.
+        self.buyer.purchases[at].unsure |= says == PaymentResult::Failed || !self.config.old.trusts_refusals;
         // A late reply from a region that is no longer awaited does not trigger an attempt at the next region.
         if let Some(region) = purchase.region.filter(|region| self.config.region(*region) == from) {
             self.blame(region, 1, out);

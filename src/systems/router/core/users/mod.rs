@@ -279,9 +279,9 @@ impl Users {
         let &UsersConfig { late_resolvers, least_ttl_us, .. } = self.config();
         let least_us = if resolver < late_resolvers { least_ttl_us } else { 0 };
         // A resolver that others have asked before reports the remaining TTL of its answer.
-        let luck = mix(self.config.luck, Purpose::Answer, self.node().0.into(), u64::MAX - u64::from(resolver));
+        let seed = mix(self.config.seed, Purpose::Answer, self.node().0.into(), u64::MAX - u64::from(resolver));
         let Some(known) = self.resolvers.get_mut(at) else { return };
-        let ttl_us = if known.is_new() { in_range(luck, 0, ttl_us) } else { ttl_us };
+        let ttl_us = if known.is_new() { in_range(seed, 0, ttl_us) } else { ttl_us };
         known.hear(now_us, regions, rules.keeps_us(ttl_us, least_us));
         let held = known.hold(0);
         self.steps.push(Step::Hears { resolver, ttl_us });

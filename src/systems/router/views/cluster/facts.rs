@@ -133,7 +133,7 @@ impl<'a> Facts<'a> {
     pub(super) fn needs_payments(&self, run: &dyn Run) -> bool {
         let Role::Payments(payments) = self.world.core(Config::PAYMENTS) else { return false };
         let has_fault = !self.probe.runs(Config::PAYMENTS) || !self.cut_links.is_empty();
-        let has_work = payments.charges() > 0 || run.message_sketches().iter().any(|message| message.to == Config::PAYMENTS);
+        let has_work = payments.charges() > 0 || run.brief_messages().iter().any(|message| message.to == Config::PAYMENTS);
         self.world.plan().is_playground() || has_fault || has_work
     }
 

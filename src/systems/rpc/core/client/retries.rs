@@ -53,7 +53,7 @@ impl Client {
         let base_us = config.base_after_us(failure);
         let range = config.backoff.range_us(base_us, config.cap_us, nth, call.slept_us);
         let range_us = rules.drawn_from_us(range);
-        let drawn = mix(config.luck, Purpose::Backoff, u64::from(id.client.0) << 32 | u64::from(seq), u64::from(nth));
+        let drawn = mix(config.seed, Purpose::Backoff, u64::from(id.client.0) << 32 | u64::from(seq), u64::from(nth));
         let doubled_us = exponential_us(base_us, u64::MAX, nth);
         let delay_us = rules.delay_us(in_range(drawn, range_us.0, range_us.1), doubled_us, config.cap_us);
         let delay_us = heeded_us(delay_us, asked_us);

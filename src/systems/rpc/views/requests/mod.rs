@@ -92,7 +92,7 @@ pub fn requests_scene(input: &RequestsInput<'_>) -> Scene {
 fn draw(input: &ViewInput<'_>) -> Scene {
     let &ViewInput { run, names, options, now_us, past } = input;
     let requests = requests_of(run).unwrap_or_default();
-    let input = RequestsInput { requests: &requests, nodes: &run.node_sketches(), names, options };
+    let input = RequestsInput { requests: &requests, nodes: &run.brief_nodes(), names, options };
     let Some(checked) = CheckedWorld::<Calls>::of(run) else { return requests_scene(&input) };
     let source = Source { run, world: checked.world(), past, now_us: (now_us as u64).max(run.now_us()) };
     let stage = Stage::new(&input, source.circumstances());

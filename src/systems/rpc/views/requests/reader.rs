@@ -74,7 +74,7 @@ pub(super) fn read(source: Source<'_>, from_us: u64) -> Episode {
     source.past.visit(from_us..=source.now_us, |event, notes| reader.event(event, notes, config.worker()));
     let mut flights = source.past.flights(source.run, from_us..=source.now_us);
     // A message that the link will lose is due halfway, but must look like any other until then.
-    for doomed in source.run.message_sketches().iter().filter(|message| message.lost) {
+    for doomed in source.run.brief_messages().iter().filter(|message| message.lost) {
         flights
             .iter_mut()
             .filter(|flight| flight.id == doomed.id)

@@ -27,8 +27,22 @@ pub struct Config {
     pub sync_us: u64,
     /// The age at which broken rules purge tombstones and prune vectors, microseconds.
     pub max_age_us: u64,
-    /// The plan was made by version 1, in which no replica forwards a write and fewer stand-ins are asked.
-    pub is_version_1: bool,
+    /// The corrected rules that an old link still needs.
+    pub old: OldRules,
+}
+
+/// Rules that were corrected. By default none is in force.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct OldRules {
+    /// No replica forwards a write.
+    pub never_forwards: bool,
+    /// A read asks only as many stand-ins as its quorum lacks, and no round searches for further ones.
+    pub asks_few_stand_ins: bool,
+}
+
+impl OldRules {
+    /// The rules up to behavior version 1.
+    pub const VERSION_1: OldRules = OldRules { never_forwards: true, asks_few_stand_ins: true };
 }
 
 impl Default for Config {
@@ -44,7 +58,7 @@ impl Default for Config {
             client_timestamps: false,
             sync_us: 500_000,
             max_age_us: 2_000_000,
-            is_version_1: false,
+            old: OldRules::default(),
         }
     }
 }

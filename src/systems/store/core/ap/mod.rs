@@ -19,7 +19,7 @@ mod vector;
 
 pub use client::Client;
 pub(crate) use config::Ring;
-pub use config::{Config, Conflicts, Repair};
+pub use config::{Config, Conflicts, OldRules, Repair};
 pub(crate) use message::Body;
 pub use message::{Message, Record, Timer};
 pub use object::{Content, Object, Version};

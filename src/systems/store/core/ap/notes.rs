@@ -16,9 +16,9 @@ note_kinds! {
     /// Merges a copy that has news.
     MERGES = "store.ap.merges", Protocol, Some("merged"), ["key": Key, "from": Node];
     /// Gains a sibling.
-    CONFLICT = "store.ap.conflict", Story, Some("survives"), ["key": Key, "count": Int] { weighty: true };
+    CONFLICT = "store.ap.conflict", Story, Some("survives"), ["key": Key, "count": Int] { is_major: true };
     /// Drops a write that no other write replaced.
-    DISCARDS = "store.ap.discards", Story, Some("last_writer"), ["key": Key, "winner": Node, "loser": Node] { weighty: true };
+    DISCARDS = "store.ap.discards", Story, Some("last_writer"), ["key": Key, "winner": Node, "loser": Node] { is_major: true };
     /// Stands in for a home.
     KEEPS_HINT = "store.ap.keeps-hint", Story, None, ["key": Key, "home": Node];
     /// Deletes a hint.
@@ -48,7 +48,7 @@ note_kinds! {
     /// Reads a key as another data type than it has.
     READS_OTHER_TYPE = "store.ap.reads-other-type", Story, None, ["key": Key, "from": Node];
     /// Reads several values.
-    READS_SIBLINGS = "store.ap.reads-siblings", Story, None, ["key": Key, "from": Node, "count": Int] { weighty: true };
+    READS_SIBLINGS = "store.ap.reads-siblings", Story, None, ["key": Key, "from": Node, "count": Int] { is_major: true };
     /// Reads a set or a map.
     READS_ENTRIES = "store.ap.reads-entries", Story, None, ["key": Key, "from": Node, "count": Int];
     /// A read times out.

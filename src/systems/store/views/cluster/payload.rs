@@ -51,7 +51,7 @@ pub(super) fn draw_ways(sheet: &mut Sheet, diagram: &Diagram<'_>, run: &dyn Run)
     const WAYS_MAX: usize = 12;
     /// The distance of a message from the middle of its link, pixels.
     const LANE: f64 = 7.0;
-    for message in run.message_sketches().iter().filter(|message| !message.lost && !message.waiting).take(WAYS_MAX) {
+    for message in run.brief_messages().iter().filter(|message| !message.lost && !message.waiting).take(WAYS_MAX) {
         let way = diagram.route(message.from, message.to, LANE).shortened(LANE + 2.0);
         sheet.arrow(way.from, way.to, Role::Line, 1.25, Head::Filled);
     }

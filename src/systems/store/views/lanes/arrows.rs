@@ -52,8 +52,10 @@ impl<'a> Frame<'a> {
             let writers = self.new_writers(object, before);
             let hue = self.hue_of_writers(writers);
             let is_routine = self.is_calm && writers == Writers::None && self.last_write().is_some();
-            let is_shown = !is_routine && !is_same(Some(&value), before);
-            let Some(mut arrow) = self.arrow(transfer, [transfer.from, transfer.to], hue).filter(|_| is_shown) else { continue };
+            if is_routine || is_same(Some(&value), before) {
+                continue;
+            }
+            let Some(mut arrow) = self.arrow(transfer, [transfer.from, transfer.to], hue) else { continue };
             if transfer.is_delivered {
                 self.explain(&mut arrow, &value, before, after);
             }

@@ -140,7 +140,7 @@ impl Replica {
         match applied.and_then(|applied| applied.writes.get(&op.n)).copied() {
             Some(Handled::Forwarded(home)) => self.send(home, Body::Forward { client, call: call.clone() }, out),
             Some(Handled::Written(dot)) => self.coordinate(op, forwarder, call, Some(dot), out),
-            None if is_read || self.is_home(key) || self.config.ap.is_version_1 => {
+            None if is_read || self.is_home(key) || self.config.ap.old.never_forwards => {
                 self.coordinate(op, forwarder, call, None, out)
             }
             None => self.look_for_home(op, call, out),

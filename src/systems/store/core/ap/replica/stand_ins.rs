@@ -10,7 +10,7 @@ impl Replica {
     /// Every silent home gets a stand-in. A read begins with only as many as its quorum lacks, because an empty stand-in could
     /// answer before a home.
     pub(super) fn add_stand_ins(&self, round: &mut Round) {
-        let needs_only_quorum = round.dot.is_none() && (round.waited == 0 || self.config.ap.is_version_1);
+        let needs_only_quorum = round.dot.is_none() && (round.waited == 0 || self.config.ap.old.asks_few_stand_ins);
         for home in self.ring.homes(round.key) {
             if (needs_only_quorum && self.alive(round).count() >= round.quorum) || self.is_covered(round, home) {
                 continue;
@@ -46,7 +46,7 @@ impl Replica {
 
     /// Whether the homes and then the first stand-ins have had their turn in vain. Further ones must answer a ping first.
     pub(super) fn is_searching(&self, round: &Round) -> bool {
-        self.config.ap.sloppy && round.waited >= 2 && !round.answered && !self.config.ap.is_version_1
+        self.config.ap.sloppy && round.waited >= 2 && !round.answered && !self.config.ap.old.asks_few_stand_ins
     }
 
     fn alive<'a>(&'a self, round: &'a Round) -> impl Iterator<Item = &'a Asked> {

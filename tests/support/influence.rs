@@ -26,14 +26,14 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The events of one trace that a set of seeds may have influenced: the seeds, and everything after them by the two edges of
 /// happens-before.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Cone {
+pub(crate) struct Cone {
     /// Indexes of the events inside, into the list that was given, ascending.
-    pub positions: Vec<usize>,
+    pub(crate) positions: Vec<usize>,
 }
 
 impl Cone {
     /// The cone of some events in a trace, which is a list of consecutive events.
-    pub fn after(events: &[Event], seeds: &[EventId]) -> Cone {
+    pub(crate) fn after(events: &[Event], seeds: &[EventId]) -> Cone {
         let mut inside: BTreeSet<EventId> = seeds.iter().copied().collect();
         let mut nodes: BTreeSet<NodeId> = BTreeSet::new();
         let mut positions = Vec::new();
@@ -49,25 +49,25 @@ impl Cone {
     }
 
     /// True if the event at this index is inside.
-    pub fn contains(&self, position: usize) -> bool {
+    pub(crate) fn contains(&self, position: usize) -> bool {
         self.positions.binary_search(&position).is_ok()
     }
 }
 
 /// What an action is aimed at.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Aim {
+pub(crate) struct Aim {
     /// Nodes that it changes.
-    pub nodes: BTreeSet<NodeId>,
+    pub(crate) nodes: BTreeSet<NodeId>,
     /// Directed links that it changes.
-    pub links: BTreeSet<(NodeId, NodeId)>,
+    pub(crate) links: BTreeSet<(NodeId, NodeId)>,
     /// Messages that it changes.
-    pub messages: BTreeSet<EventId>,
+    pub(crate) messages: BTreeSet<EventId>,
 }
 
 impl Aim {
     /// The aim of an action in a cluster.
-    pub fn of(action: &Action, cluster: Cluster) -> Aim {
+    pub(crate) fn of(action: &Action, cluster: Cluster) -> Aim {
         let all: Vec<NodeId> = (0..cluster.nodes() as u16).map(NodeId).collect();
         let mut aim = Aim::default();
         match action {
@@ -171,7 +171,7 @@ fn link_of(item: EventId) -> Option<(NodeId, NodeId)> {
 
 /// What may differ between two branches from one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Change {
+pub(crate) struct Change {
     aim: Aim,
     at_us: u64,
     /// The id of the intervention. Its events are inside the cone.
@@ -179,22 +179,22 @@ pub struct Change {
     /// Planned actions that missed their target in one of the branches.
     missed: BTreeSet<EventId>,
     /// The time from which each node may be different, microseconds; nodes not named are untouched.
-    pub nodes: BTreeMap<NodeId, u64>,
+    pub(crate) nodes: BTreeMap<NodeId, u64>,
 }
 
 /// An event outside the cone that differs between two branches: the intervention changed more than it may.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Outside {
+pub(crate) struct Outside {
     /// The event of the original branch; `None` if it has no more.
-    pub original: Option<Event>,
+    pub(crate) original: Option<Event>,
     /// The event of the changed branch; `None` if it has no more.
-    pub changed: Option<Event>,
+    pub(crate) changed: Option<Event>,
 }
 
 impl Change {
     /// What `intervention` may have changed. Both branches are lists of all events from the intervention on, the changed one
     /// with the intervention's event first, and reach up to the same time.
-    pub fn of(intervention: &Intervention, cluster: Cluster, original: &[Event], changed: &[Event]) -> Change {
+    pub(crate) fn of(intervention: &Intervention, cluster: Cluster, original: &[Event], changed: &[Event]) -> Change {
         let aim = Aim::of(&intervention.action, cluster);
         let at_us = intervention.at.at_us;
         let action_id = EventId::new(netsplit_base::Place::hand(), intervention.n);
@@ -278,7 +278,7 @@ impl Change {
     }
 
     /// True if an event of either branch is inside the cone.
-    pub fn contains(&self, event: &Event) -> bool {
+    pub(crate) fn contains(&self, event: &Event) -> bool {
         if event.at_us < self.at_us {
             return false;
         }
@@ -297,7 +297,7 @@ impl Change {
     }
 
     /// The first event outside the cone that is not identical in both branches.
-    pub fn outside(&self, original: &[Event], changed: &[Event]) -> Option<Outside> {
+    pub(crate) fn outside(&self, original: &[Event], changed: &[Event]) -> Option<Outside> {
         let mut ours = original.iter().filter(|event| !self.contains(event));
         let mut theirs = changed.iter().filter(|event| !self.contains(event));
         loop {
@@ -364,61 +364,5 @@ fn first_difference(link: (NodeId, NodeId), whole_link: bool, original: &[Event]
         (Some(a), Some(b)) => Some(a.at_us.min(b.at_us)),
         (Some(only), None) | (None, Some(only)) => Some(only.at_us),
         (None, None) => None,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use netsplit_base::Place;
-
-    fn event(node: u16, n: u32, at_us: u64, cause: Option<(u16, u32)>) -> Event {
-        let id = |(node, n)| EventId::new(Place::of_node(PlaceKind::Node, NodeId(node)), n);
-        let (cause, kind) = (cause.map_or(EventId::NONE, id), EventKind::Delivered);
-        Event { id: id((node, n)), at_us, cause, item: EventId::NONE, kind, sub: 0, peer: NodeId(0), detail: 0 }
-    }
-
-    #[test]
-    fn a_cone_follows_place_and_cause() {
-        let trace = [
-            event(0, 0, 1, None),
-            event(1, 0, 2, Some((0, 0))),
-            event(2, 0, 3, None),
-            event(0, 1, 4, None),
-            event(2, 1, 5, Some((1, 0))),
-            event(2, 2, 6, None),
-        ];
-        assert_eq!(Cone::after(&trace, &[trace[1].id]).positions, [1, 4, 5]);
-        assert_eq!(Cone::after(&trace, &[trace[0].id]).positions, [0, 1, 3, 4, 5]);
-    }
-
-    #[test]
-    fn a_message_that_is_acted_on_may_change_places_within_a_microsecond() {
-        let cluster = Cluster { servers: 2, clients: 0 };
-        let message = EventId::new(Place::of_link(PlaceKind::Link, NodeId(0), NodeId(1)), 0);
-        let delivered = Event { item: message, ..event(1, 0, 5, None) };
-        let plan = Event { id: EventId::new(Place::plan(), 0), kind: EventKind::Acted, ..event(0, 0, 5, None) };
-        let act = |message| Action::Message { message, act: MessageAct::Delay(1) };
-        let of = |message| {
-            let intervention = Intervention { at: Default::default(), n: 0, action: act(message) };
-            Change::of(&intervention, cluster, &[plan, delivered], &[delivered, plan])
-        };
-        assert_eq!(of(message).outside(&[plan, delivered], &[delivered, plan]), None);
-        let another = EventId::new(Place::of_link(PlaceKind::Link, NodeId(0), NodeId(1)), 1);
-        assert!(of(another).outside(&[plan, delivered], &[delivered, plan]).is_some(), "another's place is its own");
-    }
-
-    #[test]
-    fn a_difference_outside_the_causal_cone_is_found() {
-        let cluster = Cluster { servers: 3, clients: 0 };
-        let crash = |node| Intervention { at: Default::default(), n: 0, action: Action::Crash(NodeId(node)) };
-        let original = [event(0, 0, 1, None), event(1, 0, 2, Some((0, 0))), event(2, 0, 3, None)];
-        let changed = [event(0, 0, 1, None), event(2, 0, 3, None)];
-        let change = Change::of(&crash(0), cluster, &original, &changed);
-        assert_eq!(change.outside(&original, &changed), None);
-        assert_eq!(change.nodes.keys().copied().collect::<Vec<_>>(), [NodeId(0), NodeId(1)]);
-        let change = Change::of(&crash(2), cluster, &original, &changed);
-        let outside = change.outside(&original, &changed).unwrap();
-        assert_eq!(outside.original, Some(original[1]), "a crash of node 2 cannot keep node 1 from hearing of node 0");
     }
 }
