@@ -4,7 +4,7 @@ use super::frame::{Frame, hue};
 use super::layout::{LETTERED, Layout, index_of};
 use crate::core::block::BlockId;
 use crate::core::replica::Replica;
-use crate::{FOLLOWER, role};
+use crate::system::{FOLLOWER, role};
 use netsplit_base::{NodeId, sorted};
 use netsplit_contract::inspect::{NodeStatus, RoleView};
 use netsplit_drawing::chip::Fill;
