@@ -2,7 +2,8 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { Lab, loadEngine, readScenario } from "../netsplit.js";
-import { causeOf, decoded } from "./files.js";
+import { decoded } from "../text.js";
+import { causeOf } from "./files.js";
 
 /** The value of a Lab call. Its error is thrown. */
 export function need({ ok, value, error }) {
@@ -32,7 +33,7 @@ function readPlan(file) {
   } catch (error) {
     throw new Error(`cannot read ${file}: ${causeOf(error)}`);
   }
-  const { plan, diagnostics } = need(readScenario(file, decoded(bytes)));
+  const { plan, diagnostics } = need(readScenario(file, decoded(bytes, file)));
   if (!plan) throw new Error(diagnostics.map(({ place, message }) => `${file}:${place.line}: ${message}`).join("\n"));
   return plan;
 }

@@ -1,9 +1,11 @@
 // Finds and reads the solutions in a folder. Every other file, and every folder without a solution, gets an entry with the reason.
 
+import { isUtf8 } from "node:buffer";
 import { readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { isAbsolute, relative, sep } from "node:path";
 import { getSystemErrorMap } from "node:util";
 import { partsOf } from "../../www/app/engine/program-file.ts";
+import { decoded } from "../text.js";
 
 /** The editor's limit, in bytes of JSON. */
 const CODE_MAX = 65_000;
@@ -27,21 +29,8 @@ const UNSEARCHED = new Map([
 /** The reason of a failed system call, without its code and path. */
 export const causeOf = ({ errno, message }) => getSystemErrorMap().get(errno)?.[1] ?? message;
 
-/** Text in UTF-8, UTF-16 or Windows-1252, with only line feeds between its lines. */
-export const decoded = (bytes) => textOf(bytes, utf16Of(bytes)).replace(/\r\n?/g, "\n");
-
-function utf16Of([first, second]) {
-  if ((first === 0xff && second === 0xfe) || (first > 0 && second === 0)) return "utf-16le";
-  return (first === 0xfe && second === 0xff) || (first === 0 && second > 0) ? "utf-16be" : undefined;
-}
-
-function textOf(bytes, encoding = "utf-8") {
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder("windows-1252").decode(bytes);
-  }
-}
+/** A name from an archive may not be UTF-8. Replacing its bytes would give two students the same name. */
+const nameOf = (bytes) => bytes.toString(isUtf8(bytes) ? "utf8" : "latin1");
 
 /**
  * The entries in the order of their paths. Each has its `file`, from the folder on, and its `student`. It also has either its `code`,
@@ -102,7 +91,7 @@ const notGraded = (file, reason) => ({ file, result: "not graded", reason });
 function entriesIn(path, prefix, root) {
   const children = readdirSync(path, { encoding: "buffer", withFileTypes: true }).map((child) => ({
     path: Buffer.concat([path, Buffer.from(sep), child.name]),
-    name: textOf(child.name),
+    name: nameOf(child.name),
     isLink: child.isSymbolicLink(),
     isFolder: child.isDirectory(),
   }));
@@ -139,7 +128,7 @@ function entryOfLink(link, file, root) {
   const isFolder = statSync(link.path).isDirectory();
   if (!isFolder && !isScript(link.name)) return entryOfFile(link, file);
   const path = relative(root, realPathOf(link.path));
-  const parts = path.split(sep).map((part) => textOf(Buffer.from(part, "latin1")));
+  const parts = path.split(sep).map((part) => nameOf(Buffer.from(part, "latin1")));
   if (parts[0] === ".." || isAbsolute(path)) return notGraded(file, LEADS_OUT);
   const entry = isFolder ? skipped(file, "It links to a folder that is searched anyway.") : entryOfFile(link, file);
   return { ...entry, target: parts.join("/") };
@@ -155,7 +144,7 @@ function entryOfFile({ path, name }, file) {
   }
   if (!stats.isFile()) return notGraded(file, "It is not a regular file.");
   if (stats.size > FILE_MAX) return tooLarge(file, stats.size);
-  const text = decoded(readFileSync(path));
+  const text = decoded(readFileSync(path), JSON.stringify(file));
   if (text.includes("\0")) return notGraded(file, "It is not a text file.");
   const code = codeOf(text);
   const bytes = Buffer.byteLength(JSON.stringify(code));

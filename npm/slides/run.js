@@ -2,7 +2,7 @@
 
 import { readFileSync, statSync } from "node:fs";
 import { addLanguage, Lab, loadEngine, openLink, readScenario, scenarios, unwrap } from "../netsplit.js";
-import { located, textIn } from "../verify.js";
+import { located, textIn } from "../verify/main.js";
 
 /** @param {string} source @param {string} lang @returns {Promise<Lab>} */
 export async function openRun(source, lang) {

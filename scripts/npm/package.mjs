@@ -17,9 +17,8 @@ mkdirSync(folder, { recursive: true });
 
 await writeModule("dist", join(folder, "netsplit.js"), 9);
 await writePage(process.cwd(), "dist", join(folder, "page"));
-for (const name of ["grade", "slides"]) await writeCommand(name, join(folder, `${name}.js`));
-for (const file of ["page.js", "verify.js", "written.js", "testing.js", "testing.d.ts"])
-  cpSync(join("npm", file), join(folder, file));
+for (const name of ["grade", "slides", "verify"]) await writeCommand(name, join(folder, `${name}.js`));
+for (const file of ["page.js", "written.js", "testing.js", "testing.d.ts"]) cpSync(join("npm", file), join(folder, file));
 
 const manifest = readFileSync("Cargo.toml", "utf8");
 /** @param {string} key of the crate */
@@ -88,6 +87,7 @@ writeFileSync(join(folder, "netsplit.d.ts"), `/// <reference lib="esnext.disposa
 for (const license of ["LICENSE-APACHE", "LICENSE-MIT"]) cpSync(license, join(folder, license));
 cpSync("dist/lab/crate-licenses.txt", join(folder, "LICENSE-CRATES"));
 writeFileSync(join(folder, "LICENSE-ENGINE"), packageLicenses(".", ENGINE_PACKAGES));
+writeFileSync(join(folder, "LICENSE-COMMANDS"), packageLicenses(".", ["@exodus/bytes"]));
 const tarball = execFileSync("npm", ["pack", "--silent", "--pack-destination", "target", `./${folder}`], {
   encoding: "utf8",
 }).trim();

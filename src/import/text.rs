@@ -1,13 +1,14 @@
 //! Decodes a file's bytes into text.
 //!
-//! Reads UTF-8 with or without a byte order mark, and UTF-16 if it has a mark or if every other byte at the start is zero. A log
-//! whose first non-ASCII byte is not valid UTF-8 is read as Windows-1252. Other invalid bytes become U+FFFD and are reported.
+//! Reads UTF-8, or UTF-16 with a byte order mark. Invalid bytes become U+FFFD and are reported. `encoding_rs` would do this in one
+//! call, but its tables for other encodings add 120 kB to the compressed module.
 //!
 //! `\r\n` becomes `\n`, so that patterns with `\n` also match files from Windows. A lone `\r` becomes `\n` only in a text without
 //! any `\n`, as old Macs wrote them.
 
 use super::binary::{SAMPLE, check_text};
 use super::finding::Finding;
+use unicode_bom::Bom;
 
 /// The maximum size of a file, in bytes.
 pub const BYTES_MAX: usize = 1 << 30;
@@ -37,7 +38,7 @@ const HEAD_LINES: usize = 500;
 impl Text {
     /// Indexes the lines of a decoded string.
     pub fn new(text: String) -> Text {
-        let mut decoder = Decoder { encoding: Some(Encoding::Utf8), lines: vec![0], ..Decoder::default() };
+        let mut decoder = Decoder { mark: Some(Bom::Null), lines: vec![0], ..Decoder::default() };
         decoder.text.reserve(text.len());
         decoder.push(text.as_bytes());
         decoder.finish().0
@@ -154,16 +155,11 @@ fn excerpt(line: &str, column: u32) -> String {
     format!("{before}{part}{after}")
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Encoding {
-    Utf8,
-    Utf16 { big_endian: bool },
-}
-
 /// A streaming decoder from bytes to a [`Text`].
 #[derive(Debug, Default)]
 pub struct Decoder {
-    encoding: Option<Encoding>,
+    /// The byte order mark, once enough bytes have arrived.
+    mark: Option<Bom>,
     /// The first bytes, which show whether the file is text.
     sample: Vec<u8>,
     /// Bytes that cannot be decoded until more arrive.
@@ -178,26 +174,15 @@ pub struct Decoder {
     lost_count: u64,
     /// True if the input exceeded the size limit and was truncated.
     cut: bool,
-    /// True while the file may still turn out to be Windows-1252; `windows_at` is the offset of the byte that showed it.
-    fallback: bool,
-    windows_at: Option<u32>,
 }
 
 const LOST_MAX: usize = 200;
 
-/// The characters for the bytes 0x80 to 0x9f in Windows-1252. All other bytes equal their Unicode code points.
-const WINDOWS: &str = "€\u{fffd}‚ƒ„…†‡ˆ‰Š‹Œ\u{fffd}Ž\u{fffd}\u{fffd}‘’“”•–—˜™š›œ\u{fffd}žŸ";
-
 impl Decoder {
-    /// A decoder that falls back to Windows-1252.
-    pub(super) fn with_fallback() -> Decoder {
-        Decoder { fallback: true, ..Decoder::default() }
-    }
-
     /// Decodes the next chunk of the file.
     pub fn push(&mut self, bytes: &[u8]) {
         self.sample.extend_from_slice(&bytes[..bytes.len().min(SAMPLE - self.sample.len())]);
-        if self.encoding.is_none() {
+        if self.mark.is_none() {
             self.rest.extend_from_slice(bytes);
             if self.rest.len() < 4 {
                 return;
@@ -236,15 +221,12 @@ impl Decoder {
         if let Err(finding) = self.check_text() {
             return (Text { lines: vec![0], ..Text::default() }, vec![finding]);
         }
-        if self.encoding.is_none() {
+        if self.mark.is_none() {
             let begin = std::mem::take(&mut self.rest);
             self.begin(&begin);
         }
         if !self.rest.is_empty() {
-            // A character that is cut off says nothing about the encoding.
-            self.fallback = false;
-            let rest = std::mem::take(&mut self.rest);
-            self.invalid(&rest);
+            self.lose();
         }
         self.put("");
         if self.held_return {
@@ -257,7 +239,7 @@ impl Decoder {
         if returns_only {
             self.end_lines_at_returns();
         }
-        let utf16 = matches!(self.encoding, Some(Encoding::Utf16 { .. }));
+        let utf16 = matches!(self.mark, Some(Bom::Utf16Le | Bom::Utf16Be));
         let text = Text { text: self.text, lines: self.lines, files: Vec::new() };
         let mut findings = Vec::new();
         if utf16 {
@@ -269,7 +251,6 @@ impl Decoder {
         if returns_only {
             findings.push(Finding::notice("cr", &[]));
         }
-        findings.extend(self.windows_at.map(|at| text.locate(Finding::notice("windows-1252", &[]), at)));
         if self.cut {
             findings.push(Finding::error("file-too-large", &[("max", &(BYTES_MAX >> 20).to_string())]));
         }
@@ -282,98 +263,63 @@ impl Decoder {
         (text, findings)
     }
 
-    /// Detects the encoding from the first bytes.
     fn begin(&mut self, bytes: &[u8]) {
-        let (encoding, mark) = match bytes {
-            [0xef, 0xbb, 0xbf, ..] => (Encoding::Utf8, 3),
-            [0xff, 0xfe, ..] => (Encoding::Utf16 { big_endian: false }, 2),
-            [0xfe, 0xff, ..] => (Encoding::Utf16 { big_endian: true }, 2),
-            [1..=255, 0, 1..=255, 0, ..] => (Encoding::Utf16 { big_endian: false }, 0),
-            [0, 1..=255, 0, 1..=255, ..] => (Encoding::Utf16 { big_endian: true }, 0),
-            _ => (Encoding::Utf8, 0),
-        };
-        self.encoding = Some(encoding);
+        let mark = Bom::from(bytes);
+        self.mark = Some(mark);
         self.lines.push(0);
-        self.decode(&bytes[mark..]);
+        // The mark of UTF-7 is also ordinary text.
+        let is_known = matches!(mark, Bom::Utf8 | Bom::Utf16Le | Bom::Utf16Be);
+        self.decode(if is_known { &bytes[mark.len()..] } else { bytes });
     }
 
     fn decode(&mut self, bytes: &[u8]) {
         let room = BYTES_MAX.saturating_sub(self.text.len());
         self.cut |= bytes.len() > room;
-        let bytes = &bytes[..bytes.len().min(room)];
-        let joined;
-        let mut left = if self.rest.is_empty() {
-            bytes
-        } else {
-            joined = [std::mem::take(&mut self.rest).as_slice(), bytes].concat();
-            &joined
-        };
-        match self.encoding {
-            Some(Encoding::Utf16 { big_endian }) => self.utf16(left, big_endian),
-            _ => {
-                while !left.is_empty() {
-                    match std::str::from_utf8(left) {
-                        Ok(text) => {
-                            self.put(text);
-                            return;
-                        }
-                        Err(error) => {
-                            let (good, bad) = left.split_at(error.valid_up_to());
-                            self.put(std::str::from_utf8(good).unwrap_or_default());
-                            let Some(length) = error.error_len() else {
-                                self.rest = bad.to_vec();
-                                return;
-                            };
-                            self.invalid(&bad[..length]);
-                            left = &bad[length..];
-                        }
-                    }
-                }
-            }
+        let mut bytes = &bytes[..bytes.len().min(room)];
+        let mut joined = std::mem::take(&mut self.rest);
+        if !joined.is_empty() {
+            joined.extend_from_slice(bytes);
+            bytes = &joined;
+        }
+        match self.mark {
+            Some(Bom::Utf16Le) => self.utf16(bytes, u16::from_le_bytes),
+            Some(Bom::Utf16Be) => self.utf16(bytes, u16::from_be_bytes),
+            _ => self.utf8(bytes),
         }
     }
 
-    fn utf16(&mut self, bytes: &[u8], big_endian: bool) {
-        let unit = |pair: &[u8]| {
-            if big_endian { u16::from_be_bytes([pair[0], pair[1]]) } else { u16::from_le_bytes([pair[0], pair[1]]) }
-        };
-        let mut at = 0;
-        let mut text = String::new();
-        while at + 2 <= bytes.len() {
-            let first = unit(&bytes[at..]);
-            let high = (0xd800..0xdc00).contains(&first);
-            if high && at + 4 > bytes.len() {
-                break;
-            }
-            let units = [first, if high { unit(&bytes[at + 2..]) } else { 0 }];
-            at += 2;
-            match char::decode_utf16(units.into_iter().take(if high { 2 } else { 1 })).next() {
-                Some(Ok(letter)) => {
-                    at += if high { 2 } else { 0 };
-                    text.push(letter);
-                }
-                _ => {
-                    self.put(&std::mem::take(&mut text));
-                    self.lose();
-                }
-            }
+    fn utf8(&mut self, mut bytes: &[u8]) {
+        loop {
+            let error = match std::str::from_utf8(bytes) {
+                Ok(text) => return self.put(text),
+                Err(error) => error,
+            };
+            let (good, bad) = bytes.split_at(error.valid_up_to());
+            self.put(std::str::from_utf8(good).unwrap_or_default());
+            let Some(length) = error.error_len() else {
+                self.rest = bad.to_vec();
+                return;
+            };
+            self.lose();
+            bytes = &bad[length..];
         }
-        self.put(&text);
-        self.rest = bytes[at..].to_vec();
     }
 
-    /// Handles bytes that are invalid in the detected encoding: reads them as Windows-1252 or replaces them.
-    fn invalid(&mut self, bytes: &[u8]) {
-        if std::mem::take(&mut self.fallback) && self.text.is_ascii() {
-            self.windows_at = Some(self.text.len() as u32);
+    fn utf16(&mut self, bytes: &[u8], unit: fn([u8; 2]) -> u16) {
+        let mut pairs = bytes.as_chunks().0;
+        // A high surrogate waits for its partner.
+        if let [before @ .., last] = pairs
+            && (0xd800..0xdc00).contains(&unit(*last))
+        {
+            pairs = before;
         }
-        if self.windows_at.is_none() {
-            return self.lose();
+        for letter in char::decode_utf16(pairs.iter().map(|pair| unit(*pair))) {
+            match letter {
+                Ok(letter) => self.put(letter.encode_utf8(&mut [0; 4])),
+                Err(_) => self.lose(),
+            }
         }
-        for byte in bytes {
-            let letter = WINDOWS.chars().nth(usize::from(byte & 0x7f)).unwrap_or(char::from(*byte));
-            self.put(letter.encode_utf8(&mut [0; 4]));
-        }
+        self.rest = bytes[2 * pairs.len()..].to_vec();
     }
 
     /// Appends U+FFFD for undecodable input and records its offset.

@@ -181,8 +181,12 @@ fn an_event_that_knows_lost_events_comes_after_the_captured_ones() {
 }
 
 #[test]
-fn windows_1252_is_read() {
-    check(&Importer::read(DETECT, b"{\"host\":\"K\xf6ln\",\"event\":\"5 \x80\"}"), "Köln1 5 €", &["windows-1252"]);
+fn bytes_of_windows_1252_are_replaced_and_named() {
+    check(
+        &Importer::read(DETECT, b"{\"host\":\"K\xf6ln\",\"event\":\"5 \x80\"}"),
+        "K\u{fffd}ln1 5 \u{fffd}",
+        &["not-utf-8", "not-utf-8"],
+    );
 }
 
 /// A Jaeger trace. Each span has an id, perhaps a parent, a service and a start.

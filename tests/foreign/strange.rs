@@ -143,11 +143,11 @@ fn parsers_with_a_carriage_return_read_crlf_files() {
 fn encodings_and_line_endings_are_read_or_reported() {
     let file = format!("{PARSER}\n\n{WHOLE}");
     let utf16: Vec<u8> = file.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    told(&read(Format::Shiviz, &utf16), &[("utf-16", 0, 0)], 2);
+    assert_eq!(found(&read(Format::Shiviz, &utf16))[0].0, "unmarked-utf-16");
     told(&read(Format::Shiviz, &[b"\xff\xfe", &utf16[..]].concat()), &[("utf-16", 0, 0)], 2);
     told(&read(Format::Shiviz, &[b"\xef\xbb\xbf", file.as_bytes()].concat()), &[], 2);
     told(&read(Format::Shiviz, file.replace("x\n", "x\r\n").replacen('\n', "\r\n", 1).as_bytes()), &[("crlf", 0, 0)], 2);
     let latin = [file.as_bytes(), b"c {\"c\":1}\nf\xe4llt\n"].concat();
-    told(&read(Format::Shiviz, &latin), &[("windows-1252", 8, 2)], 3);
+    told(&read(Format::Shiviz, &latin), &[("not-utf-8", 8, 2)], 3);
     told(&read(Format::Shiviz, &file.as_bytes()[..file.len() - 4]), &[("passed-over", 5, 1)], 1);
 }

@@ -52,11 +52,10 @@ fn an_unusable_file_is_named_with_its_cause() {
 
 #[test]
 fn files_match_however_they_were_saved() {
-    let savers: [fn(&str) -> Vec<u8>; 4] = [
+    let savers: [fn(&str) -> Vec<u8>; 3] = [
         |text| format!("\u{feff}{text}\n\n\n").replace('\n', "\r\n").into(),
         |text| format!("\u{feff}{text}\r\n").encode_utf16().flat_map(u16::to_le_bytes).collect(),
         |text| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_be_bytes).collect(),
-        |text| text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
     ];
     for save in savers {
         let (status, _, errors) = run("saved", &save(PATTERN), &save(r#"{"city": "K\u00f6ln"}"#), "p.json e.json");

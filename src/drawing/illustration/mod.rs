@@ -1,6 +1,6 @@
 //! Draws the illustration on a course card from a line of text, such as `leader 40 50 @20; crash 40 50; ask 120 50`.
 //!
-//! `symbols.txt` defines the symbols in the same notation, which "A lesson's card" in `docs/development/adding-a-system.md` describes.
+//! `symbols.txt` defines the symbols in the same notation, which "A lesson's card" in `docs/development/extending.md` describes.
 
 mod item;
 

@@ -49,8 +49,28 @@ impl<'de> Deserializer<'de> for Value {
         }
     }
 
-    serde::forward_to_deserialize_any! {
-        bool i8 i16 i32 i64 u8 u16 u32 u64 f32 f64 char str string bytes byte_buf unit unit_struct newtype_struct seq tuple
-        tuple_struct map struct identifier ignored_any
+    // A type gets only the kind of value that it asks for, which leaves far less code for each type.
+    fn deserialize_struct<V: Visitor<'de>>(self, _: &str, _: &[&str], visitor: V) -> Result<V::Value, Error> {
+        self.deserialize_map(visitor)
     }
+
+    fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
+        let Value::Table(entries) = self else { return Err(mismatch(&visitor)) };
+        visitor.visit_map(MapDeserializer::new(entries.into_iter()))
+    }
+
+    fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
+        let Value::List(items) = self else { return Err(mismatch(&visitor)) };
+        visitor.visit_seq(SeqDeserializer::new(items.into_iter()))
+    }
+
+    serde::forward_to_deserialize_any! {
+        bool i8 i16 i32 i64 u8 u16 u32 u64 f32 f64 char str string bytes byte_buf unit unit_struct newtype_struct tuple
+        tuple_struct identifier ignored_any
+    }
+}
+
+/// The grammar has checked each value, so this error means that it disagrees with the schema.
+fn mismatch(expected: &dyn serde::de::Expected) -> Error {
+    serde::de::Error::invalid_type(serde::de::Unexpected::Other("another kind of value"), expected)
 }

@@ -89,7 +89,7 @@ enum Stage {
 impl Importer {
     /// Starts an import with no input yet.
     pub fn new(options: Options) -> Importer {
-        let stage = Stage::Decoding(Decoder::with_fallback());
+        let stage = Stage::Decoding(Decoder::default());
         let (imported, text) = (Imported::default(), Text::default());
         Importer { options, stage, imported, name: None, text, events: 0, total: 0, expects_raft: false }
     }
@@ -113,7 +113,7 @@ impl Importer {
     pub fn next_file(&mut self, name: &str) {
         let Stage::Decoding(decoder) = &mut self.stage else { return };
         if let Some(previous) = self.name.replace(name.to_owned()) {
-            let decoder = std::mem::replace(decoder, Decoder::with_fallback());
+            let decoder = std::mem::take(decoder);
             self.end_file(decoder, Some(previous));
         }
     }

@@ -64,7 +64,7 @@ function rowsOf(project, name) {
 test("every file and folder gets a row, every failure its reason and link, and every cell stays text", async () => {
   const passing = {
     "Zoë Müller_12_assignsubmission_file_/src/Echo.JS": `\ufeff${RIGHT.replaceAll("\n", "\r\n")}`,
-    "big-endian.cjs": utf16(RIGHT).swap16(),
+    "big-endian.cjs": utf16(`\ufeff${RIGHT}`).swap16(),
     "little-endian.mjs": utf16(`\ufeff${RIGHT}`),
     "latin.js": Buffer.from(RIGHT, "latin1"),
     "downloaded.mjs": await programOf(RIGHT),

@@ -9,6 +9,7 @@ import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { fileName, save, textIn } from "../../base/run-file.ts";
 import { tracked } from "../../base/settled.ts";
+import { unreadableIn } from "../../base/unreadable.ts";
 import { copyable } from "../../ui/fields.ts";
 import { openMenu } from "../../ui/menu.ts";
 import { earlierDraft, labelOf, otherDrafts, previousTitle } from "./other-drafts.ts";
@@ -96,9 +97,12 @@ function chooseFile(app: App) {
 /** Puts a file's text into the editor, without running it. */
 export async function openCodeFile(app: App, file: File) {
   const text = file.size > FILE_BYTES_MAX ? null : await tracked(textIn(file)).catch(() => null);
-  if (text !== null && !text.includes("\0")) return replace(app, codeIn(text.replace(/\r\n?/g, "\n")));
-  app.code.refusal = t("{file} is too large, or is not a text file.", { file: file.name });
-  app.changed("code");
+  if (text === null || text.includes("\0")) {
+    app.code.refusal = t("{file} is too large, or is not a text file.", { file: file.name });
+    return app.changed("code");
+  }
+  replace(app, codeIn(text.replace(/\r\n?/g, "\n")));
+  for (const notice of unreadableIn(file.name, text)) app.caption.say(notice);
 }
 
 /** Replaces the editor's text, which stays restorable unless the File menu offers it anyway. */

@@ -6,6 +6,7 @@ import { showFileNotice } from "../../app/elements/notice.ts";
 import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { textIn } from "../../base/run-file.ts";
+import { unreadableIn } from "../../base/unreadable.ts";
 import { refusal } from "../../base/words.ts";
 import type { ScenarioFile } from "../../netsplit.js";
 import { findings } from "../../views/imported-traces/open.ts";
@@ -27,7 +28,8 @@ export async function openScenario(app: App, file: File) {
   const wrong = await app.runs.openPlan(read.plan, file.name);
   if (wrong !== null) return void refuse(`${file.name}: ${wrong}`);
   const verified = verifyLesson(app, file.name, read.text);
-  showFileNotice(app, verified?.skipped ? unverified(app, file.name) : []);
+  const notices = verified?.skipped ? unverified(app, file.name) : [];
+  showFileNotice(app, [...unreadableIn(file.name, read.text), ...notices]);
 }
 
 /** Says how to verify a lesson that the page has not played. An exercise has its tests instead. */

@@ -429,6 +429,8 @@ test("a frame of any size has room for all of the embed, with what was asked for
     await page.keyboard.press("Escape");
     await page.locator("netsplit-panel").waitFor({ state: "hidden" });
     if (!more) continue;
+    // A lesson offers its steps from its start on.
+    await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(800_000));
     await page.locator(".steps button").click();
     await page.locator(".steps li.done").first().waitFor({ state: "attached" });
   }

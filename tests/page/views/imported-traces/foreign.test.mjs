@@ -335,9 +335,9 @@ test("while a large trace is read, the page says how far it is", async (t) => {
 test("lines that a Windows shell wrote are read as lines", async (t) => {
   const { page } = await lab.visit(t, calm);
   const lines = `{"host":"ä","event":"asks"}\r\n{"host":"b","event":"hears","after":{"ä":1}}\r\n`;
-  for (const mark of ["\ufeff", ""]) {
-    const name = `wide${mark.length}.jsonl`;
-    await open(page, name, Buffer.from(mark + lines, "utf16le"));
+  const little = Buffer.from(`\ufeff${lines}`, "utf16le");
+  for (const [name, bytes] of Object.entries({ "little.jsonl": little, "big.jsonl": Buffer.from(little).swap16() })) {
+    await open(page, name, bytes);
     await page.locator(".crumb").getByText(name).waitFor();
     assert.match(await stage(page).innerText(), /2 events, 2 hosts/);
     await stage(page).getByRole("button", { name: "Back to the lab" }).click();

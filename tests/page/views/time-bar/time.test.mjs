@@ -63,6 +63,9 @@ test("the speed is said in words, and keys change it", async (t) => {
 
 test("intervening in the past starts a branch and keeps the old future", async (t) => {
   const { page } = await lab.visit(t, calm);
+  const start = await cursor(page);
+  for (let n = 0; n < 5; n++) await page.keyboard.press("ArrowRight");
+  await cursorWhere(page, (at) => at.event === start.event + 5);
   const furthest = await cursor(page);
   for (let n = 0; n < 5; n++) await page.keyboard.press("ArrowLeft");
   await cursorWhere(page, (at) => at.event === furthest.event - 5);

@@ -1,7 +1,8 @@
-// The command `netsplit-page verify`. It is published as it is, beside the package's entry.
+// The command `netsplit-page verify`.
 
 import { readFileSync } from "node:fs";
-import { loadEngine, unwrap, verifyScenario } from "./netsplit.js";
+import { loadEngine, unwrap, verifyScenario } from "../netsplit.js";
+import { decoded } from "../text.js";
 
 /** The exit statuses of `netsplit verify`. */
 const PASSED = 0;
@@ -37,9 +38,4 @@ function verifyFile(file) {
 export const located = ({ place, message, hint }) =>
   `${place.file}:${place.line}:${place.column}: ${message}${hint && `\n  hint: ${hint}`}`;
 
-/** Some editors on Windows write UTF-16. */
-export function textIn(file) {
-  const bytes = readFileSync(file);
-  const encoding = { fffe: "utf-16le", feff: "utf-16be" }[bytes.toString("hex", 0, 2)];
-  return new TextDecoder(encoding).decode(bytes);
-}
+export const textIn = (file) => decoded(readFileSync(file), file);
