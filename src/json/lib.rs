@@ -10,7 +10,7 @@ mod parse;
 mod value;
 
 pub use parse::{parse, to_value};
-pub use value::{Key, Map, Value};
+pub use value::{Key, Map, ToValue, Value};
 
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{self, DeserializeOwned, DeserializeSeed, Error, IntoDeserializer, Unexpected, Visitor};

@@ -13,14 +13,13 @@ pub fn parse(text: &str) -> Result<Value, serde_json::Error> {
     Ok(value)
 }
 
-/// The JSON form of a Rust value.
+/// The JSON form of a Rust value; `null` if it is nested more deeply than [`parse`] reads.
 ///
 /// # Panics
 ///
 /// If it has none, such as a map whose keys are structs.
 pub fn to_value<T: Serialize + ?Sized>(value: &T) -> Value {
     let text = serde_json::to_string(value).expect("the value has a JSON form");
-    // A value that was read at the parser's limit of depth can be written, but not be read again inside another.
     parse(&text).unwrap_or_default()
 }
 

@@ -40,10 +40,28 @@ macro_rules! json {
     (null) => { $crate::Value::Null };
     ([$($items:tt)*]) => { $crate::Value::Array($crate::json!(@items [] $($items)*)) };
     ({$($members:tt)*}) => { $crate::Value::object($crate::json!(@members [] $($members)*)) };
-    ($other:expr) => { $crate::to_value(&$other) };
+    ($other:expr) => {{
+        #[allow(unused_imports, reason = "a `Value` has the method itself")]
+        use $crate::ToValue as _;
+        (&$other).to_json_value()
+    }};
 }
 
+/// Gives every serializable type the method that [`json!`] calls.
+pub trait ToValue: Serialize {
+    fn to_json_value(&self) -> Value {
+        crate::to_value(self)
+    }
+}
+
+impl<T: Serialize + ?Sized> ToValue for T {}
+
 impl Value {
+    /// Takes precedence over [`ToValue`], so that [`json!`] copies a value of any depth instead of writing and reading it.
+    pub fn to_json_value(&self) -> Value {
+        self.clone()
+    }
+
     /// An object with these members.
     pub fn object(members: Vec<(String, Value)>) -> Value {
         Value::Object(Map::from_iter(members))

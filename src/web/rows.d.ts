@@ -242,20 +242,6 @@ export interface Branch {
   }>;
 }
 
-/** Node counts by status, and whether the network is partitioned. */
-export interface Census {
-  /** Number of running nodes. */
-  running: number;
-  /** Number of paused nodes. */
-  paused: number;
-  /** Number of crashed or halted nodes. */
-  down: number;
-  /** Number of nodes that have never started. */
-  not_started: number;
-  /** Whether a partition is in effect. */
-  cut: boolean;
-}
-
 /** A challenge, and its result at the cursor. */
 export interface Challenge {
   /** `solved`; `open` while there is time; `missed` after the time limit; `forbidden` if the run breaks the challenge's rules. */
@@ -1416,6 +1402,20 @@ export interface MutantRow {
 
 /** What a lesson's main button does. */
 export type NextMove = "act" | "back" | "play" | "stuck" | "end";
+
+/** Node counts by status, and whether the network is partitioned. */
+export interface NodeCounts {
+  /** Number of running nodes. */
+  running: number;
+  /** Number of paused nodes. */
+  paused: number;
+  /** Number of crashed or halted nodes. */
+  down: number;
+  /** Number of nodes that have never started. */
+  not_started: number;
+  /** Whether a partition is in effect. */
+  cut: boolean;
+}
 
 /** A node of the cluster: server, client or resource, counted from 0 in the order of the plan. */
 export type NodeId = number;

@@ -11,11 +11,13 @@ const APPLICATION: [&str; 7] = ["timeline", "search", "scenario", "share", "view
 
 /// The modules that each part of a system may use.
 const PARTS: [(&str, &[&str]); 3] = [
-    ("core", &["base", "node", "pattern", "systems::*::core", "toolkit::replicated"]),
+    ("core", &["base", "json", "node", "pattern", "replicated", "systems::*::core"]),
     (
         "checks",
         &[
             "base",
+            "json",
+            "replicated",
             "judge",
             "node",
             "pattern",
@@ -31,6 +33,8 @@ const PARTS: [(&str, &[&str]); 3] = [
         "journal",
         &[
             "base",
+            "json",
+            "replicated",
             "node",
             "contract",
             "sim",
@@ -45,13 +49,9 @@ const PARTS: [(&str, &[&str]); 3] = [
 ];
 
 /// Words that a module must not contain, and why. A star stands for any system.
-const FORBIDDEN: [(&str, &[&str], &str); 14] = [
+const FORBIDDEN: [(&str, &[&str], &str); 10] = [
     ("systems::*::core", CORES, "cores have no clock, no randomness, no I/O, no floats, no unstable order"),
-    ("toolkit::replicated::locks", CORES, "what a log carries is the same everywhere"),
-    ("toolkit::replicated::kv", CORES, "what a log carries is the same everywhere"),
-    ("toolkit::replicated::command", CORES, "what a log carries is the same everywhere"),
-    ("toolkit::replicated::machine", CORES, "what a log carries is the same everywhere"),
-    ("toolkit::replicated::quorum", CORES, "cores use it"),
+    ("replicated", CORES, "what a log carries is the same everywhere"),
     ("systems::*::checks", &["std::time", "HashMap", "HashSet", "f64", "f32"], "verdicts are the same everywhere"),
     ("systems::*::journal", &["std::time", "HashMap", "HashSet", "f64", "f32"], "a journal is the same everywhere"),
     (
@@ -226,22 +226,25 @@ fn a_forbidden_use_is_noticed() {
 /// The modules of the application that may name a system.
 const NAME_SYSTEMS: [&str; 9] = [
     // A command of one system.
-    "bin::netsplit_test",
+    "bin::netsplit::test",
     // Released formats.
     "share::saved",
     "share::link::phrases",
     // Examples and defaults.
     "format::toml::grammar",
-    "bin::netsplit_mutants",
-    "bin::netsplit_new",
+    "bin::netsplit::mutants",
+    "bin::netsplit::new",
     // The names for `--model`.
-    "bin::netsplit_check",
-    "bin::netsplit_explore::model",
+    "bin::netsplit::check",
+    "bin::netsplit::explore::model",
     "search::models",
 ];
 
-/// Words that only look like the name of a system, each with its module: a kind of fault, of label and of mark, and a placeholder.
-const NAMESAKES: [(&str, &str); 5] = [
+/// Words that only look like the name of a system, each with its module: a control, the texts about the user's own code, a kind of
+/// fault, of label and of mark, and a placeholder.
+const NAMESAKES: [(&str, &str); 7] = [
+    ("toolkit::playground", "clock"),
+    ("toolkit::programs", "own"),
     ("scenario::library", "clock"),
     ("lab::cards", "clock"),
     ("view::cluster::conflict", "clock"),
@@ -266,7 +269,7 @@ fn the_application_names_no_system() {
     let mut complaints = Vec::new();
     for file in sources(&root) {
         let module = module(&root, &file);
-        let is_above = APPLICATION.iter().chain(&["bin", "format", "testing"]).any(|name| is_in(&module, name));
+        let is_above = APPLICATION.iter().chain(&["bin", "format", "testing", "toolkit"]).any(|name| is_in(&module, name));
         if is_above && !module.contains("tests") && !NAME_SYSTEMS.iter().any(|free| is_in(&module, free)) {
             let named = systems_in(&fs::read_to_string(&file).expect("a readable source"));
             let named = named.into_iter().filter(|id| !NAMESAKES.contains(&(&module, id)));
@@ -280,7 +283,7 @@ fn the_application_names_no_system() {
 fn a_system_that_a_source_names_is_noticed() {
     assert_eq!(systems_in(r#"match info.id { "rpc" => 1, "store" => 2 }"#), ["rpc", "store"]);
     assert_eq!(systems_in(r#"open("lock/fencing"); say("raft.votes");"#), ["raft", "lock"]);
-    assert_eq!(systems_in("use netsplit_toolkit::{SYSTEMS, paxos::core};"), ["paxos"]);
+    assert_eq!(systems_in("use netsplit_paxos::core;"), ["paxos"]);
     assert!(systems_in("// \"raft\"\nlet locked = \"locked\";\n#[cfg(test)]\nmod tests { \"raft\" }").is_empty());
 }
 
@@ -296,7 +299,7 @@ fn methods<'a>(source: &'a str, heading: &str) -> BTreeSet<&'a str> {
 fn a_pair_forwards_every_method_of_a_run() {
     // A pair is never searched systematically, and the other defaults call methods that it forwards.
     let of_search = ["next_items", "certain_losses", "can_lose_writes", "reads_clocks", "is_stepped", "interchangeable"];
-    let derived = ["fingerprint_up_to", "brief_nodes", "node_before", "brief_messages", "cut_links", "fallen"];
+    let derived = ["fingerprint_up_to", "brief_nodes", "node_before", "brief_messages", "cut_links"];
     let declared = methods(include_str!("../../src/contract/run.rs"), "pub trait Run {");
     let forwarded = methods(include_str!("../../src/contract/pair.rs"), "impl Run for Pair {");
     assert_eq!(&declared - &forwarded, of_search.into_iter().chain(derived).collect::<BTreeSet<_>>());
