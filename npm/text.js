@@ -9,7 +9,10 @@ import { legacyHookDecode } from "@exodus/bytes/encoding-lite.js";
  */
 export function decoded(bytes, name) {
   const text = legacyHookDecode(bytes).replace(/\r\n?/g, "\n");
-  const line = text.split("\n").findIndex((each) => each.includes("\ufffd")) + 1;
+  const line = unreadableLine(text);
   if (line > 0) console.error(`${name}:${line}: notice: an unreadable character was replaced\n  hint: save the file as UTF-8`);
   return text;
 }
+
+/** The first line with a replaced character, or 0. @param {string} text */
+export const unreadableLine = (text) => text.split("\n").findIndex((each) => each.includes("\ufffd")) + 1;

@@ -1,6 +1,7 @@
 // The command `netsplit-page verify`.
 
 import { readFileSync } from "node:fs";
+import { gunzipSync } from "node:zlib";
 import { loadEngine, unwrap, verifyScenario } from "../netsplit.js";
 import { decoded } from "../text.js";
 
@@ -8,6 +9,7 @@ import { decoded } from "../text.js";
 const PASSED = 0;
 const FAILED = 1;
 const UNUSABLE = 2;
+const UNPACKED_MAX = 64 << 20;
 
 /** Prints the result of each file, and returns the exit status. */
 export async function verify(files) {
@@ -38,4 +40,7 @@ function verifyFile(file) {
 export const located = ({ place, message, hint }) =>
   `${place.file}:${place.line}:${place.column}: ${message}${hint && `\n  hint: ${hint}`}`;
 
-export const textIn = (file) => decoded(readFileSync(file), file);
+export function textIn(file) {
+  const bytes = readFileSync(file);
+  return decoded(/\.gz$/i.test(file) ? gunzipSync(bytes, { maxOutputLength: UNPACKED_MAX }) : bytes, file);
+}

@@ -27,7 +27,8 @@ fn last_first(lines: &[String]) -> String {
 
 #[test]
 fn a_stale_read_in_joined_logs_is_no_pass_in_any_format() {
-    let formats: [fn(u32, &str, &str, &str, u32) -> String; 8] = [
+    type Format = fn(u32, &str, &str, &str, u32) -> String;
+    let formats: [Format; 8] = [
         |p, phase, f, v, t| format!("{{:process {p} :type :{phase} :f :{f} :value {v} :time {t}}}"),
         |p, phase, f, v, t| format!("{{:process {p} :type :{phase} :f :{f} :value {v} :index {t}}}"),
         |p, phase, f, v, t| format!(r#"{{"process": {p}, "type": "{phase}", "f": "{f}", "value": {v}, "timestamp": {t}.5}}"#),

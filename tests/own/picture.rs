@@ -30,7 +30,8 @@ fn broadcast(servers: u16) -> Plan {
             let mut answer = if body["msg_id"].is_null() { json!({}) } else { reply(input, json!({"messages": seen})) };
             if body["type"] == "broadcast" {
                 let peers = start["ids"].as_array().unwrap().iter().filter(|id| **id != start["id"]);
-                let gossip = |peer| json!({"dest": peer, "body": {"type": "gossip", "value": body["message"]}, "line": 6});
+                let gossip =
+                    |peer: &Value| json!({"dest": peer, "body": {"type": "gossip", "value": body["message"]}, "line": 6});
                 answer["send"].as_array_mut().unwrap().extend(peers.map(gossip));
                 (answer["log"], answer["save"]) =
                     (json!([{"text": format!("got {}", body["message"]), "line": 4}]), json!([seen]));

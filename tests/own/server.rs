@@ -182,7 +182,7 @@ fn a_body_arrives_byte_for_byte_also_at_its_sender() {
 #[test]
 fn an_error_or_a_bad_answer_halts_the_server_and_sends_nothing() {
     let to = |dest: &str| json!({"send": [{"dest": dest, "body": {"type": "x"}}]}).to_string();
-    let error = |kind| json!({"error": {"kind": kind}, "send": [{"dest": "c1", "body": {"type": "x"}}]}).to_string();
+    let error = |kind: &str| json!({"error": {"kind": kind}, "send": [{"dest": "c1", "body": {"type": "x"}}]}).to_string();
     let mut cases = ["syntax", "thrown", "time", "memory", "stack", "messages", "log", "size"].map(|it| (error(it), it)).to_vec();
     cases.extend(["", "n1", "n00", "n+0", "c0", "c2", "c65535", "lin-kv", "é"].map(|dest| (to(dest), "destination")));
     cases.extend(

@@ -181,7 +181,7 @@ fn a_crash_after_the_final_reads_is_judged_too() {
 fn a_lasting_fault_is_not_blamed_on_the_code() {
     gossip(true);
     let links = || vec![(NodeId(1), N0), (NodeId(2), N0)];
-    let channel = |set| netsplit_json::decode(&json!({"channel": {"select": {"to": [0]}, "set": set}})).unwrap();
+    let channel = |set: Value| netsplit_json::decode(&json!({"channel": {"select": {"to": [0]}, "set": set}})).unwrap();
     for fault in [
         ISOLATE,
         Action::Crash(N0),

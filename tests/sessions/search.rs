@@ -147,3 +147,33 @@ fn a_state_is_the_same_however_long_it_took() {
     assert_ne!(after(0), after(3));
     assert_eq!(after(3), after(4));
 }
+
+#[test]
+fn the_order_of_a_heartbeat_and_a_timer_changes_the_state_only_if_it_changes_a_vote() {
+    // S1 leads, and keeps leading after a while; S2 hears from it before that or after it.
+    let after = |late: bool| {
+        let mut story = Story::new();
+        story.is_elected(S1);
+        story.hears(S3, S1);
+        story.syncs(S3);
+        story.hears(S1, S3);
+        for hears in [!late, late] {
+            if hears {
+                story.hears(S2, S1);
+                story.syncs(S2);
+            } else {
+                assert!(story.item(|id| id == timer_item(S1, Timer::CheckQuorum.index())));
+            }
+        }
+        story
+    };
+    let (mut early, mut late) = (after(false), after(true));
+    let are_equal = early.states() == late.states();
+    // S3 gets the vote of S2 only if the leader has been silent for the least election timeout.
+    let votes_for_s3 = |story: &mut Story| {
+        story.campaigns(S3);
+        story.hears(S2, S3);
+        story.0.world().core(S2).as_server().expect("a server").voted_for() == Some(S3)
+    };
+    assert_eq!(are_equal, votes_for_s3(&mut early) == votes_for_s3(&mut late));
+}

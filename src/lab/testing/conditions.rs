@@ -170,6 +170,8 @@ impl Meaning for Reader<'_> {
             Count::AtLeast(n) | Count::AtMost(n) | Count::Exactly(n) if is_new => *n = n.saturating_add(so_far),
             Count::AtLeast(n) if at_start >= *n => return Err(met_before()),
             Count::Exactly(n) if *n > 0 && at_start == *n => return Err(met_before()),
+            // Its negation would be true from the start.
+            Count::AtMost(n) | Count::Exactly(n) if at_start > *n => return Err(met_before()),
             _ => {}
         }
         self.new_counts += usize::from(is_new);

@@ -1,5 +1,7 @@
 //! The Rust programs in the manual of this release, as it shows them.
 
+#![allow(clippy::double_ended_iterator_last, reason = "they stay as they were released")]
+
 #[test]
 fn front_page_of_bus() {
 use netsplit_bus::{core::*, prelude::*};

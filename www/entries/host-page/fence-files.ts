@@ -1,6 +1,7 @@
 /** Finds the files that a code fence needs. Each error has a message for the page's author. */
 
 import { textIn } from "../../base/run-file.ts";
+import { unreadableIn } from "../../base/unreadable.ts";
 import { t } from "./words.ts";
 
 /** Some hosts answer with a page of their own for a missing file. */
@@ -26,7 +27,9 @@ export async function lessonAt(path: string): Promise<string> {
   for (const place of places) {
     const response = await fetch(place, { cache: "no-cache" }).catch(() => null);
     if (!response || !isFile(response)) continue;
-    texts.add(await textIn(await response.blob()));
+    const text = await textIn(await response.blob());
+    for (const notice of unreadableIn(path, text)) console.warn(notice);
+    texts.add(text);
     // A file in the page's own folder shows that the sources have that folder. A file above it shows nothing.
     if (place.startsWith(new URL(".", location.href).href)) break;
   }

@@ -7,7 +7,7 @@ mod ours;
 mod theirs;
 
 use crate::measure::{medians, report, timed};
-use netsplit_toolkit::replicated::kv;
+use netsplit_replicated::kv;
 use ours::Ours;
 use theirs::Theirs;
 

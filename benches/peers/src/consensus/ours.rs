@@ -4,9 +4,9 @@ use super::{Cluster, KEY, Tuning, checksum};
 use netsplit_base::{LocalTime, NodeId, WriteId};
 use netsplit_node::{Core, Effect, Effects, Input, TimerName};
 use netsplit_raft::core::{Command, Config, Message, Node, Record, Server, Timer, notes};
-use netsplit_toolkit::replicated::kv;
-use netsplit_toolkit::replicated::machine::{Machine, Op};
-use netsplit_toolkit::replicated::quorum::NodeSet;
+use netsplit_replicated::kv;
+use netsplit_replicated::machine::{Machine, Op};
+use netsplit_replicated::quorum::NodeSet;
 use std::collections::VecDeque;
 use std::sync::Arc;
 

@@ -1,7 +1,7 @@
 //! Crate `raft` in a cluster in memory, with its `MemStorage`.
 
 use super::{Cluster, KEY, Tuning, checksum};
-use netsplit_toolkit::replicated::kv;
+use netsplit_replicated::kv;
 use raft::eraftpb::{ConfState, Entry, Message};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};

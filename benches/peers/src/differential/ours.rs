@@ -7,8 +7,8 @@ use netsplit_node::{self as node, Core, Effect, Effects, Slot};
 use netsplit_raft::core::{
     self, Admin, Command, Config, Message, Node, Objection, Record, Request, Role, Rules, Server, Timer, notes,
 };
-use netsplit_toolkit::replicated::quorum::NodeSet;
-use netsplit_toolkit::replicated::{kv, machine};
+use netsplit_replicated::quorum::NodeSet;
+use netsplit_replicated::{kv, machine};
 use std::sync::Arc;
 
 /// Every command appends its number to this key's value.

@@ -67,8 +67,8 @@ test("intervening in the past starts a branch and keeps the old future", async (
   for (let n = 0; n < 5; n++) await page.keyboard.press("ArrowRight");
   await cursorWhere(page, (at) => at.event === start.event + 5);
   const furthest = await cursor(page);
-  for (let n = 0; n < 5; n++) await page.keyboard.press("ArrowLeft");
-  await cursorWhere(page, (at) => at.event === furthest.event - 5);
+  for (let n = 0; n < 3; n++) await page.keyboard.press("ArrowLeft");
+  await cursorWhere(page, (at) => at.event === furthest.event - 3);
   await page.locator("button.primary").click();
   await page.locator(".branches .branch").nth(1).waitFor();
   const names = await branches(page);
