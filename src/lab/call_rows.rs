@@ -1,7 +1,7 @@
 //! The rows that only the JavaScript API returns. This file also compiles natively, for the generator of `rows.d.ts`.
 
 use netsplit_scenario::Diagnostic;
-use netsplit_share::SavedRun;
+use netsplit_share::{Origin, SavedRun};
 use netsplit_sim::plan::Action;
 use netsplit_view::rows::EventRow;
 use netsplit_view::trace_diff::DifferenceRow;
@@ -22,6 +22,10 @@ pub struct RunWithLesson {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub engine: Option<String>,
+    /// The film or shown solution that the run came from.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub origin: Option<Origin>,
 }
 
 /// The result of reading a scenario file.

@@ -76,7 +76,7 @@ impl Playback {
     /// Starts a comparison with another branch, or ends it. That branch gets a second cursor, which follows the main one.
     pub fn compare(&mut self, branch: Option<u32>) -> Result<(), Error> {
         self.keep_move();
-        self.run.session.compare(branch.map(BranchId))?;
+        self.run.session_mut().compare(branch.map(BranchId))?;
         self.comparison = Comparison::default();
         if self.swap_cursors() {
             self.run.branch_changed();
@@ -87,9 +87,9 @@ impl Playback {
 
     /// The compared branch at its own cursor.
     pub fn compared(&mut self) -> Option<ComparedRow> {
-        let branch = self.run.session.compared()?;
-        let there = self.run.session.follows();
-        let at_us = self.run.session.followed_us();
+        let branch = self.run.session().compared()?;
+        let there = self.run.session().follows();
+        let at_us = self.run.session().followed_us();
         let (event, latest) = self.on_other(|lab| {
             let latest = lab.run().recent(Level::Story, 1).pop();
             (lab.run().session().cursor().position, latest)
@@ -108,7 +108,7 @@ impl Playback {
     }
 
     fn swap_cursors(&mut self) -> bool {
-        let changed = self.run.session.change_places();
+        let changed = self.run.session_mut().change_places();
         if changed {
             self.swap_branch_caches();
         }
@@ -117,15 +117,14 @@ impl Playback {
 
     /// Keeps each branch's script and fault log with it when the current and the compared branch change places.
     pub(crate) fn swap_branch_caches(&mut self) {
-        std::mem::swap(&mut self.run.interventions, &mut self.comparison.interventions);
-        std::mem::swap(self.run.fault_log.get_mut(), &mut self.comparison.fault_log);
+        self.run.swap_caches(&mut self.comparison.interventions, &mut self.comparison.fault_log);
     }
 
     /// Advances the compared branch to the main cursor's time, until the time budget is spent.
     pub(crate) fn advance_compared(&mut self, row: &mut TickRow, spent: Spent<'_>) {
-        row.moved |= !self.run.session.follows();
-        while self.run.session.compared().is_some() {
-            let Progress { events, stop } = self.run.session.follow(SLICE);
+        row.moved |= !self.run.session().follows();
+        while self.run.session().compared().is_some() {
+            let Progress { events, stop } = self.run.session_mut().follow(SLICE);
             row.moved |= events > 0;
             match stop {
                 Some(Stop::Violation) if self.transport.playing => {
@@ -137,7 +136,7 @@ impl Playback {
                 Some(_) => return,
                 None => {}
             }
-            if spent(self.run.session.cursor().position) {
+            if spent(self.run.session().cursor().position) {
                 row.behind = true;
                 return;
             }
@@ -152,7 +151,7 @@ impl Playback {
             slices += 1;
             slices == NEAR_SLICES
         });
-        if self.run.session.follows() { Ok(()) } else { Err(Error::Behind) }
+        if self.run.session().follows() { Ok(()) } else { Err(Error::Behind) }
     }
 
     /// Applies actions at the cursor on both compared branches. An action refused on one branch still applies to the other. Fails
@@ -169,10 +168,8 @@ impl Playback {
 
     /// Undoes on the compared branch the actions that were undone on the current one.
     pub(crate) fn undo_on_compared(&mut self, undone: &[Intervention]) {
-        let Some(parent) = self.run.session.compared() else { return };
-        if self.run.session.undo_there(undone) && self.swap_cursors() {
+        if self.run.session().compared().is_some() && self.run.session_mut().undo_there(undone) && self.swap_cursors() {
             self.run.branch_changed();
-            self.run.groups.inherit(parent, self.run.session.cursor().branch, &self.run.interventions);
             self.swap_cursors();
         }
     }
@@ -181,7 +178,7 @@ impl Playback {
     /// link to a comparison carries such a script.
     pub fn graft_begin(&mut self, script: Vec<Intervention>, name: Option<String>) -> Result<Graft, Error> {
         self.halt();
-        self.run.session.graft_begin(script, name.map(BranchName::Custom))
+        self.run.session().graft_begin(script, name.map(BranchName::Custom))
     }
 
     /// Replays a script like [`graft_begin`](Playback::graft_begin), but in one call. Returns the branch's id.
@@ -198,10 +195,10 @@ impl Playback {
     pub fn graft_work(&mut self, graft: &mut Graft, spent: Spent<'_>) -> Result<Option<u32>, Error> {
         self.keep_move();
         loop {
-            if let Some(branch) = self.run.session.graft_slice(graft, SLICE)? {
+            if let Some(branch) = self.run.session_mut().graft_slice(graft, SLICE)? {
                 return Ok(Some(branch.0));
             }
-            if spent(self.run.session.cursor().position) {
+            if spent(self.run.session().cursor().position) {
                 return Ok(None);
             }
         }
@@ -209,15 +206,14 @@ impl Playback {
 
     /// Calls `read` with the cursor at the end of a branch, then restores the cursor.
     pub fn glance<T>(&mut self, branch: u32, read: impl FnOnce(&mut Playback) -> T) -> Result<T, Error> {
-        let saved = self.run.session.look_at_end(BranchId(branch))?;
+        let saved = self.run.session_mut().look_at_end(BranchId(branch))?;
         let playing = std::mem::take(&mut self.transport.playing);
-        let interventions = std::mem::take(&mut self.run.interventions);
-        let fault_log = self.run.fault_log.take();
+        let (mut interventions, mut fault_log) = (Vec::new(), None);
+        self.run.swap_caches(&mut interventions, &mut fault_log);
         self.run.branch_changed();
         let seen = read(self);
-        self.run.session.look_back(saved);
-        self.run.interventions = interventions;
-        *self.run.fault_log.get_mut() = fault_log;
+        self.run.session_mut().look_back(saved);
+        self.run.swap_caches(&mut interventions, &mut fault_log);
         self.transport.playing = playing;
         Ok(seen)
     }
@@ -227,7 +223,7 @@ impl OpenRun {
     /// The point at which two branches first differ; `None` if they are equal as far as they have been played.
     pub fn divergence(&mut self, a: u32, b: u32) -> Result<Option<DivergenceRow>, Error> {
         let (a, b) = (BranchId(a), BranchId(b));
-        let Some(found) = self.session.divergence(a, b)? else { return Ok(None) };
+        let Some(found) = self.session_mut().divergence(a, b)? else { return Ok(None) };
         let (event_a, event_b) = (self.event_on(a, found.position), self.event_on(b, found.position));
         let text = self.difference_text(found.at_us, found.position, [(a, &event_a), (b, &event_b)]);
         Ok(Some(DivergenceRow { position: found.position, event_a, event_b, at_us: found.at_us, text }))
@@ -243,7 +239,7 @@ impl OpenRun {
     fn difference_sentence(&self, at_us: u64, position: u64, both: [(BranchId, &Option<EventRow>); 2]) -> String {
         let lang = self.row_context().lang;
         let at = words::time(lang, at_us);
-        let is_user_action = |branch| self.session.event_on(branch, position).is_some_and(|event| event.by_hand());
+        let is_user_action = |branch| self.session().event_on(branch, position).is_some_and(|event| event.by_hand());
         let acted = both.iter().filter(|(branch, _)| is_user_action(*branch)).collect::<Vec<_>>();
         if let [(branch, Some(event))] = acted[..] {
             let args = [("at", &*at), ("branch", &*letter(*branch)), ("what", &*event.text)];
@@ -271,9 +267,9 @@ impl OpenRun {
 
     /// The row of an event of any branch.
     fn event_on(&self, branch: BranchId, n: u64) -> Option<EventRow> {
-        let event = self.session.event_on(branch, n)?;
-        let notes = self.session.notes_on(branch, n);
-        let branches = self.session.branches();
+        let event = self.session().event_on(branch, n)?;
+        let notes = self.session().notes_on(branch, n);
+        let branches = self.session().branches();
         let script = branches.iter().find(|info| info.id == branch).map(|info| &info.interventions[..]);
         let (context, action) = self.wording(&event, self.action_among(script.unwrap_or_default(), &event));
         let row = context.event(n, &event, About { notes: &notes, action: action.as_ref(), ..About::default() });

@@ -170,7 +170,7 @@ impl Texts for Stage<'_> {
     }
 
     fn message_type(&self, event: u32) -> Option<String> {
-        Some(self.run.message_of(&self.run.session.event(event.into())?)?.name())
+        Some(self.run.message_of(&self.run.session().event(event.into())?)?.name())
     }
 
     fn chips(&self) -> Vec<Chip> {
@@ -182,7 +182,7 @@ impl Playback {
     /// Reads at most `budget` new events into the diagram, and into its branch comparison if there is one.
     pub fn space_time_follow(&mut self, budget: u32) -> Read {
         let mut live = self.take_space_time();
-        let read = live.follow(&mut self.run.session, budget);
+        let read = live.follow(self.run.session_mut(), budget);
         self.space_time = Some(live);
         read
     }
@@ -205,7 +205,7 @@ impl Playback {
         if live.names != context.names.nodes {
             let fresh = LiveDiagram::new(&context);
             (live.run, live.names) = (fresh.run, fresh.names);
-            live.restart(&self.run.session);
+            live.restart(self.run.session());
         }
         live
     }
@@ -225,20 +225,20 @@ impl Playback {
     pub fn space_time_compare(&mut self, branch: Option<u32>) {
         let mut live = self.take_space_time();
         let named = |id: u32| self.run.branches().into_iter().find(|row| row.id == id).map(|row| (BranchId(id), row.name));
-        live.compare(&self.run.session, branch.and_then(named));
+        live.compare(self.run.session(), branch.and_then(named));
         self.space_time = Some(live);
     }
 }
 
 impl Stage<'_> {
     fn now(&self) -> Now {
-        Now { event: self.run.session.cursor().position.min(u64::from(u32::MAX)) as u32, at_us: self.run.now_us() }
+        Now { event: self.run.session().cursor().position.min(u64::from(u32::MAX)) as u32, at_us: self.run.now_us() }
     }
 
     /// A diagram, built from scratch, of all played events that are still in memory.
     pub fn space_time_scene(&self, options: &DiagramOptions) -> Scene {
         let mut live = LiveDiagram::new(self.run.row_context());
-        live.run.read(&self.run.session, self.run.session.cursor().branch, u32::MAX);
+        live.run.read(self.run.session(), self.run.session().cursor().branch, u32::MAX);
         live.diagram.strip = !self.chips().is_empty();
         live.diagram.scene(live.run.graph(), options, Some(self.now()), self)
     }

@@ -51,7 +51,7 @@ impl Playback {
     /// Starts shrinking the violation of a property on the current branch; `None` if it is not violated there.
     pub fn shortest(&mut self, property: &str) -> Option<Shrinker> {
         self.halt();
-        self.run.session.shortest(property)
+        self.run.session_mut().shortest(property)
     }
 
     /// Starts a branch for a shrunk failure.
@@ -68,18 +68,18 @@ impl Playback {
         at_us: u64,
         name: BranchName,
     ) -> Result<Option<Graft>, Error> {
-        let ours = self.run.session.plan().interventions;
+        let ours = self.run.session().plan().interventions;
         if ours.starts_with(script) && ours.get(script.len()).is_none_or(|next| next.at.at_us > at_us) {
             return Ok(None);
         }
         self.halt();
-        self.run.session.graft_begin(script.to_vec(), Some(name)).map(Some)
+        self.run.session().graft_begin(script.to_vec(), Some(name)).map(Some)
     }
 
     /// Continues the replay until the time budget is spent. Returns the failure's row once its branch exists.
     pub fn arrive(&mut self, arriving: &mut Arriving, spent: Spent<'_>) -> Result<Option<FailureRow>, Error> {
         let branch = match &mut arriving.graft {
-            None => Some(self.run.session.cursor().branch.0),
+            None => Some(self.run.session().cursor().branch.0),
             Some(graft) => self.graft_work(graft, spent)?,
         };
         let Failure { property, position, at_us, .. } = arriving.failure;

@@ -1,7 +1,7 @@
 //! The application without a browser. `web` and the command line only convert its arguments and results.
 //!
-//! `run` has the open run, and reads it at the cursor. `stage` draws it, and `board`, `moments`, `slides` and `authoring` borrow
-//! it too. A [`Playback`](playback::Playback) owns the run and moves its cursor.
+//! `run` has the open run, and reads it at the cursor. `stage` draws it, and `board`, `steps`, `explore`, `moments`, `slides` and `authoring` borrow
+//! it too. A [`Playback`](playback::Playback) owns the run and moves its cursor, and `press` does what the reader asks for.
 
 // The unit tests need crates that are only built natively.
 #![cfg(not(all(test, target_arch = "wasm32")))]
@@ -21,6 +21,7 @@ pub mod narration;
 pub mod pair;
 pub mod pictures;
 pub mod playback;
+pub mod press;
 pub mod recorder;
 pub mod request_results;
 mod run;
@@ -28,6 +29,7 @@ mod slides;
 mod stage;
 #[cfg(feature = "cli")]
 pub mod status;
+mod steps;
 pub mod testing;
 pub mod verification;
 pub mod verified_runs;

@@ -134,7 +134,7 @@ pub fn conclusion(lang: Lang, scenario: &Compiled, session: Session, end_us: u64
         Some(ending) => (ending.measured, ending.takeaway),
         // The fix of a search has no run that shows it.
         None if lesson.search.is_some() && lesson.is_fix => (String::new(), takeaway.to_owned()),
-        None if lesson.challenge.is_some() && playback.run().goal_reached() => (String::new(), takeaway.to_owned()),
+        None if lesson.challenge.is_some() && playback.run().steps().goal_reached() => (String::new(), takeaway.to_owned()),
         None => Default::default(),
     };
     let takeaway = if earned.is_empty() { words::format(lang, "narration.not-shown", &[("takeaway", takeaway)]) } else { earned };

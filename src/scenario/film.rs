@@ -48,6 +48,14 @@ impl Film {
         (rehearsed == *plan).then_some(Film { playground, suggestion, remedy, actions: rehearsed.interventions, end_us })
     }
 
+    pub fn id(&self) -> &'static str {
+        &self.suggestion.id
+    }
+
+    pub fn has_remedy(&self) -> bool {
+        self.remedy.is_some()
+    }
+
     pub fn rehearsal(&self, lang: Lang) -> Option<Rehearsal> {
         rehearse(self.playground, self.suggestion, self.remedy.is_some(), lang).ok()
     }

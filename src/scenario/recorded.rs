@@ -63,7 +63,7 @@ pub(super) fn interventions(all: &[Recorded], plan: &Plan, info: &SystemInfo) ->
             )),
         };
         match action {
-            Ok(action) => script.push(Intervention { at, n, action }),
+            Ok(action) => script.push(Intervention::new(at, n, action)),
             Err(error) => report(&error.place.path, &error.message, &error.hint),
         }
     }

@@ -122,10 +122,11 @@ pub(crate) fn compiled(playground: &Scenario, suggestion: &Suggestion, with_reme
 }
 
 fn take_step(session: &mut Session, lesson: &Lesson, step: usize) -> Result<(), String> {
-    for n in 0.. {
-        let Some(action) = lesson.nth_action(step, n, session.run()) else { break };
-        session.act(action.map_err(|wrong| wrong.message)?).map_err(|refusal| refusal.to_string())?;
+    let mut numbers = Vec::new();
+    while let Some(action) = lesson.nth_action(step, numbers.len(), session.run()) {
+        numbers.push(session.act(action.map_err(|wrong| wrong.message)?).map_err(|refusal| refusal.to_string())?.n);
     }
+    session.join_press(&numbers);
     let limit_us = session.cursor().moment.at_us + STEP_MS_MAX * lesson.pace_us_per_ms;
     if session.run_until(lesson.steps[step].until.clone(), limit_us) != Stop::Reached {
         return Err("its condition is never met".to_owned());

@@ -7,9 +7,11 @@
 
 pub mod link;
 pub mod link_text;
+mod origin;
 pub mod saved;
 
 pub use link::{Link, LinkError, Marks};
+pub use origin::Origin;
 pub use saved::SavedRun;
 
 #[cfg(test)]

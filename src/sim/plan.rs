@@ -521,7 +521,7 @@ pub struct PlannedAction {
 }
 
 /// A user's action at a recorded moment.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Intervention {
     /// The point in the run at which to replay it.
@@ -531,6 +531,42 @@ pub struct Intervention {
     pub n: u32,
     /// The action that the user took.
     pub action: Action,
+    /// Actions with the same value came from one press, and are undone, moved and told together. An action that is alone at its
+    /// time needs none, and plans of earlier versions have none.
+    #[serde(default, skip_serializing_if = "Option::is_none", with = "only_in_text")]
+    #[cfg_attr(feature = "ts", ts(type = "number", optional))]
+    pub press: Option<u32>,
+}
+
+impl Intervention {
+    pub fn new(at: Moment, n: u32, action: Action) -> Intervention {
+        Intervention { at, n, action, press: None }
+    }
+
+    /// Whether both are one action, or came from one press.
+    pub fn shares_press(&self, other: &Intervention) -> bool {
+        self.n == other.n || (self.press.is_some() && self.press == other.press)
+    }
+}
+
+/// The press does not change the run.
+impl PartialEq for Intervention {
+    fn eq(&self, other: &Intervention) -> bool {
+        (self.at, self.n, &self.action) == (other.at, other.n, &other.action)
+    }
+}
+
+/// A field that takes no bytes in a binary format, because the first links have none for it.
+mod only_in_text {
+    use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+    pub(super) fn serialize<S: Serializer>(number: &Option<u32>, to: S) -> Result<S::Ok, S::Error> {
+        if to.is_human_readable() { number.serialize(to) } else { to.serialize_unit() }
+    }
+
+    pub(super) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Option<u32>, D::Error> {
+        if from.is_human_readable() { Option::deserialize(from) } else { Ok(None) }
+    }
 }
 
 #[cfg(test)]
@@ -543,7 +579,7 @@ mod tests {
             let mut plan = Plan::new("raft", 5, seed);
             let message = "n0>n1#3".parse().unwrap();
             let action = Action::Message { message, act: MessageAct::Drop };
-            plan.interventions.push(Intervention { at: Moment::default(), n: 0, action });
+            plan.interventions.push(Intervention::new(Moment::default(), 0, action));
             let json = serde_json::to_string(&plan).unwrap();
             assert_eq!(serde_json::from_str::<Plan>(&json).unwrap(), plan, "{json}");
             assert_eq!(postcard::from_bytes::<Plan>(&postcard::to_allocvec(&plan).unwrap()).unwrap(), plan);

@@ -246,19 +246,20 @@ fn grouped_actions_are_undone_together_and_others_stay() {
     session.act(Action::Crash(NodeId(0))).unwrap();
     let first = (session.cursor().position, session.fingerprint());
     let group: Vec<u32> = [1, 2].map(|node| session.act(Action::Crash(NodeId(node))).unwrap().n).to_vec();
-    assert_eq!(session.undo_among(std::slice::from_ref(&group)).map(|undone| undone.n), Ok(group[0]));
+    session.join_press(&group);
+    assert_eq!(session.undo().map(|undone| undone.n), Ok(group[0]));
     session.finish();
     assert_eq!((session.cursor().position, session.fingerprint()), first, "both of the group, and not the previous action");
-    session.undo_among(std::slice::from_ref(&group)).unwrap();
+    session.undo().unwrap();
     session.finish();
     assert_eq!((session.cursor().position, session.fingerprint()), before);
     // A later one of the same moment is found again where it belongs.
     session.switch_branch(BranchId(0)).unwrap();
     session.seek(before.0 + 3);
     session.act(Action::Restart { node: NodeId(0), empty: false }).unwrap();
-    assert_eq!(session.undo_among(std::slice::from_ref(&group)).map(|undone| undone.n), Ok(3), "the group is not the last");
+    assert_eq!(session.undo().map(|undone| undone.n), Ok(3), "the group is not the last");
     session.finish();
-    session.undo_among(&[group]).unwrap();
+    session.undo().unwrap();
     session.finish();
     assert_eq!((session.cursor().position, session.fingerprint()), first);
 }

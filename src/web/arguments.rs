@@ -151,7 +151,8 @@ impl Arguments {
         let saved = SavedRun::from_value_by(&json, tools().map(|tools| tools.first_lessons));
         let plan = saved.and_then(SavedRun::today).map_err(|error| self.bad_data(place, &error))?;
         let [lesson, engine] = ["lesson", "engine"].map(|key| json[key].as_str().map(str::to_owned));
-        Ok((plan, Attachments { lesson, engine }))
+        let origin = self.typed(&json["origin"], &format!("{place}.origin"))?;
+        Ok((plan, Attachments { lesson, engine, origin }))
     }
 
     fn bad_data(self, place: &str, error: &DecodeError) -> Problem {

@@ -14,6 +14,7 @@ use netsplit_contract::validate::MAX_NODES;
 use netsplit_lab::playback::{Goals, Playback};
 use netsplit_scenario::{Compiled, Lesson, free_play, library};
 use netsplit_share::Link;
+use netsplit_share::Origin;
 use netsplit_share::link::Attachments;
 use netsplit_sim::plan::{Cluster, Plan};
 use netsplit_sim::resize::resized;
@@ -122,16 +123,16 @@ impl Lab {
                 return Err(no_steps(read));
             }
             let packed = read.bytes(&link, "source.link")?;
-            let (link, Attachments { lesson, engine }) = unpack_link(&packed, "source.link")?;
+            let (link, Attachments { lesson, engine, origin }) = unpack_link(&packed, "source.link")?;
             warn_of_ignored_keys(read, source, &KEYS_OF_LINK);
             let own = lesson.map(|text| OwnLesson::read(text, "source.link")).transpose()?;
-            return OpenLab::open_link(read, link, own).map(|opened| opened.made_with(engine.as_deref()));
+            return OpenLab::open_link(read, link, own).map(|opened| opened.made_with(engine.as_deref(), origin));
         }
         let id = read.text_or_none(&read.property(source, "scenario", "source")?, "source.scenario")?;
         let plan = read.property(source, "plan", "source")?;
         let seed = read.property(source, "seed", "source")?;
         let (plan, attached) = if is_absent(&plan) { None } else { Some(read.run(&plan, "source.plan")?) }.unzip();
-        let Attachments { lesson: text, engine } = attached.unwrap_or_default();
+        let Attachments { lesson: text, engine, origin } = attached.unwrap_or_default();
         let own = text.filter(|_| id.is_none()).map(|text| OwnLesson::read(text, "source.plan")).transpose()?;
         let (plan, lesson) = match (plan, id) {
             (None, None) => (plan_of_system(read, source)?, None),
@@ -148,7 +149,7 @@ impl Lab {
         warn_of_ignored_keys(read, source, &KEYS);
         let plan = overridden(read, source, Plan { seed, ..plan })?;
         let plan = if performs_steps { perform_steps(read, plan, lesson.as_ref())? } else { plan };
-        OpenLab::open(lang, plan, lesson, own).map(|opened| opened.made_with(engine.as_deref()))
+        OpenLab::open(lang, plan, lesson, own).map(|opened| opened.made_with(engine.as_deref(), origin))
     }
 
     /// Frees the lab's memory. Later calls return the error `freed`.
@@ -241,8 +242,9 @@ impl OpenLab {
         Ok(opened)
     }
 
-    /// The handle of a run whose link or file names this engine.
-    fn made_with(mut self, engine: Option<&str>) -> Lab {
+    /// The handle of a run whose link or file names this engine and origin.
+    fn made_with(mut self, engine: Option<&str>, origin: Option<Origin>) -> Lab {
+        self.playback.run_mut().set_origin(origin);
         self.playback.run_mut().set_original_engine(engine);
         self.into()
     }
@@ -268,8 +270,7 @@ impl OpenLab {
     }
 
     pub(super) fn problem(&self, error: &timeline::Error) -> Problem {
-        let context = self.playback.run().row_context();
-        Problem::of_session(context.lang, error, &context.names)
+        self.playback.problem(error)
     }
 }
 
@@ -304,7 +305,9 @@ pub(super) fn with<T>(
 
 /// A link's bytes, as JavaScript has them.
 pub(super) fn packed(link: &Link, opened: &OpenLab) -> Fallible<JsValue> {
-    let attached = Attachments { lesson: opened.own_text().map(str::to_owned), engine: opened.playback.run().engine_version() };
+    let run = opened.playback.run();
+    let attached =
+        Attachments { lesson: opened.own_text().map(str::to_owned), engine: run.engine_version(), origin: run.origin() };
     let packed = link.pack_all(attached).map_err(|error| Problem::of_link("link", &error))?;
     Ok(js_sys::Uint8Array::from(packed.as_slice()).into())
 }

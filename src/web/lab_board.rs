@@ -19,14 +19,14 @@ impl Lab {
     /// The faults at the cursor, with the switches and sliders that change them. A large cluster has switches only for `selected`.
     #[wasm_bindgen(js_name = faultBoard, unchecked_return_type = "FaultBoard | null")]
     pub fn fault_board(&self, #[wasm_bindgen(unchecked_param_type = "number | null")] selected: JsValue) -> JsValue {
-        self.with(|opened, read| Ok(row(&opened.playback.run().fault_board(selected_node(read, &selected)?))))
+        self.with(|opened, read| Ok(row(&opened.playback.run().board().fault_board(selected_node(read, &selected)?))))
             .unwrap_or(JsValue::NULL)
     }
 
     /// The playground's buttons: the system's main fault, its usual request, its demonstration, and the repair of everything.
     #[wasm_bindgen(js_name = quickActions, unchecked_return_type = "QuickAction[]")]
     pub fn quick_actions(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().quick_actions())
+        self.get(empty_list(), |opened| opened.playback.run().board().quick_actions())
     }
 
     /// What one of `quickActions()` does at the cursor; null for an unknown id. A request comes from `selected`, if it can.
@@ -38,7 +38,7 @@ impl Lab {
     ) -> JsValue {
         let press = self.with(|opened, read| {
             let id = read.text(&id, "id")?;
-            Ok(row(&opened.playback.run().quick_press(&id, selected_node(read, &selected)?)))
+            Ok(row(&opened.playback.run().board().quick_press(&id, selected_node(read, &selected)?)))
         });
         press.unwrap_or(JsValue::NULL)
     }

@@ -5,8 +5,8 @@ use super::lab::{Lab, OpenLab, empty_list, lesson_for};
 use super::tools::tools;
 use netsplit_base::NodeId;
 use netsplit_json::Value;
-use netsplit_lab::call_rows::{Acted, ActedThere};
-use netsplit_lab::compare::ActedInBoth;
+use netsplit_lab::call_rows::Acted;
+use netsplit_lab::press::named_node;
 use netsplit_scenario::compile;
 use netsplit_sim::plan::{Action, Operation};
 use netsplit_view::problem::Problem;
@@ -129,6 +129,7 @@ impl Lab {
             let lesson = lesson_for(read, opened.built_in_id(), opened.own.as_deref())?;
             let mut fresh = OpenLab::open(read.lang, plan, lesson, opened.own.clone())?;
             fresh.playback.run_mut().set_focus(focus);
+            fresh.playback.run_mut().set_origin(opened.playback.run().origin());
             fresh.playback.set_playing(cursor.playing);
             fresh.playback.set_speed(cursor.speed);
             fresh.playback.set_pause_on(pauses);
@@ -146,45 +147,29 @@ impl OpenLab {
             Ok(action) => return Ok(action),
             Err(problem) => problem,
         };
-        let Some(tools) = tools() else { return Err(problem) };
+        let Some(tools) = tools() else { return self.read_named_action(action).ok_or(problem) };
         (tools.read_action)(action, self.playback.run().session().whole()).map_err(|wrong| {
             let message = format!("{} As an action of a scenario file: {}.", problem.message, wrong.message);
             Problem { message, hint: if wrong.hint.is_empty() { problem.hint } else { wrong.hint }, ..problem }
         })
     }
 
-    /// Acts on the current and the compared branch. Success on either one counts as success.
-    pub(super) fn act_all(&mut self, actions: Vec<Action>) -> Fallible<Acted> {
-        let (here, there) = if self.playback.run().session().compared().is_some() {
-            let acted = self.playback.act_in_both(actions);
-            let ActedInBoth { here, there } = acted.map_err(|error| self.problem(&error))?;
-            (here, Some(there))
-        } else {
-            (self.playback.act_and_complete(actions), None)
-        };
-        self.remember_plan();
-        let refused = here.as_ref().err().map(|error| self.problem(error));
-        if let Some(problem) = refused
-            && !there.as_ref().is_some_and(Result::is_ok)
-        {
-            return Err(problem);
+    /// A small module reads only the simplest actions of scenario files, such as `{ crash: "leader" }`.
+    fn read_named_action(&self, action: &Value) -> Option<Action> {
+        let (verb, name) = action.as_object().filter(|members| members.len() == 1)?.first()?;
+        let node = named_node(name.as_str()?, self.playback.run()).ok()?;
+        match verb.as_str() {
+            "crash" => Some(Action::Crash(node)),
+            "restart" => Some(Action::Restart { node, empty: false }),
+            "pause" => Some(Action::Pause(node)),
+            "resume" => Some(Action::Resume(node)),
+            _ => None,
         }
-        let here = here.map_err(|error| self.problem(&error).message);
-        let there = there.map(|there| match there {
-            Ok(acted) => ActedThere { branched: acted.iter().any(|acted| acted.branched), refused: None },
-            Err(error) => ActedThere { branched: false, refused: Some(self.problem(&error).message) },
-        });
-        let (done, refused) = match here {
-            Ok(done) => (done, None),
-            Err(why) => (Vec::new(), Some(why)),
-        };
-        Ok(Acted {
-            done: done.len(),
-            branched: done.iter().any(|acted| acted.branched),
-            branch: self.playback.run().session().cursor().branch.0,
-            event: done.last().and_then(|acted| self.playback.run().event(acted.position)),
-            refused,
-            there,
-        })
+    }
+
+    pub(super) fn act_all(&mut self, actions: Vec<Action>) -> Fallible<Acted> {
+        let acted = self.playback.act_everywhere(actions);
+        self.remember_plan();
+        acted
     }
 }

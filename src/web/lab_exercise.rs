@@ -90,7 +90,7 @@ impl Lab {
                 // A test may have more servers than its exercise.
                 let names = Names::of(&*systems::open(&plan).map_err(Untestable::Plan)?);
                 let reason = RowContext { names, ..context }.flaw(&flaw, &blame);
-                let plan = RunWithLesson { engine: None, run: SavedRun::new(plan), lesson: None };
+                let plan = RunWithLesson { engine: None, run: SavedRun::new(plan), lesson: None, origin: None };
                 Ok(Some(row(&FailingRunRow { plan, event, at_us, reason, line: blame.line, error: blame.error })))
             }))
         })

@@ -20,7 +20,7 @@ impl Lab {
     /// The choices for `explore` in this run, and the default bounds.
     #[wasm_bindgen(unchecked_return_type = "Explorable")]
     pub fn explorable(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.run().explorable())
+        self.get(JsValue::NULL, |opened| opened.playback.run().explorer().explorable())
     }
 
     /// Prepares a search for a run that violates a property or reaches a condition; `run` on the result carries it out. In a pair,
@@ -31,7 +31,7 @@ impl Lab {
         answer(self.with(|opened, read| {
             let options = Given { read, options: &options }.options(opened)?;
             opened.playback.settle();
-            let query = opened.playback.run().query(options)?;
+            let query = opened.playback.run().explorer().query(options)?;
             Exploration::new(self, opened, &query).map(JsValue::from)
         }))
     }

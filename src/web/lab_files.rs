@@ -47,8 +47,12 @@ pub fn read_scenario(
     answer(read.text(&name, "name").and_then(|name| {
         Ok(row(&match file::read(&name, &read.data::<String>(&text, "text")?) {
             Ok((scenario, compiled)) => {
-                let plan =
-                    RunWithLesson { run: SavedRun::new(compiled.plan), lesson: Some(write::lesson(&scenario)), engine: None };
+                let plan = RunWithLesson {
+                    run: SavedRun::new(compiled.plan),
+                    lesson: Some(write::lesson(&scenario)),
+                    engine: None,
+                    origin: None,
+                };
                 ScenarioFile { plan: Some(plan), diagnostics: Vec::new() }
             }
             Err(diagnostics) => ScenarioFile { plan: None, diagnostics },
@@ -122,6 +126,7 @@ impl OpenLab {
             run: SavedRun::new(plan),
             lesson: self.own_text().map(str::to_owned),
             engine: self.playback.run().engine_version(),
+            origin: self.playback.run().origin(),
         }
     }
 }

@@ -4,9 +4,11 @@ use super::answers::{Fallible, answer, row};
 use super::arguments::Arguments;
 use super::lab::{Lab, lesson_for};
 use super::tools::tools;
+use netsplit_lab::call_rows::RunWithLesson;
 use netsplit_lab::call_rows::SwitchedRun;
 use netsplit_scenario::Compiled;
 use netsplit_scenario::verify::with_own_steps;
+use netsplit_share::Origin;
 use netsplit_sim::plan::{Action, Intervention, Plan};
 use netsplit_sim::traitor::TraitorAct;
 use netsplit_view::problem::Problem;
@@ -68,17 +70,6 @@ impl Lab {
         self.get(JsValue::NULL, |opened| opened.playback.experiment())
     }
 
-    /// Returns to the moment before the experiment, on a new branch without it and all later actions.
-    #[wasm_bindgen(js_name = undoExperiment, unchecked_return_type = "Result<null>")]
-    pub fn undo_experiment(&self) -> JsValue {
-        answer(self.with(|opened, _| {
-            opened.playback.undo_experiment().map_err(|error| opened.problem(&error))?;
-            opened.remember_plan();
-            opened.playback.start_job();
-            Ok(JsValue::NULL)
-        }))
-    }
-
     /// The times that a view over time shows in this lesson without `options.span`, in microseconds. Null if the view chooses them.
     #[wasm_bindgen(js_name = lessonSpan, unchecked_return_type = "[number, number] | null")]
     pub fn lesson_span(&self, #[wasm_bindgen(unchecked_param_type = "ViewName")] view: JsValue) -> JsValue {
@@ -133,7 +124,8 @@ impl Lab {
     pub fn solution_plan(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| {
             let challenge = lesson_for(opened.read(), opened.built_in_id(), None).ok()??;
-            Some(opened.saved(with_own_steps(&challenge.solution()?).ok()?))
+            let origin = Some(Origin { is_solution: true, ..Origin::default() });
+            Some(RunWithLesson { origin, ..opened.saved(with_own_steps(&challenge.solution()?).ok()?) })
         })
     }
 

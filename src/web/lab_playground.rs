@@ -3,9 +3,8 @@
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::lab::Lab;
+use netsplit_lab::call_rows::RunWithLesson;
 use netsplit_lab::playback::Playback;
-use netsplit_scenario::library;
-use netsplit_scenario::suggestion::{rehearse, suggestions};
 use netsplit_sim::plan::Plan;
 use netsplit_toolkit as systems;
 use netsplit_view::problem::Problem;
@@ -48,16 +47,11 @@ impl Lab {
         #[wasm_bindgen(unchecked_optional_param_type = "boolean")] remedy: JsValue,
     ) -> JsValue {
         answer(self.with(|opened, read| {
-            let no_playground = || read.problem("no-playground", "", &[]);
-            let system = opened.playback.run().playground_plan().ok_or_else(no_playground)?.system;
-            let file = library::find(&format!("{system}/play")).ok_or_else(no_playground)?;
-            let choices: Vec<_> = suggestions(file).iter().map(|suggestion| (suggestion.id.as_str(), suggestion)).collect();
-            let suggestion = read.choice(&id, "id", &choices)?;
-            let rehearsal = rehearse(file, suggestion, read.flag_or_not(&remedy, "remedy")?, read.lang)
-                .map_err(|wrong| read.problem("no-rehearsal", "id", &[("why", &wrong.message)]))?;
+            let (rehearsal, origin) =
+                opened.playback.run().rehearse(&read.text(&id, "id")?, read.flag_or_not(&remedy, "remedy")?)?;
             let result = row(&rehearsal);
-            // A bare plan would open with the rules of the first release.
-            let _ = js_sys::Reflect::set(&result, &"plan".into(), &row(&opened.saved(rehearsal.plan)));
+            let plan = RunWithLesson { origin: Some(origin), ..opened.saved(rehearsal.plan) };
+            let _ = js_sys::Reflect::set(&result, &"plan".into(), &row(&plan));
             Ok(result)
         }))
     }

@@ -178,15 +178,15 @@ impl Lab {
             let Some(lesson) = &opened.lesson else { return Vec::new() };
             let run = opened.playback.run().session().whole();
             let cluster = &run.naming();
-            let done = opened.playback.run().steps_done();
-            let (open, ends) = (done.iter().position(|done| !done), opened.playback.run().step_ends());
+            let done = opened.playback.run().steps().done();
+            let (open, ends) = (done.iter().position(|done| !done), opened.playback.run().steps().ends());
             let step = |(i, done): (usize, bool)| StepState {
                 done,
                 text: rows::step_text(opened.read().lang, lesson, i),
                 until: lesson.steps.get(i).map(|step| Shown { predicate: &step.until, cluster }.to_string()).unwrap_or_default(),
                 action: lesson.action(i, run).and_then(Result::ok),
-                actions: if open == Some(i) { opened.playback.run().due_actions() } else { Vec::new() },
-                due: open == Some(i) && opened.playback.run().due_action().is_some(),
+                actions: if open == Some(i) { opened.playback.run().steps().due_actions() } else { Vec::new() },
+                due: open == Some(i) && opened.playback.run().steps().due_action().is_some(),
                 missed_us: ends[i].filter(|end| !end.met).map(|end| end.at_us),
             };
             done.into_iter().enumerate().map(step).collect()
@@ -195,12 +195,12 @@ impl Lab {
 
     /// The scenario's goal was reached, at or before the cursor.
     pub fn goal(&self) -> bool {
-        self.with(|opened, _| Ok(opened.playback.run().goal_reached())).unwrap_or_default()
+        self.with(|opened, _| Ok(opened.playback.run().steps().goal_reached())).unwrap_or_default()
     }
 
     /// Whether a step or the goal did not come true in time, so that the scenario's explanation does not describe this run.
     pub fn missed(&self) -> bool {
-        self.with(|opened, _| Ok(opened.playback.run().step_ends().iter().flatten().any(|end| !end.met))).unwrap_or_default()
+        self.with(|opened, _| Ok(opened.playback.run().steps().ends().iter().flatten().any(|end| !end.met))).unwrap_or_default()
     }
 
     /// The settings and rules in which this run differs from its scenario or, without one, from free play or the empty cluster.

@@ -43,6 +43,7 @@ mod lab_lesson;
 mod lab_moves;
 mod lab_pair;
 mod lab_playground;
+mod lab_press;
 mod lab_program_output;
 mod lab_reading;
 mod lab_search;

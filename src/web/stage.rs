@@ -6,7 +6,6 @@ use super::lab::Lab;
 use super::lab_drawing::view_options;
 use netsplit_base::NodeId;
 use netsplit_drawing::layout::Naming;
-use netsplit_json::Value;
 use netsplit_lab::playback::NodeCounts;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -62,13 +61,7 @@ impl Lab {
     #[wasm_bindgen(js_name = actAll, unchecked_return_type = "Result<Acted>")]
     pub fn act_all(&self, #[wasm_bindgen(unchecked_param_type = "(Action | WrittenAction)[]")] actions: JsValue) -> JsValue {
         answer(self.with(|opened, read| {
-            let Value::Array(written) = read.untyped(&actions, "actions")? else {
-                return Err(read.problem("bad-data", "actions", &[("why", "not a list")]));
-            };
-            let mut actions = Vec::new();
-            for (n, action) in written.iter().enumerate() {
-                actions.push(opened.read_action(action, &format!("actions[{n}]"))?);
-            }
+            let actions = opened.read_actions(&read.untyped(&actions, "actions")?)?;
             opened.act_all(actions).map(|acted| row(&acted))
         }))
     }

@@ -110,6 +110,28 @@ export type WrittenCut =
 /** A language code. Languages other than English must be added with `addLanguage`. */
 export type Lang = "en" | "de";
 export interface LabOptions { lang?: Lang }
+/** What a reader asks for with one press. A text is a few words, such as `crash leader`. A node is a name, a role or a number. */
+export type Intent =
+  | string
+  | { step: number }
+  | { button: string }
+  | { switch: string; node: string | number }
+  | { film: string; remedy?: boolean }
+  | { undo: "experiment" }
+  | { ask: Operation; client: string | number }
+  | { actions: (Action | WrittenAction)[]; caption?: string; note?: string }
+  | Action
+  | WrittenAction;
+/** The first three limit the reader, as in an embed. A request comes from `selected`, if it can. */
+export interface PressOptions {
+  from_us?: Microseconds;
+  to_us?: Microseconds;
+  actions?: string[] | null;
+  selected?: number | null;
+  is_by_host?: boolean;
+  stays_paused?: boolean;
+  watches_step?: boolean;
+}
 export interface JobOptions { signal?: AbortSignal }
 /** `onProgress` gets the results so far after each run. The seeds of each test begin with `firstSeed`, 1 by default. */
 export interface TestOptions extends JobOptions { onProgress?: (report: TestReport) => void; firstSeed?: number }

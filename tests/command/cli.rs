@@ -244,7 +244,7 @@ fn a_changed_partition_is_one_line_unless_all_sentences_are_asked_for() {
     let mut lab = lab_of(crate::support::scenarios::built_in("raft/play").plan);
     for (at_us, node) in [(1_000_000, 0), (1_100_000, 1), (1_200_000, 0)] {
         seek(&mut lab, at_us);
-        let row = lab.run().fault_board(None).unwrap().rows.into_iter().find(|row| row.name == "Cut off").unwrap();
+        let row = lab.run().board().fault_board(None).unwrap().rows.into_iter().find(|row| row.name == "Cut off").unwrap();
         lab.act_all(row.switches[node].press.actions.clone()).unwrap();
     }
     let link = link_text::write(&lab.run_mut().link(None)).expect("short enough");

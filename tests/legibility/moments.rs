@@ -17,7 +17,7 @@ pub(super) fn walk(scenario: &Compiled, mut visit: impl FnMut(&str, &mut Playbac
     let mut lab = ended(scenario);
     visit("ending", &mut lab);
     let (mut from_us, last_us) = (scenario.lesson.start_us, lab.cursor().at_us);
-    for (n, end) in (1..).zip(lab.run().step_ends().into_iter().flatten()) {
+    for (n, end) in (1..).zip(lab.run().steps().ends().into_iter().flatten()) {
         if end.at_us > from_us {
             seek(&mut lab, from_us.midpoint(end.at_us));
             visit(&format!("during-{n}"), &mut lab);
@@ -46,7 +46,7 @@ pub(super) fn follow(lab: &mut Playback, steps: usize) {
     lab.set_pause_on(PauseOn { violation: false, step: true, goal: true });
     while let Some(story) = lab.story().filter(|story| story.marks.len() < steps) {
         match story.next {
-            NextMove::Act => drop(lab.act_all(lab.run().due_actions()).expect("the step can be performed")),
+            NextMove::Act => drop(lab.act_all(lab.run().steps().due_actions()).expect("the step can be performed")),
             NextMove::Play => {
                 lab.set_playing(true);
                 lab.tick(100.0, &mut |_| false);

@@ -64,10 +64,8 @@ fn judged(challenge: &Compiled, plan: Plan) -> ChallengeRow {
 
 /// The plan with these actions, at times in milliseconds.
 fn acted(plan: &Plan, actions: &[(u64, Action)]) -> Plan {
-    let done = |(n, (ms, action)): (u32, &(u64, Action))| Intervention {
-        at: Moment { at_us: ms * 1_000, executed: u32::MAX },
-        n,
-        action: action.clone(),
+    let done = |(n, (ms, action)): (u32, &(u64, Action))| {
+        Intervention::new(Moment { at_us: ms * 1_000, executed: u32::MAX }, n, action.clone())
     };
     Plan { interventions: (0..).zip(actions).map(done).collect(), ..plan.clone() }
 }
@@ -92,7 +90,7 @@ fn every_built_in_challenge_is_solved_by_its_solution_and_not_by_waiting_or_chea
 
         // This action changes nothing, so the goal is still reached.
         let mut cheat = solution.clone();
-        cheat.interventions.insert(0, Intervention { at: Moment::default(), n: 99, action: Action::ResetChannels });
+        cheat.interventions.insert(0, Intervention::new(Moment::default(), 99, Action::ResetChannels));
         let row = judged(&challenge, cheat);
         assert!(row.status == "forbidden" && row.sentence.contains("Reset all links"), "{id}: {row:?}");
         assert_eq!(judged(&challenge, Plan { seed: solution.seed + 1, ..solution }).status, "forbidden", "{id}: another seed");

@@ -74,7 +74,7 @@ fn rare_actions_and_large_seeds_are_kept() {
         {"choose":"n0>n1.hand-copy#0"}, {"swizzle-clog":{"nodes":[2,0],"step_us":5,"free_order":[1,0]}}, "reset-channels",
         {"disk":{"node":0,"act":{"full":false}}}, {"clock":{"node":1,"act":{"jump":-1500}}}, {"cut":{"ring":[2,0,1]}}]"#;
     for seed in [0, 1 << 60, u64::MAX] {
-        let done = |(n, action)| Intervention { at: Moment { at_us: 1_000_001, executed: n }, n: 2 * n, action };
+        let done = |(n, action)| Intervention::new(Moment { at_us: 1_000_001, executed: n }, 2 * n, action);
         let interventions = (0..).zip(serde_json::from_str::<Vec<Action>>(actions).unwrap()).map(done).collect();
         let plan = Plan { interventions, ..Plan::new("raft", 3, seed) };
         assert_eq!(from_toml(&write::run(&plan, None, 0).unwrap()).plan, plan);

@@ -80,7 +80,7 @@ impl<'a> Reader<'a> {
                 if story.next == NextMove::Back {
                     self.lab.return_to_step();
                 }
-                self.lab.act_and_complete(self.lab.run().due_actions()).expect("a due action is possible");
+                self.lab.act_and_complete(self.lab.run().steps().due_actions()).expect("a due action is possible");
             }
             NextMove::Play => match self.lab.run().turn().filter(|turn| turn.waits) {
                 Some(turn) => _ = self.lab.act(Action::Traitor { node: turn.node, act: TraitorAct::Tell(Vec::new()) }),
@@ -152,7 +152,7 @@ impl<'a> Reader<'a> {
                 self.switch(switch, dice.range(0, self.written.switches[switch].options.len() as u64 - 1) as usize);
             }
             11 => drop(self.lab.act(if dice.chance(500_000) { Action::Crash(node) } else { Action::Cut(Cut::Isolate(node)) })),
-            12 => drop(self.lab.act_all(self.lab.run().due_actions())),
+            12 => drop(self.lab.act_all(self.lab.run().steps().due_actions())),
             _ => self.press(),
         }
         self.work();
@@ -340,7 +340,7 @@ fn a_step_that_is_taken_before_the_lessons_start_gets_no_explanation() {
         let mut reader = Reader::new(&written, &scenario, &scenario.plan);
         reader.seek(900_000);
         assert_eq!((reader.story().next, reader.lab.run().session().run().operation_count()), (NextMove::Play, 0));
-        reader.lab.act_and_complete(reader.lab.run().due_actions()).expect("there is a leader");
+        reader.lab.act_and_complete(reader.lab.run().steps().due_actions()).expect("there is a leader");
         let ending = reader.finish();
         assert!(!is_explained(&ending) && ending.off_path, "{ending:?}");
         reader.press();
@@ -510,7 +510,7 @@ fn book_late(written: &Scenario, scenario: &Compiled) -> (EndingRow, Vec<StepMar
     let mut reader = Reader::new(written, scenario, &scenario.plan);
     reader.press();
     reader.seek(2_500_000);
-    reader.lab.act_all(reader.lab.run().due_actions()).expect("Bob runs");
+    reader.lab.act_all(reader.lab.run().steps().due_actions()).expect("Bob runs");
     (reader.finish(), reader.story().marks)
 }
 

@@ -185,11 +185,8 @@ fn plan() -> impl Strategy<Value = Plan> {
         torn_tail_ppm,
     });
     let fault = (any::<u64>(), action()).prop_map(|(at_us, action)| PlannedAction { at_us, action });
-    let by_hand = (any::<(u64, u32, u32)>(), action()).prop_map(|((at_us, executed, n), action)| Intervention {
-        at: Moment { at_us, executed },
-        n,
-        action,
-    });
+    let by_hand = (any::<(u64, u32, u32)>(), action())
+        .prop_map(|((at_us, executed, n), action)| Intervention::new(Moment { at_us, executed }, n, action));
     let own = (node(), option::of(any::<String>()), vec(setting.clone(), 0..2));
     let own = own.prop_map(|(node, name, settings)| NodePlan { node, name, settings });
     let pair = (node(), node(), vec(setting.clone(), 0..2)).prop_map(|(from, to, settings)| PairPlan { from, to, settings });

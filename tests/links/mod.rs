@@ -114,7 +114,7 @@ fn strange() -> Plan {
     let all = actions().into_iter().chain(more).chain([Action::Choose(message)]);
     plan.interventions = all
         .enumerate()
-        .map(|(n, action)| Intervention { at: Moment { at_us: 700_000 + 9_001 * n as u64, executed: 1 }, n: n as u32, action })
+        .map(|(n, action)| Intervention::new(Moment { at_us: 700_000 + 9_001 * n as u64, executed: 1 }, n as u32, action))
         .collect();
     plan
 }
@@ -150,7 +150,7 @@ fn links() -> Vec<Link> {
 fn a_link_keeps_an_action_in_the_terms_of_a_system() {
     let mut link = lab_of(plan_of(SCENARIO)).run_mut().link(None);
     let action = Action::System { verb: "failover".into(), node: NodeId(1), args: vec![3, u64::MAX], text: "<b>\"ä\"\n".into() };
-    link.plan.interventions.push(Intervention { at: link.cursor, n: 0, action });
+    link.plan.interventions.push(Intervention::new(link.cursor, 0, action));
     assert_eq!(link_text::read(&link_text::write(&link).expect("short enough")).expect("it opens"), link);
 }
 
@@ -171,8 +171,7 @@ fn a_link_round_trips_and_replays_the_same_run() {
 #[test]
 fn a_link_that_could_not_be_opened_is_not_written() {
     let mut link = links().remove(0);
-    let pause =
-        |n: u32| Intervention { at: Moment { at_us: u64::from(n) << 30, executed: 0 }, n, action: Action::Pause(NodeId(0)) };
+    let pause = |n: u32| Intervention::new(Moment { at_us: u64::from(n) << 30, executed: 0 }, n, Action::Pause(NodeId(0)));
     let mut with = |count: u32| {
         link.plan.interventions = (0..count).map(|n| pause(n + 100_000)).collect();
         (link.pack(), link.clone())

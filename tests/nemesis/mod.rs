@@ -232,7 +232,7 @@ fn replay(plan: &Plan, complaint: &Complaint) -> String {
     let violated = complaint.is_violation.then_some((complaint.kind, complaint.at_us));
     let by_hand = plan.faults.iter().zip(0..).map(|(fault, n)| {
         let at = Moment { at_us: fault.at_us, executed: 0 };
-        Intervention { at, n, action: fault.action.clone() }
+        Intervention::new(at, n, fault.action.clone())
     });
     let by_hand = Plan { faults: Vec::new(), interventions: by_hand.collect(), ..plan.clone() };
     let shorter = violated.and_then(|(property, at_us)| {

@@ -307,7 +307,7 @@ fn a_recording_cannot_be_changed() {
         |plan| plan.seed += 1,
         |plan| plan.cluster.servers += 1,
         |plan| plan.second = Some(Default::default()),
-        |plan| plan.interventions.push(Intervention { at: Moment::default(), n: 0, action: Action::Crash(N0) }),
+        |plan| plan.interventions.push(Intervention::new(Moment::default(), 0, Action::Crash(N0))),
         |plan| *plan = with_code(plan, "1"),
     ];
     for change in changes {

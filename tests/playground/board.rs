@@ -31,7 +31,7 @@ fn play(lab: &mut Playback, for_us: u64) {
 }
 
 fn board(lab: &Playback) -> FaultBoard {
-    lab.run().fault_board(None).expect("every system has a board")
+    lab.run().board().fault_board(None).expect("every system has a board")
 }
 
 fn switches(lab: &Playback) -> Vec<FaultSwitch> {
@@ -58,7 +58,7 @@ fn flip(lab: &mut Playback, spoken: &str) {
 }
 
 fn press_quick(lab: &mut Playback, id: &str) {
-    let quick = lab.run().quick_press(id, None).expect(id);
+    let quick = lab.run().board().quick_press(id, None).expect(id);
     press(lab, &quick);
 }
 

@@ -35,7 +35,7 @@ const SITUATIONS: [&[Use]; 6] = [
 ];
 
 fn board(lab: &Playback) -> FaultBoard {
-    lab.run().fault_board(None).expect("every system has a board")
+    lab.run().board().fault_board(None).expect("every system has a board")
 }
 
 fn switches(lab: &Playback) -> impl Iterator<Item = FaultSwitch> + use<> {
@@ -50,8 +50,8 @@ fn press(lab: &mut Playback, press: Press) {
 /// Waits for the fault's moment, as the page does.
 pub(super) fn press_main_fault(lab: &mut Playback) {
     for _ in 0..2_000 {
-        if lab.run().quick_actions()[0].waiting.is_none() {
-            return press(lab, lab.run().quick_press("fault", None).expect("every playground has one"));
+        if lab.run().board().quick_actions()[0].waiting.is_none() {
+            return press(lab, lab.run().board().quick_press("fault", None).expect("every playground has one"));
         }
         wait(lab, 20 * MS);
     }
@@ -61,7 +61,7 @@ pub(super) fn press_main_fault(lab: &mut Playback) {
 fn apply(lab: &mut Playback, used: Use) {
     let found = match used {
         Use::Button("fault") => return press_main_fault(lab),
-        Use::Button(id) => lab.run().quick_press(id, None),
+        Use::Button(id) => lab.run().board().quick_press(id, None),
         Use::Switch(kind, place) => switches(lab).filter(|switch| switch.kind == kind).nth(place).map(|switch| switch.press),
         Use::Slider(index) => board(lab).sliders.get_mut(index).map(|slider| slider.stops.remove(slider.stops.len() / 2).press),
     };
@@ -104,7 +104,7 @@ fn every_button_switch_and_slider_changes_what_the_reader_sees() {
     for system in systems() {
         let lab = playground(system);
         let undisturbed = seen(playground(system), &[]);
-        for button in lab.run().quick_actions() {
+        for button in lab.run().board().quick_actions() {
             assert_has_effect(system, &undisturbed, &[Use::Button(button.id)]);
         }
         for kind in BTreeSet::from_iter(switches(&lab).map(|switch| switch.kind)) {
@@ -146,7 +146,7 @@ fn fencing_decides_what_a_paused_holders_write_does() {
             wait(&mut lab, 30 * SECOND);
             assert_picture_says(&lab, "will still write");
             let paused = switches(&lab).find(|switch| switch.on).expect("the holder is paused");
-            let repair = if n % 2 == 0 { paused.press } else { lab.run().quick_press("repair", None).expect("a button") };
+            let repair = if n % 2 == 0 { paused.press } else { lab.run().board().quick_press("repair", None).expect("a button") };
             press(&mut lab, repair);
             wait(&mut lab, 10 * MS);
             assert_picture_says(&lab, if fencing == 1 { "was rejected" } else { "is lost" });
@@ -170,7 +170,7 @@ fn the_coordinators_crash_blocks_every_participant() {
 fn without_traffic_the_coordinators_crash_asks_for_a_request() {
     let mut lab = changed(&playground("commit"), "traffic", 0);
     wait(&mut lab, SECOND);
-    assert!(lab.run().quick_actions().remove(0).waiting.is_some_and(|caption| caption.contains("Press \"Write\"")));
+    assert!(lab.run().board().quick_actions().remove(0).waiting.is_some_and(|caption| caption.contains("Press \"Write\"")));
     apply(&mut lab, Use::Button("request"));
     press_main_fault(&mut lab);
 }

@@ -44,7 +44,7 @@ fn go_to(lab: &mut Playback, moment: Moment) {
 }
 
 fn switches(lab: &Playback) -> Vec<FaultSwitch> {
-    lab.run().fault_board(None).expect("a playground has a board").rows.into_iter().flat_map(|row| row.switches).collect()
+    lab.run().board().fault_board(None).expect("a playground has a board").rows.into_iter().flat_map(|row| row.switches).collect()
 }
 
 pub(super) fn flip(lab: &mut Playback, name: &str) {
@@ -53,18 +53,18 @@ pub(super) fn flip(lab: &mut Playback, name: &str) {
 }
 
 pub(super) fn press(lab: &mut Playback, button: &str) {
-    let actions = lab.run().quick_press(button, None).expect(button).actions;
+    let actions = lab.run().board().quick_press(button, None).expect(button).actions;
     lab.act_all(actions).expect(button);
 }
 
 /// A switch, a slider's stop, a button or a one-way cut. Active switches are favored, so that faults also end one by one.
 pub(super) fn random_press(lab: &Playback, draws: &mut Sequence) -> (Vec<Action>, Option<FaultSwitch>) {
     let mut all = switches(lab);
-    let sliders = lab.run().fault_board(None).expect("a playground has a board").sliders;
+    let sliders = lab.run().board().fault_board(None).expect("a playground has a board").sliders;
     let mut stops = Vec::from_iter(sliders.into_iter().flat_map(|slider| slider.stops));
     match draws.range(0, 9) {
-        0 => return (lab.run().quick_press("repair", None).expect("the button exists").actions, None),
-        1 => return (lab.run().quick_press("fault", None).map(|press| press.actions).unwrap_or_default(), None),
+        0 => return (lab.run().board().quick_press("repair", None).expect("the button exists").actions, None),
+        1 => return (lab.run().board().quick_press("fault", None).map(|press| press.actions).unwrap_or_default(), None),
         2 if !stops.is_empty() => {
             return (stops.swap_remove(draws.range(0, stops.len() as u64 - 1) as usize).press.actions, None);
         }

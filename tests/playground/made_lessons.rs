@@ -17,7 +17,7 @@ use netsplit_words::Lang;
 
 /// One press of a switch, a slider or a button, or an action on a message.
 fn random_press(lab: &Playback, draws: &mut Sequence) -> Option<Vec<Action>> {
-    let board = lab.run().fault_board(None)?;
+    let board = lab.run().board().fault_board(None)?;
     Some(match draws.range(0, 4) {
         0 => {
             let row = draws.pick(&board.rows)?;
@@ -27,7 +27,7 @@ fn random_press(lab: &Playback, draws: &mut Sequence) -> Option<Vec<Action>> {
             let slider = draws.pick(&board.sliders)?;
             draws.pick(&slider.stops)?.press.actions.clone()
         }
-        2 => lab.run().quick_press(draws.pick(&lab.run().quick_actions())?.id, None)?.actions,
+        2 => lab.run().board().quick_press(draws.pick(&lab.run().board().quick_actions())?.id, None)?.actions,
         3 => {
             let message = draws.pick(&lab.run().session().run().brief_messages())?.id;
             let act = *draws.pick(&[MessageAct::Drop, MessageAct::Deliver, MessageAct::Duplicate, MessageAct::Delay(50_000)])?;
@@ -52,7 +52,7 @@ fn follow(file: &str) -> Playback {
     for _ in 0..20_000 {
         match lab.story().expect("it is a lesson").next {
             NextMove::End => return lab,
-            NextMove::Act => drop(lab.act_all(lab.run().due_actions()).expect(file)),
+            NextMove::Act => drop(lab.act_all(lab.run().steps().due_actions()).expect(file)),
             NextMove::Play => {
                 lab.set_playing(true);
                 lab.tick(100.0, &mut |_| false);
@@ -146,7 +146,7 @@ fn the_file_names_nodes_as_the_page_does_and_expects_the_ending() {
 fn a_partition_that_is_built_up_at_one_moment_is_named_by_its_result() {
     let mut lab = lab_at(plan_of("raft/play"), 1_000_000);
     for node in 0..2 {
-        let row = lab.run().fault_board(None).unwrap().rows.into_iter().find(|row| row.name == "Cut off").unwrap();
+        let row = lab.run().board().fault_board(None).unwrap().rows.into_iter().find(|row| row.name == "Cut off").unwrap();
         lab.act_all(row.switches[node].press.actions.clone()).unwrap();
     }
     let steps = lab.make_lesson(&LessonForm::default()).unwrap().steps;
@@ -214,7 +214,7 @@ fn after_first_button(id: &str) -> Playback {
     let start_us = scenario.lesson.start_us;
     let mut lab = Playback::of_lesson(session_of(scenario.plan.clone()), Lang::En, scenario);
     seek(&mut lab, start_us + 1);
-    lab.act_all(lab.run().quick_press(lab.run().quick_actions()[0].id, None).unwrap().actions).unwrap();
+    lab.act_all(lab.run().board().quick_press(lab.run().board().quick_actions()[0].id, None).unwrap().actions).unwrap();
     lab
 }
 

@@ -14,6 +14,7 @@ mod lock_cluster;
 mod made_lessons;
 mod pacing;
 mod pictures;
+mod presses;
 mod random_play;
 mod random_questions;
 pub(crate) mod ring_and_logs;

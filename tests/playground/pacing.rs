@@ -57,7 +57,7 @@ impl Viewer {
     }
 
     fn press(&mut self, button: &str) {
-        let actions = self.lab.run().quick_press(button, None).expect(button).actions;
+        let actions = self.lab.run().board().quick_press(button, None).expect(button).actions;
         assert!(!self.lab.act_all(actions).expect(button).is_empty());
     }
 

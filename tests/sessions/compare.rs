@@ -424,7 +424,7 @@ fn a_branch_that_forks_out_of_bounds_is_refused() {
     let mut lab = lab_of(plan(7));
     let before = (lab.cursor().event, lab.run().session().fingerprint());
     let at = Moment { at_us: 1 << 53, ..Default::default() };
-    let far = Intervention { at, n: 0, action: Action::Crash(NodeId(0)) };
+    let far = Intervention::new(at, 0, Action::Crash(NodeId(0)));
     assert!(lab.graft(vec![far], None).is_err());
     assert_eq!((lab.cursor().event, lab.run().session().fingerprint()), before, "the cursor stays");
     assert_eq!(lab.run().branches().len(), 1);

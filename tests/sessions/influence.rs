@@ -35,7 +35,7 @@ fn a_message_that_is_acted_on_may_change_places_within_a_microsecond() {
     let plan = Event { id: EventId::new(Place::plan(), 0), kind: EventKind::Acted, ..event(0, 0, 5, None) };
     let act = |message| Action::Message { message, act: MessageAct::Delay(1) };
     let of = |message| {
-        let intervention = Intervention { at: Default::default(), n: 0, action: act(message) };
+        let intervention = Intervention::new(Default::default(), 0, act(message));
         Change::of(&intervention, cluster, &[plan, delivered], &[delivered, plan])
     };
     assert_eq!(of(message).outside(&[plan, delivered], &[delivered, plan]), None);
@@ -46,7 +46,7 @@ fn a_message_that_is_acted_on_may_change_places_within_a_microsecond() {
 #[test]
 fn a_difference_outside_the_causal_cone_is_found() {
     let cluster = Cluster { servers: 3, clients: 0 };
-    let crash = |node| Intervention { at: Default::default(), n: 0, action: Action::Crash(NodeId(node)) };
+    let crash = |node| Intervention::new(Default::default(), 0, Action::Crash(NodeId(node)));
     let original = [event(0, 0, 1, None), event(1, 0, 2, Some((0, 0))), event(2, 0, 3, None)];
     let changed = [event(0, 0, 1, None), event(2, 0, 3, None)];
     let change = Change::of(&crash(0), cluster, &original, &changed);

@@ -57,22 +57,22 @@ fn a_list_crashes_two_followers_and_waits_count_from_their_step() {
 
     let mut lab = opened(&scenario, scenario.plan.clone());
     seek(&mut lab, 1_400_000);
-    let crashes = lab.run().due_actions();
+    let crashes = lab.run().steps().due_actions();
     assert!(crashes.len() == 2 && crashes[0] != crashes[1], "{crashes:?}");
     lab.act(crashes[0].clone()).unwrap();
     assert_eq!(
-        (lab.run().steps_done()[0], lab.run().due_actions()),
+        (lab.run().steps().done()[0], lab.run().steps().due_actions()),
         (false, vec![crashes[1].clone()]),
         "the step waits for the rest"
     );
     lab.act(crashes[1].clone()).unwrap();
     seek(&mut lab, 1_649_999);
-    assert_eq!(lab.run().steps_done(), [true, false, false]);
+    assert_eq!(lab.run().steps().done(), [true, false, false]);
     seek(&mut lab, 2_000_000);
-    lab.act_all(lab.run().due_actions()).unwrap();
-    assert!(!lab.run().goal_reached() && lab.run().due_actions().is_empty());
+    lab.act_all(lab.run().steps().due_actions()).unwrap();
+    assert!(!lab.run().steps().goal_reached() && lab.run().steps().due_actions().is_empty());
     seek(&mut lab, 3_000_000);
-    let ends: Vec<u64> = lab.run().step_ends().iter().flatten().map(|end| end.at_us).collect();
+    let ends: Vec<u64> = lab.run().steps().ends().iter().flatten().map(|end| end.at_us).collect();
     assert_eq!(ends, [1_400_000, 1_650_000, 2_100_000, 2_000_000]);
 }
 
@@ -149,7 +149,7 @@ fn a_switch_of_sizes_renumbers_the_clients_and_keeps_the_steps_of_the_fix() {
         let plan = switched(option, acted.clone());
         assert_eq!(json!(LessonParts::new(Lang::En, &scenario.lesson, &plan))["switches"][0]["chosen"], option);
         assert_eq!((plan.cluster.servers, plan.interventions.len()), (servers, acted.interventions.len()));
-        assert!(opened(&scenario, plan.clone()).run().goal_reached() && !scenario.clone().for_plan(&plan).lesson.is_fix);
+        assert!(opened(&scenario, plan.clone()).run().steps().goal_reached() && !scenario.clone().for_plan(&plan).lesson.is_fix);
         assert_eq!(switched(1, plan), acted);
         let fixed = switched(option, scenario.lesson.fix.as_ref().expect("a fix").scenario.plan.clone());
         assert!(scenario.clone().for_plan(&fixed).lesson.is_fix);

@@ -31,21 +31,21 @@ fn opened(scenario: &Compiled, plan: &Plan) -> Playback {
 /// Presses the story's button until the lesson is finished.
 fn finish(lab: &mut Playback) {
     for _ in 0..100_000 {
-        if lab.run().goal_reached() {
+        if lab.run().steps().goal_reached() {
             return;
         }
-        let actions = lab.run().due_actions();
+        let actions = lab.run().steps().due_actions();
         if actions.is_empty() || lab.act_all(actions).is_err() {
             lab.set_playing(true);
             lab.tick(16.0, &mut |_| false);
         }
     }
-    panic!("the lesson hangs at {:?}", lab.run().step_ends());
+    panic!("the lesson hangs at {:?}", lab.run().steps().ends());
 }
 
 /// When each step and the goal were met.
 fn met(lab: &Playback) -> Vec<Option<u64>> {
-    lab.run().step_ends().into_iter().map(|end| end.filter(|end| end.met).map(|end| end.at_us)).collect()
+    lab.run().steps().ends().into_iter().map(|end| end.filter(|end| end.met).map(|end| end.at_us)).collect()
 }
 
 /// Finishes a lesson in every way that the page offers, and compares the times and actions with those of `verify`.
@@ -109,9 +109,9 @@ fn a_condition_that_held_only_before_its_turn_does_not_tick_a_step() {
     let scenario = raft_lesson(TWO_WRITES);
     assert_as_verified(&scenario);
     let mut lab = opened(&scenario, &scenario.plan);
-    lab.act(lab.run().due_action().expect("the first write")).expect("the client runs");
+    lab.act(lab.run().steps().due_action().expect("the first write")).expect("the client runs");
     seek(&mut lab, 2_000_000);
-    assert_eq!(lab.run().steps_done(), [true, false, false]);
+    assert_eq!(lab.run().steps().done(), [true, false, false]);
 }
 
 #[test]
@@ -169,12 +169,12 @@ fn an_action_before_a_time_that_was_already_waited_for_is_judged_at_its_own_time
     let mut lab = opened(&scenario, &scenario.plan);
     let events = lab.cursor().event;
     seek(&mut lab, 60_000);
-    assert_eq!((lab.run().steps_done(), lab.cursor().event), (vec![true], events), "no timer has fired yet");
+    assert_eq!((lab.run().steps().done(), lab.cursor().event), (vec![true], events), "no timer has fired yet");
     seek(&mut lab, 40_000);
-    assert_eq!(lab.run().steps_done(), [false]);
+    assert_eq!(lab.run().steps().done(), [false]);
     lab.act(Action::Crash(NodeId(0))).expect("it runs");
     seek(&mut lab, 60_000);
-    assert_eq!(lab.run().steps_done(), [false]);
+    assert_eq!(lab.run().steps().done(), [false]);
 }
 
 fn setting(name: &str, value: i64) -> Setting {
@@ -222,9 +222,9 @@ fn the_time_limit_does_not_take_a_step_from_a_slow_reader() {
     let scenario = raft_lesson(TWO_WRITES);
     let mut lab = opened(&scenario, &Plan { settings: vec![setting("heartbeat_us", 80_000)], ..scenario.plan.clone() });
     seek(&mut lab, 20_000_000);
-    assert_eq!(lab.run().steps_done(), [false; 3]);
+    assert_eq!(lab.run().steps().done(), [false; 3]);
     finish(&mut lab);
-    assert!(met(&lab).iter().all(Option::is_some), "{:?}", lab.run().step_ends());
+    assert!(met(&lab).iter().all(Option::is_some), "{:?}", lab.run().steps().ends());
 }
 
 #[test]
@@ -234,7 +234,7 @@ fn a_step_whose_action_was_replayed_before_its_turn_is_given_up_in_time() {
     plan.second.as_mut().expect("a pair").settings.push(setting("r", 3));
     let mut lab = opened(&scenario, &plan);
     seek(&mut lab, 20_000_000);
-    assert!(lab.run().goal_reached() && met(&lab).contains(&None), "{:?}", lab.run().step_ends());
+    assert!(lab.run().steps().goal_reached() && met(&lab).contains(&None), "{:?}", lab.run().steps().ends());
 }
 
 #[test]
@@ -244,7 +244,7 @@ fn events_after_the_scenarios_end_are_still_measured() {
     plan.settings.push(setting("ttl_us", 180_000_000));
     let mut lab = opened(&scenario, &plan);
     finish(&mut lab);
-    assert!(met(&lab).iter().all(Option::is_some), "{:?}", lab.run().step_ends());
+    assert!(met(&lab).iter().all(Option::is_some), "{:?}", lab.run().steps().ends());
     assert!(lab.cursor().at_us > scenario.lesson.end_us);
     assert!(
         lab.run().measured().iter().any(|text| text.starts_with("Virginia") && text.contains("last request after")),

@@ -33,7 +33,7 @@ pub(super) fn completed(scenario: &Compiled) -> Playback {
     lab.set_speed(1e6);
     loop {
         match lab.story().expect("a lesson").next {
-            NextMove::Act => _ = lab.act_all(lab.run().due_actions()).expect("the step's actions apply"),
+            NextMove::Act => _ = lab.act_all(lab.run().steps().due_actions()).expect("the step's actions apply"),
             NextMove::Play => {
                 lab.set_playing(true);
                 lab.tick(16.0, &mut |_| false);

@@ -120,7 +120,7 @@ fn the_answer_about_acknowledged_writes_waits_until_the_new_leader_has_committed
             finish(&mut lab);
             done.push(lab.cursor().at_us);
         }
-        assert!(lab.run().goal_reached() && done[0] < done[1], "{done:?}");
+        assert!(lab.run().steps().goal_reached() && done[0] < done[1], "{done:?}");
         let new =
             lab.run().nodes().into_iter().find(|node| node.status == "running" && node.role.letter == 'L').expect("a leader").id;
         assert!(committed(&lab, new).starts_with(&acknowledged), "crashed at {crash_us}");
@@ -233,15 +233,15 @@ fn steps_and_goal_are_ticked_as_they_happen_and_with_the_cursor() {
     let goals = Goals { steps: vec![somebody_leads()], goal: Some(Predicate::Time { at_us: 1_000_000 }), ..Goals::default() };
     let mut lab = watched(plan(7), goals);
     lab.set_speed(1_000.0);
-    assert_eq!((lab.run().steps_done(), lab.run().goal_reached()), (vec![false], false));
+    assert_eq!((lab.run().steps().done(), lab.run().steps().goal_reached()), (vec![false], false));
     assert_eq!(frames(&mut lab, 100), None, "goals pause only if asked to");
-    assert_eq!((lab.run().steps_done(), lab.run().goal_reached()), (vec![true], true));
+    assert_eq!((lab.run().steps().done(), lab.run().steps().goal_reached()), (vec![true], true));
     lab.seek_time(1_000);
     finish(&mut lab);
-    assert_eq!((lab.run().steps_done(), lab.run().goal_reached()), (vec![false], false));
+    assert_eq!((lab.run().steps().done(), lab.run().steps().goal_reached()), (vec![false], false));
     lab.seek_time(1_500_000);
     finish(&mut lab);
-    assert_eq!((lab.run().steps_done(), lab.run().goal_reached()), (vec![true], true));
+    assert_eq!((lab.run().steps().done(), lab.run().steps().goal_reached()), (vec![true], true));
 }
 
 #[test]
@@ -254,7 +254,7 @@ fn an_idle_run_advances_to_an_awaited_time_and_no_further() {
             lab.set_by_event();
         }
         assert_eq!(frames(&mut lab, 1_000), Some(PausedBy::Quiet), "{by_event}");
-        assert!((500_000..600_000).contains(&lab.cursor().at_us) && lab.run().steps_done() == [true], "{:?}", lab.cursor());
+        assert!((500_000..600_000).contains(&lab.cursor().at_us) && lab.run().steps().done() == [true], "{:?}", lab.cursor());
     }
 }
 
@@ -266,10 +266,10 @@ fn a_step_that_is_met_early_is_ticked_in_its_turn() {
     let mut lab = watched(plan(7), goals);
     lab.seek_time(1_200_000);
     finish(&mut lab);
-    assert_eq!((lab.run().steps_done(), lab.run().goal_reached()), (vec![false, false], false));
+    assert_eq!((lab.run().steps().done(), lab.run().steps().goal_reached()), (vec![false, false], false));
     lab.seek_time(1_600_000);
     finish(&mut lab);
-    assert_eq!((lab.run().steps_done(), lab.run().goal_reached()), (vec![true, true], true));
+    assert_eq!((lab.run().steps().done(), lab.run().steps().goal_reached()), (vec![true, true], true));
 }
 
 #[test]
@@ -279,7 +279,7 @@ fn the_goal_pauses_if_asked_to() {
     lab.set_pause_on(netsplit_lab::playback::PauseOn { goal: true, ..on });
     lab.set_speed(1_000.0);
     assert_eq!(frames(&mut lab, 200), Some(PausedBy::Goal));
-    assert!(!lab.cursor().playing && lab.run().goal_reached());
+    assert!(!lab.cursor().playing && lab.run().steps().goal_reached());
 }
 
 #[test]
@@ -301,7 +301,7 @@ fn a_step_pauses_if_asked_to_and_its_predicate_can_be_run_to() {
     lab.set_pause_on(netsplit_lab::playback::PauseOn { step: true, ..on });
     lab.set_speed(1_000.0);
     assert_eq!(frames(&mut lab, 200), Some(PausedBy::Step));
-    assert_eq!(lab.run().steps_done(), [true]);
+    assert_eq!(lab.run().steps().done(), [true]);
     let mut other = watched(plan(7), goals());
     other.run_until(somebody_leads(), 10_000_000);
     finish(&mut other);
@@ -313,13 +313,13 @@ fn a_replay_pauses_at_a_completed_step() {
     let mut lab = watched(plan(7), Goals { steps: vec![somebody_leads()], ..Goals::default() });
     lab.set_speed(1_000.0);
     frames(&mut lab, 100);
-    assert_eq!(lab.run().steps_done(), [true]);
+    assert_eq!(lab.run().steps().done(), [true]);
     lab.seek_time(1_000);
     finish(&mut lab);
     let on = lab.pause_on();
     lab.set_pause_on(netsplit_lab::playback::PauseOn { step: true, ..on });
     assert_eq!(frames(&mut lab, 100), Some(PausedBy::Step));
-    assert_eq!(lab.run().steps_done(), [true]);
+    assert_eq!(lab.run().steps().done(), [true]);
     assert_eq!(lab.run().nodes().iter().filter(|node| node.role.letter == 'L').count(), 1);
     assert_eq!(frames(&mut lab, 10), None, "and once only");
 }

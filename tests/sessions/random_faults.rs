@@ -112,7 +112,7 @@ fn every_playground_keeps_its_properties_and_ends_repaired() {
             has_struck |= cluster.nemesis(Duration::from_micros(time_us)) != Faults::default();
             assert_eq!(cluster.lab().cursor().at_us, began_us + time_us);
             assert_eq!(cluster.lab().run().session().whole().violation_count(), 0);
-            let board = cluster.lab().run().fault_board(None).expect("every system has a board");
+            let board = cluster.lab().run().board().fault_board(None).expect("every system has a board");
             assert_eq!(Vec::from_iter(board.faults.into_iter().map(|fault| fault.text)), [""; 0]);
         });
         assert!(has_struck, "{}", scenario.id);

@@ -21,7 +21,7 @@ fn failing_plan() -> Plan {
         let mut faults = swarm::generate(&plan, &spec);
         faults.sort_by_key(|fault| fault.at_us);
         for (n, fault) in (0..).zip(faults) {
-            plan.interventions.push(Intervention { at: Moment { at_us: fault.at_us, executed: 0 }, n, action: fault.action });
+            plan.interventions.push(Intervention::new(Moment { at_us: fault.at_us, executed: 0 }, n, fault.action));
         }
         if !violates(plan.clone(), Vec::new(), PROPERTY, END_US)
             && violates(plan.clone(), plan.interventions.clone(), PROPERTY, END_US)

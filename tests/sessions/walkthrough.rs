@@ -57,7 +57,7 @@ fn callout(lab: &Playback) -> Option<String> {
 /// Takes the open step's actions and plays to its end, as Next does.
 fn next(lab: &mut Playback) {
     if lab.story().is_some_and(|story| story.next == NextMove::Act) {
-        lab.act_all(lab.run().due_actions()).expect("the step can be performed");
+        lab.act_all(lab.run().steps().due_actions()).expect("the step can be performed");
     }
     lab.set_speed(SPEED_MAX);
     lab.set_pause_on(PauseOn { violation: false, step: true, goal: false });
@@ -110,7 +110,7 @@ fn a_broken_run_shows_no_stop_and_is_kept_when_the_reader_returns() {
         assert!(lab.go_to_stop(stop).unwrap());
         assert_eq!(place(&lab), before);
         assert_eq!(lab.run().branches().len(), 2);
-        assert!(lab.go_to_stop(3).unwrap() && lab.run().goal_reached());
+        assert!(lab.go_to_stop(3).unwrap() && lab.run().steps().goal_reached());
     }
 }
 
@@ -134,12 +134,15 @@ fn every_stop_becomes_a_playground_in_the_same_state() {
             let mut playground = taken_over(&scenario, &lab);
             assert_eq!(playground.run().session().fingerprint(), lab.run().session().fingerprint(), "{name}");
             assert_eq!(playground.run().playground().and_then(|row| row.from_stop), Some(stop), "{name}");
-            assert!(playground.run().service(RunSide::First).is_some() && playground.run().fault_board(None).is_some(), "{name}");
+            assert!(
+                playground.run().service(RunSide::First).is_some() && playground.run().board().fault_board(None).is_some(),
+                "{name}"
+            );
             let now = lab.run().session().cursor().moment;
             assert!(playground.run().session().plan().interventions.iter().all(|done| done.at < now), "{name}");
             playground.set_playing(true);
             assert_eq!(playground.tick(100.0, &mut |_| false).paused_by, None, "{name}");
-            assert!(!playground.run().goal_reached(), "{name}");
+            assert!(!playground.run().steps().goal_reached(), "{name}");
         }
     }
 }

@@ -253,7 +253,7 @@ fn a_bad_action_is_refused_with_its_reason() {
 #[test]
 fn a_recorded_action_needs_only_a_known_verb_to_open() {
     let opens = |action| {
-        let interventions = vec![Intervention { at: Default::default(), n: 0, action }];
+        let interventions = vec![Intervention::new(Default::default(), 0, action)];
         open_with(&ENTRY, &Plan { interventions, ..plan(&[]) }).is_ok()
     };
     assert!(opens(action("ring", S1, &[])) && !opens(action("sing", S2, &[])));

@@ -32,7 +32,7 @@ fn wait(lab: &mut Playback, seconds: f64) {
 }
 
 fn press(lab: &mut Playback, button: &str) {
-    let actions = lab.run().quick_press(button, None).expect(button).actions;
+    let actions = lab.run().board().quick_press(button, None).expect(button).actions;
     lab.act_all(actions).expect(button);
 }
 
@@ -98,7 +98,7 @@ fn slides_and_their_links_are_at_the_events_on_which_playback_dwells() {
         lab.set_pacing(true);
         let mut stops = vec![lab.cursor().event];
         for button in ["fault", "request", "repair"] {
-            if lab.run().quick_press(button, None).is_none() {
+            if lab.run().board().quick_press(button, None).is_none() {
                 continue;
             }
             press(&mut lab, button);

@@ -93,7 +93,7 @@ fn a_prediction_shows_nothing_of_the_future_even_after_the_lesson_was_played() {
     let asked = deck.slides.iter().position(|slide| !slide.choices.is_empty()).unwrap();
     let mut asking = follow(&deck.slides[asked]);
     assert_eq!(asking.story().unwrap().marks.len(), 3);
-    assert!(asking.run().due_action().is_some());
+    assert!(asking.run().steps().due_action().is_some());
 
     let mut finished = follow(&deck.slides[asked + 2]);
     assert!(finished.story().unwrap().ending.is_some());
@@ -208,5 +208,5 @@ fn check_story(id: &str, deck: &Deck) {
             assert!(!title.contains(unwanted) && !text.contains(unwanted), "{id}: {title}: {text}");
         }
     }
-    assert!(follow(deck.slides.last().unwrap()).run().steps_done().iter().all(|is_done| *is_done), "{id}");
+    assert!(follow(deck.slides.last().unwrap()).run().steps().done().iter().all(|is_done| *is_done), "{id}");
 }

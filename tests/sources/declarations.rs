@@ -98,6 +98,7 @@ fn declarations() -> String {
         lab::compare { ComparedRow, DivergenceRow }
         lab::explore { ExplorableRow }
         lab::failure { ShortestRow }
+        lab::press { DueStep, Pressed }
         lab::pair { Partner, RunSummary }
         lab::playback { BoardRow, BranchRow, NodeCounts, ChangeRow, CursorRow, DifferenceRow, FaultRow, LogPartRow, MarkRow }
         lab::playback { ExperimentRow, ProgramError, FailedLine, ProgramFailure, ProgramLog, ProgramMessage, ProgramNode }

@@ -169,7 +169,7 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
         seen.check("Action", &action);
         let _ = lab.act(action);
         seen.check("Cursor", &lab.cursor());
-        seen.all("QuickAction", &lab.run().quick_actions());
+        seen.all("QuickAction", &lab.run().board().quick_actions());
         seen.check("NodeCounts", &lab.run().node_counts());
         seen.check("LogPart", &lab.stage().log_part(&ViewOptions::sized(720.0, 460.0)));
     }

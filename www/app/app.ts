@@ -1,7 +1,7 @@
 /**
  * The state of one laboratory, made of parts. Each part's constructor names the parts it needs, which are above it in this table.
  *
- * Elements read `app.lab` when `app.on` tells them of a change, and send their commands to a part, as in `app.actions.act(action)`.
+ * Elements read `app.lab` when `app.on` tells them of a change, and send their commands to a part, as in `app.actions.press(intent)`.
  *
  * | Part | Job |
  * |---|---|
@@ -26,6 +26,7 @@ import { Settings } from "../base/preferences.ts";
 import { tracked, unsettleOnInput } from "../base/settled.ts";
 import type { Lang } from "../netsplit.js";
 import { AddressBar } from "./address/address-bar.ts";
+import { openFilm } from "./address/film-address.ts";
 import { Navigation } from "./address/navigation.ts";
 import { restoreLeftBranches } from "./address/reload.ts";
 import { Code } from "./code/code.ts";
@@ -34,6 +35,7 @@ import { waitInDialog } from "./elements/waiting.ts";
 import { Explorer } from "./explorer/explorer.ts";
 import { SearchLesson } from "./explorer/lesson.ts";
 import { type Change, Frames } from "./frames.ts";
+import { translateFirstRuns } from "./lesson/first-run.ts";
 import { Presenter } from "./lesson/presenter.ts";
 import { followStepViews } from "./lesson/step-views.ts";
 import { Walk } from "./lesson/walkthrough.ts";
@@ -98,6 +100,7 @@ export class App {
       recording: (left) => reopenRecording(this, left),
       branches: (left) => restoreLeftBranches(this, left),
       stop: (stop) => this.walk.goTo(stop),
+      film: (id) => openFilm(this, id),
     },
   );
   readonly recovery = new Recovery(this.frames, this.run, this.look, this.address, this.wasm, this.runs, this.navigation);
@@ -162,6 +165,8 @@ export class App {
     this.run.describe();
     this.runs.translate();
     this.runs.title();
+    void this.code.tests?.translate();
+    await tracked(translateFirstRuns(this));
     const { text, event, verdict } = this.caption.current;
     const told = event && this.lab.events(event.n, event.n + 1).find((row) => row.n === event.n);
     if (told) this.caption.tell(told);

@@ -21,6 +21,8 @@ let retry: ReturnType<typeof setTimeout> | undefined;
 let extra: { id: number; entries: Entry[] } | null = null;
 /** The id of the extra entry that was left last. A page cannot delete an entry, so Forward still leads there. */
 let abandonedId: number | null = null;
+/** The extra entry that Back has just left, or to which the page is returning because a lower layer is still open. */
+let returnable: { id: number; entries: Entry[] } | null = null;
 /** What waits until the page's own step back has ended. Null while there is none. */
 let waiting: (() => void)[] | null = null;
 
@@ -89,8 +91,15 @@ function tidyAddress() {
 export function keepExtraEntry(isWanted: boolean) {
   // In a frame, a step back could move the host page.
   if (waiting || isEmbed() || window !== top) return;
-  if (isWanted && !extra) addExtraEntry();
+  if (isWanted && !extra && returnable) returnToExtraEntry(returnable.id);
+  else if (isWanted && !extra) addExtraEntry();
   else if (!isWanted && extra) stepBack(1);
+}
+
+/** After the browser's Back, a new entry would make Chrome's next Back skip all entries of this page. */
+function returnToExtraEntry(id: number) {
+  change("replaceState", { ...history.state, belowExtraId: id });
+  stepBack(-1);
 }
 
 function addExtraEntry() {
@@ -114,6 +123,7 @@ export function followArrivals(onArrival: (arrival: Arrival) => void) {
     const arrival = arrive(event);
     for (const job of jobs ?? []) job();
     onArrival(jobs ? "itself" : arrival);
+    if (!waiting) returnable = null;
   });
 }
 
@@ -125,7 +135,13 @@ function arrive(event: PopStateEvent): Arrival {
     event.stopImmediatePropagation();
     abandonedId = left.id;
     writeAgain(left.entries);
+    returnable = left.entries.length === 1 ? left : null;
     return "back";
+  }
+  if (returnable && extraId === returnable.id) {
+    event.stopImmediatePropagation();
+    [extra, returnable] = [returnable, null];
+    return "itself";
   }
   if (extraId === abandonedId) {
     event.stopImmediatePropagation();

@@ -56,19 +56,19 @@ fn revised_lesson(open: &OpenRun, scenario: Scenario) -> Result<MadeLesson, Obst
     let (_, compiled) = file::read("", &text).map_err(|mut errors| Obstacle::File(errors.swap_remove(0)))?;
     let findings = followed(&compiled)?.findings();
     let points: Vec<Point> = (0..=scenario.steps.len()).map_while(|step| findings.turn(step)).collect();
-    let differs = open.session.is_improvised() || !compiled.is_verified_run(&open.session);
+    let differs = open.session().is_improvised() || !compiled.is_verified_run(open.session());
     Ok(MadeLesson { differs, ..MadeLesson::new(text, scenario, &points) })
 }
 
 fn made_lesson(open: &OpenRun, form: &LessonForm, speed: f64) -> Result<MadeLesson, Obstacle> {
-    let mut plan = open.session.plan();
-    let later = plan.interventions.split_off(open.session.player().next_intervention());
-    let origin = open.kind.origin().cloned();
+    let mut plan = open.session().plan();
+    let later = plan.interventions.split_off(open.session().player().next_intervention());
+    let origin = open.run_kind().origin().cloned();
     let opening_us = origin.as_ref().map_or(0, |origin| origin.lesson.start_us);
     let lanes = origin.map(|origin| origin.lesson.lanes).unwrap_or_default();
     let lanes = lanes.into_iter().filter(|node| node.index() < plan.cluster.nodes());
     let lanes: Vec<String> = lanes.map(|node| plan.cluster.name(node)).collect();
-    let mut played = PlayedRun::new(plan, opening_us, open.session.point().at_us)?;
+    let mut played = PlayedRun::new(plan, opening_us, open.session().point().at_us)?;
     let account = Account::of(open, &played).map_err(|problem| refusal(&problem.message))?;
     account.add_stops(&mut played);
 

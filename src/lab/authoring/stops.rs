@@ -26,7 +26,7 @@ pub(super) struct Account {
 impl Account {
     pub(super) fn of(open: &OpenRun, played: &PlayedRun) -> Result<Account, Problem> {
         let mut shown = open.replica()?;
-        shown.answers = Answers::Shown;
+        shown.set_answers(Answers::Shown);
         let mut search = KeyMomentSearch::new(&shown, played.steps[0].before.moment(), played.end_us())?;
         search.joins_presses = true;
         let mut found = search.work(&mut |_| false).unwrap_or_default();
@@ -37,10 +37,10 @@ impl Account {
         for (index, moment) in found.into_iter().enumerate() {
             if moment.is_press() || index.is_multiple_of(stride) {
                 replica.approach(moment.shown, &mut |_| false);
-                moments.push((replica.session.point(), moment));
+                moments.push((replica.session().point(), moment));
             }
         }
-        replica.session.seek_time(played.end_us());
+        replica.session_mut().seek_time(played.end_us());
         Ok(Account { replica, moments })
     }
 

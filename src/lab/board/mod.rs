@@ -25,18 +25,50 @@ use netsplit_words::{self as words, Lang, render};
 /// The greatest number of faults that a board lists.
 const LISTED_MAX: usize = 20;
 
+/// The controls of an open run's faults.
+#[derive(Clone, Copy)]
+pub struct Switchboard<'a> {
+    run: &'a OpenRun,
+}
+
 impl OpenRun {
+    pub fn board(&self) -> Switchboard<'_> {
+        Switchboard { run: self }
+    }
+}
+
+impl Switchboard<'_> {
+    /// The board of the focused run at the cursor.
+    fn focused(&self) -> Option<Board<'_>> {
+        Board::of(self.run, self.run.session().whole(), self.run.focus())
+    }
+
+    /// A node's switch of one kind, also if the board does not show that node.
+    pub(crate) fn switch(&self, kind: &str, node: NodeId) -> Option<FaultSwitch> {
+        let board = self.focused().filter(|board| node.index() < board.spec.run.cluster().nodes())?;
+        board.switches_of(node, &Partition::of(&board)).into_iter().find(|switch| switch.kind == kind)
+    }
+
+    /// Parts these nodes from the others. Without any, it parts a minority.
+    pub(crate) fn split(&self, side: Vec<NodeId>) -> Press {
+        self.focused().map_or_else(|| Press::refused(String::new()), |board| Partition::of(&board).split(side))
+    }
+
+    pub(crate) fn heal(&self) -> Press {
+        self.focused().map_or_else(|| Press::refused(String::new()), |board| Partition::of(&board).heal())
+    }
+
     /// The board at the cursor; `None` for a system outside the registry. A large cluster has switches only for `selected`.
     pub fn fault_board(&self, selected: Option<NodeId>) -> Option<FaultBoard> {
-        self.board_of(self.session.whole(), selected)
+        self.board_of(self.run.session().whole(), selected)
     }
 
     fn board_of(&self, whole: &dyn Run, selected: Option<NodeId>) -> Option<FaultBoard> {
-        let mut board = Board::of(self, whole, self.focus())?;
+        let mut board = Board::of(self.run, whole, self.run.focus())?;
         let is_partial = board.choose_nodes(selected);
         let partition = Partition::of(&board);
         // Only the first run numbers the kinds of message as a plan does.
-        let first = Board::of(self, whole, RunSide::First)?;
+        let first = Board::of(self.run, whole, RunSide::First)?;
         let channels = Channels::of(&first);
         let mut faults = board.node_faults();
         faults.extend(partition.faults());
@@ -59,13 +91,13 @@ impl OpenRun {
 
     /// The actions that end every fault in every run. Nodes come last, so that they return to a working network.
     pub(crate) fn repair_everything(&self) -> Press {
-        self.repair_of(self.session.whole())
+        self.repair_of(self.run.session().whole())
     }
 
     /// The number of faults in all runs of `whole`.
     pub(crate) fn fault_count(&self, whole: &dyn Run) -> usize {
         let mut count = 0;
-        for board in self.sides().iter().filter_map(|which| Board::of(self, whole, *which)) {
+        for board in self.run.sides().iter().filter_map(|which| Board::of(self.run, whole, *which)) {
             count += board.node_faults().len() + Partition::of(&board).faults().len() + Channels::of(&board).faults().len();
         }
         count
@@ -74,7 +106,8 @@ impl OpenRun {
     /// What the controls of the board and the buttons would do to `whole`. A large cluster has switches only for `selected`.
     pub(crate) fn offered_presses(&self, whole: &dyn Run, selected: Option<NodeId>) -> Vec<Press> {
         let mut presses = vec![self.repair_of(whole)];
-        let main = Board::of(self, whole, self.focus()).and_then(|board| Some(board.main_fault(board.spec.main_fault.as_ref()?)));
+        let main = Board::of(self.run, whole, self.run.focus())
+            .and_then(|board| Some(board.main_fault(board.spec.main_fault.as_ref()?)));
         presses.extend(main);
         if let Some(FaultBoard { rows, sliders, faults, .. }) = self.board_of(whole, selected) {
             presses.extend(rows.into_iter().flat_map(|row| row.switches).map(|switch| switch.press));
@@ -85,10 +118,10 @@ impl OpenRun {
     }
 
     fn repair_of(&self, whole: &dyn Run) -> Press {
-        let lang = self.row_context().lang;
+        let lang = self.run.row_context().lang;
         let mut actions = Vec::new();
-        for &which in self.sides() {
-            let Some(board) = Board::of(self, whole, which) else { continue };
+        for &which in self.run.sides() {
+            let Some(board) = Board::of(self.run, whole, which) else { continue };
             let mut own = Partition::of(&board).repair();
             own.extend(Channels::of(&board).repair());
             own.extend(board.node_repairs());

@@ -122,7 +122,7 @@ impl Board<'_> {
 
     /// The error of a clock that this node would notice in either run, if its system offers one.
     pub(super) fn skew(&self, node: NodeId) -> Option<ClockAct> {
-        let mut plans = self.open.plans.iter().filter(|plan| plan.system == self.spec.plan.system);
+        let mut plans = self.open.plans().iter().filter(|plan| plan.system == self.spec.plan.system);
         let reads_wall_clock = plans.any(|plan| missing_for(Part::WallClock(node), plan, self.spec.run).is_none());
         match self.spec.clock_jump_us {
             Some(by_us) if reads_wall_clock => Some(ClockAct::Jump(by_us)),

@@ -5,9 +5,10 @@
 use super::Board;
 use super::rows::{ActiveFault, Press};
 use crate::run::controls::is_cut_individually;
-use netsplit_base::NodeId;
+use netsplit_base::{NodeId, sorted};
 use netsplit_drawing::sides::sides_of;
 use netsplit_json::to_json;
+use netsplit_scenario::lesson::node_named;
 use netsplit_sim::links::{Link, Links};
 use netsplit_sim::plan::{Action, Cut};
 use netsplit_toolkit::board::LinkSwitch;
@@ -86,6 +87,39 @@ impl<'a> Partition<'a> {
         let sides = if side.is_empty() { Vec::new() } else { vec![side] };
         let caption = if cuts_off { String::new() } else { board.sentence("board.reconnected", node, "") };
         Press { actions: self.replace(&self.partial_cuts, &sides), caption }
+    }
+
+    /// Replaces the sides with two: these nodes, or else a minority, and all others.
+    pub(super) fn split(&self, side: Vec<NodeId>) -> Press {
+        let side = if side.is_empty() { self.minority() } else { sorted::distinct(side) };
+        if side.len() == self.board.spec.run.cluster().nodes() {
+            return Press::refused(self.board.sentence("board.last-node", side[0], ""));
+        }
+        if self.sides.is_empty() {
+            return Press::of(Action::Cut(Cut::Islands(vec![side])));
+        }
+        Press { actions: self.replace(&self.partial_cuts, &[side]), caption: String::new() }
+    }
+
+    /// The largest minority of the servers, with the leader if there is one. It gets a client if that leaves one.
+    fn minority(&self) -> Vec<NodeId> {
+        let run = self.board.spec.run;
+        let cluster = run.cluster();
+        let first = node_named("leader", run).filter(|node| !cluster.is_client(*node)).map_or(0, |node| node.0);
+        let size = (cluster.servers.saturating_sub(1) / 2).max(1);
+        let mut side = Vec::from_iter((0..size).map(|n| NodeId((first + n) % cluster.servers.max(1))));
+        if cluster.clients > 1 {
+            side.push(NodeId(cluster.servers));
+        }
+        sorted::distinct(side)
+    }
+
+    /// Ends all cuts.
+    pub(super) fn heal(&self) -> Press {
+        if self.links.cuts().is_empty() {
+            return Press::refused(self.board.word("press.is-whole"));
+        }
+        Press { actions: self.replace(&[], &[]), caption: String::new() }
     }
 
     /// Whether each of these links is cut by itself, and not just by a partition.

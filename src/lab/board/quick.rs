@@ -1,8 +1,7 @@
 //! The playground's buttons, which choose their own targets and values.
 
-use super::Board;
 use super::rows::{Press, QuickAction};
-use crate::run::OpenRun;
+use super::{Board, Switchboard};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{NodeStatus, NodeView};
 use netsplit_sim::plan::{Action, Operation};
@@ -13,11 +12,11 @@ use netsplit_words as words;
 /// The reader's values start after a multiple of this, so that they stand out from the workload's.
 const ROUND_VALUE: u64 = 1_000;
 
-impl OpenRun {
+impl Switchboard<'_> {
     /// The one-click buttons: the system's main fault and its demonstration if it has them, its usual request, and the repair
     /// of all faults. A button's `obstacle` says why it is disabled.
     pub fn quick_actions(&self) -> Vec<QuickAction> {
-        let Some(board) = Board::of(self, self.session.whole(), self.focus()) else { return Vec::new() };
+        let Some(board) = self.focused() else { return Vec::new() };
         let mut buttons = Vec::new();
         if let Some(fault) = &board.spec.main_fault {
             buttons.push(board.fault_button(fault));
@@ -38,10 +37,10 @@ impl OpenRun {
         buttons
     }
 
-    /// What one of the [`quick_actions`](OpenRun::quick_actions) does at the cursor; `None` if there is none with this id. A
+    /// What one of the [`quick_actions`](Switchboard::quick_actions) does at the cursor; `None` if there is none with this id. A
     /// request comes from `selected`, if that node can send one.
     pub fn quick_press(&self, id: &str, selected: Option<NodeId>) -> Option<Press> {
-        let board = Board::of(self, self.session.whole(), self.focus())?;
+        let board = self.focused()?;
         match id {
             "fault" => Some(board.main_fault(board.spec.main_fault.as_ref()?)),
             "request" => match board.request(selected) {
@@ -51,6 +50,17 @@ impl OpenRun {
             "demonstration" => board.demonstration(),
             "repair" => Some(self.repair_everything()),
             _ => None,
+        }
+    }
+
+    /// A request from `client`, or else from the client whose turn it is.
+    pub(crate) fn ask(&self, client: Option<NodeId>, selected: Option<NodeId>, operation: Operation) -> Press {
+        let cluster = self.run.session().run().cluster();
+        let in_turn = || self.focused()?.next_sender(selected).filter(|node| cluster.is_client(*node));
+        let first = (cluster.clients > 0).then_some(NodeId(cluster.servers));
+        match client.or_else(in_turn).or(first) {
+            Some(client) => Press::of(Action::Request { client, operation }),
+            None => Press::refused(words::word(self.run.lang(), "quick.request.none").to_owned()),
         }
     }
 }
@@ -137,7 +147,7 @@ impl Board<'_> {
         if senders.is_empty() {
             return None;
         }
-        let actions = self.open.interventions.iter().map(|done| &done.action);
+        let actions = self.open.interventions().iter().map(|done| &done.action);
         let sent = actions.filter(|action| matches!(action, Action::Request { .. } | Action::System { .. })).count();
         let turn = sent % senders.len();
         senders.rotate_left(turn);
@@ -185,7 +195,7 @@ impl Board<'_> {
     fn new_value(&self) -> u64 {
         let generated = 2 * self.spec.run.operation_count() as u64;
         let mut value = (generated + 1).next_multiple_of(ROUND_VALUE) + 1;
-        for done in &self.open.interventions {
+        for done in self.open.interventions() {
             if let Action::Request { operation, .. } = &done.action
                 && let Some(written) = operation.args.last()
             {

@@ -61,7 +61,7 @@ impl Board<'_> {
         self.name(node)
     }
 
-    fn switches_of(&self, node: NodeId, partition: &Partition<'_>) -> Vec<FaultSwitch> {
+    pub(super) fn switches_of(&self, node: NodeId, partition: &Partition<'_>) -> Vec<FaultSwitch> {
         let status = self.spec.run.status(node).unwrap_or(NodeStatus::NotStarted);
         let mut switches = vec![self.down_switch(node, status)];
         if self.spec.offers_pause {

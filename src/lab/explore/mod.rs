@@ -22,7 +22,7 @@ impl Playback {
         violated: Option<&str>,
     ) -> Result<Option<Graft>, Error> {
         let lang = self.run.row_context().lang;
-        let mut properties = self.run.session.run().info().properties.iter();
+        let mut properties = self.run.session().run().info().properties.iter();
         let name = match properties.find(|id| violated == Some(**id)) {
             Some(property) => BranchName::Found { property, at_us },
             None => BranchName::Custom(words::format(lang, "branch.reached", &[("at", &words::time(lang, at_us))])),
@@ -34,6 +34,6 @@ impl Playback {
 impl OpenRun {
     /// Whether a plan differs from this session's only in the user's actions.
     pub fn is_branch(&self, plan: &Plan) -> bool {
-        Plan { interventions: plan.interventions.clone(), ..self.session.plan() } == *plan
+        Plan { interventions: plan.interventions.clone(), ..self.session().plan() } == *plan
     }
 }

@@ -51,10 +51,22 @@ pub fn default_bounds() -> Bounds {
     Bounds { states: STATES_MAX, ..Bounds::default() }
 }
 
+/// What can be searched from an open run's cursor.
+#[derive(Clone, Copy)]
+pub struct Explorer<'a> {
+    run: &'a OpenRun,
+}
+
 impl OpenRun {
+    pub fn explorer(&self) -> Explorer<'_> {
+        Explorer { run: self }
+    }
+}
+
+impl Explorer<'_> {
     /// The choices for a search of the focused run.
     pub fn explorable(&self) -> ExplorableRow {
-        let (plan, run) = (self.focused_plan(false), self.session.part(self.focus()));
+        let (plan, run) = (self.focused_plan(false), self.run.session().part(self.run.focus()));
         let servers = plan.cluster.servers;
         let opens = |size: &u16| *size == servers || with_servers(&plan, *size).is_some_and(|plan| systems::open(&plan).is_ok());
         let mut sizes: Vec<u16> = SIZES.filter(opens).collect();
@@ -65,14 +77,14 @@ impl OpenRun {
             sizes.clear();
         }
         let has_epochs = run.nodes().iter().any(|node| node.epoch.is_some());
-        let epoch = has_epochs.then(|| sentences::system_text(self.row_context().lang, run.info().id, "epoch.name"));
+        let epoch = has_epochs.then(|| sentences::system_text(self.run.row_context().lang, run.info().id, "epoch.name"));
         let Bounds { crashes, losses, symmetry, .. } = default_bounds();
         ExplorableRow { servers, sizes, epoch, crashes, losses, symmetry }
     }
 
     /// The query for a search of the focused run.
     pub fn query(&self, options: Options) -> Result<Query, Problem> {
-        let lang = self.row_context().lang;
+        let lang = self.run.row_context().lang;
         let mut plan = self.focused_plan(options.from_cursor);
         if let Some(servers) = options.servers.filter(|servers| *servers != plan.cluster.servers) {
             if options.from_cursor {
@@ -84,20 +96,20 @@ impl OpenRun {
             return Err(self.conflict("options.varies", "from: \"cursor\""));
         }
         let goal = self.goal_of(&options, &plan)?;
-        let from = if options.from_cursor { self.session.cursor().moment } else { Moment::default() };
+        let from = if options.from_cursor { self.run.session().cursor().moment } else { Moment::default() };
         Ok(Query { plan, from, goal, method: options.method })
     }
 
     fn focused_plan(&self, with_actions: bool) -> Plan {
-        let mut plan = self.session.plan();
+        let mut plan = self.run.session().plan();
         if !with_actions {
             plan.interventions.clear();
         }
-        if self.is_pair() { systems::alone(&plan, self.focus()) } else { plan }
+        if self.run.is_pair() { systems::alone(&plan, self.run.focus()) } else { plan }
     }
 
     fn goal_of(&self, options: &Options, plan: &Plan) -> Result<Goal, Problem> {
-        let lang = self.row_context().lang;
+        let lang = self.run.row_context().lang;
         match (&options.property, &options.until) {
             (None, None) => Ok(Goal::AnyViolation),
             (Some(_), Some(_)) => Err(self.conflict("options.until", "property")),
@@ -114,12 +126,12 @@ impl OpenRun {
     }
 
     fn is_violated_now(&self, property: &str) -> bool {
-        let verdicts = self.session.part(self.focus()).verdicts();
+        let verdicts = self.run.session().part(self.run.focus()).verdicts();
         verdicts.iter().any(|verdict| verdict.property == property && verdict.status == Status::Violated)
     }
 
     fn conflict(&self, place: &str, other: &str) -> Problem {
-        Problem::new(self.row_context().lang, "conflicting-options", place, &[("other", other)])
+        Problem::new(self.run.row_context().lang, "conflicting-options", place, &[("other", other)])
     }
 }
 

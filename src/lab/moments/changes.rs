@@ -65,7 +65,7 @@ impl OpenRun {
         }
         let mut instruction = self.joined_instructions(changes.iter().map(|change| change.instruction.clone()).collect());
         let mut parts = Vec::new();
-        if changes.len() > 1 && self.fault_count(before.run()) > 1 && self.fault_count(after.run()) == 0 {
+        if changes.len() > 1 && self.board().fault_count(before.run()) > 1 && self.board().fault_count(after.run()) == 0 {
             instruction = words::word(self.lang(), "quick.repair").to_owned();
             let needs_order = changes.iter().any(|change| change.part.needs_order);
             parts.push(Part { needs_order, ..Part::titled(self.say("moment.repaired", &[]), &[], String::new()) });

@@ -27,7 +27,7 @@ impl OpenRun {
 
     /// The text of the event's callout. It describes the correct protocol, so a run with a broken rule or a violation has none.
     pub(crate) fn meaning_of(&self, key_event: &KeyEvent) -> Option<String> {
-        if !key_event.is_sound || !self.plans[key_event.run().index()].mutants.is_empty() {
+        if !key_event.is_sound || !self.plans()[key_event.run().index()].mutants.is_empty() {
             return None;
         }
         Some(self.fill_for(key_event, key_event.kind.meaning))
@@ -52,7 +52,7 @@ impl OpenRun {
     /// Its sentence begins with that of the violating event.
     pub(super) fn violation_moment(&mut self, property: &str) -> Option<KeyMoment> {
         let RowContext { lang, names } = *self.row_context();
-        let verdict = self.session.run().verdicts().into_iter().find(|verdict| verdict.property == property)?;
+        let verdict = self.session().run().verdicts().into_iter().find(|verdict| verdict.property == property)?;
         let title = words::format(lang, "slides.violated", &[("property", words::property_name(lang, property))]);
         let mut sentence = words::verdict_sentence(lang, &verdict, &names);
         let row = self.latest()?;
@@ -66,7 +66,7 @@ impl OpenRun {
     }
 
     pub(super) fn service_moment(&self) -> Option<KeyMoment> {
-        let service = self.service_in(self.session.player(), self.focus())?;
+        let service = self.service_in(self.session().player(), self.focus())?;
         let moment = self.moment_here(MomentKind::Service, Part::titled(service.headline, &[], service.reason));
         Some(KeyMoment { events: moment.events.end..moment.events.end, ..moment })
     }
@@ -74,7 +74,7 @@ impl OpenRun {
     /// A moment of the focused run, whose event has just been played.
     fn moment_here(&self, kind: MomentKind, mut part: Part) -> KeyMoment {
         part.title = self.with_run_name(self.focus(), part.title);
-        let cursor = self.session.cursor();
+        let cursor = self.session().cursor();
         KeyMoment {
             kind,
             run: self.focus(),

@@ -1,6 +1,6 @@
 //! Which actions of one instant came from one press.
 //!
-//! A link does not store that. So a press is also recognized by what it does: it is one that the board offered at that moment.
+//! Links of earlier versions do not store that. There, a press is recognized as one that the board offered at that moment.
 
 use crate::run::OpenRun;
 use netsplit_sim::plan::Intervention;
@@ -13,12 +13,13 @@ pub(crate) fn press_length(open: &OpenRun, before: &Player, script: &[Interventi
     if at_once.len() == 1 {
         return 1;
     }
-    // A link's groups are guessed from its partitions, and may be shorter than the press.
-    let groups = open.groups.on(open.session.cursor().branch);
-    let group = groups.iter().find(|group| group.contains(&first.n));
-    let grouped = group.map_or(1, |group| at_once.iter().take_while(|done| group.contains(&done.n)).count());
+    let grouped = at_once.iter().take_while(|done| done.shares_press(first)).count();
+    // An earlier version's repartition is guessed, and may be only the start of a press.
+    if at_once.get(grouped).is_none_or(|next| next.press.is_some()) {
+        return grouped;
+    }
     let actions = Vec::from_iter(at_once.iter().map(|done| done.action.clone()));
-    let offered = open.offered_presses(before.run(), first.action.node());
+    let offered = open.board().offered_presses(before.run(), first.action.node());
     let matching = offered.iter().filter(|press| actions.starts_with(&press.actions));
     let length = matching.map(|press| press.actions.len()).fold(grouped, usize::max);
     // Messages that are lost with a fault belong to it.

@@ -59,7 +59,7 @@ impl KeyMomentSearch {
     /// A search of the current branch after `from`, which is usually [`OpenRun::opening`], up to and at `to_us`.
     pub(crate) fn new(open: &OpenRun, from: Moment, to_us: u64) -> Result<KeyMomentSearch, Problem> {
         let mut replica = open.replica()?;
-        replica.session.record_service(true);
+        replica.session_mut().record_service(true);
         let (moments, explained) = Default::default();
         Ok(KeyMomentSearch { replica, from, to_us, joins_presses: false, begun: None, places: None, moments, explained })
     }
@@ -88,13 +88,13 @@ impl KeyMomentSearch {
         let replica = &mut self.replica;
         if self.begun.is_none() {
             replica.approach(self.from, spent)?;
-            self.begun = Some((replica.session.cursor().position, Lookahead::new(&replica.session)));
+            self.begun = Some((replica.session().cursor().position, Lookahead::new(replica.session())));
         }
         replica.approach(all_of(self.to_us), spent)?;
         let (first, lookahead) = self.begun.as_mut()?;
         let speed = replica.usual_speed();
         while lookahead.unknown_from_us() <= self.to_us {
-            let Some(position) = lookahead.pass(speed, !replica.kind.can_be_paced()) else { break };
+            let Some(position) = lookahead.pass(speed, !replica.run_kind().can_be_paced()) else { break };
             if position.is_multiple_of(SLICE) && spent(position) {
                 return None;
             }
@@ -105,7 +105,7 @@ impl KeyMomentSearch {
             places.push(Place { point, found: Found::KeyEvent(Box::new(key_event.clone())) });
         }
         replica.add_violations(&mut places, *first);
-        let is_paced = replica.kind.can_be_paced() && !narration_of(replica.session.run()).key_events.is_empty();
+        let is_paced = replica.run_kind().can_be_paced() && !narration_of(replica.session().run()).key_events.is_empty();
         if lookahead.found().is_empty() && !is_paced {
             replica.add_service_changes(&mut places, self.from.at_us, self.to_us);
         }
@@ -120,17 +120,17 @@ impl KeyMomentSearch {
         let moment = match found {
             Found::Actions(taken) => return self.visit_actions(&taken),
             Found::KeyEvent(key_event) => {
-                replica.session.seek(point.position);
+                replica.session_mut().seek(point.position);
                 replica.set_focus(key_event.run());
                 replica.key_event_moment(*key_event)
             }
             Found::Violation(property) => {
-                replica.session.seek(point.position);
+                replica.session_mut().seek(point.position);
                 replica.focus_on_latest();
                 replica.violation_moment(property)
             }
             Found::Service(which) => {
-                replica.session.seek_time(point.at_us);
+                replica.session_mut().seek_time(point.at_us);
                 replica.set_focus(which);
                 replica.service_moment()
             }
@@ -143,17 +143,18 @@ impl KeyMomentSearch {
     fn visit_actions(&mut self, mut taken: &[TakenAction]) {
         while let Some(first) = taken.first() {
             let replica = &mut self.replica;
-            replica.session.seek(first.index);
-            let mut before = replica.session.player_here();
+            replica.session_mut().seek(first.index);
+            let mut before = replica.session().player_here();
             before.advance_to(first.event.at_us, &[]);
             let mut length = taken.len();
             if !first.is_planned && !self.joins_presses {
-                length = press_length(replica, &before, &replica.interventions[before.next_intervention()..]).clamp(1, length);
+                length = press_length(replica, &before, &replica.interventions()[before.next_intervention()..]).clamp(1, length);
             }
             let (press, rest) = taken.split_at(length);
             let actions = Vec::from_iter(press.iter().map(|taken| taken.action.clone()));
-            replica.session.seek(replica.position_after(&press[length - 1]));
-            if let Some(mut moment) = replica.press_moment(&actions, [&before, replica.session.player()], &mut self.explained) {
+            let after = replica.position_after(&press[length - 1]);
+            replica.session_mut().seek(after);
+            if let Some(mut moment) = replica.press_moment(&actions, [&before, replica.session().player()], &mut self.explained) {
                 if let [only] = press {
                     replica.add_first_effect(&mut moment, only);
                 } else if let MomentKind::Press { is_compound, .. } = &mut moment.kind {
@@ -182,7 +183,7 @@ impl KeyMomentSearch {
         let may_wait = is_last_of_instant || moment.parts.len() == 1;
         for at_us in [latest_us.min(just_before(places.last())), latest_us] {
             if may_wait && at_us > moment.at_us && self.replica.shows_flipped(&flipped, at_us) {
-                moment.shown = self.replica.session.cursor().moment;
+                moment.shown = self.replica.session().cursor().moment;
                 return;
             }
         }
@@ -193,10 +194,10 @@ impl KeyMomentSearch {
 impl OpenRun {
     /// All actions up to the cursor. The event of a restart or of a triggered item does not name its action.
     fn taken_actions(&self) -> Vec<TakenAction> {
-        let branch = self.session.cursor().branch;
-        let mut script = self.interventions.iter().filter(|done| !self.session.is_missed_on(branch, done.n));
-        let mut own = self.session.marks().into_iter().filter(|mark| mark.shape == MarkShape::Intervention).peekable();
-        let faults: Vec<&(u64, Event)> = self.session.faults_backward().collect();
+        let branch = self.session().cursor().branch;
+        let mut script = self.interventions().iter().filter(|done| !self.session().is_missed_on(branch, done.n));
+        let mut own = self.session().marks().into_iter().filter(|mark| mark.shape == MarkShape::Intervention).peekable();
+        let faults: Vec<&(u64, Event)> = self.session().faults_backward().collect();
         let mut taken = Vec::new();
         for &(index, event) in faults.into_iter().rev() {
             if own.next_if(|mark| mark.position == index).is_some() {
@@ -211,7 +212,7 @@ impl OpenRun {
 
     /// The position after an action. The second run of a pair executes it in an event of its own.
     fn position_after(&self, TakenAction { index, event, .. }: &TakenAction) -> u64 {
-        match self.session.event(index + 1) {
+        match self.session().event(index + 1) {
             Some(next) if next.id.which() != event.id.which() && (next.at_us, next.kind) == (event.at_us, event.kind) => {
                 index + 2
             }
@@ -239,8 +240,8 @@ impl OpenRun {
 
     /// Seeks to a time, and returns whether all these faults have begun or ended by then.
     fn shows_flipped(&mut self, flipped: &[&OwnFault], at_us: u64) -> bool {
-        self.session.seek_time(at_us);
-        let Some(spec) = BoardSpec::of(self.session.part(RunSide::First), self.lang()) else { return false };
+        self.session_mut().seek_time(at_us);
+        let Some(spec) = BoardSpec::of(self.session().part(RunSide::First), self.lang()) else { return false };
         flipped.iter().all(|before| {
             let now = spec.own_faults.iter().find(|now| (now.node, now.label) == (before.node, before.label));
             now.is_some_and(|now| now.is_in_effect == before.active.is_none())
@@ -258,9 +259,9 @@ impl OpenRun {
     }
 
     fn add_violations(&self, places: &mut Vec<Place>, first: u64) {
-        let marks = self.session.marks();
+        let marks = self.session().marks();
         let mut next = first;
-        for &(property, index) in self.session.violated() {
+        for &(property, index) in self.session().violated() {
             let Some(mark) = marks.iter().find(|mark| mark.position == index) else { continue };
             if index < next {
                 continue;
@@ -274,9 +275,9 @@ impl OpenRun {
 
     fn add_service_changes(&self, places: &mut Vec<Place>, from_us: u64, to_us: u64) {
         for &which in self.sides() {
-            for ServiceChange { at_us, .. } in lasting(self.session.service_changes(which)) {
+            for ServiceChange { at_us, .. } in lasting(self.session().service_changes(which)) {
                 if from_us < at_us && at_us <= to_us && places.iter().all(|known| known.point.at_us != at_us) {
-                    let point = Point { position: self.session.position_at(at_us), at_us };
+                    let point = Point { position: self.session().position_at(at_us), at_us };
                     places.push(Place { point, found: Found::Service(which) });
                 }
             }

@@ -66,7 +66,7 @@ impl Stage<'_> {
         RunSummary {
             run: self.run.focus(),
             row: self.run.run_row(self.run.focus()),
-            title: self.run.title_of(self.run.session.run(), self.run.run_name(self.run.focus())),
+            title: self.run.title_of(self.run.session().run(), self.run.run_name(self.run.focus())),
             broken: self.run.system().broken,
             standing: judged.then(|| self.history(Model::Linearizable).standing()),
             featured: self.run.featured(),

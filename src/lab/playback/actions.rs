@@ -9,10 +9,10 @@ impl Playback {
     /// Applies a user action at the cursor, on the current branch only.
     pub fn act(&mut self, action: Action) -> Result<Acted, netsplit_timeline::Error> {
         self.halt();
-        let parent = self.run.session.cursor().branch;
+        let parent = self.run.session().cursor().branch;
         let acted = self.run.act(action)?;
         if acted.branched {
-            let mut inherited = self.run.interventions.clone();
+            let mut inherited = self.run.interventions().to_vec();
             inherited.retain(|done| done.n != acted.n);
             self.inherit_from(parent, &inherited);
         }
@@ -22,10 +22,11 @@ impl Playback {
     /// Forks a new branch at the cursor and returns its id.
     pub fn fork(&mut self, name: Option<String>) -> u32 {
         self.halt();
-        let parent = self.run.session.cursor().branch;
-        let branch = self.run.session.fork(name);
+        let parent = self.run.session().cursor().branch;
+        let branch = self.run.session_mut().fork(name);
         self.run.branch_changed();
-        self.inherit_from(parent, &self.run.interventions.clone());
+        let inherited = self.run.interventions().to_vec();
+        self.inherit_from(parent, &inherited);
         branch.0
     }
 
@@ -46,7 +47,7 @@ impl Playback {
         {
             return Err(error);
         }
-        self.run.groups.add(self.run.session.cursor().branch, done.iter().map(|acted| acted.n).collect());
+        self.run.join_press(&Vec::from_iter(done.iter().map(|acted| acted.n)));
         Ok(done)
     }
 
@@ -58,17 +59,18 @@ impl Playback {
         }
         self.settle();
         self.catch_up()?;
-        let parent = self.run.session.cursor().branch;
-        self.run.session.undo_among(self.run.groups.on(parent))?;
+        let parent = self.run.session().cursor().branch;
+        self.run.session_mut().undo()?;
         Ok(self.after_undo(parent))
     }
 
     /// Follows the session to the branch that an undo has made, and starts the seek there.
     pub(crate) fn after_undo(&mut self, parent: BranchId) -> JobId {
-        let before = std::mem::take(&mut self.run.interventions);
+        let before = self.run.interventions().to_vec();
         self.run.branch_changed();
-        self.inherit_from(parent, &self.run.interventions.clone());
-        let left: Vec<u32> = self.run.interventions.iter().map(|done| done.n).collect();
+        let inherited = self.run.interventions().to_vec();
+        self.inherit_from(parent, &inherited);
+        let left: Vec<u32> = self.run.interventions().iter().map(|done| done.n).collect();
         let gone: Vec<Intervention> = before.into_iter().filter(|done| !left.contains(&done.n)).collect();
         self.undo_on_compared(&gone);
         self.run.return_to_turn(&gone);
@@ -78,9 +80,9 @@ impl Playback {
     /// Makes a branch the current one.
     pub fn switch_branch(&mut self, branch: u32) -> Result<(), netsplit_timeline::Error> {
         self.halt();
-        let there = self.run.session.cursor().branch;
-        self.run.session.switch_branch(BranchId(branch))?;
-        if self.run.session.compared() == Some(there) {
+        let there = self.run.session().cursor().branch;
+        self.run.session_mut().switch_branch(BranchId(branch))?;
+        if self.run.session().compared() == Some(there) {
             self.swap_branch_caches();
         }
         self.run.branch_changed();

@@ -27,7 +27,7 @@ impl Playback {
             let mut group: Vec<u32> = done.iter().map(|acted| acted.n).collect();
             group.extend(self.complete_before(limit_us));
             if group.len() > done.len() {
-                self.run.groups.replace(self.run.session.cursor().branch, group);
+                self.run.join_press(&group);
             }
         }
         Ok(done)
@@ -38,11 +38,11 @@ impl Playback {
         let mut hastened = Vec::new();
         for _ in 0..EVENTS_MAX {
             limit_us = limit_us.min(self.next_scheduled_us());
-            let run = self.run.session.run();
+            let run = self.run.session().run();
             let routine = run.enabled().into_iter().find(is_routine);
             let is_busy = routine.is_some() || run.brief_messages().iter().any(|message| !message.waiting);
             if is_busy && run.next_due_us().is_some_and(|due_us| due_us < limit_us) {
-                self.run.session.step();
+                self.run.session_mut().step();
             } else if let Some(routine) = routine
                 && let Ok(acted) = self.act(Action::Choose(routine.item))
             {
@@ -51,10 +51,10 @@ impl Playback {
                 break;
             }
         }
-        let now_us = self.run.session.cursor().moment.at_us;
+        let now_us = self.run.session().cursor().moment.at_us;
         let gap_us = GAP_US.min(limit_us.saturating_sub(now_us) / 8);
         if gap_us > 0 {
-            self.run.session.seek_time(now_us + gap_us);
+            self.run.session_mut().seek_time(now_us + gap_us);
         }
         hastened
     }
@@ -62,7 +62,7 @@ impl Playback {
     /// The time of the next timer, request or planned fault, microseconds.
     fn next_scheduled_us(&self) -> u64 {
         let is_scheduled = |item: &&Enabled| !is_routine(item) && !matches!(item.kind, EventKind::Delivered | EventKind::Lost);
-        self.run.session.run().enabled().iter().filter(is_scheduled).map(|item| item.due_us).min().unwrap_or(u64::MAX)
+        self.run.session().run().enabled().iter().filter(is_scheduled).map(|item| item.due_us).min().unwrap_or(u64::MAX)
     }
 }
 

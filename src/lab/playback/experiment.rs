@@ -52,7 +52,7 @@ impl Playback {
     pub fn experiment(&mut self) -> Option<ExperimentRow> {
         let cursor = self.cursor();
         let lang = self.run.row_context().lang;
-        self.run.kind.story_mut()?;
+        self.run.run_kind_mut().story_mut()?;
         if let Some(last) = &self.last_experiment
             && last.cursor == cursor
             && last.lang == lang
@@ -69,15 +69,15 @@ impl Playback {
         self.keep_move();
         self.settle();
         self.catch_up()?;
-        let parent = self.run.session.cursor().branch;
-        self.run.session.undo_extra_actions()?;
+        let parent = self.run.session().cursor().branch;
+        self.run.session_mut().undo_extra_actions()?;
         Ok(self.after_undo(parent))
     }
 
     /// Describes the reader's actions that no step asks for, and finds a repair to offer; `None` if there are no such actions.
     fn find_experiment(&mut self) -> Option<ExperimentRow> {
         self.recognize_retiming();
-        let (extras, after_ending) = self.run.session.extra_actions();
+        let (extras, after_ending) = self.run.session().extra_actions();
         let from_us = extras.first()?.at.at_us;
         let is_stuck = self.story()?.next == NextMove::Stuck;
         let RowContext { lang, names } = *self.run.row_context();
@@ -87,7 +87,7 @@ impl Playback {
         // Where the lesson has no next step to offer, the row reports the state that the actions led to.
         let mut measured = String::new();
         if is_stuck || after_ending {
-            measured = outcome(&Reading::here(&self.run.session, lang), self.run.lesson()?).measured;
+            measured = outcome(&Reading::here(self.run.session(), lang), self.run.lesson()?).measured;
         }
 
         let repair = self.repair(&actions);
@@ -96,17 +96,17 @@ impl Playback {
             None => String::new(),
         };
         // Looking ahead plays a copy of the run, so it waits until the cursor rests at the branch's end.
-        let may_look_ahead = !self.transport.playing && !self.is_previewing() && self.run.session.cursor().at_end;
+        let may_look_ahead = !self.transport.playing && !self.is_previewing() && self.run.session().cursor().at_end;
         // The repair "leads on" if the stuck step can be completed after it.
-        let repair_leads_on = is_stuck && may_look_ahead && repair.is_some() && self.run.session.leads_on(repair.clone());
+        let repair_leads_on = is_stuck && may_look_ahead && repair.is_some() && self.run.session().leads_on(repair.clone());
         Some(ExperimentRow { text, actions, from_us, after_ending, measured, repair, repair_text, repair_leads_on })
     }
 
     /// The action that undoes the latest unrepaired fault among these actions. Faults without a repair that the run would
     /// accept are skipped; `None` if none is left.
     pub(crate) fn repair(&self, actions: &[Action]) -> Option<Action> {
-        let run = self.run.session.whole();
-        let plan = self.run.session.plan();
+        let run = self.run.session().whole();
+        let plan = self.run.session().plan();
         for fault in unrepaired(actions).into_iter().rev() {
             let repair = match fault.repair() {
                 Some(Repair::By(action)) => Some(action),
@@ -125,7 +125,7 @@ impl Playback {
 
     /// The action that turns off the switch of a system's board which this action has turned on.
     fn switch_off(&self, fault: &Action, plan: &Plan) -> Option<Action> {
-        let run = self.run.session.run();
+        let run = self.run.session().run();
         for (index, switch) in self.run.board_switches(run, plan).into_iter().enumerate() {
             if !switch.on {
                 continue;

@@ -12,37 +12,38 @@ impl Playback {
     pub fn go_to_stop(&mut self, stop: usize) -> Result<bool, Error> {
         let Some((scenario, route)) = self.run.scripted_route() else { return Ok(false) };
         let Some(&target) = route.stops.get(stop) else { return Ok(false) };
-        if !scenario.has_plan_of(&self.run.session) {
+        if !scenario.has_plan_of(self.run.session()) {
             return Ok(false);
         }
-        let route = route.clone();
+        let (route, scenario_lesson) = (route.clone(), scenario.lesson.clone());
         self.halt();
         self.transport.playing = false;
         self.return_to_route(&route)?;
-        for lacking in route.actions.iter().skip(self.run.interventions.len()) {
+        for lacking in route.actions.iter().skip(self.run.interventions().len()) {
             if lacking.at < target {
                 self.jump_to(lacking.at);
                 self.act(lacking.action.clone())?;
             }
         }
+        self.run.guess_presses_of_steps(&scenario_lesson);
         self.jump_to(target);
         Ok(true)
     }
 
     /// Changes to a branch that has no actions but the route's, and makes one if there is none.
     fn return_to_route(&mut self, route: &Route) -> Result<(), Error> {
-        let shared = route.shared(&self.run.interventions);
-        if shared == self.run.interventions.len() {
+        let shared = route.shared(self.run.interventions());
+        if shared == self.run.interventions().len() {
             return Ok(());
         }
-        for branch in self.run.session.branches().iter().rev() {
+        for branch in self.run.session().branches().iter().rev() {
             if route.shared(&branch.interventions) == branch.interventions.len() {
                 return self.switch_branch(branch.id.0);
             }
         }
         self.catch_up()?;
-        let parent = self.run.session.cursor().branch;
-        self.run.session.undo_from(shared)?;
+        let parent = self.run.session().cursor().branch;
+        self.run.session_mut().undo_from(shared)?;
         self.after_undo(parent);
         Ok(())
     }
@@ -54,7 +55,7 @@ impl Playback {
 
     /// The lesson's progress; `None` in a challenge, in an exercise and without a scenario.
     pub fn story(&mut self) -> Option<StoryRow> {
-        self.run.kind.story_mut()?;
+        self.run.run_kind_mut().story_mut()?;
         self.recognize_retiming();
         let replaced_branch = if self.is_previewing() { Some(self.move_source()) } else { None };
         self.run.story(replaced_branch)
@@ -63,6 +64,6 @@ impl Playback {
     /// Moves the cursor back to where the open step's action was due.
     pub fn return_to_step(&mut self) {
         self.halt();
-        self.run.session.return_to_step();
+        self.run.session_mut().return_to_step();
     }
 }

@@ -94,7 +94,7 @@ impl Playback {
     pub fn of_lesson(session: Session, lang: words::Lang, scenario: Compiled) -> Playback {
         let pace = scenario.lesson.pace_us_per_ms as f64;
         let run = OpenRun::of_lesson(session, lang, scenario);
-        let speed = if run.kind.is_taken_over() { run.usual_speed() } else { pace };
+        let speed = if run.run_kind().is_taken_over() { run.usual_speed() } else { pace };
         Playback::of_run(run, speed)
     }
 
@@ -114,7 +114,7 @@ impl Playback {
 
     /// The cursor's position.
     pub fn cursor(&self) -> CursorRow {
-        let cursor = self.run.session.cursor();
+        let cursor = self.run.session().cursor();
         CursorRow {
             at_us: cursor.moment.at_us,
             event: cursor.position,
@@ -126,7 +126,7 @@ impl Playback {
             by_event: self.transport.by_event,
             at_end: cursor.at_end,
             fraction: f64::from(cursor.fraction_ppm) / 1e6,
-            busy: self.transport.job.is_some() || !self.run.session.follows(),
+            busy: self.transport.job.is_some() || !self.run.session().follows(),
         }
     }
 
@@ -159,17 +159,18 @@ impl Playback {
     /// Sets the conditions that pause playback.
     pub fn set_pause_on(&mut self, on: PauseOn) {
         self.transport.pause_on = on;
-        self.run.session.pause_on_violation(on.violation && !self.run.hides_answers());
+        let pauses = on.violation && !self.run.hides_answers();
+        self.run.session_mut().pause_on_violation(pauses);
     }
 
     /// Does one frame's work: continues the job if there is one, otherwise plays `elapsed_ms` of real time unless paused.
     pub fn tick(&mut self, elapsed_ms: f64, spent: Spent<'_>) -> TickRow {
-        let position = self.run.session.cursor().position;
-        let from_us = self.run.session.cursor().moment.at_us;
+        let position = self.run.session().cursor().position;
+        let from_us = self.run.session().cursor().moment.at_us;
         let mut row = if self.transport.job.is_some() {
             self.work(spent);
             TickRow {
-                moved: self.run.session.cursor().position != position || self.transport.job.is_none(),
+                moved: self.run.session().cursor().position != position || self.transport.job.is_none(),
                 ..TickRow::default()
             }
         } else if self.transport.playing && elapsed_ms > 0.0 {
@@ -198,8 +199,8 @@ impl Playback {
 
     /// The newest story event, if it has not been reported yet.
     fn unreported_story(&mut self) -> Option<EventRow> {
-        let n = *self.run.session.recent(Level::Story, 1).last()?;
-        let now = Some((self.run.session.cursor().branch, n));
+        let n = *self.run.session().recent(Level::Story, 1).last()?;
+        let now = Some((self.run.session().cursor().branch, n));
         if self.transport.last_reported == now {
             return None;
         }
@@ -210,7 +211,7 @@ impl Playback {
     /// Executes one event and returns its row; `None` if no more events are pending.
     pub fn step(&mut self) -> Option<EventRow> {
         self.halt();
-        if !self.run.session.wait_until_due(u64::MAX) && self.run.session.step() != Stop::Reached {
+        if !self.run.session_mut().wait_until_due(u64::MAX) && self.run.session_mut().step() != Stop::Reached {
             return None;
         }
         self.run.latest()
@@ -219,38 +220,38 @@ impl Playback {
     /// Starts a job that runs to just after the next story event, or to the last event at or before `limit_us` if there is none.
     pub fn step_story(&mut self, limit_us: u64) -> JobId {
         self.settle();
-        self.run.session.step_story_begin(limit_us);
+        self.run.session_mut().step_story_begin(limit_us);
         self.transport.begin()
     }
 
     /// Goes one step back. Returns false at the start of the run.
     pub fn step_back(&mut self, kind: StepKind) -> bool {
         self.halt();
-        self.run.session.step_back(kind)
+        self.run.session_mut().step_back(kind)
     }
 
     /// Begins a seek to just after `position` events.
     pub fn seek_event(&mut self, position: u64) -> JobId {
-        self.run.session.seek_begin(position);
+        self.run.session_mut().seek_begin(position);
         self.transport.begin()
     }
 
     /// Begins a seek to a time, microseconds.
     pub fn seek_time(&mut self, at_us: u64) -> JobId {
-        self.run.session.seek_time_begin(at_us);
+        self.run.session_mut().seek_time_begin(at_us);
         self.transport.begin()
     }
 
     /// Begins a seek to a moment.
     pub fn seek_moment(&mut self, moment: Moment) -> JobId {
-        self.run.session.seek_moment_begin(moment);
+        self.run.session_mut().seek_moment_begin(moment);
         self.transport.begin()
     }
 
     /// Starts a job that runs until the predicate holds or the time reaches `limit_us`.
     pub fn run_until(&mut self, predicate: Predicate, limit_us: u64) -> JobId {
         self.settle();
-        self.run.session.run_until_begin(predicate, limit_us);
+        self.run.session_mut().run_until_begin(predicate, limit_us);
         self.transport.begin()
     }
 
@@ -298,7 +299,7 @@ impl Playback {
 
     pub(crate) fn drop_job(&mut self) {
         if self.transport.job.take().is_some() {
-            self.run.session.drop_job();
+            self.run.session_mut().drop_job();
         }
     }
 
@@ -306,7 +307,7 @@ impl Playback {
     /// a violation gets no chip, no mark on the time bar and no pause, and a run's summary has no counts. Queries such as
     /// `verdicts` still report everything.
     pub fn hide_answers(&mut self, hidden: bool) {
-        self.run.answers = if hidden { Answers::Hidden } else { Answers::Shown };
+        self.run.set_answers(if hidden { Answers::Hidden } else { Answers::Shown });
         self.set_pause_on(self.transport.pause_on);
     }
 

@@ -35,13 +35,13 @@ impl Playback {
     /// The movable actions of the current branch, in time order. A recording and a run whose code waits have none.
     pub fn movable(&self) -> Vec<MovableRow> {
         let mut rows = Vec::new();
-        let script = self.run.session.script_on(self.run.session.cursor().branch);
+        let script = self.run.session().script_on(self.run.session().cursor().branch);
         if script.is_empty() || self.run.check_can_move().is_err() {
             return rows;
         }
         let mut start = 0;
         while start < script.len() {
-            let count = self.press_length(&script[start..]);
+            let count = Self::press_length(&script[start..]);
             if count > 0 {
                 rows.push(self.movable_row(script, start..start + count));
             }
@@ -52,14 +52,8 @@ impl Playback {
 
     /// The number of actions at the start of a nonempty script that came from one button press, and so move in time together.
     /// It is 0 if the first action cannot be moved.
-    fn press_length(&self, script: &[Intervention]) -> usize {
-        let alone = [script[0].n];
-        let groups = self.run.groups.on(self.move_source());
-        let pressed: &[u32] = match groups.iter().find(|group| group.contains(&script[0].n)) {
-            Some(group) => group,
-            None => &alone,
-        };
-        movable_together(script).iter().take_while(|done| pressed.contains(&done.n)).count()
+    fn press_length(script: &[Intervention]) -> usize {
+        movable_together(script).iter().take_while(|done| done.shares_press(&script[0])).count()
     }
 
     /// Describes the actions of one button press, at these indexes in the script, so that the reader can move them in time:
@@ -67,7 +61,7 @@ impl Playback {
     fn movable_row(&self, script: &[Intervention], indexes: Range<usize>) -> MovableRow {
         let press = &script[indexes.clone()];
         let first = &press[0];
-        let branch = self.run.session.cursor().branch;
+        let branch = self.run.session().cursor().branch;
         let range = self.run.move_range(script, indexes, self.horizon_us());
         let was_us = match self.latest_move() {
             Some(latest) if latest.n == first.n => Some(latest.was_us),
@@ -81,14 +75,14 @@ impl Playback {
             from_us: *range.start(),
             to_us: *range.end(),
             was_us,
-            missed: press.iter().any(|done| self.run.session.is_missed_on(branch, done.n)),
+            missed: press.iter().any(|done| self.run.session().is_missed_on(branch, done.n)),
             invitation: self.run.invitation(first),
         }
     }
 
     /// The plan's end, or the end of what was played if that is later.
     pub(crate) fn horizon_us(&self) -> u64 {
-        let planned_us = self.run.kind.scenario().map_or(0, |scenario| scenario.lesson.end_us);
-        planned_us.max(self.run.session.end_us_on(self.move_source()))
+        let planned_us = self.run.run_kind().scenario().map_or(0, |scenario| scenario.lesson.end_us);
+        planned_us.max(self.run.session().end_us_on(self.move_source()))
     }
 }

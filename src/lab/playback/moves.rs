@@ -112,7 +112,7 @@ impl Playback {
         limit_us: Option<u64>,
     ) -> Result<PendingMove, Problem> {
         let source = self.move_source();
-        let press = self.run.press(source, ids)?;
+        let press = self.run.movable_press(source, ids)?;
         self.settle();
         self.drop_job();
         self.transport.playing = false;
@@ -120,14 +120,14 @@ impl Playback {
         self.load_scripted_run();
         let range = self.run.move_range(&press.script, press.indexes.clone(), self.horizon_us());
         let at_us = at_us.clamp(*range.start(), *range.end());
-        let cursor = self.moves.preview.as_ref().map_or(self.run.session.cursor().moment, |preview| preview.origin.moment());
+        let cursor = self.moves.preview.as_ref().map_or(self.run.session().cursor().moment, |preview| preview.origin.moment());
         let record =
             Move { source, n: ids[0], was_us: press.at_us(), at_us, actions: press.script.len(), cursor, until_us, limit_us };
         let is_shown = self.moves.preview.as_ref().is_some_and(|preview| preview.record == record);
         let trial = if is_shown || at_us == record.was_us { None } else { self.trial_of(source, &press, at_us) };
         // A moment counts the events at its time, and that count is only the same before the runs diverge.
         let cursor = if cursor.at_us < at_us.min(record.was_us) { cursor } else { all_of(cursor.at_us) };
-        let seeks = vec![cursor, all_of(self.run.session.end_us_on(source))];
+        let seeks = vec![cursor, all_of(self.run.session().end_us_on(source))];
         Ok(PendingMove { ticket: Arc::clone(&self.moves.ticket), record, trial, seeks, is_kept })
     }
 
@@ -137,16 +137,16 @@ impl Playback {
         let is_moved = at_us != press.at_us();
         // Starting from the script before this press was first moved brings back a repair that those moves have pushed along.
         let original = if is_moved { self.before_its_moves(source, press) } else { None };
-        let mut script = original.as_ref().unwrap_or(press).moved(at_us, self.run.plans.len());
+        let mut script = original.as_ref().unwrap_or(press).moved(at_us, self.run.plans().len());
         if is_moved {
             self.restore_scripted_moments(&mut script);
         }
-        self.run.session.trial(source, script, name)
+        self.run.session_mut().trial(source, script, name)
     }
 
     /// If all actions are back at the times of the lesson's steps, returns them to their places among the events of those times.
     fn restore_scripted_moments(&self, script: &mut [Intervention]) {
-        let Some(scripted) = self.run.session.scripted_run() else { return };
+        let Some(scripted) = self.run.session().scripted_run() else { return };
         if !scripted.has_actions_of(script) {
             return;
         }
@@ -168,8 +168,8 @@ impl Playback {
         {
             branch = record.source;
         }
-        let original = self.run.press(branch, &ids).ok()?;
-        let moved = original.moved(press.at_us(), self.run.plans.len());
+        let original = self.run.movable_press(branch, &ids).ok()?;
+        let moved = original.moved(press.at_us(), self.run.plans().len());
         let is_same_run = moved.len() == press.script.len() && moved.iter().all(|done| is_on_time(done, &press.script));
         is_same_run.then_some(original)
     }
@@ -182,12 +182,12 @@ impl Playback {
             return Err(Problem::new(self.run.row_context().lang, "replaced", "", &[]));
         }
         if let Some(trial) = pending.trial.take() {
-            let place = self.run.session.visit_trial(trial);
+            let place = self.run.session_mut().visit_trial(trial);
             let is_complete = match until_us {
                 Some(until_us) => self.play_to_ending(until_us, limit_us, spent),
                 None => self.play_trial(source, &mut pending.seeks, spent),
             };
-            pending.trial = self.run.session.leave(place);
+            pending.trial = self.run.session_mut().leave(place);
             if !is_complete {
                 return Ok(None);
             }
@@ -210,15 +210,15 @@ impl Playback {
     fn show_preview(&mut self, record: Move, trial: Trial) {
         self.leave_preview(trial.shared());
         self.drop_job();
-        let origin = self.run.session.visit_trial(trial);
-        self.moves.preview = Some(Preview { record, origin, before: std::mem::take(&mut self.run.before) });
+        let origin = self.run.session_mut().visit_trial(trial);
+        self.moves.preview = Some(Preview { record, origin, before: self.run.replace_before(Vec::new()) });
         self.run.branch_changed();
     }
 
     /// Plays the visited trial to its ending, or else to `until_us`. Returns false if the time budget is spent first.
     pub(crate) fn play_to_ending(&mut self, until_us: u64, limit_us: Option<u64>, spent: Spent<'_>) -> bool {
-        while !self.run.session.approach_ending(until_us, limit_us.unwrap_or(u64::MAX), SLICE) {
-            if spent(self.run.session.cursor().position) {
+        while !self.run.session_mut().approach_ending(until_us, limit_us.unwrap_or(u64::MAX), SLICE) {
+            if spent(self.run.session().cursor().position) {
                 return false;
             }
         }
@@ -228,15 +228,15 @@ impl Playback {
     /// Plays the visited trial as far as its source and to the lesson's ending, and returns to the cursor's time.
     fn play_trial(&mut self, source: BranchId, seeks: &mut Vec<Moment>, spent: Spent<'_>) -> bool {
         loop {
-            if !self.run.session.busy() {
+            if !self.run.session().busy() {
                 let next = match self.delayed_ending_us(source) {
                     Some(ending_us) => Some(all_of(ending_us)),
                     None => seeks.pop(),
                 };
                 let Some(moment) = next else { return true };
-                self.run.session.seek_moment_begin(moment);
+                self.run.session_mut().seek_moment_begin(moment);
             }
-            if self.run.session.slice(SLICE).stop.is_none() && spent(self.run.session.cursor().position) {
+            if self.run.session_mut().slice(SLICE).stop.is_none() && spent(self.run.session().cursor().position) {
                 return false;
             }
         }
@@ -246,24 +246,24 @@ impl Playback {
     /// branch `source`. The trial plays on to that time, so that a move does not take away an ending that the reader had
     /// reached. `None` until the trial has caught up with `source`, and once it has its ending.
     fn delayed_ending_us(&self, source: BranchId) -> Option<u64> {
-        let cursor = self.run.session.cursor();
-        let source_end_us = self.run.session.end_us_on(source);
+        let cursor = self.run.session().cursor();
+        let source_end_us = self.run.session().end_us_on(source);
         let has_caught_up = cursor.end_us >= source_end_us;
-        let source_reaches_ending = self.run.session.scripted_run()?.end_us <= source_end_us;
-        if !has_caught_up || !source_reaches_ending || self.run.session.completed_at().is_some() {
+        let source_reaches_ending = self.run.session().scripted_run()?.end_us <= source_end_us;
+        if !has_caught_up || !source_reaches_ending || self.run.session().completed_at().is_some() {
             return None;
         }
-        let ending_us = self.run.session.retimed_end_us(cursor.branch)?;
+        let ending_us = self.run.session().retimed_end_us(cursor.branch)?;
         if ending_us > cursor.end_us { Some(ending_us) } else { None }
     }
 
     /// A sentence for each action that applies on the source of a move, but not on the current branch.
     fn newly_missed(&self, source: BranchId) -> Vec<String> {
         let lang = self.run.row_context().lang;
-        let branch = self.run.session.cursor().branch;
+        let branch = self.run.session().cursor().branch;
         let mut sentences = Vec::new();
-        for done in &self.run.interventions {
-            if self.run.session.is_missed_on(branch, done.n) && !self.run.session.is_missed_on(source, done.n) {
+        for done in self.run.interventions() {
+            if self.run.session().is_missed_on(branch, done.n) && !self.run.session().is_missed_on(source, done.n) {
                 let action = self.run.action_title(&done.action);
                 let at = words::duration(lang, done.at.at_us);
                 sentences.push(words::format(lang, "move.missed", &[("action", &action), ("at", &at)]));
@@ -284,11 +284,11 @@ impl Playback {
     fn leave_preview(&mut self, mut shared: u64) {
         if let Some(preview) = self.moves.preview.take() {
             self.drop_job();
-            self.run.before = preview.before;
-            shared = self.run.session.leave(preview.origin).map_or(0, |left| left.shared().min(shared));
+            self.run.replace_before(preview.before);
+            shared = self.run.session_mut().leave(preview.origin).map_or(0, |left| left.shared().min(shared));
             self.run.branch_changed();
         }
-        if let Some(script) = self.run.kind.story_mut() {
+        if let Some(script) = self.run.run_kind_mut().story_mut() {
             script.last_ending = None;
         }
         self.last_experiment = None;
@@ -302,18 +302,16 @@ impl Playback {
     pub(crate) fn keep_move(&mut self) {
         self.moves.ticket = Arc::default();
         let Some(Preview { record, .. }) = self.moves.preview.take() else { return };
-        let branch = self.run.session.cursor().branch;
-        self.run.groups.inherit(record.source, branch, &self.run.interventions);
+        let branch = self.run.session().cursor().branch;
         self.moves.kept.push((branch, record));
         self.last_experiment = None;
     }
 
-    /// Copies the parent's groups to the current branch, which is new, and its move as long as no action of that run is gone.
+    /// Copies the parent's move to the current branch, which is new, as long as no action of that run is gone.
     pub(crate) fn inherit_from(&mut self, parent: BranchId, inherited: &[Intervention]) {
-        let branch = self.run.session.cursor().branch;
-        self.run.groups.inherit(parent, branch, inherited);
+        let branch = self.run.session().cursor().branch;
         let Some(record) = self.kept_move(parent) else { return };
-        let mut moved_run = self.run.session.script_on(record.source).iter().take(record.actions);
+        let mut moved_run = self.run.session().script_on(record.source).iter().take(record.actions);
         if moved_run.all(|own| inherited.iter().any(|done| done.n == own.n)) {
             self.moves.kept.push((branch, record));
         }
@@ -327,9 +325,9 @@ impl Playback {
     pub(crate) fn undo_move(&mut self) -> bool {
         self.keep_move();
         let Some(Move { source, cursor, until_us, .. }) = self.latest_move() else { return false };
-        let moment = if until_us.is_some() { cursor } else { all_of(self.run.session.cursor().moment.at_us) };
+        let moment = if until_us.is_some() { cursor } else { all_of(self.run.session().cursor().moment.at_us) };
         let is_undone = self.switch_branch(source.0).is_ok();
-        self.run.session.seek_moment_begin(moment);
+        self.run.session_mut().seek_moment_begin(moment);
         is_undone
     }
 
@@ -338,19 +336,19 @@ impl Playback {
     pub(super) fn latest_move(&self) -> Option<Move> {
         let latest = match &self.moves.preview {
             Some(preview) => preview.record,
-            None => self.kept_move(self.run.session.cursor().branch)?,
+            None => self.kept_move(self.run.session().cursor().branch)?,
         };
-        if latest.actions == self.run.interventions.len() { Some(latest) } else { None }
+        if latest.actions == self.run.interventions().len() { Some(latest) } else { None }
     }
 
     /// The branch that the preview replaces, or else the current one.
     pub(crate) fn move_source(&self) -> BranchId {
-        self.moves.preview.as_ref().map_or(self.run.session.cursor().branch, |preview| preview.origin.branch())
+        self.moves.preview.as_ref().map_or(self.run.session().cursor().branch, |preview| preview.origin.branch())
     }
 
     /// The furthest time played, microseconds. A preview does not change it, so that time axes hold still.
     pub(crate) fn shown_end_us(&self) -> u64 {
-        self.run.session.end_us_on(self.move_source())
+        self.run.session().end_us_on(self.move_source())
     }
 
     pub(crate) fn is_previewing(&self) -> bool {
@@ -359,7 +357,7 @@ impl Playback {
 
     /// Lets the session recognize a retimed lesson. That costs a replay, so it waits until the run may be one.
     pub(crate) fn recognize_retiming(&mut self) {
-        if !self.moves.has_tried_script && self.run.session.may_be_retimed() {
+        if !self.moves.has_tried_script && self.run.session().may_be_retimed() {
             self.load_scripted_run();
         }
     }
@@ -371,14 +369,14 @@ impl Playback {
         if self.moves.has_tried_script {
             return;
         }
-        let Some(scenario) = self.run.kind.scenario() else { return };
+        let Some(scenario) = self.run.run_kind().scenario() else { return };
         let scripted_actions: usize = scenario.lesson.steps.iter().map(|step| step.action_count()).sum();
-        if scripted_actions == 0 || self.run.interventions.len() < scripted_actions {
+        if scripted_actions == 0 || self.run.interventions().len() < scripted_actions {
             return;
         }
         self.moves.has_tried_script = true;
-        if let Ok(scripted) = scenario.performed_within(&self.run.session.plan(), usize::MAX, SCRIPTED_EVENTS_MAX) {
-            self.run.session.set_scripted_run(&scripted);
+        if let Ok(scripted) = scenario.performed_within(&self.run.session().plan(), usize::MAX, SCRIPTED_EVENTS_MAX) {
+            self.run.session_mut().set_scripted_run(&scripted);
         }
     }
 }

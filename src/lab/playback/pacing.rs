@@ -74,7 +74,7 @@ struct Place {
 impl Playback {
     /// Sets whether a playground's playback slows down at key events and hurries through waiting. It is off at first.
     pub fn set_pacing(&mut self, on: bool) {
-        let RunKind::Playground(playground) = &mut self.run.kind else { return };
+        let RunKind::Playground(playground) = self.run.run_kind_mut() else { return };
         playground.is_paced = on;
         if !on {
             self.transport.pacer = None;
@@ -90,18 +90,18 @@ impl Playback {
 
     /// The pacer, unless something else has moved the cursor since its latest frame.
     pub(super) fn pacer(&self) -> Option<&Pacer> {
-        self.transport.pacer.as_ref().filter(|pacer| pacer.place == Place::of(&self.run.session))
+        self.transport.pacer.as_ref().filter(|pacer| pacer.place == Place::of(self.run.session()))
     }
 
     /// Plays one frame, and pauses if that is the last one of a film.
     pub(super) fn play_up_to_film_end(&mut self, elapsed_ms: f64, spent: Spent<'_>) -> TickRow {
         let end_us = self.run.film_end_ahead_us();
         let mut row = self.play_frame(elapsed_ms, end_us, spent);
-        let cursor = self.run.session.cursor();
+        let cursor = self.run.session().cursor();
         if end_us == Some(cursor.moment.at_us) {
             // A key event ends a frame, even if more happens at its instant.
-            self.run.session.seek_time(cursor.moment.at_us);
-            row.events += self.run.session.cursor().position - cursor.position;
+            self.run.session_mut().seek_time(cursor.moment.at_us);
+            row.events += self.run.session().cursor().position - cursor.position;
             row.paused_by.get_or_insert(PausedBy::Goal);
             self.transport.playing = false;
         }
@@ -115,22 +115,22 @@ impl Playback {
             return self.transport.play(&mut self.run, Stride { elapsed_ms, limit_us, position_max: u64::MAX }, spent);
         };
         pacer.end_us = end_us;
-        let actions_before = self.run.session.player().next_intervention();
+        let actions_before = self.run.session().player().next_intervention();
         let mut row = match pacer.stride(elapsed_ms, self.transport.speed, self.is_in_outage()) {
             Some(stride) => {
                 self.transport.play(&mut self.run, Stride { limit_us: stride.limit_us.min(limit_us), ..stride }, spent)
             }
             None => TickRow { moved: true, ..TickRow::default() },
         };
-        pacer.place = Place::of(&self.run.session);
+        pacer.place = Place::of(self.run.session());
         if let Some(key_event) = pacer.lookahead.take_at(pacer.place.position) {
             row.story = self.run.caption_of(&key_event);
             pacer.dwell(self.run.meaning_of(&key_event), key_event);
-        } else if self.run.session.player().next_intervention() != actions_before {
+        } else if self.run.session().player().next_intervention() != actions_before {
             row.story = self.finish_press(pacer.lookahead.player().clone(), actions_before);
-            row.events += self.run.session.cursor().position - pacer.place.position;
+            row.events += self.run.session().cursor().position - pacer.place.position;
             // A replayed press gets as much time as when it was made.
-            pacer = Pacer::new(&self.run.session);
+            pacer = Pacer::new(self.run.session());
         }
         self.transport.pacer = Some(pacer);
         row
@@ -140,18 +140,18 @@ impl Playback {
     /// before that press.
     fn finish_press(&mut self, mut before: Player, first: usize) -> Option<EventRow> {
         let run = &mut self.run;
-        let script = run.interventions[first..].to_vec();
+        let script = run.interventions()[first..].to_vec();
         before.advance_to(script[0].at.at_us, &[]);
         // A film's step is one press, however many actions it has.
         let step_length = run.film().map(|_| script.partition_point(|done| done.at.at_us == script[0].at.at_us));
         let press = &script[..step_length.unwrap_or_else(|| press_length(run, &before, &script))];
-        while run.session.player().next_intervention() < first + press.len() && run.session.step() == Stop::Reached {}
-        let branch = run.session.cursor().branch;
-        let taken = press.iter().filter(|done| !run.session.is_missed_on(branch, done.n));
+        while run.session().player().next_intervention() < first + press.len() && run.session_mut().step() == Stop::Reached {}
+        let branch = run.session().cursor().branch;
+        let taken = press.iter().filter(|done| !run.session().is_missed_on(branch, done.n));
         let actions = Vec::from_iter(taken.map(|done| done.action.clone()));
         let mut row = EventRow { is_major: true, ..run.latest().filter(|_| !actions.is_empty())? };
         if press.len() > 1 {
-            let mut moment = run.press_moment(&actions, [&before, run.session.player()], &mut Vec::new())?;
+            let mut moment = run.press_moment(&actions, [&before, run.session().player()], &mut Vec::new())?;
             run.retell_as_ordered(&mut moment);
             row.text = moment.sentence();
         }
@@ -160,19 +160,19 @@ impl Playback {
 
     /// The pacer for the next frame; `None` if that plays at the chosen speed.
     fn take_pacer(&mut self) -> Option<Pacer> {
-        let RunKind::Playground(playground) = &self.run.kind else { return None };
-        if !playground.is_paced || self.transport.by_event || self.run.session.run().cluster().nodes() > NODES_MAX {
+        let RunKind::Playground(playground) = self.run.run_kind() else { return None };
+        if !playground.is_paced || self.transport.by_event || self.run.session().run().cluster().nodes() > NODES_MAX {
             return None;
         }
         match self.transport.pacer.take() {
-            Some(pacer) if pacer.place == Place::of(&self.run.session) => Some(pacer),
-            _ => Some(Pacer::new(&self.run.session)),
+            Some(pacer) if pacer.place == Place::of(self.run.session()) => Some(pacer),
+            _ => Some(Pacer::new(self.run.session())),
         }
     }
 
     fn is_in_outage(&self) -> bool {
-        let now_us = self.run.session.cursor().moment.at_us;
-        let changes = self.run.session.service_changes(self.run.focus());
+        let now_us = self.run.session().cursor().moment.at_us;
+        let changes = self.run.session().service_changes(self.run.focus());
         let begun = changes.partition_point(|change| change.at_us <= now_us);
         changes[..begun].last().is_some_and(|change| change.state.is_outage())
     }

@@ -67,7 +67,7 @@ impl Playback {
             return Some(answer.caption);
         }
         let (at_us, text) = self.latest_news()?;
-        if at_us == self.run.session.cursor().moment.at_us {
+        if at_us == self.run.session().cursor().moment.at_us {
             return Some(text);
         }
         Some(format!("{}: {text}", words::time(self.run.row_context().lang, at_us)))

@@ -115,7 +115,7 @@ impl Playback {
     /// cut off would show as false stretches. A challenge is judged at its time limit.
     pub fn sweep_begin(&mut self, ids: &[u32], options: SweepOptions) -> Result<Sweep, Problem> {
         let source = self.move_source();
-        let press = self.run.press(source, ids)?;
+        let press = self.run.movable_press(source, ids)?;
         let limit_us = options.to_us.unwrap_or(self.horizon_us());
         let (first_us, last_us) = self.run.move_range(&press.script, press.indexes.clone(), limit_us).into_inner();
         let to_us = options.to_us.unwrap_or(last_us).clamp(first_us, last_us);
@@ -152,15 +152,15 @@ impl Playback {
     /// Whether the script around a press has exactly the actions of the lesson's steps, at whatever times.
     fn has_scripted_actions(&mut self, press: &Press) -> bool {
         self.load_scripted_run();
-        self.run.session.scripted_run().is_some_and(|scripted| scripted.has_actions_of(&press.script))
+        self.run.session().scripted_run().is_some_and(|scripted| scripted.has_actions_of(&press.script))
     }
 
     /// Whether the lesson has a text for this plan, and all actions outside the press have their scripted times.
     /// Only then do the lesson's words for the times at which the outcome changes apply to a sweep of this press.
     fn is_scripted_apart_from(&self, press: &Press) -> bool {
-        let Some(scenario) = self.run.kind.scenario() else { return false };
-        let Some(scripted) = self.run.session.scripted_run() else { return false };
-        if !scenario.has_text_for(&self.run.session.plan()) {
+        let Some(scenario) = self.run.run_kind().scenario() else { return false };
+        let Some(scripted) = self.run.session().scripted_run() else { return false };
+        if !scenario.has_text_for(&self.run.session().plan()) {
             return false;
         }
         let earlier = &press.script[..press.indexes.start];
@@ -183,7 +183,7 @@ impl Playback {
                 }
             };
             self.play_sample(sweep, pending, spent);
-            if sweep.playing.is_some() || spent(self.run.session.cursor().position) {
+            if sweep.playing.is_some() || spent(self.run.session().cursor().position) {
                 return Ok(false);
             }
         }
@@ -192,14 +192,14 @@ impl Playback {
     /// Plays a sample's run and adds its outcome to the sweep. If the time budget is spent first, the sweep keeps the run for later.
     fn play_sample(&mut self, sweep: &mut Sweep, pending: PendingSample, spent: Spent<'_>) {
         let PendingSample { at_us, trial } = pending;
-        let place = self.run.session.visit_trial(trial);
+        let place = self.run.session_mut().visit_trial(trial);
         let has_ended = self.play_to_ending(sweep.until_us, sweep.limit_us, spent);
         if has_ended {
             let sample = self.run.sample(sweep.press.actions()[0].n, sweep.lang);
             let index = sweep.samples.partition_point(|known| known.at_us < at_us);
             sweep.samples.insert(index, sample);
         }
-        let trial = self.run.session.leave(place);
+        let trial = self.run.session_mut().leave(place);
         if !has_ended {
             sweep.playing = trial.map(|trial| PendingSample { at_us, trial });
         }

@@ -122,37 +122,37 @@ impl Transport {
             return TickRow::default();
         }
         self.waited_ms = 0.0;
-        let cursor = run.session.cursor();
+        let cursor = run.session().cursor();
         let advance_us = elapsed_ms * self.speed + f64::from(cursor.fraction_ppm) / 1e6;
         let until_us = if self.by_event { u64::MAX } else { cursor.moment.at_us.saturating_add(advance_us as u64).min(limit_us) };
         let slice = if self.by_event { 1 } else { SLICE };
         let mut row = TickRow { moved: true, ..TickRow::default() };
-        run.session.play_begin(until_us);
+        run.session_mut().play_begin(until_us);
         loop {
             let events_left = position_max.saturating_sub(cursor.position + row.events);
             if events_left == 0 {
-                run.session.drop_job();
+                run.session_mut().drop_job();
                 break;
             }
-            let Progress { events, stop } = run.session.slice(slice.min(events_left));
+            let Progress { events, stop } = run.session_mut().slice(slice.min(events_left));
             row.events += events;
             match stop {
-                None if self.by_event && row.events > 0 => run.session.drop_job(),
-                None if spent(run.session.cursor().position) => {
+                None if self.by_event && row.events > 0 => run.session_mut().drop_job(),
+                None if spent(run.session().cursor().position) => {
                     row.behind = true;
-                    run.session.drop_job();
+                    run.session_mut().drop_job();
                 }
                 None => continue,
-                Some(Stop::Goal(n)) if self.pause_on.step && n < run.session.step_count() || run.session.is_held() => {
+                Some(Stop::Goal(n)) if self.pause_on.step && n < run.session().step_count() || run.session().is_held() => {
                     row.paused_by = Some(PausedBy::Step);
                 }
                 // The last step may be the goal itself.
-                Some(Stop::Goal(_)) if self.pause_on.goal && run.goal_is_new() => {
+                Some(Stop::Goal(_)) if self.pause_on.goal && run.steps().goal_is_new() => {
                     row.paused_by = Some(PausedBy::Goal);
                 }
                 Some(Stop::Goal(_)) if self.by_event => {}
                 Some(Stop::Goal(_)) => {
-                    run.session.play_begin(until_us);
+                    run.session_mut().play_begin(until_us);
                     continue;
                 }
                 Some(Stop::Violation) => {
@@ -160,7 +160,7 @@ impl Transport {
                     run.focus_on_latest();
                 }
                 Some(Stop::Quiet) if self.by_event || !run.is_endless() => row.paused_by = Some(PausedBy::Quiet),
-                Some(Stop::Reached | Stop::Quiet) => run.session.set_fraction((advance_us.fract() * 1e6) as u32),
+                Some(Stop::Reached | Stop::Quiet) => run.session_mut().set_fraction((advance_us.fract() * 1e6) as u32),
                 Some(Stop::Limit) => row.paused_by = Some(PausedBy::Turn),
                 Some(Stop::Dropped) => {}
             }
@@ -181,7 +181,7 @@ impl Transport {
     pub(super) fn work(&mut self, run: &mut OpenRun, spent: Spent<'_>) {
         let Some(job) = self.job else { return };
         loop {
-            if let Some(stop) = run.session.slice(SLICE).stop {
+            if let Some(stop) = run.session_mut().slice(SLICE).stop {
                 self.job = None;
                 self.ended = Some((job, stop));
                 if self.following == Some(job) {
@@ -189,7 +189,7 @@ impl Transport {
                 }
                 return;
             }
-            if spent(run.session.cursor().position) {
+            if spent(run.session().cursor().position) {
                 return;
             }
         }

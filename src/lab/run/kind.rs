@@ -46,7 +46,7 @@ pub(crate) struct PlaygroundRun {
     /// Whether playback slows down at key events.
     pub(crate) is_paced: bool,
     /// The film with which the run opened. The reader may have left it since.
-    film: Option<Film>,
+    pub(super) film: Option<Film>,
 }
 
 /// A scenario with its own plan, and the results that take a replay to find.
@@ -196,6 +196,15 @@ fn is_only_playground(Compiled { plan, lesson }: &Compiled) -> bool {
 }
 
 impl OpenRun {
+    pub(crate) fn is_live(&self) -> bool {
+        self.kind.is_live()
+    }
+
+    /// Whether the run plays on after an action, even before an ending.
+    pub(crate) fn plays_after_actions(&self) -> bool {
+        matches!(self.kind, RunKind::Playground(_) | RunKind::Walkthrough(..) | RunKind::Custom(_))
+    }
+
     /// The film that the current branch shows.
     pub(crate) fn film(&self) -> Option<&Film> {
         let RunKind::Playground(playground) = &self.kind else { return None };

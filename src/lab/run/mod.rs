@@ -6,11 +6,11 @@ mod challenge;
 pub(crate) mod code;
 pub(crate) mod controls;
 pub(crate) mod given;
-mod groups;
 pub(crate) mod kind;
 pub(crate) mod lesson;
 mod links;
 pub(crate) mod moved_ending;
+mod origin;
 pub(crate) mod pair;
 pub(crate) mod playground;
 pub(crate) mod presses;
@@ -27,7 +27,6 @@ pub(crate) mod time_bar;
 mod traitors;
 pub(crate) mod walkthrough;
 
-use groups::Groups;
 use kind::RunKind;
 use links::OpenedLink;
 use netsplit_base::{EventId, NodeId, RunSide};
@@ -35,6 +34,7 @@ use netsplit_contract::inspect::NodeBefore;
 use netsplit_contract::run::Run;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_scenario::{Compiled, Lesson};
+use netsplit_share::Origin;
 use netsplit_sim::plan::{Intervention, Plan};
 use netsplit_timeline::steps::Steps;
 use netsplit_timeline::{Predicate, Session};
@@ -54,24 +54,23 @@ pub type Spent<'a> = &'a mut dyn FnMut(u64) -> bool;
 
 /// The part of a [`Playback`](crate::playback::Playback) that knows the run. Its methods are called through the playback.
 pub struct OpenRun {
-    pub(crate) session: Session,
-    pub(crate) kind: RunKind,
+    session: Session,
+    kind: RunKind,
     /// The plan of each run as it was opened, for its settings and broken rules.
-    pub(crate) plans: Vec<Plan>,
+    plans: Vec<Plan>,
     /// The user's actions on the current branch, needed for their sentences.
-    pub(crate) interventions: Vec<Intervention>,
-    /// Actions that are undone together.
-    pub(crate) groups: Groups,
+    interventions: Vec<Intervention>,
     /// Snapshots of nodes just before a user action affected them.
-    pub(crate) before: Vec<(EventId, NodeBefore)>,
+    before: Vec<(EventId, NodeBefore)>,
     /// Hiding them turns a picture into a problem for the reader. It never changes the run.
-    pub(crate) answers: Answers,
-    pub(crate) fault_log: RefCell<Option<FaultLog>>,
+    answers: Answers,
+    fault_log: RefCell<Option<FaultLog>>,
     /// By run.
     row_contexts: [RowContext; 2],
     opened_link: Option<OpenedLink>,
     /// The version of the engine that the opened link or file names.
     original_engine: Option<String>,
+    origin: Option<Origin>,
 }
 
 /// The conditions of a scenario's steps and goal. Use [`of_lesson`](crate::playback::Playback::of_lesson) to also supply its start
@@ -109,7 +108,7 @@ impl OpenRun {
         let mut run = OpenRun::of_kind(kind, session, lang, goals);
         if run.kind.scenario().is_some() {
             run.session.set_steps(scenario.steps_of(&plan));
-            run.group_by_steps(&scenario.lesson);
+            run.guess_presses_of_steps(&scenario.lesson);
         }
         run
     }
@@ -118,11 +117,11 @@ impl OpenRun {
         session.set_steps(Steps::watching(goals.steps, goals.goal));
         session.play_on(goals.plays_on);
         session.record_service(kind.has_status_card());
+        presses::guess_repartitions(&mut session);
         let plan = session.plan();
         OpenRun {
             row_contexts: RunSide::BOTH.map(|which| RowContext { lang, names: Names::of(session.part(which)) }),
             plans: plan.runs().iter().map(|which| plan.alone(*which)).collect(),
-            groups: Groups::of_plan(session.cursor().branch, &plan),
             interventions: plan.interventions,
             session,
             kind,
@@ -131,6 +130,7 @@ impl OpenRun {
             fault_log: RefCell::default(),
             opened_link: None,
             original_engine: None,
+            origin: None,
         }
     }
 
@@ -150,6 +150,51 @@ impl OpenRun {
     /// The session.
     pub fn session(&self) -> &Session {
         &self.session
+    }
+
+    /// Call [`branch_changed`](OpenRun::branch_changed) after changing its branch or its actions.
+    pub(crate) fn session_mut(&mut self) -> &mut Session {
+        &mut self.session
+    }
+
+    pub(crate) fn run_kind(&self) -> &RunKind {
+        &self.kind
+    }
+
+    pub(crate) fn run_kind_mut(&mut self) -> &mut RunKind {
+        &mut self.kind
+    }
+
+    pub(crate) fn answers(&self) -> Answers {
+        self.answers
+    }
+
+    pub(crate) fn set_answers(&mut self, answers: Answers) {
+        self.answers = answers;
+    }
+
+    pub(crate) fn fault_log(&self) -> &RefCell<Option<FaultLog>> {
+        &self.fault_log
+    }
+
+    /// Exchanges what it has read of the current branch for what was read of another, which is about to be the current one.
+    pub(crate) fn swap_caches(&mut self, interventions: &mut Vec<Intervention>, fault_log: &mut Option<FaultLog>) {
+        std::mem::swap(&mut self.interventions, interventions);
+        std::mem::swap(self.fault_log.get_mut(), fault_log);
+    }
+
+    /// Replaces the snapshots from before the reader's actions, and returns the old ones.
+    pub(crate) fn replace_before(&mut self, before: Vec<(EventId, NodeBefore)>) -> Vec<(EventId, NodeBefore)> {
+        std::mem::replace(&mut self.before, before)
+    }
+
+    pub(crate) fn plans(&self) -> &[Plan] {
+        &self.plans
+    }
+
+    /// The reader's actions on the current branch.
+    pub(crate) fn interventions(&self) -> &[Intervention] {
+        &self.interventions
     }
 
     /// The language and the names used to build the rows of the focused run.

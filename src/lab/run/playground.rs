@@ -37,6 +37,8 @@ pub struct PlaygroundRow {
     pub from_stop: Option<usize>,
     /// The label of the button that leads to a typed starting point. A run that has one has no suggestions or controls.
     pub given: Option<&'static str>,
+    /// The film with which the run opened, as its id and whether it has its remedy.
+    pub film: Option<(&'static str, bool)>,
 }
 
 /// A failure that a playground can show with one press.
@@ -109,6 +111,7 @@ impl OpenRun {
             controls: controls.iter().map(|control| control_row(lang, control, &plan)).collect(),
             tabs: setup.tabs,
             from_stop,
+            film: playground.film.as_ref().map(|film| (film.id(), film.has_remedy())),
             given: words::text(lang, &format!("{}.given.open", plan.system)),
             system: plan.system,
         })

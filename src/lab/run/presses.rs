@@ -5,8 +5,9 @@ use netsplit_contract::program::unchangeable;
 use netsplit_contract::run::Run;
 use netsplit_scenario::Lesson;
 use netsplit_sim::plan::{Action, Intervention};
-use netsplit_timeline::BranchId;
+use netsplit_sim::repartition::repartitions;
 use netsplit_timeline::moving::{Press, is_movable, range_of};
+use netsplit_timeline::{BranchId, Session};
 use netsplit_toolkit::controls::Change;
 use netsplit_view::problem::Problem;
 use netsplit_view::rows::lesson_text;
@@ -17,23 +18,25 @@ use std::ops::{Range, RangeInclusive};
 const NAMED_MAX: usize = 5;
 
 impl OpenRun {
-    /// Records in `groups` which of the opened plan's actions move in time together. A plan does not say which came from one
-    /// button press, so simultaneous actions that match one of the lesson's steps form a group, and all others stand alone.
-    pub(crate) fn group_by_steps(&mut self, lesson: &Lesson) {
-        let branch = self.session.cursor().branch;
+    /// A plan that does not name its presses gets one for the simultaneous actions that match one of the lesson's steps.
+    pub(crate) fn guess_presses_of_steps(&mut self, lesson: &Lesson) {
         let mut rest = &self.interventions[..];
         while !rest.is_empty() {
-            let ungrouped = movable_together(rest).iter().take_while(|done| !self.is_grouped(branch, done.n)).count();
-            let count = matching_step_length(lesson, &rest[..ungrouped], self.session.whole()).unwrap_or(1);
+            let unnamed = movable_together(rest).iter().take_while(|done| done.press.is_none()).count();
+            let count = matching_step_length(lesson, &rest[..unnamed], self.session.whole()).unwrap_or(1);
             let (press, later) = rest.split_at(count);
-            self.groups.add(branch, press.iter().map(|done| done.n).collect());
+            if count > 1 {
+                self.session.join_press(&numbers(press));
+            }
             rest = later;
         }
+        self.branch_changed();
     }
 
-    /// Whether the action with the number `n` belongs to a group that is undone and moved together.
-    fn is_grouped(&self, branch: BranchId, n: u32) -> bool {
-        self.groups.on(branch).iter().any(|group| group.contains(&n))
+    /// Records that the actions with these numbers came from one press.
+    pub(crate) fn join_press(&mut self, numbers: &[u32]) {
+        self.session.join_press(numbers);
+        self.branch_changed();
     }
 
     /// The words with which the lesson's ending invites the reader to move the press that begins with this action.
@@ -96,7 +99,7 @@ impl OpenRun {
     }
 
     /// The actions with these numbers on a branch, if they can move.
-    pub(crate) fn press(&self, branch: BranchId, ids: &[u32]) -> Result<Press, Problem> {
+    pub(crate) fn movable_press(&self, branch: BranchId, ids: &[u32]) -> Result<Press, Problem> {
         self.check_can_move()?;
         let Some(press) = Press::find(self.session.script_on(branch).to_vec(), ids) else {
             return Err(Problem::new(self.row_context().lang, "not-movable", "ids", &[]));
@@ -116,6 +119,21 @@ impl OpenRun {
         }
         Ok(())
     }
+}
+
+/// A plan that does not name its presses gets one for each partition that replaces another.
+pub(super) fn guess_repartitions(session: &mut Session) {
+    let plan = session.plan();
+    for range in repartitions(&plan) {
+        let actions = &plan.interventions[range];
+        if actions.iter().all(|done| done.press.is_none()) {
+            session.join_press(&numbers(actions));
+        }
+    }
+}
+
+fn numbers(actions: &[Intervention]) -> Vec<u32> {
+    actions.iter().map(|done| done.n).collect()
 }
 
 /// The movable actions at the start of a script that have the same time.

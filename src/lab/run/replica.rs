@@ -29,7 +29,6 @@ impl OpenRun {
             (_, Some(scenario)) => OpenRun::of_lesson(session, lang, scenario.clone()),
             (_, None) => OpenRun::new(session, lang, Goals::default()),
         };
-        replica.groups.set(replica.session.cursor().branch, self.groups.on(self.session.cursor().branch).to_vec());
         replica.answers = self.answers;
         replica.set_focus(self.focus());
         Ok(replica)

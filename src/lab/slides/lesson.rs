@@ -41,18 +41,18 @@ struct Stop {
 /// `None` if the run is no lesson, if the reader has left it by other actions, or if its steps lead to no ending. It is then told
 /// as a played run.
 pub(super) fn storyboard(open: &OpenRun) -> Result<Option<Box<dyn Storyboard>>, Problem> {
-    let RunKind::Lesson(script) = &open.kind else { return Ok(None) };
+    let RunKind::Lesson(script) = open.run_kind() else { return Ok(None) };
     let scenario = &script.scenario;
     let lesson = &scenario.lesson;
-    if lesson.search.is_some() && open.interventions.is_empty() {
+    if lesson.search.is_some() && open.interventions().is_empty() {
         return Err(Problem::new(open.lang(), "slides-need-search", "", &[]));
     }
     let is_bare_plan = lesson.steps.is_empty() && lesson.happened.is_empty() && lesson.prediction.is_none();
-    let has_extra_actions = open.interventions.len() > lesson.steps.iter().map(|step| step.action_count()).sum::<usize>();
-    if is_bare_plan || has_extra_actions || open.session.is_improvised() || open.session.is_mistimed() {
+    let has_extra_actions = open.interventions().len() > lesson.steps.iter().map(|step| step.action_count()).sum::<usize>();
+    if is_bare_plan || has_extra_actions || open.session().is_improvised() || open.session().is_mistimed() {
         return Ok(None);
     }
-    let Some(first) = PlayedLesson::of(open, scenario, &open.session.plan()) else { return Ok(None) };
+    let Some(first) = PlayedLesson::of(open, scenario, &open.session().plan()) else { return Ok(None) };
     let run = Performance::new(open, scenario, first.plan.clone())?;
     let mut deck = ScriptedDeck::new(first.texts.title.clone(), first.texts.question.clone(), run);
     first.add_incident(&mut deck);
@@ -79,7 +79,7 @@ fn changes(open: &OpenRun) -> String {
 }
 
 fn service_text(open: &OpenRun) -> String {
-    let Some(service) = open.service_in(open.session.player(), RunSide::First) else { return String::new() };
+    let Some(service) = open.service_in(open.session().player(), RunSide::First) else { return String::new() };
     open.with_run_name(RunSide::First, service.text())
 }
 
@@ -110,7 +110,7 @@ fn add_fix(deck: &mut ScriptedDeck, open: &OpenRun, scenario: &Compiled, first: 
 
 /// Lessons that earlier labs made label most steps with a time. Their slides are named after the key moment there, or the service.
 fn name_made_stops(finished: &mut OpenRun, lesson: &Lesson, stops: &mut [Stop]) -> Option<()> {
-    let end_us = finished.session.cursor().moment.at_us;
+    let end_us = finished.session().cursor().moment.at_us;
     let moments = KeyMomentSearch::new(finished, stops[0].shot.at, end_us).ok()?.work(&mut |_| false)?;
     for (step, stop) in lesson.steps.iter().zip(&mut stops[1..]) {
         if is_default_label(&step.text, stop.shot.at.at_us) {
@@ -144,7 +144,7 @@ impl<'a> PlayedLesson<'a> {
         let mut stops = Vec::new();
         for over in 0..=lesson.steps.len() {
             let at = performed.player_at(findings.turn(over)?)?.moment();
-            let from = run.open.session.cursor().position;
+            let from = run.open.session().cursor().position;
             run.play_to(at, &mut |_| false);
             let mut text = match run.open.story(None)?.caption {
                 Some(caption) => caption,
@@ -159,7 +159,7 @@ impl<'a> PlayedLesson<'a> {
         let end = Shot { at: performed.player_at(end)?.moment(), view: lesson.view_at(lesson.steps.len()).to_owned() };
         run.play_to(end.at, &mut |_| false);
         let ending = run.open.story(None)?.ending?;
-        if run.open.kind.is_made_lesson() {
+        if run.open.run_kind().is_made_lesson() {
             name_made_stops(&mut run.open, lesson, &mut stops)?;
         }
         Some(PlayedLesson { lang, lesson, texts: ScenarioText::new(lang, lesson), plan: performed.plan(), stops, end, ending })

@@ -215,9 +215,9 @@ impl PendingDeck {
             Some(lesson) if self.own_lesson.is_none() && !lesson.id.is_empty() => Some(lesson.id.as_str()),
             _ => None,
         };
-        let attached = Attachments { lesson: self.own_lesson.clone(), engine: open.engine_version() };
+        let attached = Attachments { lesson: self.own_lesson.clone(), engine: open.engine_version(), origin: open.origin() };
         let link = open.link_without_marks(scenario).pack_all(attached).ok();
-        Ok(Slide { title, text, choices, picture, view, at_us: open.session.cursor().moment.at_us, link })
+        Ok(Slide { title, text, choices, picture, view, at_us: open.session().cursor().moment.at_us, link })
     }
 }
 

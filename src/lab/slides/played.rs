@@ -36,7 +36,7 @@ struct Played {
 
 pub(super) fn storyboard(open: &OpenRun, options: &DeckOptions) -> Result<Box<dyn Storyboard>, Problem> {
     let mut replica = open.replica()?;
-    replica.session.record_service(true);
+    replica.session_mut().record_service(true);
     let opening = open.opening();
     let to_us = options.to_us.unwrap_or_else(|| default_end_us(open, opening, open.usual_speed()));
     let from = match options.from_us {
@@ -65,7 +65,7 @@ fn default_end_us(open: &OpenRun, opening: Moment, speed: f64) -> u64 {
     if let Some(end_us) = open.program().and_then(|program| program.recorded_until_us) {
         return end_us;
     }
-    let cursor = open.session.cursor();
+    let cursor = open.session().cursor();
     if open.hides_answers() && open.given_answer(None).is_some() {
         // What happens next would answer the question.
         return cursor.moment.at_us.max(opening.at_us);
@@ -74,16 +74,16 @@ fn default_end_us(open: &OpenRun, opening: Moment, speed: f64) -> u64 {
     if played_us > opening.at_us {
         return played_us;
     }
-    let taken_us = open.interventions.last().map_or(0, |last| last.at.at_us).max(opening.at_us);
+    let taken_us = open.interventions().last().map_or(0, |last| last.at.at_us).max(opening.at_us);
     if let Some(lesson) = open.lesson() {
         return lesson.end_us.max(taken_us);
     }
-    let last_us = open.plans[0].faults.iter().map(|fault| fault.at_us).fold(taken_us, u64::max);
+    let last_us = open.plans()[0].faults.iter().map(|fault| fault.at_us).fold(taken_us, u64::max);
     last_us.saturating_add((UNPLAYED_MS * speed) as u64)
 }
 
 fn first_view(open: &OpenRun) -> String {
-    let lesson = open.opened_lesson().or(open.kind.origin().map(|origin| &origin.lesson));
+    let lesson = open.opened_lesson().or(open.run_kind().origin().map(|origin| &origin.lesson));
     match lesson {
         Some(lesson) if open.views().contains(&lesson.view.as_str()) => lesson.view.clone(),
         _ => "cluster".to_owned(),
@@ -169,9 +169,9 @@ impl Played {
     fn changes(&self) -> Vec<String> {
         let mut texts = Vec::new();
         let mut changes = self.replica.changes();
-        if let (RunKind::Playground(run), Some(playground)) = (&self.replica.kind, self.replica.playground()) {
+        if let (RunKind::Playground(run), Some(playground)) = (self.replica.run_kind(), self.replica.playground()) {
             changes.retain(|change| change.rule);
-            let plan = self.replica.session.plan();
+            let plan = self.replica.session().plan();
             for (control, row) in run.setup.controls.iter().zip(playground.controls) {
                 if control.id != TRAFFIC.id && control.value(&plan) != control.value(&run.origin.plan) {
                     texts.push(format!("{} = {}", row.label, row.value));
@@ -223,12 +223,12 @@ impl Played {
     /// A run from a given state answers a question about that state, and may have no clients at all.
     fn outages(&self, which: RunSide) -> Vec<String> {
         let run = &self.replica;
-        let Some(service) = run.service(which).filter(|_| Question::of(&run.plans[0]).is_none()) else { return Vec::new() };
+        let Some(service) = run.service(which).filter(|_| Question::of(&run.plans()[0]).is_none()) else { return Vec::new() };
         let mut sentences = run.outage_sentences(which, self.from.at_us, self.to_us);
         if sentences.is_empty() && service.state.is_outage() {
             // The outage begins at this very moment.
             sentences.push(format!("{}.", service.headline));
-        } else if sentences.is_empty() && self.rehearsal.is_none() && run.session.part(which).violation_count() == 0 {
+        } else if sentences.is_empty() && self.rehearsal.is_none() && run.session().part(which).violation_count() == 0 {
             sentences.push(run.with_run_name(which, self.say("slides.no-outage", &[])));
         }
         sentences
@@ -237,7 +237,7 @@ impl Played {
     fn checks(&self, which: RunSide) -> String {
         let lang = self.replica.lang();
         let mut violated = Vec::new();
-        for verdict in self.replica.session.part(which).verdicts() {
+        for verdict in self.replica.session().part(which).verdicts() {
             if verdict.status == Status::Violated {
                 violated.push(words::property_name(lang, verdict.property).to_owned());
             }

@@ -59,7 +59,7 @@ impl Performance {
         let actions = std::mem::take(&mut plan.interventions);
         let session = Session::open(plan, Config::default(), systems::open).map_err(|error| Problem::of_plan(lang, error))?;
         let mut own = OpenRun::of_lesson(session, lang, scenario.clone());
-        own.answers = open.answers;
+        own.set_answers(open.answers());
         Ok(Performance { open: own, actions, taken: 0 })
     }
 

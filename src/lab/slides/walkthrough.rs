@@ -10,8 +10,8 @@ use netsplit_view::rows::{ScenarioText, lesson_text};
 /// `None` if the run is no walkthrough, has another plan or other actions, or hides its answers. It is then told as a played run.
 pub(super) fn storyboard(open: &OpenRun) -> Result<Option<Box<dyn Storyboard>>, Problem> {
     let Some((scenario, route)) = open.scripted_route() else { return Ok(None) };
-    let has_other_actions = route.shared(&open.interventions) < open.interventions.len();
-    if has_other_actions || !scenario.has_plan_of(&open.session) || open.hides_answers() || route.stops.is_empty() {
+    let has_other_actions = route.shared(open.interventions()) < open.interventions().len();
+    if has_other_actions || !scenario.has_plan_of(open.session()) || open.hides_answers() || route.stops.is_empty() {
         return Ok(None);
     }
     let lang = open.lang();

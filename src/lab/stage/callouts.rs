@@ -86,14 +86,14 @@ impl Stage<'_> {
 
     /// The last frame of a film with its callout; `None` at any other moment, and if the callout is about the other run.
     pub(super) fn film_ending(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
-        let film = self.run.film().filter(|film| film.end_us == self.run.session.cursor().moment.at_us)?;
+        let film = self.run.film().filter(|film| film.end_us == self.run.session().cursor().moment.at_us)?;
         let (text, subject) = film.callout(options.lang);
         let (run, subject) = split_run(subject);
         if run != self.run.focus() || options.draft.is_some() {
             return None;
         }
         let mut callout =
-            Callout { is_violated: self.run.session.part(run).violation_count() > 0, ..Callout::of_sentences(text) };
+            Callout { is_violated: self.run.session().part(run).violation_count() > 0, ..Callout::of_sentences(text) };
         if options.width < REASON_WIDTH_MIN {
             callout.reason.clear();
         }
@@ -112,7 +112,7 @@ impl Stage<'_> {
 
     /// The picture of a run on its route. A stop's text stands in a band below the view, unless the caller shows it elsewhere.
     pub(crate) fn route_scene(&self, place: &WalkthroughRow, view: &str, options: &ViewOptions) -> Option<Scene> {
-        let scenario = self.run.kind.scenario()?;
+        let scenario = self.run.run_kind().scenario()?;
         let has_band = !options.callout_elsewhere;
         let subjects = &scenario.lesson.story.written.subjects;
         let mut options = ViewOptions { callout_elsewhere: true, ..options.clone() };
@@ -165,11 +165,11 @@ impl Stage<'_> {
     /// The author's caption for the current step, with the shape that it points at. `None` during playback, at an ending where
     /// the measured outcome replaces it, and if it names no subject in the focused run.
     pub(crate) fn caption_on_picture(&self) -> Option<PictureCaption> {
-        let scenario = self.run.kind.scenario()?;
+        let scenario = self.run.run_kind().scenario()?;
         if self.playing || self.run.is_at_outcome(scenario) {
             return None;
         }
-        let step = self.run.session.step_marks().len();
+        let step = self.run.session().step_marks().len();
         let (run, subject) = split_run(scenario.lesson.story.written.subjects.get(step)?.trim());
         if run != self.run.focus() || subject.is_empty() {
             return None;

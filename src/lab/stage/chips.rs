@@ -57,9 +57,9 @@ impl Stage<'_> {
         if self.run.is_recording() {
             return false;
         }
-        let run = self.run.session.run();
+        let run = self.run.session().run();
         let names_planned_faults = run.program().is_none() && run.cluster().nodes() > 2;
-        names_planned_faults || self.run.interventions.iter().any(|done| matches!(done.action, Action::Channel(_)))
+        names_planned_faults || self.run.interventions().iter().any(|done| matches!(done.action, Action::Channel(_)))
     }
 
     /// `All links: 30 % lost`.
@@ -73,7 +73,7 @@ impl Stage<'_> {
             return None;
         }
         let RowContext { lang, names } = *self.run.row_context();
-        Some(words::link_fault(lang, &shared_fault::of(self.run.session.run())?, &names))
+        Some(words::link_fault(lang, &shared_fault::of(self.run.session().run())?, &names))
     }
 
     /// The chips for a mismatch with the opened link, violations and broken rules.
@@ -92,7 +92,7 @@ impl Stage<'_> {
 
     /// Adds one chip for all properties that are violated at the cursor, if there are any.
     fn add_violation_chip(&self, chips: &mut Vec<Chip>) {
-        let run = self.run.session.run();
+        let run = self.run.session().run();
         // A test may find a violation only at its end. That one is backdated to its evidence, where the run has not counted it
         // yet.
         let has_backdated = Past::of(self).backdated().is_some();
@@ -128,7 +128,7 @@ impl Stage<'_> {
 
     /// Whether the lesson has a prediction that its run has not answered yet.
     fn is_outcome_open(&self) -> bool {
-        let asks = self.run.kind.scenario().is_some_and(|scenario| scenario.lesson.prediction.is_some());
-        asks && self.run.session.completed_at().is_none() && self.run.session.run().violation_count() == 0
+        let asks = self.run.run_kind().scenario().is_some_and(|scenario| scenario.lesson.prediction.is_some());
+        asks && self.run.session().completed_at().is_none() && self.run.session().run().violation_count() == 0
     }
 }

@@ -28,13 +28,13 @@ const PULSE_EVENTS_MAX: usize = 8;
 impl Stage<'_> {
     /// The cluster view, in the system's own layout if it has one. A paused picture highlights the evidence of a violation.
     pub(crate) fn cluster_scene(&self, options: &ViewOptions) -> Scene {
-        let run = self.run.session.run();
+        let run = self.run.session().run();
         let verdicts = if run.violation_count() > 0 && !self.playing { run.verdicts() } else { Vec::new() };
         let evidence = self.latest_evidence(&verdicts);
         let links = &self.shown_links();
         let view_input = self.view_input(options);
         // An enlarged ring needs the strip's room.
-        if self.run.kind.is_live()
+        if self.run.run_kind().is_live()
             && options.camera.zoom() <= 1.0
             && let Some(strip) = (pictures_of(view_input.run).below_ring)(&view_input)
         {
@@ -55,7 +55,7 @@ impl Stage<'_> {
         for verdict in verdicts {
             let Some(evidence) = &verdict.witness else { continue };
             // In a search's result, several violations may share one instant, so the index of the event breaks ties.
-            let violation = self.run.session.violated().iter().find(|(property, _)| *property == verdict.property);
+            let violation = self.run.session().violated().iter().find(|(property, _)| *property == verdict.property);
             let order = (evidence.at_us, violation.map(|(_, position)| *position));
             if order >= latest_order {
                 latest = Some(evidence);
@@ -68,13 +68,13 @@ impl Stage<'_> {
     /// Whether the view gets a partition as its sides instead of its cut links, of which a large cluster has too many for one
     /// frame. A run of the reader's program is excluded, because its partitions exist only as links.
     fn summarizes_partitions(&self) -> bool {
-        let run = self.run.session.run();
+        let run = self.run.session().run();
         run.cluster().nodes() > LISTED_LINKS && run.program().is_none()
     }
 
     /// The links that the picture marks as faulty, without the fault that a chip names for all links.
     fn shown_links(&self) -> Vec<LinkView> {
-        let run = self.run.session.run();
+        let run = self.run.session().run();
         let links = if self.summarizes_partitions() {
             run.links_beside_cuts()
         } else if self.run.is_recording() {
@@ -91,7 +91,7 @@ impl Stage<'_> {
 
     /// The cluster view of a system without a layout of its own. A chain stands in a row instead of a ring.
     fn peers_scene(&self, links: &[LinkView], evidence: Option<&ViolationEvidence>, options: &ViewOptions) -> Scene {
-        let run = self.run.session.run();
+        let run = self.run.session().run();
         let chips = self.stage_chips(options);
         let cuts = run.cuts();
         let sides =
@@ -141,7 +141,7 @@ impl Stage<'_> {
         let ours = self.run.cost_of(self.run.focus())?;
         let theirs = self.run.cost_of(self.run.focus().other())?;
         // Systems in one section of the catalog solve the same problem.
-        let section = |run| entry(self.run.session.part(run).info().id).map(|entry| entry.shelf.id);
+        let section = |run| entry(self.run.session().part(run).info().id).map(|entry| entry.shelf.id);
         if section(RunSide::First) == section(RunSide::Second) { Some([ours, theirs]) } else { None }
     }
 
@@ -164,15 +164,15 @@ impl Stage<'_> {
         if !self.playing || options.reduced_motion {
             return pulses;
         }
-        let now_us = self.run.session.cursor().moment.at_us;
+        let now_us = self.run.session().cursor().moment.at_us;
         let pulse_us = PULSE_MS * self.speed;
-        for n in self.run.session.recent(Level::Story, PULSE_EVENTS_MAX).into_iter().rev() {
-            let Some(event) = self.run.session.event(n) else { continue };
+        for n in self.run.session().recent(Level::Story, PULSE_EVENTS_MAX).into_iter().rev() {
+            let Some(event) = self.run.session().event(n) else { continue };
             let Some(node) = event.node() else { continue };
             let Some(age_us) = now_us.checked_sub(event.at_us) else { continue };
             let fraction = age_us as f64 / pulse_us;
             let is_shown = fraction < 1.0 && event.id.which() == self.run.focus();
-            if is_shown && self.run.session.notes(n).iter().any(|note| note.kind.role.is_some()) {
+            if is_shown && self.run.session().notes(n).iter().any(|note| note.kind.role.is_some()) {
                 pulses.push((node, fraction));
             }
         }

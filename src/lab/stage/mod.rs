@@ -52,7 +52,7 @@ pub struct Stage<'a> {
 impl<'a> Stage<'a> {
     /// The stage of a run that nobody plays.
     pub(crate) fn paused(run: &'a OpenRun) -> Stage<'a> {
-        let shown_end_us = run.session.end_us_on(run.session.cursor().branch);
+        let shown_end_us = run.session().end_us_on(run.session().cursor().branch);
         Stage { run, playing: false, speed: run.usual_speed(), shown_end_us, is_moved: false, is_still: false, callout: None }
     }
 
@@ -104,7 +104,7 @@ impl<'a> Stage<'a> {
         match view {
             "cluster" => Some(self.cluster_scene(options)),
             "space-time" => Some(self.space_time_scene(&space_time::DiagramOptions::plain(options))),
-            _ if !views_of(self.run.session.run()).contains(&view) => None,
+            _ if !views_of(self.run.session().run()).contains(&view) => None,
             "history" => Some(self.history_scene(Model::Linearizable, Position::Evidence, options)),
             _ => self.system_view(view, options),
         }
@@ -117,7 +117,7 @@ impl<'a> Stage<'a> {
 
     /// Draws one of the system's own views.
     fn system_view(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
-        let declared = pictures_of(self.run.session.run()).views.iter().find(|known| known.id == view)?;
+        let declared = pictures_of(self.run.session().run()).views.iter().find(|known| known.id == view)?;
         Some(self.beneath_chips(options, |options| match self.question_scene(view, options) {
             Some(scene) => scene,
             None => (declared.draw)(&self.view_input(options)),
@@ -150,11 +150,11 @@ impl<'a> Stage<'a> {
     /// In a pair, the other run's history is placed beside it.
     pub fn history(&self, model: Model) -> HistoryView<'a> {
         let lang = self.run.row_context().lang;
-        let focused = HistoryView::of_run(self.run.judged_run(), model, self.playing, lang).with_answers(self.run.answers);
+        let focused = HistoryView::of_run(self.run.judged_run(), model, self.playing, lang).with_answers(self.run.answers());
         if !self.run.is_pair() {
             return focused;
         }
-        let other = HistoryView::of_run(self.run.other_run(), model, self.playing, lang).with_answers(self.run.answers);
+        let other = HistoryView::of_run(self.run.other_run(), model, self.playing, lang).with_answers(self.run.answers());
         focused.beside(other, self.run.focus() == RunSide::First)
     }
 
@@ -179,8 +179,8 @@ impl<'a> Stage<'a> {
     }
 
     fn own_question_view(&self) -> Option<&'static str> {
-        let question = systems::question(self.run.session.run().info().id)?;
-        if (question.text)(&self.run.plans[self.run.focus().index()]).is_some() {
+        let question = systems::question(self.run.session().run().info().id)?;
+        if (question.text)(&self.run.plans()[self.run.focus().index()]).is_some() {
             return Some(question.view);
         }
         // Some views pose their question about any run.
@@ -191,7 +191,7 @@ impl<'a> Stage<'a> {
 
     /// The visible part of the log view. If the system has a scrolling table instead, the table's visible rows.
     pub fn log_part(&self, options: &ViewOptions) -> LogPartRow {
-        let nodes = self.run.session.run().brief_nodes();
+        let nodes = self.run.session().run().brief_nodes();
         let options = &ViewOptions { height: options.height - self.strip_above(options), ..options.clone() };
         if let Some(system) = entry(self.run.row_context().names.system)
             && let Some((rows, of)) = (system.pictures.table_rows)(&self.run.view_input(options))
@@ -214,13 +214,13 @@ impl<'a> Stage<'a> {
     /// The picture that replaces a view's usual one.
     pub(crate) fn question_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
         let question = self.run.question().filter(|question| question.view == view)?;
-        (question.draw)(&self.view_input(options), self.run.answers)
+        (question.draw)(&self.view_input(options), self.run.answers())
     }
 }
 
 impl OpenRun {
     /// Whether only the other run of a pair has this view.
     pub fn lacks_view(&self, view: &str) -> bool {
-        !views_of(self.session.run()).contains(&view) && self.views().contains(&view)
+        !views_of(self.session().run()).contains(&view) && self.views().contains(&view)
     }
 }

@@ -32,13 +32,13 @@ impl Trace for Stage<'_> {
     }
 
     fn attention(&self) -> Attention {
-        let now_us = self.run.session.cursor().moment.at_us;
+        let now_us = self.run.session().cursor().moment.at_us;
         let unread_from_us = now_us.saturating_sub((READING_MS * self.speed) as u64);
         let speed = if self.playing { self.speed } else { 0.0 };
-        let mut attention = Attention { is_live: self.run.kind.is_live(), unread_from_us, speed, ..Attention::default() };
+        let mut attention = Attention { is_live: self.run.run_kind().is_live(), unread_from_us, speed, ..Attention::default() };
         attention.is_still = self.is_still;
         attention.is_walkthrough = !attention.is_live && self.run.lesson().is_some_and(|lesson| lesson.is_walkthrough());
-        for done in self.run.interventions.iter().take_while(|done| done.at.at_us <= now_us) {
+        for done in self.run.interventions().iter().take_while(|done| done.at.at_us <= now_us) {
             match done.action {
                 Action::Request { client, .. } => attention.request = Some((client, done.at.at_us)),
                 _ => attention.fault_us = Some(done.at.at_us),
@@ -48,11 +48,11 @@ impl Trace for Stage<'_> {
     }
 
     fn position_at(&self, at_us: u64) -> u64 {
-        self.run.session.position_at(at_us).min(self.run.session.cursor().position)
+        self.run.session().position_at(at_us).min(self.run.session().cursor().position)
     }
 
     fn visit(&self, positions: Range<u64>, visit: &mut dyn FnMut(&Event, &[Note])) {
-        self.run.session.visit(positions, |event, notes| {
+        self.run.session().visit(positions, |event, notes| {
             if let Some(event) = self.of_focus(event) {
                 visit(&event, notes);
             }
@@ -61,11 +61,11 @@ impl Trace for Stage<'_> {
 
     fn time_of(&self, id: EventId) -> Option<u64> {
         let n = self.run.index_of(id.some()?)?;
-        Some(self.run.session.event(n)?.at_us)
+        Some(self.run.session().event(n)?.at_us)
     }
 
     fn faults(&self, from: u64) -> Vec<(u64, Event)> {
-        let latest = self.run.session.faults_backward().take_while(|(position, _)| *position >= from);
+        let latest = self.run.session().faults_backward().take_while(|(position, _)| *position >= from);
         // An action reaches both runs of a pair, and has its event in the first.
         let mut faults = Vec::from_iter(latest.filter(|(_, event)| event.id.which() == RunSide::First).copied());
         netsplit_base::visits::add_past(faults.len());
@@ -74,12 +74,12 @@ impl Trace for Stage<'_> {
     }
 
     fn fault_log(&self) -> &RefCell<Option<FaultLog>> {
-        &self.run.fault_log
+        self.run.fault_log()
     }
 
     /// The focused run's notes that mark the time bar, such as elections and commits, each with its node, newest first.
     fn milestones(&self) -> Box<dyn Iterator<Item = (NodeId, &Note)> + '_> {
-        Box::new(self.run.session.marks_backward().filter_map(|mark| {
+        Box::new(self.run.session().marks_backward().filter_map(|mark| {
             let node = self.of_focus(&mark.event)?.node()?;
             let note = mark.note.as_ref()?;
             Some((node, note))
@@ -91,15 +91,15 @@ impl Trace for Stage<'_> {
     }
 
     fn cluster(&self) -> Cluster {
-        self.run.session.run().cluster()
+        self.run.session().run().cluster()
     }
 
     fn clocks(&self) -> Vec<ClockPlan> {
-        self.run.session.clocks().to_vec()
+        self.run.session().clocks().to_vec()
     }
 
     fn lanes(&self) -> Vec<NodeId> {
-        self.run.kind.scenario().map(|scenario| scenario.lesson.lanes.clone()).unwrap_or_default()
+        self.run.run_kind().scenario().map(|scenario| scenario.lesson.lanes.clone()).unwrap_or_default()
     }
 
     /// The key of the first request with a key in the lesson's steps, so that a view can show the key that the lesson is about.
@@ -127,7 +127,7 @@ impl Trace for Stage<'_> {
     }
 
     fn lesson_idle_us(&self, find: FindIdle) -> Option<(u64, u64)> {
-        *self.run.kind.script()?.idle_us.get_or_init(|| self.find_idle_us(find))
+        *self.run.run_kind().script()?.idle_us.get_or_init(|| self.find_idle_us(find))
     }
 }
 

@@ -33,7 +33,7 @@ impl Stage<'_> {
     /// The first and last time that a system's view over time shows in this lesson, unless the viewer asks for others. `None` for
     /// other views, without a script, and if the run has gone far beyond the script or the cursor is before it.
     pub fn lesson_span(&self, view: &str) -> Option<(u64, u64)> {
-        let entries = self.run.session.systems().0.map(|info| entry(info.id));
+        let entries = self.run.session().systems().0.map(|info| entry(info.id));
         let mut views = entries.iter().flatten().flat_map(|entry| entry.pictures.views);
         let axis = &views.find(|known| known.id == view)?.axis;
         match *axis {
@@ -55,12 +55,12 @@ impl Stage<'_> {
     /// The first and last time of the lesson's axis, at least `least_us` apart. It begins at 0 unless the time before the lesson
     /// exceeds `lead_percent` of the lesson's. `None` if the cursor is before the axis, or the run has gone far beyond it.
     pub(crate) fn scripted_span(&self, least_us: u64, lead_percent: u64) -> Option<(u64, u64)> {
-        let scenario = self.run.kind.scenario()?;
+        let scenario = self.run.run_kind().scenario()?;
         let start_us = scenario.lesson.start_us;
         let script_us = self.script_length_us()?;
         let starts_early = start_us <= script_us / 100 * lead_percent;
         let from_us = if starts_early { 0 } else { lead_in_us(scenario, script_us) };
-        if self.run.session.cursor().moment.at_us < from_us {
+        if self.run.session().cursor().moment.at_us < from_us {
             return None;
         }
 
@@ -76,7 +76,7 @@ impl Stage<'_> {
 
     /// The time from the lesson's start to its scripted ending. It is cached, because finding it plays the lesson.
     fn script_length_us(&self) -> Option<u64> {
-        let script = self.run.kind.script()?;
+        let script = self.run.run_kind().script()?;
         *script.length_us.get_or_init(|| scripted_us(&script.scenario))
     }
 
@@ -84,7 +84,7 @@ impl Stage<'_> {
     /// scripted ending; `None` if there is none. Where possible, it is narrowed to the time in which the lesson's other run is
     /// idle too, so that both runs have the same axis.
     pub(crate) fn find_idle_us(&self, find: FindIdle) -> Option<(u64, u64)> {
-        let scenario = self.run.kind.scenario()?;
+        let scenario = self.run.run_kind().scenario()?;
         let (from_us, to_us) = self.idle_at_ending_us(scenario, find)?;
         if let Some(first) = built_in_first_run(scenario)
             && let Some(other) = runs(&first).find(|run| run.plan != scenario.plan)
@@ -105,7 +105,7 @@ impl Stage<'_> {
         let script_us = self.script_length_us()?;
         let session = run.performed_within(&run.plan, usize::MAX, EVENTS_MAX).ok()?;
         let ended = OpenRun::of_lesson(session, self.run.row_context().lang, run.clone());
-        ended.kind.script()?.length_us.get_or_init(|| Some(script_us));
+        ended.run_kind().script()?.length_us.get_or_init(|| Some(script_us));
         let (from_us, to_us) = Stage::paused(&ended).scripted_span(0, LANES_LEAD_PERCENT)?;
         let options = ViewOptions { span: Some((from_us as f64, to_us as f64)), ..ViewOptions::default() };
         find(&Stage::paused(&ended).view_input(&options))

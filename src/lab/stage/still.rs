@@ -44,10 +44,10 @@ impl<'a> Stage<'a> {
 
     /// The number of nodes or lanes for which the stage needs room.
     fn still_rows(&self, view: &str) -> usize {
-        let mut rows = self.run.session.run().cluster().nodes();
+        let mut rows = self.run.session().run().cluster().nodes();
         let (width, height) = stage_size(rows, &[]);
         let has_own_layout =
-            (pictures_of(self.run.session.run()).cluster)(&self.run.view_input(&ViewOptions::sized(width, height))).is_some();
+            (pictures_of(self.run.session().run()).cluster)(&self.run.view_input(&ViewOptions::sized(width, height))).is_some();
         if has_own_layout && view != "space-time" {
             rows = rows.min(GROUPED_ROWS);
         }
@@ -74,7 +74,7 @@ impl<'a> Stage<'a> {
     /// The answer to a given question, or else what the clients of each run get. A picture without answers poses its own question.
     fn status_cards(&self, selected: Option<&str>) -> Vec<StatusCard> {
         let mut cards = Vec::new();
-        if self.run.hides_answers() || !self.run.kind.has_status_card() {
+        if self.run.hides_answers() || !self.run.run_kind().has_status_card() {
             return cards;
         }
         if let Some(answer) = self.run.given_answer(selected) {

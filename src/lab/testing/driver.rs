@@ -87,9 +87,9 @@ impl Driver<'_> {
                 "In JavaScript, pass the option `code`, or await `loadEngine()` first",
             ));
         }
-        *self.conditions = Conditions::open(&self.playback.run.session);
+        *self.conditions = Conditions::open(self.playback.run.session());
         self.seek_moment(self.case.source.start());
-        self.conditions.start(&self.playback.run.session);
+        self.conditions.start(self.playback.run.session());
         self.case.check_link()?;
         self.check_properties()
     }
@@ -102,7 +102,7 @@ impl Driver<'_> {
     /// Runs until a condition is true, and returns the microseconds that this took.
     pub fn within(&mut self, us: u64, text: &str) -> Tested<u64> {
         let Condition { predicate: condition, is_all_new } = self.condition(text)?;
-        if is_all_new && self.playback.run.session.holds(&condition) {
+        if is_all_new && self.playback.run.session().holds(&condition) {
             return Err(Failure::mistake(&format!("`{text}` is true at the start of every wait"), "Use `throughout`"));
         }
         let from_us = self.now_us();
@@ -139,9 +139,9 @@ impl Driver<'_> {
     /// Sends a request, and runs until its client has a result.
     pub fn ask(&mut self, request: Request<'_>) -> Tested<OperationView> {
         let client = self.client(request.client)?;
-        let earlier = self.playback.run.session.run().operation_count();
+        let earlier = self.playback.run.session().run().operation_count();
         let limit_us = self.time_after(PATIENCE.us)?;
-        let name = self.playback.run.session.run().naming().name(client);
+        let name = self.playback.run.session().run().naming().name(client);
         self.perform(&schema::Action::Request { client: name, ask: request.text.to_owned(), of: request.of.map(str::to_owned) })?;
 
         let result = self.await_result(client, earlier, limit_us);
@@ -150,7 +150,7 @@ impl Driver<'_> {
     }
 
     fn client(&self, name: Option<&str>) -> Tested<NodeId> {
-        let cluster = self.playback.run.session.run().cluster();
+        let cluster = self.playback.run.session().run().cluster();
         match name {
             Some(name) => reading::node(self.playback, name),
             None if cluster.clients > 0 => Ok(cluster.client(0)),
@@ -165,7 +165,7 @@ impl Driver<'_> {
     fn await_result(&mut self, client: NodeId, earlier: usize, limit_us: u64) -> Option<OperationView> {
         let mut returned_before = None;
         loop {
-            let run = self.playback.run.session.run();
+            let run = self.playback.run.session().run();
             let returned = run.operation_count() - run.operations_with("pending");
             if returned_before.replace(returned) != Some(returned) {
                 let own =
@@ -183,7 +183,7 @@ impl Driver<'_> {
 
     /// Performs an action in the form of scenario files, and returns the number of its event.
     pub fn act(&mut self, written: &Value) -> Tested<u64> {
-        let action = written_action::read(written, self.playback.run.session.whole());
+        let action = written_action::read(written, self.playback.run.session().whole());
         self.apply(action.map_err(|wrong| self.unresolved(wrong))?)
     }
 
@@ -231,7 +231,7 @@ impl Driver<'_> {
             return Ok(());
         };
         self.playback.halt();
-        self.playback.run.session.seek(position);
+        self.playback.run.session_mut().seek(position);
         Err(Failure::unmet(message))
     }
 
@@ -240,7 +240,7 @@ impl Driver<'_> {
     }
 
     fn violations(&self) -> Vec<Violation> {
-        let session = &self.playback.run.session;
+        let session = self.playback.run.session();
         let mut violations = Vec::new();
         for &which in self.runs() {
             let context = self.playback.run.context_of(which);
@@ -267,13 +267,13 @@ impl Driver<'_> {
     }
 
     fn perform(&mut self, action: &schema::Action) -> Tested<u64> {
-        let action = written_action::resolve(action, self.playback.run.session.whole());
+        let action = written_action::resolve(action, self.playback.run.session().whole());
         self.apply(action.map_err(|wrong| self.unresolved(wrong))?)
     }
 
     /// A role that no node has at the moment is no wrong name.
     fn unresolved(&self, wrong: Diagnostic) -> Failure {
-        let mut roles = self.playback.run.session.run().info().roles.iter().map(|role| role.name());
+        let mut roles = self.playback.run.session().run().info().roles.iter().map(|role| role.name());
         match roles.find(|role| wrong.message == format!("no node is named `{role}`")) {
             Some(role) => reading::vacant(role),
             None => wrong.into(),
@@ -297,21 +297,21 @@ impl Driver<'_> {
     }
 
     fn name_of(&self, name_or_role: &str) -> Tested<String> {
-        Ok(self.playback.run.session.run().naming().name(reading::node(self.playback, name_or_role)?))
+        Ok(self.playback.run.session().run().naming().name(reading::node(self.playback, name_or_role)?))
     }
 
     fn condition(&mut self, text: &str) -> Tested<Condition> {
-        self.conditions.read(text, &self.playback.run.session)
+        self.conditions.read(text, self.playback.run.session())
     }
 
     /// Runs until the condition is true, or for `us` microseconds. Returns whether it is true then.
     fn reaches(&mut self, condition: &Predicate, us: u64) -> Tested<bool> {
         let limit_us = self.time_after(us)?;
         self.playback.halt();
-        let is_true = if self.playback.run.kind.has_status_card() && is_only_about_service(condition) {
+        let is_true = if self.playback.run.run_kind().has_status_card() && is_only_about_service(condition) {
             self.reaches_service(condition, limit_us)
         } else {
-            self.playback.run.session.run_until(condition.clone(), limit_us) == Stop::Reached
+            self.playback.run.session_mut().run_until(condition.clone(), limit_us) == Stop::Reached
         };
         if !is_true {
             // An idle run stops before the limit.
@@ -327,7 +327,7 @@ impl Driver<'_> {
         let mut states_before = None;
         loop {
             let states = RunSide::BOTH.map(|which| self.recorded_service(which));
-            if states_before.replace(states) != Some(states) && self.playback.run.session.holds(condition) {
+            if states_before.replace(states) != Some(states) && self.playback.run.session().holds(condition) {
                 return true;
             }
             let change_us = RunSide::BOTH.into_iter().filter_map(|which| self.next_service_change_us(which)).min();
@@ -341,35 +341,35 @@ impl Driver<'_> {
 
     fn recorded_service(&self, which: RunSide) -> Option<ServiceState> {
         let now_us = self.now_us();
-        let latest = self.playback.run.session.service_changes(which).iter().rfind(|change| change.at_us <= now_us)?;
+        let latest = self.playback.run.session().service_changes(which).iter().rfind(|change| change.at_us <= now_us)?;
         Some(latest.state)
     }
 
     /// The record reaches up to the next event, because a request can become overdue before it.
     fn next_service_change_us(&self, which: RunSide) -> Option<u64> {
-        let changes = self.playback.run.session.service_changes(which);
+        let changes = self.playback.run.session().service_changes(which);
         changes.get(changes.partition_point(|change| change.at_us <= self.now_us())).map(|change| change.at_us)
     }
 
     /// Executes the next event, unless there is none by this time.
     fn step_up_to(&mut self, limit_us: u64) -> bool {
-        let is_due = self.playback.run.session.whole().next_due_us().is_some_and(|due_us| due_us <= limit_us);
-        is_due && self.playback.run.session.step() == Stop::Reached
+        let is_due = self.playback.run.session().whole().next_due_us().is_some_and(|due_us| due_us <= limit_us);
+        is_due && self.playback.run.session_mut().step() == Stop::Reached
     }
 
     fn unmet(&self, headline: &str, condition: &Predicate) -> Failure {
-        Failure::unmet(format!("{headline}{}", report::findings(&self.playback.run.session, condition)))
+        Failure::unmet(format!("{headline}{}", report::findings(self.playback.run.session(), condition)))
     }
 
     pub(super) fn seek(&mut self, at_us: u64) {
         self.playback.halt();
-        self.playback.run.session.seek_time(at_us);
+        self.playback.run.session_mut().seek_time(at_us);
     }
 
     pub(super) fn seek_moment(&mut self, moment: Moment) {
         self.playback.halt();
-        self.playback.run.session.seek_moment_begin(moment);
-        self.playback.run.session.finish();
+        self.playback.run.session_mut().seek_moment_begin(moment);
+        self.playback.run.session_mut().finish();
     }
 
     pub(super) fn time_after(&self, us: u64) -> Tested<u64> {
@@ -380,7 +380,7 @@ impl Driver<'_> {
     }
 
     pub(super) fn now_us(&self) -> u64 {
-        self.playback.run.session.cursor().moment.at_us
+        self.playback.run.session().cursor().moment.at_us
     }
 }
 

@@ -28,7 +28,7 @@ impl Driver<'_> {
     pub fn finish(&mut self) -> Tested<()> {
         self.check_properties()?;
         self.case.check_link_options()?;
-        self.conditions.check_keys(&self.playback.run.session)?;
+        self.conditions.check_keys(self.playback.run.session())?;
         self.check_expectations()?;
         self.play_rest_of_code()?;
         self.decide_checks()?;
@@ -43,7 +43,7 @@ impl Driver<'_> {
             return Ok(());
         }
         let is_tested_run = self.is_described_by(scenario);
-        let plan = self.playback.run.session.plan();
+        let plan = self.playback.run.session().plan();
         let is_first_seed = plan.seed == *self.case.seeds().start();
         let plan = match is_tested_run {
             true => plan,
@@ -72,7 +72,7 @@ impl Driver<'_> {
 
     /// Only the scenario's last requests, faults and final reads decide whether a node's code is right.
     fn play_rest_of_code(&mut self) -> Tested<()> {
-        let session = &self.playback.run.session;
+        let session = self.playback.run.session();
         let Some(program) = session.run().program() else { return Ok(()) };
         let end_us = match (TestTerms::of(&session.plan()), &self.case.source.scenario) {
             (Some(terms), _) => terms.end_us,
@@ -120,7 +120,7 @@ impl Driver<'_> {
     fn undecided(&self) -> Vec<Undecided> {
         let mut undecided = Vec::new();
         for &which in self.runs() {
-            for verdict in self.playback.run.session.part(which).verdicts() {
+            for verdict in self.playback.run.session().part(which).verdicts() {
                 if verdict.status == Status::Unknown && !self.case.allows(verdict.property) {
                     undecided.push(Undecided { which, verdict });
                 }

@@ -42,7 +42,7 @@ impl Driver<'_> {
         let until_us = self.time_after(us)?;
         let kinds = self.kinds(names)?;
         self.playback.halt();
-        let session = &self.playback.run.session;
+        let session = self.playback.run.session();
         let faults = random_faults::draw(session.player(), &session.plan(), &kinds, until_us);
         for planned in faults.actions {
             self.seek_moment(planned.at);
@@ -59,7 +59,7 @@ impl Driver<'_> {
 
     /// Ends all faults.
     pub(super) fn repair(&mut self) -> Tested<()> {
-        for action in self.playback.run.repair_everything().actions {
+        for action in self.playback.run.board().repair_everything().actions {
             // One repair may have made a later one needless.
             _ = self.playback.act(action);
         }
@@ -71,7 +71,7 @@ impl Driver<'_> {
         if self.playback.run.is_recording() {
             return Err(Failure::mistake("A recording can only be replayed", ""));
         }
-        let session = &self.playback.run.session;
+        let session = self.playback.run.session();
         let mut tolerated = random_faults::tolerated_kinds(session.whole(), &session.plan());
         if let Some(exercise) = self.case.scenario().and_then(|scenario| scenario.lesson.exercise)
             && !exercise.tests.iter().any(Test::has_crashes)

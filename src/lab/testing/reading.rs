@@ -15,7 +15,7 @@ use netsplit_timeline::predicate::{Compare, Operand, Test};
 
 /// The node with this name, or else the first running node with this role.
 pub(crate) fn node(playback: &Playback, name: &str) -> Tested<NodeId> {
-    let names = playback.run.session.run().naming();
+    let names = playback.run.session().run().naming();
     if let Some(node) = names.node(name) {
         return Ok(node);
     }
@@ -23,7 +23,7 @@ pub(crate) fn node(playback: &Playback, name: &str) -> Tested<NodeId> {
         Ok([first, ..]) => Ok(*first),
         Ok([]) => Err(vacant(name)),
         Err(_) => {
-            let hint = match nearest(name, playback.run.session.run().info().roles.iter().map(|role| role.name())) {
+            let hint = match nearest(name, playback.run.session().run().info().roles.iter().map(|role| role.name())) {
                 Some(role) => format!("Did you mean the role `{role}`? The {}", names_of(&names)),
                 None => format!("The {}", names_of(&names)),
             };
@@ -38,7 +38,7 @@ pub(super) fn vacant(role: &str) -> Failure {
 
 /// The running nodes with this role: servers first, then by falling term, then by number.
 pub(super) fn all(playback: &Playback, role: &str) -> Tested<Vec<NodeId>> {
-    let run = playback.run.session.run();
+    let run = playback.run.session().run();
     let known = run.info().roles.iter().map(|known| known.name());
     if !known.clone().any(|known| known.eq_ignore_ascii_case(role)) {
         return Err(Failure::mistake(&format!("There is no role `{role}`"), &did_you_mean(role, known)));
@@ -50,7 +50,7 @@ pub(super) fn all(playback: &Playback, role: &str) -> Tested<Vec<NodeId>> {
 /// Like `all`, for the test itself. The list would always be empty for a role that no node can have.
 pub fn with_role(playback: &Playback, conditions: &mut Conditions, role: &str) -> Tested<Vec<NodeId>> {
     let found = all(playback, role)?;
-    let session = &playback.run.session;
+    let session = playback.run.session();
     let nodes = Vec::from_iter((0..session.run().cluster().nodes() as u16).map(NodeId));
     conditions.check_reading(&nodes, &equality("role", role), session)?;
     Ok(found)
@@ -65,13 +65,13 @@ pub fn field(
     field: &str,
     duration: fn(u64) -> Value,
 ) -> Tested<Value> {
-    let run = playback.run.session.run();
+    let run = playback.run.session().run();
     let id = node(playback, node_name)?;
     tested_field(field, run.info())?;
     let names = run.naming();
     match &field_values(run, id, field)[..] {
         [] if stored::key_in(field).is_some() => {
-            conditions.check_reading(&[id], &equality(field, "missing"), &playback.run.session)?;
+            conditions.check_reading(&[id], &equality(field, "missing"), playback.run.session())?;
             Ok(Value::Null)
         }
         [] => Err(lacks_field(playback, id, field)),
@@ -103,7 +103,7 @@ fn plain(value: &FieldValue, names: &NodeNames, duration: fn(u64) -> Value) -> V
 }
 
 fn lacks_field(playback: &Playback, node: NodeId, field: &str) -> Failure {
-    let run = playback.run.session.run();
+    let run = playback.run.session().run();
     let mut present = vec!["role", "status"];
     for (key, _) in run.info().fields {
         let name = key.rsplit('.').next().unwrap_or(key);

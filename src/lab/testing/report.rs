@@ -24,11 +24,11 @@ const FAILED: &str = "Test failed:";
 impl Case {
     /// Describes the moment at the cursor. It follows the message of a failure.
     pub fn report(&self, playback: &Playback, message: &str) -> String {
-        let plan = playback.run.session.plan();
+        let plan = playback.run.session().plan();
         let time = words::time(Lang::En, playback.cursor().at_us);
         let mut lines = vec![format!("Seed {} of {}, at {time}.", plan.seed, self.source.name())];
         for which in plan.runs() {
-            lines.extend(error_lines(playback.run.session.part(*which)));
+            lines.extend(error_lines(playback.run.session().part(*which)));
         }
         for service in plan.runs().iter().filter_map(|which| playback.run().service(*which)) {
             lines.push(format!("Status: {}", service.text()));
@@ -65,7 +65,7 @@ impl Case {
     }
 
     fn address(&self, playback: &Playback, link: &Link) -> Tested<String> {
-        let attached = Attachments { lesson: self.own_text(), engine: playback.run.engine_version() };
+        let attached = Attachments { lesson: self.own_text(), engine: playback.run.engine_version(), origin: None };
         let packed = link.pack_all(attached).map_err(|error| Failure::unmet(error.diagnostic.message))?;
         let text = link_text::text_of(&packed);
         let base = self.options.base.as_deref().unwrap_or(LOCAL_LAB);
@@ -88,8 +88,8 @@ fn error_lines(run: &dyn Run) -> Vec<String> {
 
 /// The faults, repairs and requests of the test up to the cursor.
 fn action_lines(playback: &Playback) -> Vec<String> {
-    let done =
-        &playback.run.interventions[..playback.run.session.player().next_intervention().min(playback.run.interventions.len())];
+    let done = &playback.run.interventions()
+        [..playback.run.session().player().next_intervention().min(playback.run.interventions().len())];
     let omitted = done.len().saturating_sub(ACTIONS_MAX);
     let mut lines = match omitted {
         _ if done.is_empty() => Vec::new(),

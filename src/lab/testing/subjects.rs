@@ -57,7 +57,7 @@ impl Driver<'_> {
 
     /// Records the subjects of the whole run. After the last seed, it fails for one that has never occurred.
     pub(super) fn check_subjects(&self) -> Tested<()> {
-        let session = &self.playback.run.session;
+        let session = self.playback.run.session();
         let plan = session.plan();
         for &which in plan.runs() {
             let run = session.part(which);
@@ -85,7 +85,7 @@ impl Driver<'_> {
     fn look_for(&self, subject: Subject) {
         let mut subjects = self.case.subjects.borrow_mut();
         if subjects.state(&subject) != Some(true) {
-            let has_occurred = subject.has_occurred(&self.playback.run.session);
+            let has_occurred = subject.has_occurred(self.playback.run.session());
             subjects.record(subject, has_occurred);
         }
     }

@@ -548,7 +548,7 @@ impl<'a> Reader<'a> {
         let done = match self.scenario.lesson.nth_action(step, index, &*self.run) {
             None => return,
             Some(Err(wrong)) => Err(wrong.message),
-            Some(Ok(action)) => self.apply(n, &action).map(|()| Intervention { at, n, action }),
+            Some(Ok(action)) => self.apply(n, &action).map(|()| Intervention::new(at, n, action)),
         };
         match done {
             Ok(intervention) => self.interventions.push(intervention),

@@ -345,7 +345,7 @@ impl<'a> Rehearsal<'a> {
 
     /// Returns false if the run refuses the action, as it does a second crash of one node.
     fn act(&mut self, action: Action) -> bool {
-        let intervention = Intervention { at: self.player.moment(), n: self.next_number, action };
+        let intervention = Intervention::new(self.player.moment(), self.next_number, action);
         if self.player.act(&intervention, &mut NoTrace).is_err() {
             return false;
         }

@@ -109,7 +109,7 @@ fn correct_cores_survive_a_campaign() {
 #[test]
 fn interventions_can_break_an_assumption() {
     let with = |system, servers, actions: &[Action]| {
-        let done = actions.iter().cloned().zip(0..).map(|(action, n)| Intervention { at: Moment::default(), n, action });
+        let done = actions.iter().cloned().zip(0..).map(|(action, n)| Intervention::new(Moment::default(), n, action));
         Plan { interventions: done.collect(), ..bare(system, servers, "") }
     };
     let wipe = [Action::Restart { node: NodeId(0), empty: true }];

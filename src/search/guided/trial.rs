@@ -152,7 +152,7 @@ impl Trial {
             let stepped = self.player.step(&[], &mut Observer { monitor: &mut self.monitor, latest });
             return if let Stepped::Event(event) = stepped { Some(event) } else { None };
         };
-        let intervention = Intervention { at: self.player.moment(), n: self.next_number, action };
+        let intervention = Intervention::new(self.player.moment(), self.next_number, action);
         if !self.allows(intervention.at.at_us, &intervention.action) {
             return None;
         }

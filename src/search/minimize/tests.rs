@@ -51,7 +51,7 @@ fn findings(is_planned: bool) -> impl Iterator<Item = Finding> {
         if is_planned {
             return Plan { faults, ..plan };
         }
-        let done = |(PlannedAction { at_us, action }, n)| Intervention { at: Moment { at_us, executed: 0 }, n, action };
+        let done = |(PlannedAction { at_us, action }, n)| Intervention::new(Moment { at_us, executed: 0 }, n, action);
         Plan { interventions: faults.into_iter().zip(0..).map(done).collect(), ..plan }
     };
     (0..500).filter_map(move |seed| replay(&noisy(seed), &lost_entry(), 5 * SECOND))
@@ -164,7 +164,7 @@ fn the_interventions_before_the_origin_stay_and_a_condition_is_a_goal() {
     let goal =
         Goal::Condition(Predicate::Event { key: "world.paused".to_owned(), node: Some(NodeId(2)), times: Count::AtLeast(1) });
     let actions = [Action::Crash(NodeId(0)), Action::Pause(NodeId(1)), Action::Pause(NodeId(2)), Action::Resume(NodeId(1))];
-    let done = |(n, action): (u32, _)| Intervention { at: Moment { at_us: u64::from(n + 1) * SECOND, executed: 0 }, n, action };
+    let done = |(n, action): (u32, _)| Intervention::new(Moment { at_us: u64::from(n + 1) * SECOND, executed: 0 }, n, action);
     let plan = Plan { interventions: (0..).zip(actions).map(done).collect(), ..Plan::new("raft", 3, 1) };
     let origin = Origin::new(&plan, Moment { at_us: 1_500 * MS, executed: 0 }, &goal).unwrap();
     let finding = Finding { first: origin.player.position(), ..replay(&plan, &goal, 9 * SECOND).unwrap() };

@@ -338,7 +338,7 @@ impl State {
     }
 
     fn intervene(&mut self, action: Action) -> Option<Event> {
-        let intervention = Intervention { at: self.player.moment(), n: self.next_number, action };
+        let intervention = Intervention::new(self.player.moment(), self.next_number, action);
         let event = self.player.act(&intervention, &mut self.monitor).ok()?;
         self.next_number += 1;
         if let Some(script) = &mut self.script {

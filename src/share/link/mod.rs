@@ -15,6 +15,7 @@
 //! undone. The module `old` reads versions 1 and 2. A link with an unknown field is rejected.
 
 use super::saved::SavedRun;
+use crate::Origin;
 use netsplit_base::Fingerprint;
 use netsplit_json::Value;
 use netsplit_json::{DecodeError, SAFE_INTEGER_MAX, decode, missing_in, outside_strings, to_json, too_deep};
@@ -167,6 +168,8 @@ struct Content {
     lesson: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     engine: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    origin: Option<Origin>,
 }
 
 /// The texts that accompany the plan in a link or saved run.
@@ -176,6 +179,7 @@ pub struct Attachments {
     pub lesson: Option<String>,
     /// The version of the engine that ran the plan's code.
     pub engine: Option<String>,
+    pub origin: Option<Origin>,
 }
 
 impl Content {
@@ -183,7 +187,8 @@ impl Content {
         let link = decode(&from["link"]).map_err(|error| error.below("link"))?;
         let lesson = decode(&from["lesson"]).map_err(|error| error.below("lesson"))?;
         let engine = decode(&from["engine"]).map_err(|error| error.below("engine"))?;
-        Ok(Content { link, run: SavedRun::as_written(from)?, lesson, engine })
+        let origin = decode(&from["origin"]).map_err(|error| error.below("origin"))?;
+        Ok(Content { link, run: SavedRun::as_written(from)?, lesson, engine, origin })
     }
 }
 
@@ -195,10 +200,10 @@ impl Link {
 
     /// Like [`pack`](Link::pack), with the [text of a lesson](netsplit_scenario::write::lesson) that is not built in.
     pub fn pack_with(&self, lesson: Option<&str>) -> Result<Vec<u8>, LinkError> {
-        self.pack_all(Attachments { lesson: lesson.map(str::to_owned), engine: None })
+        self.pack_all(Attachments { lesson: lesson.map(str::to_owned), ..Attachments::default() })
     }
 
-    pub fn pack_all(&self, Attachments { lesson, engine }: Attachments) -> Result<Vec<u8>, LinkError> {
+    pub fn pack_all(&self, Attachments { lesson, engine, origin }: Attachments) -> Result<Vec<u8>, LinkError> {
         let place = Position {
             scenario: self.scenario.clone(),
             branch: self.branch.as_ref().map(|name| name.chars().take(NAME_MAX).collect()),
@@ -208,7 +213,7 @@ impl Link {
             prints: self.marks.prints.iter().map(|print| format!("{print:08x}")).collect(),
         };
         let run = SavedRun { behaviour: self.behaviour, ..SavedRun::new(self.plan.clone()) };
-        let json = to_json(&Content { link: place, run, lesson, engine });
+        let json = to_json(&Content { link: place, run, lesson, engine, origin });
         let mut packed = vec![VERSION, 0, 0, 0];
         phrases::fold(&json, &mut packed);
         if packed.len() > PACKED_MAX || json.len() > JSON_MAX {
@@ -293,7 +298,8 @@ fn unpack(bytes: &[u8]) -> Result<(Link, Attachments), LinkError> {
     if let Some(place) = missing_in(&sent, &understood) {
         return Err(unknown(DecodeError { place, why: "unknown field or value".into() }));
     }
-    let Content { link: Position { scenario, branch, cursor, events, fingerprint, prints }, run, lesson, engine } = content;
+    let Content { link: Position { scenario, branch, cursor, events, fingerprint, prints }, run, lesson, engine, origin } =
+        content;
     let digits = |digits: &str| u32::from_str_radix(digits, 16).ok();
     let prints = prints.as_bytes().chunks(8).map(|print| digits(str::from_utf8(print).ok()?)).collect::<Option<_>>();
     let (Some(prints), Ok(fingerprint)) = (prints, fingerprint.parse()) else {
@@ -303,7 +309,7 @@ fn unpack(bytes: &[u8]) -> Result<(Link, Attachments), LinkError> {
     let plan = as_of(plan, behaviour);
     Ok((
         Link { scenario, plan, branch, cursor, behaviour, fingerprint, marks: Marks { events, prints } },
-        Attachments { lesson, engine },
+        Attachments { lesson, engine, origin },
     ))
 }
 

@@ -16,7 +16,7 @@ impl Session {
     pub fn act(&mut self, action: Action) -> Result<Acted, Error> {
         self.drop_job();
         let at = self.here.player.moment();
-        let intervention = Intervention { at, n: self.next_number(), action };
+        let intervention = Intervention::new(at, self.next_number(), action);
         let n = intervention.n;
         let position = self.here.player.position();
         if self.at_end() {
@@ -72,23 +72,40 @@ impl Session {
         branch
     }
 
-    /// Undoes the last intervention before the cursor (or the last of all, if none is before it): makes a branch without it,
-    /// keeps the later ones, and begins a seek to the cursor's time there.
-    pub fn undo(&mut self) -> Result<Undone, Error> {
-        self.undo_among(&[])
+    /// Records that the actions with these numbers on the current branch came from one press.
+    pub fn join_press(&mut self, numbers: &[u32]) {
+        let script = &mut self.tree.branch_mut(self.here.branch).script;
+        let Some(first) = script.iter().position(|done| numbers.contains(&done.n)) else { return };
+        let follows_at_once = first > 0 && script[first - 1].at.at_us == script[first].at.at_us;
+        if numbers.len() == 1 && !follows_at_once {
+            return;
+        }
+        let press = Some(script[first].n);
+        for done in script[first..].iter_mut().filter(|done| numbers.contains(&done.n)) {
+            done.press = press;
+        }
     }
 
-    /// The same; if that intervention is one of a group, with those of the group that are directly before it.
-    pub fn undo_among(&mut self, groups: &[Vec<u32>]) -> Result<Undone, Error> {
+    /// Undoes the last press before the cursor (or the last of all, if none is before it): makes a branch without its actions,
+    /// keeps the later ones, and begins a seek to the cursor's time there.
+    pub fn undo(&mut self) -> Result<Undone, Error> {
         let branch = self.tree.branch(self.here.branch);
-        let carried = self.here.player.next_intervention().min(branch.script.len());
-        let index = if carried > 0 { carried } else { branch.script.len() };
-        let last = index.checked_sub(1).ok_or(Error::NothingToUndo)?;
-        let n = branch.script[last].n;
-        let group = groups.iter().find(|group| group.contains(&n));
-        let together = |done: &&Intervention| group.is_some_and(|group| group.contains(&done.n));
-        let before = branch.script[..last].iter().rev().take_while(together).count();
-        self.undo_range(last - before..index)
+        let last = self.last_index().ok_or(Error::NothingToUndo)?;
+        let is_together = |done: &&Intervention| done.shares_press(&branch.script[last]);
+        let before = branch.script[..last].iter().rev().take_while(is_together).count();
+        let after = branch.script[last..].iter().take_while(is_together).count();
+        self.undo_range(last - before..last + after)
+    }
+
+    /// The action whose press [`undo`](Session::undo) would take back.
+    pub fn last_action(&self) -> Option<&Intervention> {
+        Some(&self.tree.branch(self.here.branch).script[self.last_index()?])
+    }
+
+    fn last_index(&self) -> Option<usize> {
+        let count = self.tree.branch(self.here.branch).script.len();
+        let carried = self.here.player.next_intervention().min(count);
+        if carried > 0 { Some(carried - 1) } else { count.checked_sub(1) }
     }
 
     /// Undoes the intervention with this number.

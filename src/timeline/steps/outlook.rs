@@ -20,7 +20,7 @@ pub(crate) struct Outlook {
 impl Outlook {
     /// Takes an action that belongs to no step, and returns whether the world accepts it.
     pub(crate) fn act(&mut self, action: Action) -> bool {
-        let intervention = Intervention { at: self.player.moment(), n: TRIAL_N, action };
+        let intervention = Intervention::new(self.player.moment(), TRIAL_N, action);
         let is_accepted = self.player.act(&intervention, &mut self.judge).is_ok();
         self.found.acted(None, self.player.point());
         is_accepted

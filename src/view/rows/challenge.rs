@@ -93,11 +93,11 @@ impl ChallengePart {
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct ChallengeOffers {
     /// Includes those in `once`. Empty at the limit on actions.
-    names: Vec<String>,
+    pub names: Vec<String>,
     /// The actions that are allowed one more time.
-    once: Vec<String>,
+    pub once: Vec<String>,
     /// Whether `cut` includes a heal directly before it.
-    cut_heals: bool,
+    pub cut_heals: bool,
 }
 
 impl ChallengeRow {

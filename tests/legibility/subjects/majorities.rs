@@ -142,7 +142,7 @@ fn crashed_opening(at_us: u64, by_button: bool) -> Playback {
     let scenario = built_in("raft/acknowledged-write");
     let mut lab = Playback::of_lesson(session_of(scenario.plan.clone()), Lang::En, scenario);
     seek(&mut lab, at_us);
-    for action in if by_button { lab.run().due_actions() } else { vec![Action::Crash(NodeId(0))] } {
+    for action in if by_button { lab.run().steps().due_actions() } else { vec![Action::Crash(NodeId(0))] } {
         lab.act(action).expect("it applies");
     }
     lab

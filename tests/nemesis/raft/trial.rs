@@ -63,7 +63,7 @@ impl Trial {
         let at = if at_us == self.watch.moment.at_us { self.watch.moment } else { Moment { at_us, executed: 0 } };
         self.watch.latest.clear();
         match self.run.act(n, &action, &mut self.watch) {
-            Ok(_) => self.plan.interventions.push(Intervention { at, n, action }),
+            Ok(_) => self.plan.interventions.push(Intervention::new(at, n, action)),
             Err(Refusal::NothingToDo(why)) => self.watch.refusals.push(why),
             Err(other) => panic!("seed {}: {action:?}: {other:?}", self.plan.seed),
         }

@@ -91,7 +91,7 @@ test("a saved run is renamed in the new language", async (t) => {
 test("another language does not reduce a press to its last action", async (t) => {
   const { page } = await lab.visit(t, { path: "", calm: true });
   await page.locator("netsplit-lab").evaluate(async ({ app }) => {
-    await app.actions.doStep(0);
+    app.actions.press({ step: 0 });
     app.time.pause();
   });
   await choose(page, "Display", "de");

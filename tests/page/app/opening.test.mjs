@@ -125,7 +125,7 @@ test("the playing opening keeps the caption of the crash, and stops at the refus
     const { time, actions, run, caption } = document.querySelector("netsplit-lab").app;
     time.setSpeed(100);
     time.play();
-    await actions.doStep(0);
+    actions.press({ step: 0 });
     const seen = new Set([caption.text]);
     while (run.playing) {
       await new Promise(requestAnimationFrame);

@@ -1,5 +1,6 @@
 /**
- * URL parsing and formatting. The hash names a scenario (`#raft/leader-crash?seed=7`), a whole run (`#v1....`, see link.ts) or
+ * URL parsing and formatting. The hash names a scenario (`#raft/leader-crash?seed=7`), a film (`#lock/play?show=paused-holder`),
+ * a whole run (`#v1....`, see link.ts) or
  * two compared runs (`#v1....*v1....`). The query holds view settings: `?view=log&tab=events&filter=S3&theme=dark`.
  */
 
@@ -12,6 +13,8 @@ type Address = {
   scenario: string | null;
   /** Decimal digits, or null for the scenario's own. */
   seed: string | null;
+  /** The id of a playground's film. */
+  show: string | null;
   problems: Problem[];
 };
 
@@ -90,9 +93,11 @@ export const isOverlay = (hash: string) => isCatalogue(hash) || systemOfLessons(
 export function parseAddress(hash: string): Address {
   const text = hash.replace(/^#/, "");
   const [, path = "", query = ""] = /^([^?]*)\??(.*)/s.exec(text) ?? [];
-  const address: Address = { scenario: decode(path) || null, seed: null, problems: [] };
+  const address: Address = { scenario: decode(path) || null, seed: null, show: null, problems: [] };
   for (const [name, value] of new URLSearchParams(query)) {
-    if (name !== "seed") {
+    if (name === "show") {
+      address.show = value;
+    } else if (name !== "seed") {
       address.problems.push({ name });
     } else if (/^\d{1,20}$/.test(value) && BigInt(value) <= SEED_MAX) {
       address.seed = value;

@@ -1,11 +1,26 @@
-/** Back closes the uppermost menu or dialog, and does nothing else. Any other navigation closes all of them. */
+/** Back closes the uppermost menu, dialog or sheet, and does nothing else. Any other navigation closes all of them. */
 
 import { followArrivals, keepExtraEntry } from "../../base/session-history.ts";
 
 const openMenus = () => [...document.querySelectorAll<HTMLElement>("[popover=auto]:popover-open")];
 
+/** The function that closes each open sheet or mode. */
+const sheets = new Map<string, () => void>();
+
 /** The uppermost comes last. A dialog with `data-addressed` opens and closes with an address of its own. */
-const openLayers = () => [...document.querySelectorAll<HTMLElement>("dialog[open]:not([data-addressed])"), ...openMenus()];
+const openLayers = () => [
+  ...sheets.values(),
+  ...document.querySelectorAll<HTMLElement>("dialog[open]:not([data-addressed])"),
+  ...openMenus(),
+];
+
+/** Lets Back close a sheet or a mode. Pass null when it has closed. */
+export function followSheet(name: string, closeSheet: (() => void) | null) {
+  if (sheets.has(name) === (closeSheet !== null)) return;
+  if (closeSheet) sheets.set(name, closeSheet);
+  else sheets.delete(name);
+  followLayers();
+}
 
 /** Call this before anything else listens to `popstate`. */
 export function followBackButton() {
@@ -27,7 +42,8 @@ export function closeMenus() {
   openMenus().forEach(close);
 }
 
-function close(layer: HTMLElement) {
-  if (layer instanceof HTMLDialogElement) layer.close();
+function close(layer: HTMLElement | (() => void)) {
+  if (typeof layer === "function") layer();
+  else if (layer instanceof HTMLDialogElement) layer.close();
   else layer.hidePopover();
 }

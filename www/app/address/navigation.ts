@@ -35,7 +35,7 @@ import {
 import type { AddressBar } from "./address-bar.ts";
 import { closeMenus, followBackButton } from "./back-button.ts";
 import { packedOf } from "./link.ts";
-import { type Left, leftAt } from "./reload.ts";
+import { type Left, leftAt, leftAtEntry } from "./reload.ts";
 
 /** Restores what a URL needs besides its run. */
 type Restore = {
@@ -47,6 +47,8 @@ type Restore = {
   branches(left: Left): Promise<unknown>;
   /** The stop of a walkthrough at which the reader left it. */
   stop(stop: number): void;
+  /** The film that the URL names, in the playground that has just opened. */
+  film(id: string): Promise<Problem[]>;
 };
 
 /** What `AddressBar` notes in a history entry. */
@@ -122,8 +124,11 @@ export class Navigation {
     const kept = this.runs.saved.find((run) => run.n === n);
     if (kept || n === this.run.n) this.address.opened = hash;
     if (n === this.run.n) return void (this.address.hash = hash);
-    await (kept ? this.runs.backTo(kept, hash) : this.openAddress());
-    if (!this.address.addressed || hash !== location.hash) return;
+    // After a reload, the runs of earlier entries are only in the tab's storage.
+    const stored = kept ? null : leftAtEntry(state);
+    if (stored) replaceEntry(state, stored.address);
+    await (kept ? this.runs.backTo(kept, hash) : this.openAddress(stored));
+    if (!this.address.addressed || (!stored && hash !== location.hash)) return;
     if (state?.stop !== undefined) this.restore.stop(state.stop);
     if (state?.since) await this.#lookAt(look);
   }
@@ -168,7 +173,8 @@ export class Navigation {
     if (!isOverlay(location.hash)) this.address.opened = location.hash;
   }
 
-  async openAddress(): Promise<void> {
+  /** @param ofEntry the state in which the run of this history entry was left */
+  async openAddress(ofEntry: Left | null = null): Promise<void> {
     if (this.run.failure) return void (this.run.failure.loading || this.restore.lab());
     this.readAddress();
     // The URL is read again once the wasm has loaded.
@@ -179,7 +185,7 @@ export class Navigation {
     if (!this.wasm.coreFor(module) && !(await this.wasm.loadFor(module))) return this.#forget(hash);
     if (hash !== this.address.opened || this.run.failure) return;
     this.address.problems = [];
-    const stored = leftAt(hash);
+    const stored = leftAt(hash, ofEntry);
     if (stored?.recording && (await this.restore.recording(stored))) return;
     const left = stored?.recording ? null : stored;
     if (isLink(hash)) return this.#openLink(hash, module, left);
@@ -190,8 +196,9 @@ export class Navigation {
     const isSystem = this.wasm.catalogue.some(({ system }) => system === scenario);
     const named = isSystem ? { system: scenario, free_play: this.addsScriptedRequests } : { scenario };
     const source = { ...named, ...(address.seed === null ? {} : { seed: address.seed }) };
-    const cursor = left && { event: left.event, at_us: left.at_us };
+    const cursor = left && address.show === null ? { event: left.event, at_us: left.at_us } : null;
     if (!(await this.runs.open(source, { ...cursor, core: this.wasm.coreFor(module) }))) await this.#openHome();
+    else if (address.show !== null) address.problems.push(...(await this.restore.film(address.show)));
     else if (left?.playing && !this.run.awaitsRun) this.time.play();
     void this.address.report(address.problems);
   }

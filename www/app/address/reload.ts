@@ -23,11 +23,13 @@ export type Left = {
   branches: [number, string, string | null, (BranchPlace | undefined)?][];
   /** A recording from a file. It has no plan if the storage is too small. */
   recording?: { file: string; plan: object | null };
-  /** The lesson's first run, if the reader has skipped it. */
+  /** The lesson's first run, if the open run is another one. */
   firstRun?: StoredFirstRun | undefined;
 };
 
 const KEY = "netsplit.left";
+const RUNS_KEY = "netsplit.left-runs";
+const RUNS_MAX = 24;
 
 /** The state that the open URL was given. */
 let taken: Left | null = null;
@@ -42,23 +44,13 @@ export const isReload = () => (performance.getEntriesByType("navigation") as Per
 /** Saves the state on page unload. */
 export function keepForReload(app: App) {
   const { lab } = app;
-  const { kept, playing, hasSharedActions, recording, file } = app.run;
+  const { kept, recording, file } = app.run;
   try {
     sessionStorage.removeItem(KEY);
     if (!lab || !kept || app.runs.trace || !app.address.addressed) return;
     // A waiting run has not used the previous reload's state yet.
     if (app.run.awaitsRun) return sessionStorage.setItem(KEY, JSON.stringify(app.run.postponed.length > 0 ? taken : null));
-    const left: Left = {
-      address: location.hash,
-      event: lab.cursor().event,
-      at_us: lab.cursor().at_us,
-      playing,
-      hasSharedActions,
-      branch: kept.branch,
-      compared: lab.compared()?.branch,
-      branches: [...kept.branches].map(([id, { name, link, place }]) => [id, name, link && textNow(link), place]),
-      firstRun: borrowedRun(app),
-    };
+    const left = snapshot(app, kept);
     // The stored tree outlives a reload that comes before it is restored.
     if (app.run.awaitsBranches && taken) {
       const { event, at_us } = app.run.busy ? taken : left;
@@ -74,6 +66,48 @@ export function keepForReload(app: App) {
   }
 }
 
+function snapshot(app: App, kept: Kept): Left {
+  const lab = app.run.need();
+  const { event, at_us, playing } = lab.cursor();
+  return {
+    address: location.hash,
+    event,
+    at_us,
+    playing,
+    hasSharedActions: app.run.hasSharedActions,
+    branch: kept.branch,
+    compared: lab.compared()?.branch,
+    branches: [...kept.branches].map(([id, { name, link, place }]) => [id, name, link && textNow(link), place]),
+    firstRun: borrowedRun(app),
+  };
+}
+
+/** The runs that this tab has left, oldest first, each with the mark of its history entries. */
+const leftRuns = (): [string, Left][] => JSON.parse(sessionStorage.getItem(RUNS_KEY) ?? "[]");
+
+/** Saves the open run, so that Back finds it with its branches even after a reload. */
+export function keepForBack(app: App) {
+  const { kept, n, awaitsRun, awaitsBranches } = app.run;
+  if (!kept?.link || awaitsRun || awaitsBranches) return;
+  const mark = `${performance.timeOrigin} ${n}`;
+  const left = { ...snapshot(app, kept), address: textNow(kept.link), compared: undefined };
+  try {
+    const others = leftRuns().filter(([other]) => other !== mark);
+    sessionStorage.setItem(RUNS_KEY, JSON.stringify([...others.slice(1 - RUNS_MAX), [mark, left]]));
+  } catch {
+    // Storage is unavailable or full. Only the entry's URL survives.
+  }
+}
+
+/** The state in which the run of a history entry was left. */
+export function leftAtEntry(state: { since?: number; run?: number } | null): Left | null {
+  try {
+    return leftRuns().find(([mark]) => mark === `${state?.since} ${state?.run}`)?.[1] ?? null;
+  } catch {
+    return null;
+  }
+}
+
 /** The tree of `stored` with the actions and branches that the reader has added since the reload. */
 function withNewBranches(stored: Left, open: Left): Partial<Left> {
   if (!storedId) return {};
@@ -85,14 +119,14 @@ function withNewBranches(stored: Left, open: Left): Partial<Left> {
   };
 }
 
-/** Takes the state saved for this URL, if the page was reloaded. */
-export function leftAt(address: string): Left | null {
+/** Takes the state saved for this URL, if the page was reloaded, or else that of its history entry. */
+export function leftAt(address: string, ofEntry: Left | null): Left | null {
   try {
     const text = sessionStorage.getItem(KEY);
     sessionStorage.removeItem(KEY);
     const left = text && isReload() ? JSON.parse(text) : null;
     // A reload ignores URL changes made during unload, so it sees the previous link.
-    taken = left && (left.address === address || (isLink(left.address) && isLink(address))) ? left : null;
+    taken = left && (left.address === address || (isLink(left.address) && isLink(address))) ? left : ofEntry;
     storedId = null;
     if (taken?.firstRun) restoreFirstRun(taken.firstRun);
     return taken;

@@ -8,8 +8,9 @@ import type { App } from "../app.ts";
 import { branchesOf } from "../run/branches.ts";
 import { BETWEEN } from "./address.ts";
 import { linksOf, pairOf, same } from "./compared-branches.ts";
+import { isAddressedFilm } from "./film-address.ts";
 import { textNow, textOf } from "./link.ts";
-import { keepForReload } from "./reload.ts";
+import { keepForBack, keepForReload } from "./reload.ts";
 
 /** Idle time before the link is updated to the cursor. */
 const REST_MS = 500;
@@ -29,10 +30,12 @@ export function followRun(app: App) {
   // Reuse the link from the periodic crash backup during playback.
   app.on(["moment"], () => void (app.run.playing && app.run.kept?.link !== written && write(app)), { slow: true });
   addEventListener("popstate", atRest);
+  app.runs.onLeave = () => void (app.lab && !app.run.failure && isByHand(app) && keepForBack(app));
   // Leaving a page fires both events, in either order.
   const leave = () => {
     writeNow(app);
     keepForReload(app);
+    app.runs.onLeave();
   };
   addEventListener("pagehide", leave);
   document.addEventListener("visibilitychange", () => (document.hidden ? leave() : atRest()));
@@ -74,7 +77,9 @@ function isNamed(app: App) {
 }
 
 /** Whether the readable URL is not enough to reproduce the run. */
-function isByHand({ lab, run: { hasNoAddress } }: App) {
+function isByHand(app: App) {
+  const [{ lab }, { hasNoAddress }] = [app, app.run];
+  if (isAddressedFilm(app)) return false;
   const branches = lab ? branchesOf(lab) : [];
   return hasNoAddress || branches.length > 1 || branches.some(({ interventions }) => interventions.length > 0);
 }

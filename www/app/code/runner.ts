@@ -82,8 +82,7 @@ function open(app: App, source: Source, saves: boolean) {
   const { selected } = app.look;
   const keepsSelection = app.run.awaitsRun || app.look.selectedNode !== null;
   app.time.pause();
-  if (!app.runs.openBeside(source)) return false;
-  if (!saves) app.runs.saved.pop()?.lab?.free();
+  if (!app.runs.openBeside(source, saves)) return false;
   if (keepsSelection) app.look.select(selected);
   app.code.keepText();
   return true;

@@ -108,6 +108,18 @@ export class Tests {
     if (!signal.aborted) this.opened = { test, run: this.app.run.n };
   }
 
+  /** A report has its texts in one language, so the same code is tested again. */
+  async translate() {
+    this.#left.clear();
+    if (!this.report && !this.testing) return;
+    this.stop();
+    const control = new AbortController();
+    this.testing = control;
+    const report = await tracked(this.#ask(control.signal, (lab) => lab.testCode(this.#code, { signal: control.signal })));
+    if (this.testing === control) [this.testing, this.report] = [null, report];
+    this.app.changed("code");
+  }
+
   toggle() {
     this.isExpanded = !this.isExpanded;
     this.app.changed("code");
@@ -152,10 +164,10 @@ export class Tests {
   }
 }
 
-/** A text that changes with the exercise, its file or its language, each of which outdates a report. */
+/** A text that changes with the exercise or its file, each of which outdates a report. */
 function identityOf({ lab, run }: App) {
   const exercise = run.failure ? null : lab?.exercise();
-  return exercise ? JSON.stringify([exercise, run.need().plan().lesson]) : "";
+  return exercise ? JSON.stringify([run.scenario?.id, run.need().plan().lesson]) : "";
 }
 
 /** A text that changes when the reader edits the code, moves in time, acts, or looks at something else. */

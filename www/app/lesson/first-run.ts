@@ -1,11 +1,11 @@
 /** The reader's run of each lesson as it is written. Other runs of the lesson borrow its setup, and are compared with it. */
 
 import { h } from "../../base/dom.ts";
-import { language, t } from "../../base/language.ts";
+import { t } from "../../base/language.ts";
 import type { Ending, LessonParts, Plan, ScenarioText } from "../../netsplit.js";
 import type { App } from "../app.ts";
 import { restart } from "../run/run-again.ts";
-import { positionOf } from "../run/runs.ts";
+import { positionOf, toldOf } from "../run/runs.ts";
 import type { Asking } from "./prediction.ts";
 
 export type Finished = { scenario: ScenarioText; parts: LessonParts; ending: Ending };
@@ -18,6 +18,8 @@ type FirstRun = Pick<ScenarioText, "sentences" | "prediction"> & {
   asking?: Asking;
   hasEnded?: boolean;
   finished?: Finished;
+  /** The run that has that ending, for its texts in another language. */
+  ended?: { plan: Plan; at_us: number };
 };
 
 /** A first run with its lesson's key. */
@@ -25,20 +27,41 @@ export type StoredFirstRun = [string, FirstRun];
 
 const firstRuns = new Map<string, FirstRun>();
 
-const keyOf = ({ title, question }: ScenarioText) => `${language()} ${title} ${question}`;
+const keyOf = ({ id, checksum }: ScenarioText) => `${id} ${checksum}`;
 
 const isOriginal = (app: App, parts: LessonParts) => !parts.is_fix && app.run.need().changes().length === 0;
 
 /** Remembers the open run, and its ending, if it is a lesson's first run. */
 export function noteRun(app: App, scenario: ScenarioText, parts: LessonParts, ending: Ending | null) {
   if (!isOriginal(app, parts)) return;
-  const { sentences, prediction } = scenario;
-  const plan: Plan = { ...app.run.need().plan(), interventions: [] };
-  const first = { ...firstRuns.get(keyOf(scenario)), sentences, prediction, position: positionOf(parts.switches), plan };
-  first.asking = { asks_after: parts.asks_after, answer_order: parts.answer_order };
+  const [key, plan] = [keyOf(scenario), app.run.need().plan()];
+  const first = { ...firstRuns.get(key), ...textsOf(scenario, parts), plan: { ...plan, interventions: [] } };
   if (ending) first.hasEnded = true;
-  if (ending?.as_written) first.finished = { scenario, parts, ending };
-  firstRuns.set(keyOf(scenario), first);
+  if (ending?.as_written) {
+    first.finished = { scenario, parts, ending };
+    first.ended = { plan, at_us: app.run.need().cursor().end_us };
+  }
+  firstRuns.set(key, first);
+}
+
+function textsOf({ sentences, prediction }: ScenarioText, { switches, asks_after, answer_order }: LessonParts) {
+  return { sentences, prediction, position: positionOf(switches), asking: { asks_after, answer_order } };
+}
+
+/** Plays the open lesson's first run again, for its texts in the page's language. The other lessons' are forgotten. */
+export async function translateFirstRuns({ run, wasm }: App) {
+  const key = run.scenario ? keyOf(run.scenario) : "";
+  const first = firstRuns.get(key);
+  firstRuns.clear();
+  const id = run.scenario?.id;
+  const opened = first && wasm.coreFor(run.module)?.open({ plan: first.ended?.plan ?? first.plan, ...(id && { scenario: id }) });
+  if (!first || !opened?.ok) return;
+  const lab = opened.value;
+  await lab.seekTime(first.ended?.at_us ?? 0);
+  const [scenario, parts, ending] = [toldOf(lab), lab.lessonParts(), lab.story()?.ending];
+  lab.free();
+  if (parts)
+    firstRuns.set(key, { ...first, ...textsOf(scenario, parts), ...(ending && { finished: { scenario, parts, ending } }) });
 }
 
 const firstRunOf = (app: App, scenario: ScenarioText, parts: LessonParts) =>
@@ -58,10 +81,10 @@ function skipped(app: App, scenario: ScenarioText, parts: LessonParts) {
 export const movedSwitches = (own: LessonParts, other: string[]) =>
   positionOf(own.switches).filter((option) => !other.includes(option));
 
-/** The first run whose setup the open run has borrowed, to be kept over a reload. */
+/** The first run from which the open run borrows its setup or comparison, to be kept over a reload. */
 export function borrowedRun(app: App): StoredFirstRun | undefined {
   const [{ scenario }, parts] = [app.run, app.lab?.lessonParts()];
-  const first = scenario && parts && skipped(app, scenario, parts);
+  const first = scenario && parts && firstRunOf(app, scenario, parts);
   return first ? [keyOf(scenario), first] : undefined;
 }
 

@@ -99,7 +99,7 @@ export class Presenter {
     if (this.#stop?.place === this.#place && (this.#restMs > 0 || !this.run.playing)) return this.#stop;
     const step = this.#open;
     // Playback that the presenter did not start takes no action.
-    const isWaiting = this.#playing ? this.#playing.leadsIn : this.actions.isDue(step);
+    const isWaiting = this.#playing ? this.#playing.leadsIn : this.actions.due?.step === step;
     return { step, state: this.run.playing && !isWaiting ? "playing" : "next" };
   }
 
@@ -194,14 +194,15 @@ export class Presenter {
     this.time.pause();
     const { step: shown, state } = this.progress;
     const step = state === "next" ? shown : this.#open;
-    if (this.actions.isLate) lab.returnToStep();
+    if (this.actions.due?.is_late) lab.returnToStep();
     const { event, at_us } = lab.cursor();
     if (!this.#starts.some((start) => start.step === step && start.event <= event))
       this.#startsOf.set(lab, [...this.#starts.filter((start) => start.step < step), { step, event, at_us }]);
-    const isReplay = (at_us < this.#start_us || !this.actions.isDue(step)) && this.#recorded.some((done) => done.at_us >= at_us);
+    const isReplay =
+      (at_us < this.#start_us || this.actions.due?.step !== step) && this.#recorded.some((done) => done.at_us >= at_us);
     const leadsIn = !isReplay && at_us < this.#start_us;
     if (isReplay || leadsIn) this.time.playUntilStep(step);
-    else await this.actions.doStep(step);
+    else this.actions.press({ step });
     if (lab !== this.run.lab) return;
     // A step whose action is refused may be met without it.
     if (!this.run.playing && !this.#isDone(step) && !this.run.waits) this.time.playUntilStep(step);

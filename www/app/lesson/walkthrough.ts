@@ -64,7 +64,7 @@ export class Walk {
     // This branch may have an action of the reader ahead.
     if (text !== null) this.goTo(stop);
     this.#haste = Math.min(HASTE_MAX, Math.ceil((to_us - from_us) / (this.run.scenario?.pace ?? 1) / WAY_MS_MAX));
-    void this.actions.doStep(stop);
+    this.actions.press({ step: stop });
     return true;
   }
 

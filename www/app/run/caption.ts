@@ -123,10 +123,11 @@ export class Captions {
     return this.#kept === this.current;
   }
 
-  /** Shows a user action in the caption. */
-  tellAction(event: EventRow) {
+  /** Shows a press, whose caption may say more than its last event. */
+  tellAction(event: EventRow, text: string) {
     this.#lastAction = event;
     this.tell(event);
+    if (text !== event.text) this.current.text = text;
   }
 
   /**

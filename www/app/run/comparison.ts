@@ -1,5 +1,3 @@
-import type { Acted } from "../../netsplit.js";
-
 /** Two branches side by side. `views/two-branches/` shows them. */
 export interface Comparison {
   /** The second stage. */
@@ -8,8 +6,6 @@ export interface Comparison {
   readonly waits: boolean;
   /** Chooses the visible branch on small screens. */
   show(side: "here" | "there"): void;
-  /** Says which branch refused an action. */
-  refusals(acted: Acted): string;
   /** Postpones an action until the other branch has caught up, and then calls `again`. Returns false for any other error. */
   postpones(error: { code: string }, again: () => void): boolean;
   /** Ends the comparison and updates the URL. */

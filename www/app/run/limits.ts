@@ -1,7 +1,7 @@
 /**
  * What the reader is limited to: an embed's time range and choice of actions, and the rules of a challenge.
  *
- * The App's parts `actions` and `time` enforce the limits. A control reads them only to decide what to offer.
+ * The lab enforces them for a press, and the part `time` for the cursor. A control reads them only to decide what to offer.
  */
 
 import type { Action, Challenge } from "../../netsplit.js";
@@ -31,6 +31,11 @@ export class Limits {
     return Math.min(this.to_us, Number.MAX_SAFE_INTEGER);
   }
 
+  /** The embed's part of them, as the lab takes it. */
+  get options() {
+    return { from_us: this.from_us, to_us: this.limit_us, actions: this.actions };
+  }
+
   get offersAll() {
     return this.actions === null && this.challenge === null;
   }
@@ -58,18 +63,6 @@ export class Limits {
 
   allows(action: Action) {
     return this.offers(nameOf(action));
-  }
-
-  /** Whether these actions are allowed together. A heal that makes way for a partition is a part of it. */
-  allowsAll(actions: Action[]) {
-    const names = actions.map(nameOf);
-    const replaces = /^heal,(hold,)?cut$/.test(names.join());
-    const { once = [], cut_heals = true } = this.challenge?.offers ?? {};
-    return (
-      (replaces && cut_heals ? ["cut"] : names).every((name) => this.offers(name)) &&
-      names.length - Number(replaces) <= this.left &&
-      once.every((name) => names.indexOf(name) === names.lastIndexOf(name))
-    );
   }
 }
 

@@ -2,6 +2,7 @@
 
 import type { Settings } from "../../base/preferences.ts";
 import type { Level, SpaceTimeLook, SpaceTimeSource, ViewName, Which } from "../../netsplit.js";
+import { followSheet } from "../address/back-button.ts";
 import type { Frames } from "../frames.ts";
 import type { Captions } from "./caption.ts";
 import type { OpenRun, Verdict } from "./run.ts";
@@ -204,6 +205,8 @@ export class Look {
     this.tab = tab;
     this.tabFocus = focus;
     if (tab) this.lastTab = tab;
+    // A panel that opens by itself is no step of the reader's.
+    if (!tab || (focus && !hasRoomForPanel())) followSheet("panel", tab && (() => this.openPanel(null)));
     this.frames.changed("panel");
   }
 
@@ -235,7 +238,7 @@ export class Look {
   /** Shows a tab of the workbench. Only a wide page has room for the panel too. */
   openCode(tab: CodeTab | undefined = this.codeTab) {
     [this.showsCode, this.codeTab] = [true, tab];
-    if (innerWidth < 1280 || !hasRoomForPanel()) this.tab = null;
+    if (innerWidth < 1280 || !hasRoomForPanel()) this.openPanel(null);
     this.frames.changed("panel");
   }
 
@@ -256,11 +259,13 @@ export class Look {
   /** Starts or updates the partition being edited. */
   setCut(cut: CutMode) {
     this.cut = cut;
+    followSheet("cut", () => this.endCut());
     this.frames.changed("mode", "look");
   }
 
   endCut() {
     this.cut = null;
+    followSheet("cut", null);
     this.frames.changed("mode", "look");
   }
 

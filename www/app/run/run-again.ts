@@ -3,15 +3,12 @@
 import { t } from "../../base/language.ts";
 import { tracked } from "../../base/settled.ts";
 import { list } from "../../base/words.ts";
-import type { Lab, MutantRow, Plan, Result, SetupControl } from "../../netsplit.js";
+import type { MutantRow, Plan, Pressed, SetupControl } from "../../netsplit.js";
 import type { App } from "../app.ts";
 import { variantOf, withVariant } from "./second-run.ts";
 
 /** The time on screen before the first of the actions that are repeated. */
 const LEAD_IN_MS = 1500;
-
-/** For a suggestion's run, and for those restarted from it: the reader's own plan from before. */
-const ownPlans = new WeakMap<Lab, Result<Plan>>();
 
 /**
  * Opens a changed plan, or a saved run with that plan.
@@ -24,13 +21,14 @@ export function runAgain(app: App, plan: Plan, said: string) {
   else restart(app, plan, said);
 }
 
-/** Opens a changed plan at its start, and saves the previous run. */
-export function restart(app: App, plan: Plan, said: string): boolean {
+/**
+ * Opens a changed plan at its start.
+ * @param saves whether to save the previous run
+ */
+export function restart(app: App, plan: Plan, said: string, saves = true): boolean {
   const { scenario } = app.run;
-  const ownPlan = ownPlans.get(app.run.need());
-  const opened = app.runs.openBeside(scenario?.id ? { scenario: scenario.id, plan } : { plan });
-  if (ownPlan) ownPlans.set(app.run.need(), ownPlan);
-  if (opened) app.caption.say(`${said} ${t("Your previous run is saved.")}`);
+  const opened = app.runs.openBeside(scenario?.id ? { scenario: scenario.id, plan } : { plan }, saves);
+  if (opened) app.caption.say(saves ? `${said} ${t("Your previous run is saved.")}` : said);
   return opened;
 }
 
@@ -74,10 +72,7 @@ export async function moveSwitch(app: App, index: number, option: number, change
 
 /** Like `restart`. Changing the setting back restores the previous run, so that is saved only for its other branches. */
 export function replace(app: App, plan: Plan, said: string) {
-  const hasBranches = app.run.need().branches().length > 1;
-  const opened = restart(app, plan, said);
-  if (opened && !hasBranches) app.runs.saved.pop()?.lab?.free();
-  return opened;
+  return restart(app, plan, said, app.run.need().branches().length > 1);
 }
 
 /** Seeks ahead in doubling strides until the lesson ends, so that the results are those of its end and not of a later time. */
@@ -126,26 +121,39 @@ export function startLessonOver(app: App) {
   restart(app, { ...app.run.need().plan(), interventions: [] }, t("The scenario starts over."));
 }
 
-/** Like `restart`. A suggestion has settings that the setup does not show, so *Start over* takes them back. */
-export function startSuggestion(app: App, plan: Plan, said: string) {
-  const ownPlan = ownPlans.get(app.run.need()) ?? app.run.need().playgroundPlan();
-  const opened = restart(app, plan, said);
-  if (opened) ownPlans.set(app.run.need(), ownPlan);
-  return opened;
-}
-
 /** Restarts a playground with the reader's settings, and without the reader's actions. */
 export function startPlaygroundOver(app: App) {
-  const ownPlan = ownPlans.get(app.run.need());
-  if (ownPlan) playClean(app, ownPlan, t("The playground starts over with your earlier settings."));
-  else playClean(app, app.run.need().playgroundPlan(), t("The playground starts over."));
-  ownPlans.delete(app.run.need());
+  const pressed = app.actions.press("start over");
+  if (pressed?.opens) playClean(app, pressed.opens, pressed.caption);
 }
 
-/** Starts a clean run of a playground, with another option of one setup control. */
+/**
+ * Opens a film's run, and plays it from its start.
+ * @param saves whether to save the previous run
+ */
+export async function playFilm(app: App, { opens, film }: Pressed, saves = true) {
+  if (!opens || !film) return;
+  const suggestion = app.run.playground?.demonstrations.find(({ id }) => id === opens.origin?.film);
+  if (!restart(app, opens, "", saves)) return;
+  // The first caption must be true before any step.
+  const [, hasRemedy] = app.run.playground?.film ?? [];
+  const opening = hasRemedy ? `${suggestion?.remedy}.` : (suggestion?.question ?? "");
+  app.caption.say(`${opening}${app.caption.current.text}`);
+  app.look.setView(film.view);
+  const { speed, by_event } = app.run.need().cursor();
+  if (by_event || !app.time.allowsPacingAt(speed)) app.time.setSpeed(app.run.scenario?.pace ?? speed);
+  await playFrom(app, film.start_us, saves || app.runs.opensPlaying);
+}
+
+/** Starts a clean run of a playground, with another option of one setup control. The network's sliders stay where they are. */
 export function changePlayground(app: App, { id, label, options }: SetupControl, option: number) {
-  const said = t("A new run starts. {setting}: {value}.", { setting: label, value: options[option] ?? "" });
-  playClean(app, app.run.need().playgroundPlan(id, option), said);
+  const lab = app.run.need();
+  const plan = app.caption.accept(lab.playgroundPlan(id, option))?.value;
+  if (!plan) return;
+  const moved = lab.faultBoard(null)?.sliders.filter(({ chosen }) => chosen > 0) ?? [];
+  const actions = moved.flatMap(({ stops, chosen }) => stops[chosen]?.press.actions ?? []);
+  plan.interventions = actions.map((action, n) => ({ at: { at_us: 0, executed: n }, n, action, press: 0 }));
+  playClean(app, plan, t("A new run starts. {setting}: {value}.", { setting: label, value: options[option] ?? "" }));
 }
 
 /** Starts the open playground over with these actions, and plays from shortly before the first. */
@@ -168,19 +176,18 @@ export async function repeatActions(app: App, interventions: Plan["interventions
 }
 
 /** Plays a run whose actions lie ahead, and keeps the caption until then. */
-export async function playFrom(app: App, from_us: number) {
+export async function playFrom(app: App, from_us: number, plays = true) {
   const lab = app.run.need();
   lab.pause();
   const reached = await tracked(lab.seekTime(from_us));
   if (!reached.ok || lab !== app.lab) return;
   app.run.moved();
-  app.time.play();
+  if (plays) app.time.play();
 }
 
-function playClean(app: App, plan: Result<Plan>, said: string) {
-  const accepted = app.caption.accept(plan);
+function playClean(app: App, plan: Plan, said: string) {
   if (app.run.given) app.time.pause();
-  if (!accepted || !restart(app, accepted.value, said)) return;
+  if (!restart(app, plan, said)) return;
   const { from_us } = app.run.limits;
   const waits = app.settings.reducedMotion || app.time.isPausedByReader || app.run.given !== null;
   if (from_us > 0) void app.time.seekTime(from_us);

@@ -3,6 +3,7 @@
 import type { Module } from "../../base/download/modules.ts";
 import { fill } from "../../base/language.ts";
 import type {
+  Action,
   ActionKind,
   Branch,
   Given,
@@ -181,6 +182,11 @@ export class OpenRun {
     if (!this.lab || this.failure) return this.embedLimits;
     if (!this.traits.allowsActions) return new Limits(this.embedLimits.from_us, this.embedLimits.to_us, []);
     return (this.#limits ??= this.embedLimits.within(this.lab.challenge()));
+  }
+
+  /** Whether the limits allow these actions as one press. */
+  allows(actions: Action[]) {
+    return this.limits.offersAll || this.need().admits(actions, { actions: this.embedLimits.actions });
   }
 
   /** Whether to offer links to other scenarios. An embed's limits were chosen for its own. */

@@ -76,6 +76,8 @@ export class Runs {
   traces: OpenTrace[] = [];
   /** Called when a run is open. */
   isOpen: (value?: unknown) => void = () => {};
+  /** Called before the open run is left. */
+  onLeave = () => {};
   /** Whether the run is still seeking to its opening position. */
   #opening = false;
   /** Whether to autoplay after that. */
@@ -161,25 +163,23 @@ export class Runs {
   }
 
   /**
-   * Saves the open run and opens another of the same scenario, with the same view and playback state.
+   * Opens another run of the same scenario, with the same view and playback state.
+   * @param saves whether to save the open run. Back then returns to it.
    * @returns false after reporting an error
    */
-  openBeside(source: Source): boolean {
+  openBeside(source: Source, saves = true): boolean {
     const { scenario } = this.run;
     const { view } = this.look;
     const { playing, speed, by_event } = this.run.need().cursor();
     const opened = this.caption.accept((this.wasm.core as Basics).open(source));
     if (!opened || !scenario) return false;
     if (this.run.isPair) opened.value.setFocus(changedRun(this.run.need().plan(), opened.value.plan()) ?? this.run.focus);
-    const wasWalkthrough = this.run.traits.panel === "walkthrough";
-    this.#leave(true);
+    this.#leave(saves ? "always" : "never");
     // The scenario's texts depend on the settings and rules.
     this.#adopt(opened.value, toldOf(opened.value), { hidesAnswers: this.look.hidesAnswers });
     this.#startNodes();
     this.run.hasNoAddress = true;
-    // To the reader, a walkthrough and its playground are two places.
-    const isWalkthrough = this.run.traits.panel === "walkthrough";
-    if (isWalkthrough !== wasWalkthrough) this.address.pushRun();
+    if (saves) this.address.pushRun();
     if (this.run.views.includes(view)) this.look.setView(view);
     opened.value.setSpeed(speed);
     if (by_event) opened.value.playByEvent();
@@ -207,7 +207,8 @@ export class Runs {
     this.run.kept = { scenario: scenario.id, seed: lab.seed(), link: null, plan: null, event: 0, branch: 0, branches: new Map() };
     this.run.provenance = lab.provenance();
     this.run.hasSharedActions = this.run.provenance !== null && Boolean(currentBranchOf(lab)?.interventions.length);
-    this.look.selected = this.look.hovered = this.look.cut = null;
+    this.look.selected = this.look.hovered = null;
+    if (this.look.cut) this.look.endCut();
     this.look.viewport.reset();
     this.look.followProgram();
     // A setting may have changed the mode, and with it the views.
@@ -253,19 +254,20 @@ export class Runs {
   }
 
   /**
-   * Leaves the open run, and saves it if it has user actions.
-   * @param keep save it even without actions
+   * Leaves the open run.
    * @returns whether it was saved
    */
-  #leave(keep = false) {
+  #leave(saves: "always" | "with-actions" | "never" = "with-actions") {
     const { lab, kept, scenario } = this.run;
     if (lab) this.run.keepPlan();
+    if (lab && saves !== "never") this.onLeave();
     this.run.lab = null;
     if (!lab || !kept || !scenario) return false;
     lab.pause();
     lab.compare(null);
     const branches = lab.branches();
-    if (!keep && branches.length < 2 && !branches[0]?.interventions.length) {
+    const hasActions = branches.length > 1 || Boolean(branches[0]?.interventions.length);
+    if (saves === "never" || (saves === "with-actions" && !hasActions)) {
       lab.free();
       return false;
     }
@@ -310,7 +312,7 @@ export class Runs {
     const lab = run.lab ?? this.#made(run);
     if (!lab) return;
     this.saved = this.saved.filter((each) => each !== run);
-    this.#leave(hash === null);
+    this.#leave(hash === null ? "always" : "with-actions");
     lab.setLanguage(language());
     // A rebuilt run has new branch ids, so it gets a new serial number.
     this.#adopt(lab, toldOf(lab), run.lab ? { n: run.n } : {});

@@ -13,7 +13,7 @@ import { sentenceOf } from "../../app/elements/notice.ts";
 import { onProgress } from "../../app/progress/progress.ts";
 import { setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
-import { goBack, pushEntry, replaceEntry, updateEntry } from "../../base/session-history.ts";
+import { goBack, pushEntry, replaceEntry, updateEntry, visitHash } from "../../base/session-history.ts";
 import { tracked } from "../../base/settled.ts";
 import { courseParts } from "../on-demand.ts";
 import { focusNextRun } from "../run-focus.ts";
@@ -164,10 +164,11 @@ class Catalogue implements Host {
     goBack();
   }
 
-  /** Replaces the catalog's history entry, so that Back returns to the previous run. The focus moves to the question. */
+  /** Replaces the catalog's history entry, so that Back returns to the previous run. A search keeps its entry. */
   #open(id: string) {
     focusNextRun(this.app);
     const address = formatAddress(id, null);
+    if (this.#query.get("search") && address !== this.app.address.opened) return visitHash(address);
     if (address !== this.app.address.opened) return location.replace(address);
     replaceEntry(null, address);
     this.close();

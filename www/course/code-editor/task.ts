@@ -47,7 +47,7 @@ function exerciseParts(app: App, scenario: ScenarioText, exercise: Exercise, sol
     h(
       "div",
       { class: "folds" },
-      hintList(exercise.hints, format),
+      hintList(scenario, exercise.hints, format),
       earlierRules(app, exercise, format),
       background(app, scenario, exercise),
     ),

@@ -86,15 +86,15 @@ export class ChallengeStory {
   #help(scenario: ScenarioText, { hints, actions }: Challenge) {
     return [
       this.#told(t("Rules and hints")),
-      this.#hints(hints),
+      this.#hints(scenario, hints),
       actions > 0 && this.#startOver("quiet", t("Start over")),
       this.#skip(scenario),
     ];
   }
 
   /** The style sheet shows the button only while all hints are open. */
-  #hints(hints: string[]) {
-    const list = hintList(hints);
+  #hints(scenario: ScenarioText, hints: string[]) {
+    const list = hintList(scenario, hints);
     if (list && offersSolution(this.app) && !isShownSolution(this.app))
       list.append(h("button", { type: "button", key: "solution", onclick: () => showSolution(this.app) }, t("Show a solution")));
     return list;
@@ -105,7 +105,7 @@ export class ChallengeStory {
     return [
       this.#told(parts.length > 0 ? t("Result and hints") : t("Rules and hints")),
       ...outcome(parts),
-      h("div", { class: "folds" }, this.#hints(hints), this.#setup(scenario, challenge)),
+      h("div", { class: "folds" }, this.#hints(scenario, hints), this.#setup(scenario, challenge)),
       this.isPassedOver(scenario, challenge)
         ? foot(this.#skip(scenario), this.#startOver("", t("Try again")))
         : foot(this.#startOver("primary", t("Try again")), this.#skip(scenario)),

@@ -17,7 +17,7 @@ export function currentExperiment(app: App): Offered | null {
   const { repair, repair_text, repair_leads_on } = experiment;
   const offers: Offer[] = [];
   if (actions.mayUndo(experiment))
-    offers.push({ key: "rewind", label: t("Undo and rewind"), take: () => actions.undoExperiment() });
+    offers.push({ key: "rewind", label: t("Undo and rewind"), take: () => actions.press({ undo: "experiment" }) });
   if (!repair || !run.limits.allows(repair) || app.time.isAtLimit) return { ...experiment, offers };
   const take = () => {
     const wasStuck = lab.story()?.next === "stuck";

@@ -182,7 +182,7 @@ class Story extends Part {
     const { marks = [], next = "play" } = run.need().story() ?? {};
     const special: Partial<Record<Move, Move | false>> = {
       act: time.isHeld && "held",
-      back: !actions.isLate && "act",
+      back: !actions.due?.is_late && "act",
       play: run.playing && time.watched !== null && "stop",
     };
     // A made lesson names a step without an action after its outcome, which would answer the prediction.
@@ -197,7 +197,7 @@ class Story extends Part {
     if (app.searchLesson.isOn) app.searchLesson.press();
     else if (move === "stop") app.time.pause();
     else if (move === "stuck") this.#getUnstuck();
-    else void app.actions.doStep(step);
+    else app.actions.press({ step });
   }
 
   #getUnstuck() {

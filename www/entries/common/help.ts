@@ -1,5 +1,6 @@
 /** The Help dialog: legend, glossary, links to the manual, and keyboard shortcuts. */
 
+import { systemOfLessons } from "../../app/address/address.ts";
 import type { App } from "../../app/app.ts";
 import { manualLink, openDialog } from "../../app/elements/dialog.ts";
 import { h } from "../../base/dom.ts";
@@ -81,9 +82,20 @@ const keys = (app: App): Shortcut[] => [
   [["?"], t("Show this help")],
 ];
 
-function glossary({ lab, runs }: App) {
-  if (!lab || runs.trace) return [];
-  const own = lab.help().glossary;
+/** A list of lessons hides the run, and has its own system. */
+function ownTerms({ run, wasm }: App) {
+  const system = systemOfLessons(location.hash);
+  if (system === undefined || system === run.system?.id) return run.need().help().glossary;
+  const opened = wasm.tools?.open({ system });
+  if (!opened?.ok) return [];
+  const { glossary } = opened.value.help();
+  opened.value.free();
+  return glossary;
+}
+
+function glossary(app: App) {
+  if (!app.lab || app.runs.trace) return [];
+  const own = ownTerms(app);
   const { general } = new Glossary(language(), own);
   return [
     h("h3", null, t("Glossary")),

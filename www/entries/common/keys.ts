@@ -93,7 +93,7 @@ function shortcut(app: App, event: KeyboardEvent, target: HTMLElement) {
   if (app.runs.trace && !["d", "?"].includes(event.key.toLowerCase())) return false;
   if (event.ctrlKey || event.metaKey) {
     if (event.key.toLowerCase() !== "z" || event.shiftKey) return false;
-    app.actions.undo();
+    app.actions.press("undo");
     return true;
   }
   const inTabs = target.closest("[role=tablist], [role=toolbar], [role=radiogroup]") !== null;

@@ -2,7 +2,7 @@
 
 import { isLink, isOverlay, parseAddress } from "../../app/address/address.ts";
 import type { Theme } from "../../app/address/embed-options.ts";
-import type { Action } from "../../netsplit.js";
+import type { Action, Intent } from "../../netsplit.js";
 
 export type MessageId = string | number | null;
 
@@ -16,6 +16,7 @@ export type Command =
   | { type: "prediction" }
   | { type: "link" }
   | { type: "act"; action: Action }
+  | { type: "press"; intent: Intent }
   | { type: "seek"; time_us: number }
   | { type: "seek"; event: number }
   | { type: "step"; kind: "event" | "story"; way: 1 | -1 }
@@ -53,6 +54,7 @@ const FIELDS: Record<Command["type"], string[]> = {
   prediction: [],
   link: [],
   act: ["action"],
+  press: ["intent"],
   seek: ["time_us", "event"],
   step: ["kind", "way"],
   open: ["address"],
@@ -123,11 +125,13 @@ function fieldsOf(type: Command["type"], message: Record<string, unknown>, id: M
       if (theme !== "light" && theme !== "dark" && theme !== "system") return refuse(id, "malformed", "theme");
       return { ok: true, id, command: { type, theme } };
     }
-    case "act": {
-      const { action } = message;
-      if (typeof action !== "string" && (typeof action !== "object" || action === null)) return refuse(id, "malformed", "action");
-      const wrong = whyNotPlain(action);
-      return wrong ? refuse(id, wrong, "action") : { ok: true, id, command: { type, action: action as Action } };
+    case "act":
+    case "press": {
+      const [field = ""] = FIELDS[type];
+      const value = message[field];
+      if (typeof value !== "string" && (typeof value !== "object" || value === null)) return refuse(id, "malformed", field);
+      const wrong = whyNotPlain(value);
+      return wrong ? refuse(id, wrong, field) : { ok: true, id, command: { type, [field]: value } as Command };
     }
     default:
       return { ok: true, id, command: { type } };

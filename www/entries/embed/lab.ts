@@ -5,6 +5,7 @@ import { type EmbedOptions, NAMES, openingOf, partsOf } from "../../app/address/
 import type { App } from "../../app/app.ts";
 import { LabRoot } from "../../app/elements/root.ts";
 import { Limits } from "../../app/run/limits.ts";
+import { playFilm, restart } from "../../app/run/run-again.ts";
 import { silenceStopped } from "../../app/wasm/core.ts";
 import { onNewWorker } from "../../app/wasm/offline.ts";
 import { offerNewVersion } from "../../app/wasm/version.ts";
@@ -15,6 +16,7 @@ import { moduleOf } from "../../base/download/modules.ts";
 import { t } from "../../base/language.ts";
 import { list } from "../../base/words.ts";
 import { glossaryLinks } from "../../course/on-demand.ts";
+import type { Intent, Pressed, Result } from "../../netsplit.js";
 import { connectRegions } from "../common/regions.ts";
 import { More } from "./more.ts";
 import "./link.ts";
@@ -92,6 +94,30 @@ export async function openForHost(app: App, address: string, options: EmbedOptio
   const isOpen = (await loadForHost(app, address)) && (await app.navigation.replace(address));
   if (isOpen) await toOpening(app, options);
   return isOpen;
+}
+
+/** Does what the host page asks for. */
+export async function pressForHost(app: App, intent: Intent): Promise<Result<Pressed>> {
+  let result = app.actions.pressForHost(intent);
+  if (!result.ok && result.error.code === "bad-data" && app.run.module !== null) {
+    const actions = await resolved(app, intent);
+    if (actions) result = app.actions.pressForHost({ actions });
+  }
+  if (!result.ok || !result.value.opens) return result;
+  if (result.value.film) await playFilm(app, result.value);
+  else restart(app, result.value.opens, result.value.caption);
+  return result;
+}
+
+/** Only the full module reads all forms of scenario files. It finds their actions in a copy of the run. */
+async function resolved({ run, wasm }: App, intent: Intent) {
+  const link = (await wasm.loadTools()) && run.need().link();
+  const copy = link?.ok ? wasm.tools?.open({ link: link.value }) : null;
+  if (!copy?.ok) return null;
+  await copy.value.arrive();
+  const pressed = copy.value.press(intent, { is_by_host: true });
+  copy.value.free();
+  return pressed.ok ? pressed.value.actions : null;
 }
 
 /** Moves a newly opened run to where the embed opens. */

@@ -131,7 +131,7 @@ async function obey(embed: Embed, command: Command, tell: Tell): Promise<Outcome
   const app = await embed.load();
   const { lab } = app;
   if (!lab) return stopped();
-  if (app.run.awaitsRun && ["play", "step", "seek", "act"].includes(command.type))
+  if (app.run.awaitsRun && ["play", "step", "seek", "act", "press"].includes(command.type))
     return { code: "refused", message: t("This run has code, and only the reader can start it.") };
   switch (command.type) {
     case "play":
@@ -156,9 +156,11 @@ async function obey(embed: Embed, command: Command, tell: Tell): Promise<Outcome
       const { assign } = await import("./assignment.ts");
       return { answer: { resumed: await assign(app, command.work, (progress) => tell("progress", { progress })) } };
     }
-    case "act": {
-      const message = app.actions.actForHost(command.action);
-      return message === null ? {} : { code: "refused", message };
+    case "act":
+    case "press": {
+      const { pressForHost } = await import("./lab.ts");
+      const result = await pressForHost(app, command.type === "act" ? { actions: [command.action] } : command.intent);
+      return result.ok ? {} : { code: "refused", message: refusal(result.error) };
     }
     case "step":
       await (command.way === 1 ? app.time.step(command.kind, { byHost: true }) : app.time.stepBack(command.kind));

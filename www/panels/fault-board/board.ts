@@ -63,7 +63,7 @@ class Board extends Part {
   }
 
   #allows({ actions }: Press) {
-    return actions.length > 0 && this.app.run.limits.allowsAll(actions);
+    return actions.length > 0 && this.app.run.allows(actions);
   }
 
   #head({ faults }: FaultBoard) {

@@ -3,6 +3,7 @@
  * room for a column, it shows only the first of them, and a button unfolds the rest.
  */
 
+import { followSheet } from "../../app/address/back-button.ts";
 import { Part } from "../../app/elements/part.ts";
 import { h, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
@@ -110,6 +111,7 @@ class Playground extends Part {
   }
 
   #unfold(isUnfolded: boolean) {
+    followSheet("faults", isUnfolded ? () => this.#unfold(false) : null);
     const { look } = this.app;
     if (isUnfolded && look.tab) look.openPanel(null);
     if (isUnfolded && look.cut) look.endCut();

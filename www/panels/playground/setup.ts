@@ -66,7 +66,8 @@ class Setup extends Part {
 
   /** The dropped actions, until the reader takes new ones. */
   get #repeatable() {
-    const isOffered = this.#dropped?.run === this.app.run.n && this.app.actions.doneUntil(Infinity).length === 0;
+    const isOffered =
+      this.#dropped?.run === this.app.run.n && this.app.actions.doneUntil(Infinity).every(({ at_us }) => at_us === 0);
     return isOffered ? (this.#dropped?.actions ?? []) : [];
   }
 

@@ -1,29 +1,20 @@
-/** Plays a suggestion's run. Its actions are ordinary ones, so the reader can rewind, share it, or take over. */
+/** Tells a film while it plays. Its actions are ordinary ones, so the reader can rewind, share it, or take over. */
 
 import type { App } from "../../app/app.ts";
-import { playFrom, startSuggestion } from "../../app/run/run-again.ts";
 import type { EventRow, Rehearsal } from "../../netsplit.js";
 
 export class Showing {
   /** `left` means that the reader has acted, or has gone to another run or branch. */
-  state: "starting" | "playing" | "done" | "left" = "starting";
-  #branch = "";
-  #restore = () => {};
+  state: "playing" | "done" | "left" = "playing";
+  #branch: string;
+  #restore: () => void;
 
   constructor(
     private readonly app: App,
     /** A change of language replaces it with its translation. */
     public rehearsal: Rehearsal,
-  ) {}
-
-  /** @param opening the first caption, which must be true before any step */
-  async start(opening: string) {
-    const { app, rehearsal } = this;
-    if (!startSuggestion(app, rehearsal.plan, opening)) return this.leave();
+  ) {
     this.#branch = app.run.branchKey;
-    app.look.setView(rehearsal.view);
-    const { speed, by_event } = app.run.need().cursor();
-    if (by_event || !app.time.allowsPacingAt(speed)) app.time.setSpeed(app.run.scenario?.pace ?? speed);
     const { retell } = app.caption;
     app.caption.retell = (event) => this.#asStep(event) ?? retell(event);
     // A violation may come before the harm that it leads to.
@@ -36,8 +27,6 @@ export class Showing {
       app.caption.retell = retell;
       app.lab?.pauseOn("violation", app.settings.values.stopAtViolation);
     };
-    await playFrom(app, rehearsal.start_us);
-    if (this.state === "starting") this.state = "playing";
   }
 
   /** The text of the latest step before the cursor. */
@@ -49,7 +38,6 @@ export class Showing {
   /** Call this whenever the cursor has moved. */
   follow() {
     const { run } = this.app;
-    if (this.state !== "playing") return;
     if (run.branchKey !== this.#branch) return this.leave();
     if (run.need().cursor().at_us < this.rehearsal.end_us) return;
     this.leave();

@@ -4,6 +4,7 @@ import { html, nothing, render } from "lit-html";
 import { live } from "lit-html/directives/live.js";
 import { linkTo } from "../../app/address/address.ts";
 import { Part } from "../../app/elements/part.ts";
+import { playFilm } from "../../app/run/run-again.ts";
 import { language, t } from "../../base/language.ts";
 import { unbroken } from "../../base/words.ts";
 import type { Lab, Lang, Suggestion } from "../../netsplit.js";
@@ -15,13 +16,13 @@ type Films = {
   showing: Showing | null;
   /** What the chosen suggestion has shown: first without its remedy, and then with it. */
   results: string[];
-  /** The lab of the latest film. */
-  labOfResults: Lab | null;
+  /** The lab that all this describes. */
+  lab: Lab | null;
   /** The language of the results and of the film that is showing. */
   language: Lang;
 };
 
-const noFilms = (): Films => ({ system: "", chosen: 0, showing: null, results: [], labOfResults: null, language: language() });
+const noFilms = (): Films => ({ system: "", chosen: 0, showing: null, results: [], lab: null, language: language() });
 
 /** This outlives the element, which a change of language replaces. */
 let films = noFilms();
@@ -46,23 +47,42 @@ class Suggestions extends Part {
   #opened() {
     const system = this.app.run.playground?.system ?? "";
     if (system !== films.system) this.#choose(0);
-    // Results describe the film on screen, and no later run.
-    else if (this.app.lab !== films.labOfResults) films.results = [];
     films.system = system;
     if (films.language !== language()) this.#translate();
+    this.#follow();
     this.#draw();
+  }
+
+  /** Takes up the film that the open run came from, be it by a press, an address, a link or a reload. */
+  #adopt(lab: Lab) {
+    const { demonstrations = [], film = null } = this.app.run.playground ?? {};
+    const index = demonstrations.findIndex(({ id }) => id === lab.origin()?.film);
+    // Results describe the film on screen, and no later run.
+    this.#choose(index < 0 ? films.chosen : index);
+    films.lab = lab;
+    if (!film) return;
+    const [id, hasRemedy] = film;
+    const rehearsal = this.#rehearse(id, hasRemedy);
+    if (!rehearsal) return;
+    if (hasRemedy) films.results.push(this.#rehearse(id, false)?.result ?? "");
+    if (lab.cursor().at_us > rehearsal.end_us) films.results.push(rehearsal.result);
+    else films.showing = new Showing(this.app, rehearsal);
+    this.#draw();
+  }
+
+  #rehearse(id: string, hasRemedy: boolean) {
+    return this.app.caption.accept(this.app.run.need().rehearse(id, hasRemedy))?.value;
   }
 
   /** Only a rehearsal has a film's texts, so each film is rehearsed again. */
   #translate() {
-    const { run, caption } = this.app;
+    const { run } = this.app;
     const { showing, results, chosen } = films;
     const suggestion = run.playground?.demonstrations[chosen];
     films.language = language();
     if (!suggestion) return;
-    const rehearse = (hasRemedy: boolean) => caption.accept(run.need().rehearse(suggestion.id, hasRemedy))?.value;
-    films.results = results.map((result, n) => rehearse(n > 0)?.result ?? result);
-    if (showing) showing.rehearsal = rehearse(results.length > 0) ?? showing.rehearsal;
+    films.results = results.map((result, n) => this.#rehearse(suggestion.id, n > 0)?.result ?? result);
+    if (showing) showing.rehearsal = this.#rehearse(suggestion.id, results.length > 0) ?? showing.rehearsal;
   }
 
   #choose(index: number) {
@@ -74,8 +94,11 @@ class Suggestions extends Part {
   }
 
   #follow() {
+    const { lab, run } = this.app;
+    if (!lab || run.failure || run.busy) return;
+    if (lab !== films.lab) this.#adopt(lab);
     const showing = films.showing;
-    if (!showing || !this.app.lab) return;
+    if (!showing) return;
     showing.follow();
     if (showing.state === "done") {
       films.results.push(showing.rehearsal.result);
@@ -91,14 +114,9 @@ class Suggestions extends Part {
   }
 
   #show(suggestion: Suggestion) {
-    const remedy = this.#dueRemedy(suggestion);
-    const rehearsal = this.app.caption.accept(this.app.run.need().rehearse(suggestion.id, remedy !== null));
-    if (!rehearsal) return;
-    if (!remedy) films.results = [];
-    films.showing?.leave();
-    films.showing = new Showing(this.app, rehearsal.value);
-    void films.showing.start(remedy ? `${remedy}.` : suggestion.question);
-    films.labOfResults = this.app.lab;
+    const pressed = this.app.actions.press({ film: suggestion.id, remedy: this.#dueRemedy(suggestion) !== null });
+    if (!pressed) return;
+    void playFilm(this.app, pressed);
     this.dispatchEvent(new Event("needs-picture"));
   }
 

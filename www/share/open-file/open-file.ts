@@ -10,6 +10,7 @@ import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { SIZE_MAX, textIn } from "../../base/run-file.ts";
 import { tracked } from "../../base/settled.ts";
+import { unreadableIn } from "../../base/unreadable.ts";
 import { isHistory, openExampleHistory, openHistory } from "../../views/history/file.ts";
 import { openPatterns, openTrace } from "../../views/imported-traces/open.ts";
 import { askForLink } from "./open-link.ts";
@@ -122,7 +123,8 @@ async function openRun(app: App, file: File): Promise<(Node | string)[] | null> 
   const wrong = await app.runs.openPlan(plan, file.name);
   if (wrong !== null) return [`${file.name}: ${wrong}`];
   if (app.run.recording) void tracked(showRecording(app));
-  else showFileNotice(app);
+  else showFileNotice(app, unreadableIn(file.name, text));
+  await showSavedActions(app, file.name);
   return null;
 }
 
@@ -139,4 +141,12 @@ function place(name: string, text: string, error: unknown) {
   const [row = 1, col = 1] = at;
   const shown = (text.split("\n")[row - 1] ?? "").slice(Math.max(0, col - 40), col + 40);
   return [t("{file} is not JSON: line {row}, column {col}: ", { file: name, row, col }), h("code", null, shown), `. ${message}`];
+}
+
+/** Plays a saved run up to its last action, so that the time bar has all of them. */
+async function showSavedActions({ run, actions, time, caption }: App, file: string) {
+  const [{ lab }, last] = [run, actions.doneUntil(Infinity).at(-1)];
+  if (!last || run.awaitsRun) return;
+  await time.seekTime(last.at_us);
+  if (lab === run.lab) caption.say(t("Opened {file} at its last action.", { file }));
 }

@@ -98,7 +98,7 @@ export async function applyCut(app: App, cut: CutMode) {
   const heals = reconnects && nodes.some((from) => nodes.some((to) => severs(cut, servers, from.id, to.id)));
   const action = cutAction(cut, servers);
   const all = [...(heals ? healing(links) : []), action];
-  if (app.run.limits.allowsAll(all)) app.actions.actAll(all);
+  if (app.run.allows(all)) app.actions.actAll(all);
   else app.actions.actAll([action], t("The earlier partition stays, because this challenge does not allow healing it."));
 }
 

@@ -96,7 +96,7 @@ export function groupActions(app: App, nodes: NodeRow[]): Item[] {
   const ids = nodes.map(({ id }) => id);
   const each: (label: string, statuses: string[], action: (id: number) => Action) => Item[] = (label, statuses, action) => {
     const fit = nodes.filter(({ status }) => statuses.includes(status)).map(({ id }) => action(id));
-    return fit[0] && app.run.limits.allowsAll(fit) ? [{ label: `${label} (${fit.length})`, run: () => actOnAll(app, fit) }] : [];
+    return fit[0] && app.run.allows(fit) ? [{ label: `${label} (${fit.length})`, run: () => actOnAll(app, fit) }] : [];
   };
   return [
     ...each(t("Crash"), ["running", "paused"], (id) => ({ crash: id })),

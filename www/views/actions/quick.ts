@@ -5,7 +5,7 @@ import { givenAnswer } from "../../app/run/given.ts";
 import { nameOf } from "../../app/run/limits.ts";
 import { startPlaygroundOver } from "../../app/run/run-again.ts";
 import { t } from "../../base/language.ts";
-import type { Press, QuickAction } from "../../netsplit.js";
+import type { QuickAction } from "../../netsplit.js";
 import { skipValues } from "./request.ts";
 
 export type QuickButton = {
@@ -36,14 +36,14 @@ export function quickButtons(app: App): QuickButton[] {
 /** While the question about a starting point is open, the test of its answer replaces the usual buttons. */
 function trialButton(app: App): QuickButton | null {
   const [label, action] = givenAnswer(app)?.trial ?? [];
-  if (!label || !action || !app.run.limits.allowsAll([action])) return null;
+  if (!label || !action || !app.run.allows([action])) return null;
   return { id: "trial", label, shortcut: SHORTCUTS.demonstration, obstacle: null, run: () => pressTrial(app) };
 }
 
 function pressTrial(app: App) {
   const [, action] = givenAnswer(app)?.trial ?? [];
   if (!action) return;
-  app.actions.press({ actions: [action], caption: "" });
+  app.actions.act(action);
   if (!app.run.playing) app.time.play();
 }
 
@@ -88,24 +88,6 @@ function pressWhenDue(app: App, id: QuickAction["id"]) {
 }
 
 export function pressQuick(app: App, id: QuickAction["id"]) {
-  const press = app.run.need().quickPress(id, app.look.selectedNode);
-  if (!press) return;
-  if (id === "repair") return repairEverything(app, press);
-  const isBare = id === "fault" && !app.run.limits.allowsAll(press.actions);
-  app.actions.press(isBare ? { actions: press.actions.slice(-1), caption: "" } : press);
-  const [action] = press.actions;
+  const [action] = app.actions.press({ button: id }, app.look.selectedNode)?.actions ?? [];
   if (typeof action === "object" && "request" in action) skipValues(action.request.operation.args);
-}
-
-function repairEverything(app: App, press: Press) {
-  app.actions.press(allowedRepairs(app, press));
-  const lasting = app.lab?.faultBoard(null)?.faults.find(({ repair }) => repair.actions.length === 0);
-  if (lasting) app.caption.say(t("This fault cannot be repaired: {fault}", { fault: lasting.text }));
-}
-
-/** An embed may have planned faults that its reader is not allowed to repair. */
-function allowedRepairs({ run }: App, press: Press): Press {
-  const actions = press.actions.filter((action) => run.embedLimits.allows(action));
-  if (actions.length === 0 || actions.length === press.actions.length) return press;
-  return { actions, caption: t("You repair the faults that this embed lets you repair.") };
 }

@@ -40,7 +40,7 @@ class TimeBar extends Part {
   });
   #undo = h(
     "button",
-    { type: "button", key: "undo", "aria-keyshortcuts": "Control+Z", onclick: () => this.app.actions.undo() },
+    { type: "button", key: "undo", "aria-keyshortcuts": "Control+Z", onclick: () => this.app.actions.press("undo") },
     icon("undo"),
     h("span", null, t("Undo")),
   );

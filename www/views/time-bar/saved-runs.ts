@@ -1,5 +1,5 @@
 /**
- * The way back to saved runs: a button that names the newest. It opens a menu if there are more, or if the name is cut. A scenario
+ * The way back to saved runs: a button that names the newest. It opens a menu if there are more. A scenario
  * has that button only for its own runs, and a lesson's second run has none.
  */
 
@@ -38,9 +38,10 @@ export function drawSavedRuns(app: App, element: HTMLElement) {
     const [newest] = items;
     if (!newest) return [];
     const button = { type: "button", class: "quiet", key: "runs" };
-    const name = shortened(newest.label, NAME_MAX[narrow.matches ? "narrow" : "wide"]);
-    const label = hasOnlyCommonName(app, runs.at(-1), name) ? t("Back to previous run") : t("Back to {run}", { run: name });
-    if (items.length === 1 && name === newest.label) return [h("button", { ...button, onclick: newest.run }, label)];
+    const isNamed = newest.label.length <= NAME_MAX[narrow.matches ? "narrow" : "wide"];
+    const hasName = isNamed && !hasOnlyCommonName(app, runs.at(-1), newest.label);
+    const label = hasName ? t("Back to {run}", { run: newest.label }) : t("Back to previous run");
+    if (items.length === 1) return [h("button", { ...button, title: isNamed ? null : newest.label, onclick: newest.run }, label)];
     const open = () => openMenu(t("Back to…"), items, element);
     return [h("button", { ...button, "aria-haspopup": "menu", onclick: open }, `${label}…`)];
   });
@@ -52,10 +53,6 @@ function hasOnlyCommonName({ run }: App, saved: Run | undefined, shown: string) 
   if (saved.kind === "playground") return run.kind.name === "playground" && saved.scenario.system === run.scenario?.system;
   return saved.kind === "custom";
 }
-
-/** As many of a name's words as fit into `max` characters. */
-const shortened = (name: string, max: number) =>
-  name.length <= max ? name : name.slice(0, max + 1).replace(/[,:]? \S*$|.$/, "");
 
 /** A run's name, with as much as it takes to tell it from the open run's scenario and from other saved runs. */
 function labelOf(app: App, run: Run) {

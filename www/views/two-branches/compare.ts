@@ -7,11 +7,11 @@ import { alone, BETWEEN } from "../../app/address/address.ts";
 import { differenceOf, likenessOf, linksIn, linksOf, pairOf, same } from "../../app/address/compared-branches.ts";
 import { packedOf } from "../../app/address/link.ts";
 import type { App } from "../../app/app.ts";
-import { branchesOf, currentBranchOf } from "../../app/run/branches.ts";
+import { branchesOf } from "../../app/run/branches.ts";
 import type { Comparison } from "../../app/run/comparison.ts";
 import { t } from "../../base/language.ts";
-import { refusal, sentence } from "../../base/words.ts";
-import type { Acted, Lab } from "../../netsplit.js";
+import { refusal } from "../../base/words.ts";
+import type { Lab } from "../../netsplit.js";
 import { addStage } from "../stage/split.ts";
 import type { Stage } from "../stage/stage.ts";
 import type { CompareBar } from "./bar.ts";
@@ -40,13 +40,6 @@ class SplitStage implements Comparison {
     const { parentElement: stage } = this.stage;
     if (stage) stage.dataset.split = side;
     this.app.changed("look");
-  }
-
-  refusals({ refused, there }: Acted): string {
-    const [here, other] = [currentBranchOf(this.#lab)?.name ?? "", this.#lab.compared()?.name ?? ""];
-    if (refused) return t('Applied in "{there}" but not in "{here}": {why}', { here, there: other, why: sentence(refused) });
-    if (there?.refused) return t('Not applied in "{branch}": {why}', { branch: other, why: sentence(there.refused) });
-    return "";
   }
 
   postpones({ code }: { code: string }, again: () => void): boolean {

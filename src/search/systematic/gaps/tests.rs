@@ -71,7 +71,7 @@ fn each_gap_is_named_for_the_plans_that_have_it() {
         assert_eq!([gaps(&plan, 0, one_crash), gaps(&plan, 0, NO_CRASH)], [vec![Gap::PartialWrites], vec![]]);
     }
     assert_eq!(gaps(&plan(("rpc", 1, &[], &[]), 0, 0), 0, one_crash), [Gap::Clocks]);
-    let later = Intervention { at: Moment { at_us: SECOND, executed: 0 }, n: 0, action: Action::Crash(NodeId(0)) };
+    let later = Intervention::new(Moment { at_us: SECOND, executed: 0 }, 0, Action::Crash(NodeId(0)));
     assert_eq!(gaps(&Plan { interventions: vec![later], ..raft.clone() }, 0, one_crash), [Gap::LaterActions]);
 
     // The search elects a leader sooner than the run does, so more heartbeats come before the fault.

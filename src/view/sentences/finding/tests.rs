@@ -51,7 +51,7 @@ impl Chosen {
         use netsplit_sim::trace::EventKind::{Persisted, Started};
         let (start, mut next) = (self.player.position(), Some(action));
         while let Some(action) = next {
-            let done = Intervention { at: self.player.moment(), n: self.plan.interventions.len() as u32, action };
+            let done = Intervention::new(self.player.moment(), self.plan.interventions.len() as u32, action);
             self.player.act(&done, &mut NoTrace).unwrap();
             self.plan.interventions.push(done);
             let follows = self.player.run().enabled().into_iter().find(|item| matches!(item.kind, Persisted | Started));
@@ -139,7 +139,7 @@ fn a_systematic_finding_has_one_sentence_for_each_step() {
 
 #[test]
 fn a_guided_finding_tells_its_faults_in_the_third_person_and_ends_with_the_violation() {
-    let done = |(n, action): (u32, _)| Intervention { at: Moment { at_us: u64::from(n + 1) * SECOND, executed: 0 }, n, action };
+    let done = |(n, action): (u32, _)| Intervention::new(Moment { at_us: u64::from(n + 1) * SECOND, executed: 0 }, n, action);
     let actions = [Action::Crash(NodeId(1)), Action::Crash(NodeId(1)), Action::Restart { node: NodeId(1), empty: false }];
     let plan = Plan { interventions: (0..).zip(actions).map(done).collect(), ..raft("no_persist_vote") };
     let finding = played(plan, |player| player.run().violation_count() > 0);
@@ -159,7 +159,7 @@ fn a_guided_finding_tells_its_faults_in_the_third_person_and_ends_with_the_viola
 fn a_chosen_timeout_is_described_once_even_if_it_is_no_cause_of_the_result() {
     let action = Action::Choose(netsplit_sim::kernel::timer_item(NodeId(2), 0));
     let planned = Plan { faults: vec![PlannedAction { at_us: MS, action: action.clone() }], ..raft("no_self_vote") };
-    let done = Intervention { at: Moment { at_us: MS, executed: 0 }, n: 0, action };
+    let done = Intervention::new(Moment { at_us: MS, executed: 0 }, 0, action);
     for plan in [Plan { interventions: vec![done], ..raft("no_self_vote") }, planned] {
         let row = finding_rows(&played(plan, |player| player.position() == 500), Lang::En);
         let at_once: Vec<_> = row.steps.iter().filter(|step| step.at_us == MS).map(|step| step.text.as_str()).collect();

@@ -114,7 +114,12 @@ test("a link waits, leads to Run, and then gives the sender's run", async (t) =>
   assert.equal(await text(page), CODE);
   await press(page, "Play");
   await page.locator("[data-key=run]:focus").waitFor();
-  await withApp(page, ({ actions, time }) => [actions.act({ crash: 0 }), actions.undo(), time.seekTime(1e6), time.step("story")]);
+  await withApp(page, ({ actions, time }) => [
+    actions.act({ crash: 0 }),
+    actions.press("undo"),
+    time.seekTime(1e6),
+    time.step("story"),
+  ]);
   await assertWaits(page);
   assert.equal(await linkOf(page), link);
   await press(page, "Run");

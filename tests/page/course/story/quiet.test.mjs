@@ -73,7 +73,7 @@ test("a repair and a violation show before the ending, and free play shows every
   await follow(page, null, () => go(page, "#raft/even-majority"));
   await page.evaluate(async () => {
     const { app } = document.querySelector("netsplit-lab");
-    await app.actions.doStep(0);
+    app.actions.press({ step: 0 });
     app.time.pause();
     const isViolated = () => app.run.verdicts().some(({ status }) => status === "violated");
     while (!isViolated()) await app.time.step("event");

@@ -333,7 +333,7 @@ test("a run is saved again after an interrupted move", async (t) => {
     const { lab, actions, run } = document.querySelector("netsplit-lab").app;
     const last = lab.movable().at(-1);
     const keeping = actions.keepMove(last, last.at_us - 1e5);
-    actions.undo();
+    actions.press("undo");
     return [await keeping, run.kept.plan, lab.plan()];
   });
   assert.deepEqual([kept, saved], [null, shown]);

@@ -1,0 +1,70 @@
+//! What an embed, a challenge or a recording lets the reader do.
+
+use super::Context;
+use crate::playback::Playback;
+use netsplit_sim::plan::Action;
+use netsplit_view::problem::Problem;
+use netsplit_view::rows::ChallengeRow;
+
+/// An embed's range of time and choice of actions.
+#[derive(Clone, Debug)]
+pub struct Limits {
+    pub from_us: u64,
+    pub to_us: u64,
+    /// The names of the allowed actions; `None` for all.
+    pub actions: Option<Vec<String>>,
+}
+
+impl Default for Limits {
+    fn default() -> Limits {
+        Limits { from_us: 0, to_us: u64::MAX, actions: None }
+    }
+}
+
+impl Limits {
+    pub(super) fn offers(&self, name: &str) -> bool {
+        self.actions.as_ref().is_none_or(|names| names.iter().any(|allowed| allowed == name))
+    }
+
+    /// Whether the embed allows these actions together at a time.
+    pub fn allow(&self, actions: &[Action], at_us: u64) -> bool {
+        let counted = if replaces_partition(actions) { &actions[actions.len() - 1..] } else { actions };
+        (self.from_us..=self.to_us).contains(&at_us) && counted.iter().all(|action| self.offers(action.name()))
+    }
+}
+
+/// A heal that makes way for a partition is a part of it.
+fn replaces_partition(actions: &[Action]) -> bool {
+    matches!(actions, [Action::Heal(_), Action::Cut(_)] | [Action::Heal(_), Action::Hold(_), Action::Cut(_)])
+}
+
+fn keeps_rules(challenge: &ChallengeRow, actions: &[Action]) -> bool {
+    let offers = &challenge.offers;
+    let replaces = replaces_partition(actions);
+    let named = if replaces && offers.cut_heals { &actions[actions.len() - 1..] } else { actions };
+    let are_offered = named.iter().all(|action| offers.names.iter().any(|name| name == action.name()));
+    let left = challenge.actions_max.map_or(usize::MAX, |most| most.saturating_sub(challenge.actions) as usize);
+    let is_repeated = |name: &String| actions.iter().filter(|action| action.name() == name).count() > 1;
+    are_offered && actions.len() - usize::from(replaces) <= left && !offers.once.iter().any(is_repeated)
+}
+
+impl Playback {
+    /// Says why the reader may not take these actions at the cursor. A challenge's rules do not bind an embed's host page.
+    pub fn admit(&mut self, actions: &[Action], context: &Context) -> Result<(), Problem> {
+        if self.run.is_recording() {
+            return Err(self.refusal("recorded"));
+        }
+        if !context.limits.allow(actions, self.cursor().at_us) {
+            return Err(self.refusal("embed-forbids"));
+        }
+        let challenge = if context.is_by_host { None } else { self.run.challenge() };
+        if challenge.is_some_and(|challenge| !keeps_rules(&challenge, actions)) {
+            return Err(self.refusal("challenge-forbids"));
+        }
+        Ok(())
+    }
+
+    pub(super) fn refusal(&self, code: &'static str) -> Problem {
+        Problem::new(self.run.lang(), code, "intent", &[])
+    }
+}

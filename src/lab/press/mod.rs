@@ -1,0 +1,247 @@
+//! A press: one intent in, and one result out.
+//!
+//! `intent` has what a reader can ask for, `resolve` finds its actions, and `limits` decides whether they are allowed. `step` and
+//! `undo` have the rules of those two buttons. This file takes the actions, words the caption and decides whether to play on.
+
+mod intent;
+mod limits;
+mod resolve;
+mod step;
+mod undo;
+
+pub use intent::{Chosen, Intent, NodeVerb, named_node};
+pub use limits::Limits;
+pub use step::DueStep;
+
+use crate::call_rows::{Acted, ActedThere, RunWithLesson};
+use crate::compare::ActedInBoth;
+use crate::playback::Playback;
+use netsplit_base::NodeId;
+use netsplit_scenario::suggestion::Rehearsal;
+use netsplit_share::{Origin, SavedRun};
+use netsplit_sim::plan::{Action, Plan};
+use netsplit_view::problem::Problem;
+use netsplit_view::rows::EventRow;
+use netsplit_words as words;
+use serde::Serialize;
+
+/// What the page knows about a press, and the run does not.
+#[derive(Clone, Debug, Default)]
+pub struct Context {
+    pub limits: Limits,
+    /// The node from which a request should come.
+    pub selected: Option<NodeId>,
+    /// Whether an embed's host page presses. Playback then stays as it is.
+    pub is_by_host: bool,
+    /// Whether the reader has paused on purpose, or wants no motion.
+    pub stays_paused: bool,
+    /// Whether playback is on its way to the end of a step.
+    pub watches_step: bool,
+}
+
+/// What a press has done, and how playback should go on.
+#[derive(Default, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct Pressed {
+    /// What to tell the reader; empty if nothing has happened yet.
+    pub caption: String,
+    /// The actions that were applied.
+    pub actions: Vec<Action>,
+    /// The event of the last of them.
+    pub event: Option<EventRow>,
+    /// Whether a new branch began, because the cursor was in the past.
+    pub branched: bool,
+    /// Whether actions were taken back.
+    pub is_undo: bool,
+    /// Whether the press has paused playback, before any of the following.
+    pub pauses: bool,
+    /// Whether playback should go on, to show the effect.
+    pub plays: bool,
+    /// The step to whose end playback should go.
+    pub plays_to_step: Option<usize>,
+    /// The step at whose end playback should stop, if it is still going on.
+    pub stops_at_step: Option<usize>,
+    /// Whether the press has completed its step, so that the lesson's own sentence is due.
+    pub ends_step: bool,
+    /// Whether the caption should stay while the run plays to the next step.
+    pub keeps_caption: bool,
+    /// The plan of the run that the press asks for, for `Lab.open`. This run stays as it is.
+    pub opens: Option<RunWithLesson>,
+    /// The steps and the result of the film that it opens.
+    pub film: Option<Rehearsal>,
+}
+
+impl Playback {
+    /// Does what the reader asks for. All of its actions are undone, moved and told together.
+    pub fn press(&mut self, intent: Intent, context: &Context) -> Result<Pressed, Problem> {
+        if self.run.code_waits() {
+            return Err(self.refusal("code-waits"));
+        }
+        self.settle();
+        let is_request = matches!(intent, Intent::Ask(..));
+        let chosen = match intent {
+            Intent::Step(step) => return self.press_step(step, context),
+            Intent::Undo => return self.press_undo(context),
+            Intent::UndoExperiment => return self.press_undo_experiment(context),
+            Intent::Film(id, with_remedy) => return self.open_film(&id, with_remedy),
+            Intent::StartOver => return self.start_over(),
+            Intent::Button(id) => self.button(&id, context)?,
+            Intent::Switch(kind, node) => self.flip(&kind, node)?,
+            Intent::Node(verb, node) => self.act_on_node(verb, node),
+            Intent::Split(side) => self.run.board().split(side).into(),
+            Intent::Heal => self.run.board().heal().into(),
+            Intent::Ask(client, operation) => self.run.board().ask(client, context.selected, operation).into(),
+            Intent::Actions(chosen) => chosen,
+        };
+        if chosen.actions.is_empty() {
+            return Err(Problem { message: chosen.caption, ..self.refusal("cannot-now") });
+        }
+        self.admit(&chosen.actions, context)?;
+        let mut pressed = self.take(chosen, context)?;
+        if is_request && !pressed.plays && !context.is_by_host && self.answer_needs_play() {
+            pressed.add(words::word(self.run.lang(), "press.needs-play"));
+        }
+        Ok(pressed)
+    }
+
+    /// Applies actions that are allowed, and tells them.
+    fn take(&mut self, Chosen { actions, caption, note }: Chosen, context: &Context) -> Result<Pressed, Problem> {
+        let lang = self.run.lang();
+        let parent = self.run.name_of(self.run.session().cursor().branch);
+        let shows_effect = self.is_free() && !matches!(&actions[..], [only] if is_on_one_item(only));
+        let count = actions.len();
+        let acted = self.act_everywhere(actions)?;
+        let script = self.run.interventions();
+        let mut pressed = Pressed {
+            actions: script[script.len() - acted.done.min(script.len())..].iter().map(|done| done.action.clone()).collect(),
+            event: acted.event.clone(),
+            branched: acted.branched,
+            plays: shows_effect && self.may_play(context),
+            ..Pressed::default()
+        };
+        if let Some(event) = &mut pressed.event {
+            if !caption.is_empty() && acted.done == count {
+                event.text = caption;
+            }
+            if !self.run.hides_answers() {
+                pressed.caption = event.text.clone();
+            }
+        }
+        if acted.branched {
+            pressed.add(&words::format(lang, "press.branched", &[("branch", &parent)]));
+        }
+        pressed.add(&self.refusals_in_comparison(&acted));
+        if acted.done == count {
+            pressed.add(&note);
+        } else if acted.refused.is_none() {
+            pressed.add(&words::format(lang, "press.partly", &[("done", &acted.done.to_string()), ("n", &count.to_string())]));
+        }
+        Ok(pressed)
+    }
+
+    /// Acts on the current and the compared branch. Success on either one counts as success.
+    pub fn act_everywhere(&mut self, actions: Vec<Action>) -> Result<Acted, Problem> {
+        let (here, there) = if self.run.session().compared().is_some() {
+            let ActedInBoth { here, there } = self.act_in_both(actions).map_err(|error| self.problem(&error))?;
+            (here, Some(there))
+        } else {
+            (self.act_and_complete(actions), None)
+        };
+        let (done, refused) = match here {
+            Ok(done) => (done, None),
+            Err(error) if matches!(there, Some(Ok(_))) => (Vec::new(), Some(self.problem(&error).message)),
+            Err(error) => return Err(self.problem(&error)),
+        };
+        let there = there.map(|there| match there {
+            Ok(acted) => ActedThere { branched: acted.iter().any(|acted| acted.branched), refused: None },
+            Err(error) => ActedThere { branched: false, refused: Some(self.problem(&error).message) },
+        });
+        Ok(Acted {
+            done: done.len(),
+            branched: done.iter().any(|acted| acted.branched),
+            branch: self.run.session().cursor().branch.0,
+            event: done.last().and_then(|acted| self.run.event(acted.position)),
+            refused,
+            there,
+        })
+    }
+
+    /// Says on which of two compared branches the actions were refused; empty if on neither.
+    fn refusals_in_comparison(&self, acted: &Acted) -> String {
+        let Some(compared) = self.run.session().compared() else { return String::new() };
+        let (key, why) = match (&acted.refused, acted.there.as_ref().and_then(|there| there.refused.as_ref())) {
+            (Some(why), _) => ("press.only-there", why),
+            (None, Some(why)) => ("press.only-here", why),
+            (None, None) => return String::new(),
+        };
+        let (here, there) = (self.run.name_of(self.run.session().cursor().branch), self.run.name_of(compared));
+        words::format(self.run.lang(), key, &[("here", &here), ("there", &there), ("why", &sentence(why.clone()))])
+    }
+
+    /// Whether no step is left to follow: the run has no lesson, or its cursor has reached the lesson's ending.
+    fn is_free(&mut self) -> bool {
+        let position = self.cursor().event;
+        self.run.plays_after_actions()
+            || self.story().and_then(|story| story.ending).is_some_and(|ending| position >= ending.event)
+    }
+
+    fn may_play(&self, context: &Context) -> bool {
+        let is_held = context.stays_paused || context.is_by_host || self.cursor().at_us >= context.limits.to_us;
+        !is_held && !self.waits_for_reader() && self.run.session().compared().is_none()
+    }
+
+    /// Whether the reader delivers the messages, or must take a traitor's turn.
+    fn waits_for_reader(&self) -> bool {
+        self.run.by_hand() == Some(true) || (!self.transport.playing && self.run.turn().is_some_and(|turn| turn.waits))
+    }
+
+    fn answer_needs_play(&mut self) -> bool {
+        !self.transport.playing && !self.waits_for_reader() && self.run.challenge().is_none()
+    }
+
+    fn open_film(&self, id: &str, with_remedy: bool) -> Result<Pressed, Problem> {
+        let (film, origin) = self.run.rehearse(id, with_remedy)?;
+        Ok(Pressed { opens: Some(opening(film.plan.clone(), Some(origin))), film: Some(film), ..Pressed::default() })
+    }
+
+    fn start_over(&self) -> Result<Pressed, Problem> {
+        let plan = self.run.own_plan().ok_or_else(|| self.refusal("no-playground"))?;
+        let follows_film = self.run.origin().is_some_and(|origin| origin.film.is_some());
+        let key = if follows_film { "press.starts-over.own" } else { "press.starts-over" };
+        Ok(Pressed {
+            caption: words::word(self.run.lang(), key).to_owned(),
+            opens: Some(opening(plan, None)),
+            ..Pressed::default()
+        })
+    }
+
+    /// An error of the session in the reader's language.
+    pub fn problem(&self, error: &netsplit_timeline::Error) -> Problem {
+        let context = self.run.row_context();
+        Problem::of_session(context.lang, error, &context.names)
+    }
+}
+
+impl Pressed {
+    /// Appends a sentence to the caption.
+    fn add(&mut self, sentence: &str) {
+        if !self.caption.is_empty() && !sentence.is_empty() {
+            self.caption.push(' ');
+        }
+        self.caption.push_str(sentence);
+    }
+}
+
+fn opening(plan: Plan, origin: Option<Origin>) -> RunWithLesson {
+    RunWithLesson { run: SavedRun::new(plan), lesson: None, engine: None, origin }
+}
+
+/// Whether an action concerns one message or timer, which the reader does while going through a run event by event.
+fn is_on_one_item(action: &Action) -> bool {
+    matches!(action, Action::Choose(_) | Action::Message { .. })
+}
+
+/// Ends a text with a period, unless it has an ending.
+fn sentence(text: String) -> String {
+    if text.ends_with(['.', '?']) { text } else { text + "." }
+}

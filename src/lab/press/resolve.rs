@@ -1,0 +1,71 @@
+//! Finds the actions for an intent on the board.
+
+use super::{Chosen, Context, NodeVerb};
+use crate::board::Press;
+use crate::playback::Playback;
+use netsplit_base::NodeId;
+use netsplit_sim::plan::Action;
+use netsplit_view::problem::Problem;
+use netsplit_words as words;
+
+impl From<Press> for Chosen {
+    fn from(Press { actions, caption }: Press) -> Chosen {
+        Chosen { actions, caption, note: String::new() }
+    }
+}
+
+impl Playback {
+    pub(super) fn button(&mut self, id: &str, context: &Context) -> Result<Chosen, Problem> {
+        let press = self.run.board().quick_press(id, context.selected).ok_or_else(|| self.refusal("no-such-control"))?;
+        let mut chosen = Chosen::from(press);
+        if id == "repair" {
+            return Ok(self.allowed_repairs(chosen, context));
+        }
+        // The last action of a fault is the fault itself, which an embed may allow without the preparations.
+        if id == "fault" && chosen.actions.len() > 1 && self.admit(&chosen.actions, context).is_err() {
+            return Ok(Vec::from_iter(chosen.actions.pop()).into());
+        }
+        Ok(chosen)
+    }
+
+    /// An embed may have planned faults that its reader is not allowed to repair, and some faults have no repair.
+    fn allowed_repairs(&self, mut all: Chosen, context: &Context) -> Chosen {
+        let lang = self.run.lang();
+        let mut allowed = all.actions.clone();
+        allowed.retain(|action| context.limits.offers(action.name()));
+        if !allowed.is_empty() && allowed.len() < all.actions.len() {
+            all = Chosen { caption: words::word(lang, "press.repairs-some").to_owned(), ..allowed.into() };
+        }
+        let faults = self.run.board().fault_board(None).map(|board| board.faults).unwrap_or_default();
+        if let Some(lasting) = faults.iter().find(|fault| fault.repair.actions.is_empty()) {
+            all.caption = words::format(lang, "press.lasting", &[("fault", &lasting.text)]);
+        }
+        all
+    }
+
+    pub(super) fn flip(&self, kind: &str, node: NodeId) -> Result<Chosen, Problem> {
+        let switch = self.run.board().switch(kind, node).ok_or_else(|| self.refusal("no-such-control"))?;
+        Ok(switch.press.into())
+    }
+
+    /// The board knows what belongs to a fault, such as a write that waits for its paused sender. Where it has no switch to flip,
+    /// the bare action is taken or refused.
+    pub(super) fn act_on_node(&self, verb: NodeVerb, node: NodeId) -> Chosen {
+        let (kind, turns_on, bare) = match verb {
+            NodeVerb::Crash => ("down", true, Some(Action::Crash(node))),
+            NodeVerb::Restart => ("down", false, Some(Action::Restart { node, empty: false })),
+            NodeVerb::Pause => ("paused", true, Some(Action::Pause(node))),
+            NodeVerb::Resume => ("paused", false, Some(Action::Resume(node))),
+            NodeVerb::CutOff => ("cut-off", true, None),
+            NodeVerb::Reconnect => ("cut-off", false, None),
+        };
+        if let Some(switch) = self.run.board().switch(kind, node).filter(|switch| switch.on != turns_on) {
+            return switch.press.into();
+        }
+        if let Some(action) = bare {
+            return vec![action].into();
+        }
+        let key = if turns_on { "press.is-cut-off" } else { "press.is-connected" };
+        Chosen { caption: words::format(self.run.lang(), key, &[("node", &self.run.display_name(node))]), ..Chosen::default() }
+    }
+}

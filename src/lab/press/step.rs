@@ -1,0 +1,81 @@
+//! The button of a lesson's step.
+
+use super::{Context, Pressed, is_on_one_item, sentence};
+use crate::playback::Playback;
+use netsplit_base::RunSide;
+use netsplit_timeline::NextMove;
+use netsplit_view::problem::Problem;
+use serde::Serialize;
+
+/// The step whose button takes its actions now.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct DueStep {
+    /// Its index.
+    pub step: usize,
+    /// Whether the button first goes back to the step's moment.
+    pub is_late: bool,
+}
+
+impl Playback {
+    /// The step whose button acts at the cursor, if there is one.
+    pub fn due_step(&mut self, context: &Context) -> Option<DueStep> {
+        let story = self.story()?;
+        let step = story.marks.len();
+        if story.next != NextMove::Back {
+            return (story.next == NextMove::Act).then_some(DueStep { step, is_late: false });
+        }
+        // An embed that begins after the lesson cannot go back to the first step's moment, so it acts at the cursor.
+        let begins_later = context.limits.from_us > self.run.lesson()?.start_us;
+        let acts_here = step == 0 && begins_later && self.run.steps().due_action().is_some();
+        Some(DueStep { step, is_late: !acts_here })
+    }
+
+    /// Takes a step's actions at their moment. A step is the author's, so an embed's choice of actions does not apply to it.
+    pub(super) fn press_step(&mut self, step: usize, context: &Context) -> Result<Pressed, Problem> {
+        if step > self.run.steps().done().len() {
+            return Err(self.refusal("no-such-control"));
+        }
+        // The nodes start at time 0, and a step cannot act on them before that.
+        if self.cursor().at_us == 0 && self.run.node_counts().not_started > 0 {
+            self.transport.playing = false;
+            self.seek_time(0);
+            self.work(&mut |_| false);
+        }
+        let watch = Pressed { plays_to_step: Some(step), ..Pressed::default() };
+        let Some(DueStep { is_late, .. }) = self.due_step(context).filter(|due| due.step == step) else { return Ok(watch) };
+        let keeps_playing = self.transport.playing && !context.watches_step && !is_late;
+        self.transport.playing = keeps_playing;
+        if is_late {
+            self.return_to_step();
+        }
+        let actions = self.run.steps().due_actions();
+        let Some(first) = actions.first() else { return Ok(watch) };
+        // In a pair, a step's message or timer is the first run's.
+        if is_on_one_item(first) {
+            self.run.set_focus(RunSide::First);
+        }
+        let is_compound = !is_on_one_item(first) && actions.iter().any(is_on_one_item);
+        let count = actions.len();
+        let mut pressed = self.take(actions.into(), context)?;
+        pressed.pauses = !keeps_playing;
+        if pressed.actions.len() < count {
+            return Ok(pressed);
+        }
+        // An action on messages would not explain the step by itself.
+        if is_compound {
+            let earlier = pressed.actions[..count - 1].iter().map(|action| sentence(self.run.action_title(action)));
+            pressed.caption = format!("{} {}", Vec::from_iter(earlier).join(" "), pressed.caption);
+        }
+        let done = self.run.steps().done();
+        if done.get(step) != Some(&true) {
+            pressed.plays_to_step = (!keeps_playing).then_some(step);
+            return Ok(pressed);
+        }
+        pressed.ends_step = !is_late;
+        pressed.keeps_caption = is_compound;
+        // A run that plays on must not pass the stop before its last step.
+        pressed.stops_at_step = (keeps_playing && step + 2 < done.len()).then_some(step + 1);
+        Ok(pressed)
+    }
+}

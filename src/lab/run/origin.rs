@@ -1,0 +1,58 @@
+//! The film or shown solution that the run came from, and the runs that a film and *Start over* open.
+
+use super::OpenRun;
+use super::kind::RunKind;
+use netsplit_json::to_json;
+use netsplit_scenario::suggestion::{Rehearsal, rehearse, suggestions};
+use netsplit_scenario::{free_play, library};
+use netsplit_share::{Origin, SavedRun};
+use netsplit_sim::plan::Plan;
+use netsplit_view::problem::Problem;
+
+impl OpenRun {
+    /// A link of an earlier version names no film, but may have a film's plan.
+    pub fn origin(&self) -> Option<Origin> {
+        let recognized = || Some(Origin { film: Some(self.opened_film()?.id().to_owned()), ..Origin::default() });
+        self.origin.clone().or_else(recognized)
+    }
+
+    /// Notes the origin that the opened link or plan names.
+    pub fn set_origin(&mut self, origin: Option<Origin>) {
+        self.origin = origin;
+    }
+
+    /// The playground's plan without the reader's actions, and without a film's settings and broken rules.
+    pub fn own_plan(&self) -> Option<Plan> {
+        let present = self.playground_plan()?;
+        let Some(Origin { film: Some(_), before, .. }) = self.origin() else { return Some(present) };
+        let stored = before.and_then(|json| SavedRun::from_json(&json).and_then(SavedRun::today).ok());
+        stored.or_else(|| Some(free_play::playground(&present.system)?.plan))
+    }
+
+    /// The run of one of the playground's films, and the origin with which to open it.
+    pub fn rehearse(&self, id: &str, with_remedy: bool) -> Result<(Rehearsal, Origin), Problem> {
+        let lang = self.lang();
+        let no_playground = || Problem::new(lang, "no-playground", "", &[]);
+        let own = self.own_plan().ok_or_else(no_playground)?;
+        let file = library::find(&format!("{}/play", own.system)).ok_or_else(no_playground)?;
+        let Some(suggestion) = suggestions(file).iter().find(|suggestion| suggestion.id == id) else {
+            let ids = Vec::from_iter(suggestions(file).iter().map(|suggestion| suggestion.id.as_str()));
+            return Err(Problem::new(lang, "bad-choice", "id", &[("choices", &ids.join(", "))]));
+        };
+        let rehearsal = rehearse(file, suggestion, with_remedy, lang)
+            .map_err(|wrong| Problem::new(lang, "no-rehearsal", "id", &[("why", &wrong.message)]))?;
+        let is_built_in = free_play::playground(&own.system).is_some_and(|built_in| built_in.plan == own);
+        let before = if is_built_in { None } else { Some(to_json(&SavedRun::new(own))) };
+        Ok((rehearsal, Origin { film: Some(id.to_owned()), before, is_solution: false }))
+    }
+
+    /// Whether the reader has added nothing to a film.
+    pub fn is_only_film(&self) -> bool {
+        self.film().is_some() && self.session.branches().len() == 1
+    }
+
+    fn opened_film(&self) -> Option<&netsplit_scenario::film::Film> {
+        let RunKind::Playground(playground) = &self.kind else { return None };
+        playground.film.as_ref()
+    }
+}

@@ -1,0 +1,140 @@
+//! The Lab's calls for a reader's presses.
+
+use super::answers::{Fallible, answer, row};
+use super::arguments::{Arguments, is_absent};
+use super::lab::{Lab, OpenLab};
+use netsplit_base::NodeId;
+use netsplit_json::Value;
+use netsplit_lab::press::{Chosen, Context, Intent, Limits, named_node};
+use netsplit_sim::plan::Action;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+#[wasm_bindgen]
+impl Lab {
+    /// Does what a reader asks for with one press, such as `"crash leader"`, `"split"`, `"put x 7"`, `{ step: 0 }` or `"undo"`.
+    /// The result has the caption, what changed, and whether to play on.
+    #[wasm_bindgen(unchecked_return_type = "Result<Pressed>")]
+    pub fn press(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "Intent")] intent: JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "PressOptions")] options: JsValue,
+    ) -> JsValue {
+        answer(self.with(|opened, read| {
+            let intent = opened.read_intent(&read.untyped(&intent, "intent")?)?;
+            let mut pressed = opened.playback.press(intent, &context(read, &options)?)?;
+            if let Some(opens) = &mut pressed.opens {
+                opens.lesson = opened.own_text().map(str::to_owned);
+            }
+            opened.remember_plan();
+            Ok(row(&pressed))
+        }))
+    }
+
+    /// Whether a press may take these actions. With `at_us`, it only asks the embed's limits, for that time.
+    pub fn admits(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "Action[]")] actions: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "PressOptions")] options: JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "Microseconds")] at_us: JsValue,
+    ) -> bool {
+        let admits = self.with(|opened, read| {
+            let actions = opened.read_actions(&read.untyped(&actions, "actions")?)?;
+            let context = context(read, &options)?;
+            Ok(match at_us.as_f64() {
+                Some(at_us) => context.limits.allow(&actions, at_us as u64),
+                None => opened.playback.admit(&actions, &context).is_ok(),
+            })
+        });
+        admits.unwrap_or(false)
+    }
+
+    /// The step whose button takes its actions now; null if there is none.
+    #[wasm_bindgen(js_name = dueStep, unchecked_return_type = "DueStep | null")]
+    pub fn due_step(&self, #[wasm_bindgen(unchecked_param_type = "PressOptions")] options: JsValue) -> JsValue {
+        self.with(|opened, read| Ok(row(&opened.playback.due_step(&context(read, &options)?)))).unwrap_or(JsValue::NULL)
+    }
+
+    /// Whether the run has only one branch, which is a film.
+    #[wasm_bindgen(js_name = isFilm)]
+    pub fn is_film(&self) -> bool {
+        self.with(|opened, _| Ok(opened.playback.run().is_only_film())).unwrap_or(false)
+    }
+
+    /// The film or shown solution that the run came from; null if there is none.
+    #[wasm_bindgen(unchecked_return_type = "Origin | null")]
+    pub fn origin(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| opened.playback.run().origin())
+    }
+}
+
+fn context(read: Arguments, options: &JsValue) -> Fallible<Context> {
+    if is_absent(options) {
+        return Ok(Context::default());
+    }
+    let options = read.untyped(options, "options")?;
+    let limits = Limits {
+        from_us: options["from_us"].as_u64().unwrap_or(0),
+        to_us: options["to_us"].as_u64().unwrap_or(u64::MAX),
+        actions: read.typed(&options["actions"], "options.actions")?,
+    };
+    Ok(Context {
+        limits,
+        selected: read.typed(&options["selected"], "options.selected")?,
+        is_by_host: options["is_by_host"] == true,
+        stays_paused: options["stays_paused"] == true,
+        watches_step: options["watches_step"] == true,
+    })
+}
+
+impl OpenLab {
+    fn read_intent(&self, intent: &Value) -> Fallible<Intent> {
+        let read = self.read();
+        let text = |key: &str| intent[key].as_str().map(str::to_owned);
+        if let Some(words) = intent.as_str() {
+            return Intent::from_words(words, self.playback.run());
+        }
+        if let Some(step) = intent["step"].as_u64() {
+            return Ok(Intent::Step(usize::try_from(step).unwrap_or(usize::MAX)));
+        }
+        if let Some(id) = text("button") {
+            return Ok(Intent::Button(id));
+        }
+        if let Some(kind) = text("switch") {
+            return Ok(Intent::Switch(kind, self.read_node(&intent["node"], "intent.node")?));
+        }
+        if let Some(id) = text("film") {
+            return Ok(Intent::Film(id, intent["remedy"] == true));
+        }
+        if intent["undo"] == "experiment" {
+            return Ok(Intent::UndoExperiment);
+        }
+        if let Some(operation) = intent.get("ask") {
+            let client = self.read_node(&intent["client"], "intent.client")?;
+            return Ok(Intent::Ask(Some(client), read.typed(operation, "intent.ask")?));
+        }
+        if let Some(actions) = intent.get("actions") {
+            let [caption, note] = ["caption", "note"].map(|key| text(key).unwrap_or_default());
+            return Ok(Intent::Actions(Chosen { actions: self.read_actions(actions)?, caption, note }));
+        }
+        Ok(Intent::Actions(vec![self.read_action(intent, "intent")?].into()))
+    }
+
+    fn read_node(&self, node: &Value, place: &str) -> Fallible<NodeId> {
+        match node.as_str() {
+            Some(name) => named_node(name, self.playback.run()),
+            None => self.read().typed(node, place),
+        }
+    }
+
+    pub(super) fn read_actions(&self, written: &Value) -> Fallible<Vec<Action>> {
+        let Value::Array(written) = written else {
+            return Err(self.read().problem("bad-data", "actions", &[("why", "not a list")]));
+        };
+        let mut actions = Vec::new();
+        for (n, action) in written.iter().enumerate() {
+            actions.push(self.read_action(action, &format!("actions[{n}]"))?);
+        }
+        Ok(actions)
+    }
+}

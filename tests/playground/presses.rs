@@ -1,0 +1,188 @@
+//! A press is one thing: in the lab, in a link, in a saved run and in another language.
+
+use crate::support::cases::case_count;
+use netsplit_base::NodeId;
+use netsplit_base::random::{Purpose, Sequence};
+use netsplit_lab::playback::Playback;
+use netsplit_lab::press::{Context, Intent, Limits, Pressed};
+use netsplit_scenario::{free_play, library};
+use netsplit_share::link::Attachments;
+use netsplit_share::{Link, SavedRun};
+use netsplit_sim::plan::{Action, Plan};
+use netsplit_timeline::{Config, Session};
+use netsplit_view::problem::Problem;
+use netsplit_words::Lang;
+
+fn open(id: &str, plan: Option<Plan>, lang: Lang) -> Playback {
+    let scenario = library::compiled(id).expect("it is built in").expect("it compiles");
+    let start_us = scenario.lesson.start_us;
+    let plan = plan.unwrap_or_else(|| scenario.plan.clone());
+    let session = Session::open(plan, Config::default(), netsplit_toolkit::open).expect("it opens");
+    let mut lab = Playback::of_lesson(session, lang, scenario);
+    seek(&mut lab, start_us);
+    lab
+}
+
+fn seek(lab: &mut Playback, at_us: u64) {
+    lab.seek_time(at_us);
+    lab.work(&mut |_| false);
+}
+
+fn press_with(lab: &mut Playback, words: &str, context: &Context) -> Result<Pressed, Problem> {
+    let intent = Intent::from_words(words, lab.run())?;
+    lab.press(intent, context)
+}
+
+fn press(lab: &mut Playback, words: &str) -> Pressed {
+    press_with(lab, words, &Context::default()).unwrap_or_else(|problem| panic!("{words}: {}", problem.message))
+}
+
+fn refusal(lab: &mut Playback, words: &str, context: &Context) -> &'static str {
+    press_with(lab, words, context).err().expect("it is refused").code
+}
+
+/// The run of a lab's link at its cursor.
+fn through_link(id: &str, lab: &mut Playback, lang: Lang) -> Playback {
+    let attached = Attachments { origin: lab.run().origin(), ..Attachments::default() };
+    let packed = lab.run_mut().link(Some(id)).pack_all(attached).expect("it fits");
+    let (link, attached) = Link::unpack_by(&packed, None).expect("it opens");
+    let mut copy = open(id, Some(link.plan.clone()), lang);
+    copy.run_mut().set_origin(attached.origin);
+    copy.follow(&link);
+    copy.work(&mut |_| false);
+    copy
+}
+
+fn through_file(id: &str, lab: &Playback) -> Playback {
+    let json = netsplit_json::to_json(&SavedRun::new(lab.run().session().plan()));
+    let mut copy = open(id, Some(SavedRun::from_json(&json).and_then(SavedRun::today).expect("it opens")), Lang::En);
+    copy.seek_moment(lab.run().session().cursor().moment);
+    copy.work(&mut |_| false);
+    copy
+}
+
+fn action_count(lab: &Playback) -> usize {
+    lab.run().session().plan().interventions.len()
+}
+
+/// The numbers of the actions under each flag, and then the number of actions that each undo leaves.
+fn flags_and_undos(mut lab: Playback) -> (Vec<Vec<u32>>, Vec<usize>) {
+    let flags = lab.movable().into_iter().map(|flag| flag.ids).collect();
+    let mut left = Vec::new();
+    while action_count(&lab) > 0 {
+        press(&mut lab, "undo");
+        left.push(action_count(&lab));
+    }
+    (flags, left)
+}
+
+fn random_intent(lab: &Playback, draws: &mut Sequence) -> Intent {
+    let node = NodeId(draws.range(0, lab.run().session().run().cluster().nodes() as u64 - 1) as u16);
+    match draws.range(0, 8) {
+        0 => Intent::Button("fault".into()),
+        1 => Intent::Button("request".into()),
+        2 => Intent::Button("repair".into()),
+        3 => Intent::Split(Vec::new()),
+        4 | 5 => Intent::Switch("cut-off".into(), node),
+        6 => Intent::Switch("paused".into(), node),
+        _ => Intent::Switch("down".into(), node),
+    }
+}
+
+#[test]
+fn random_presses_keep_their_flags_and_undos_in_a_link_a_file_and_german() {
+    let systems = Vec::from_iter(netsplit_registry::SYSTEMS.iter().filter(|entry| free_play::playground(entry.id).is_some()));
+    assert_eq!(systems.len(), 12);
+    let mut compound = 0;
+    for entry in systems {
+        for seed in 0..case_count(2, 20) {
+            let id = format!("{}/play", entry.id);
+            let mut lab = open(&id, None, Lang::En);
+            let mut draws = Sequence::new(seed, Purpose::Workload, 0);
+            let mut expected = Vec::new();
+            for _ in 0..12 {
+                let before = action_count(&lab);
+                if let Ok(pressed) = lab.press(random_intent(&lab, &mut draws), &Context::default()) {
+                    expected.insert(0, before);
+                    compound += usize::from(pressed.actions.len() > 1);
+                }
+                // Half of the presses come at the same instant as the previous one.
+                if draws.range(0, 1) == 1 {
+                    let later_us = lab.cursor().at_us + draws.range(1, 200_000);
+                    seek(&mut lab, later_us);
+                }
+            }
+            let copies = [through_link(&id, &mut lab, Lang::En), through_link(&id, &mut lab, Lang::De), through_file(&id, &lab)];
+            let original = flags_and_undos(lab);
+            assert_eq!(original.1, expected, "{id}, seed {seed}: each undo takes back one press");
+            for copy in copies {
+                assert_eq!(flags_and_undos(copy), original, "{id}, seed {seed}");
+            }
+        }
+    }
+    assert!(compound > 20, "only {compound} presses had several actions");
+}
+
+#[test]
+fn words_name_nodes_as_people_do() {
+    let mut lab = open("raft/play", None, Lang::En);
+    let leader = netsplit_lab::press::named_node("leader", lab.run()).expect("there is a leader");
+    let crashed = press(&mut lab, "  Crash the  leader ");
+    assert_eq!((crashed.actions, crashed.plays), (vec![Action::Crash(leader)], true));
+    assert_eq!(refusal(&mut lab, "crash leader", &Context::default()), "no-such-name");
+    assert_eq!(refusal(&mut lab, "explode S1", &Context::default()), "no-such-intent");
+    assert_eq!(refusal(&mut lab, "heal", &Context::default()), "cannot-now");
+    press(&mut lab, "split S1, client 1");
+    assert!(lab.run().node_counts().cut);
+    assert!(matches!(&press(&mut lab, "put x 7").actions[..], [Action::Request { operation, .. }] if operation.args == [7]));
+    assert_eq!(press(&mut lab, "repair").caption, "You repair every fault.");
+    assert!(press(&mut lab, "undo").caption.starts_with("Undone: your last 2 actions."));
+}
+
+#[test]
+fn an_embed_limits_actions_times_and_undo() {
+    let mut lab = open("raft/play", None, Lang::En);
+    press(&mut lab, "pause S2");
+    let limits = Limits { actions: Some(vec!["cut".into()]), ..Limits::default() };
+    let embed = Context { limits, ..Context::default() };
+    assert_eq!(refusal(&mut lab, "undo", &embed), "embed-forbids");
+    assert_eq!(refusal(&mut lab, "crash S1", &embed), "embed-forbids");
+    assert!(press_with(&mut lab, "split S1", &embed).is_ok());
+    assert_eq!(press_with(&mut lab, "split S3", &embed).expect("its heal is a part of it").actions.len(), 2);
+    let later = Context { limits: Limits { from_us: u64::MAX, ..Limits::default() }, ..Context::default() };
+    assert_eq!(refusal(&mut lab, "crash S1", &later), "embed-forbids");
+    let paused = Context { stays_paused: true, ..Context::default() };
+    assert!(press_with(&mut lab, "get x", &paused).expect("it is sent").caption.ends_with("Press Play to see the answer."));
+}
+
+#[test]
+fn a_challenge_limits_the_reader_and_not_the_host() {
+    let mut lab = open("store/challenge-quorums", None, Lang::En);
+    let slow = Intent::Actions(vec![Action::Pause(NodeId(0)), Action::Resume(NodeId(0))].into());
+    assert_eq!(lab.press(slow.clone(), &Context::default()).err().map(|problem| problem.code), Some("challenge-forbids"));
+    assert!(lab.press(slow, &Context { is_by_host: true, ..Context::default() }).is_ok());
+}
+
+#[test]
+fn a_step_acts_only_when_it_is_due() {
+    let mut lab = open("raft/leader-crash", None, Lang::En);
+    let early = press(&mut lab, "step 2");
+    assert_eq!((early.actions.len(), early.plays_to_step), (0, Some(1)));
+    let due = press(&mut lab, "step 1");
+    assert!(matches!(due.actions[..], [Action::Crash(_)]) && due.pauses);
+    assert_eq!(refusal(&mut lab, "step 99", &Context::default()), "no-such-control");
+}
+
+#[test]
+fn start_over_takes_back_a_film_also_in_a_link() {
+    let own = open("lock/play", None, Lang::En).run().playground_plan_with("size", 0).expect("a smaller cluster");
+    let mut lab = open("lock/play", Some(own.clone()), Lang::En);
+    let opens = press(&mut lab, "show paused-holder").opens.expect("a film is another run");
+    assert_ne!(Plan { interventions: Vec::new(), ..opens.run.plan.clone() }, own);
+    let mut film = open("lock/play", Some(opens.run.plan), Lang::En);
+    film.run_mut().set_origin(opens.origin);
+    let mut copy = through_link("lock/play", &mut film, Lang::De);
+    assert_eq!(copy.run().playground().expect("a playground").film, Some(("paused-holder", false)));
+    let again = press(&mut copy, "start over").opens.expect("another run");
+    assert_eq!((again.run.plan, again.origin), (own, None));
+}
