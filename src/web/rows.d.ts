@@ -547,6 +547,14 @@ export interface Divergence {
   text: string;
 }
 
+/** The step whose button takes its actions now. */
+export interface DueStep {
+  /** Its index. */
+  step: number;
+  /** Whether the button first goes back to the step's moment. */
+  is_late: boolean;
+}
+
 /** A pending event that can be triggered now. */
 export interface EnabledRow {
   /** The id to pass in the action `{choose: item}`. */
@@ -1547,6 +1555,16 @@ export interface OperationRow {
   response: string | null;
 }
 
+/** The film or shown solution that a run came from. Runs that are made from it, such as with another setting, keep it. */
+export interface Origin {
+  /** The id of a playground's film. */
+  film?: string;
+  /** The reader's own plan from before the film, as the JSON text of a saved run. It is missing if that was the built-in one. */
+  before?: string;
+  /** Whether it is a challenge's shown solution, which earns no progress. */
+  is_solution: boolean;
+}
+
 /** A period in which the service is `partial` or `down`. */
 export interface Outage {
   /** Virtual time of the start. */
@@ -1612,6 +1630,8 @@ export interface Plan {
   lesson?: string;
   /** The version of the engine that ran the plan's code. */
   engine?: string;
+  /** The film or shown solution that the run came from. */
+  origin?: Origin;
   /** The version of the system's behavior that made the run. */
   behaviour: number;
   /** The system's name in the catalog, e.g. `raft`. */
@@ -1716,6 +1736,8 @@ export interface Plan {
     n: number;
     /** The action that the user took. */
     action: Action;
+    /** Actions with the same value came from one press, and are undone, moved and told together. An action that is alone at its time needs none, and plans of earlier versions have none. */
+    press?: number;
   }>;
   /** Nodes that have a name or settings of their own. */
   nodes: Array<{
@@ -1761,6 +1783,8 @@ export interface Playground {
   from_stop: number | null;
   /** The label of the button that leads to a typed starting point. A run that has one has no suggestions or controls. */
   given: string | null;
+  /** The film with which the run opened, as its id and whether it has its remedy. */
+  film: [string, boolean] | null;
 }
 
 /** A playground in a list. */
@@ -1783,6 +1807,36 @@ export interface Press {
   actions: Array<Action>;
   /** What the actions do, or why there are none. It is empty if the last action's own sentence says enough. */
   caption: string;
+}
+
+/** What a press has done, and how playback should go on. */
+export interface Pressed {
+  /** What to tell the reader; empty if nothing has happened yet. */
+  caption: string;
+  /** The actions that were applied. */
+  actions: Array<Action>;
+  /** The event of the last of them. */
+  event: EventRow | null;
+  /** Whether a new branch began, because the cursor was in the past. */
+  branched: boolean;
+  /** Whether actions were taken back. */
+  is_undo: boolean;
+  /** Whether the press has paused playback, before any of the following. */
+  pauses: boolean;
+  /** Whether playback should go on, to show the effect. */
+  plays: boolean;
+  /** The step to whose end playback should go. */
+  plays_to_step: number | null;
+  /** The step at whose end playback should stop, if it is still going on. */
+  stops_at_step: number | null;
+  /** Whether the press has completed its step, so that the lesson's own sentence is due. */
+  ends_step: boolean;
+  /** Whether the caption should stay while the run plays to the next step. */
+  keeps_caption: boolean;
+  /** The plan of the run that the press asks for, for `Lab.open`. This run stays as it is. */
+  opens: Plan | null;
+  /** The steps and the result of the film that it opens. */
+  film: Rehearsal | null;
 }
 
 /** An error that halted one or more servers. */
