@@ -3,5 +3,6 @@
 pub mod build_script;
 pub mod diagnostic;
 pub mod schema;
+mod table;
 pub mod toml;
 mod units;

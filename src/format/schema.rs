@@ -6,8 +6,8 @@
 //! `toml/grammar.rs`.
 
 pub use super::units::{Chance, Pace, Shift, Span, Time};
+pub use crate::table::Table;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use std::collections::BTreeMap;
 
 /// One scenario: its question, its plan and its expectations. Only `system` and `plan` are required.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -190,7 +190,7 @@ pub struct Test {
     /// Random operations.
     pub generator: Option<Generator>,
     /// The settings that differ from the plan's.
-    pub settings: BTreeMap<String, i64>,
+    pub settings: Table<i64>,
     /// The keys that differ from the plan's network.
     pub network: Network,
     /// The keys that differ from the plan's disks.
@@ -615,8 +615,8 @@ pub struct FixPlan {
     pub seed: Option<u64>,
     pub cluster: Option<Cluster>,
     pub end: Option<Time>,
-    pub settings: BTreeMap<String, i64>,
-    pub choices: BTreeMap<String, String>,
+    pub settings: Table<i64>,
+    pub choices: Table<String>,
     pub nodes: Option<Vec<Node>>,
     pub pairs: Option<Vec<Pair>>,
     pub mutants: Option<Vec<String>>,
@@ -651,9 +651,9 @@ pub struct SwitchOption {
     /// The text of its button.
     pub label: String,
     /// Settings by name.
-    pub settings: BTreeMap<String, i64>,
+    pub settings: Table<i64>,
     /// Settings whose values have names.
-    pub choices: BTreeMap<String, String>,
+    pub choices: Table<String>,
     /// Broken rules.
     pub mutants: Vec<String>,
     /// The number of servers, in both runs.
@@ -741,10 +741,10 @@ pub struct Plan {
     pub end: Time,
     /// The system's settings by name; switches are 0 and 1.
     #[serde(default)]
-    pub settings: BTreeMap<String, i64>,
+    pub settings: Table<i64>,
     /// Settings whose values have names: `policy = "latency"`.
     #[serde(default)]
-    pub choices: BTreeMap<String, String>,
+    pub choices: Table<String>,
     /// Nodes that have a name or settings of their own.
     #[serde(default)]
     pub nodes: Vec<Node>,
@@ -815,8 +815,8 @@ impl Default for Plan {
             seed: default_seed(),
             cluster: Cluster { servers: 3, clients: 1 },
             end: Time { us: 10_000_000 },
-            settings: BTreeMap::new(),
-            choices: BTreeMap::new(),
+            settings: Table::new(),
+            choices: Table::new(),
             nodes: Vec::new(),
             pairs: Vec::new(),
             mutants: Vec::new(),
@@ -839,9 +839,9 @@ pub struct Second {
     /// Its system. Default: that of the first run.
     pub system: Option<String>,
     /// Settings that replace those of the first run. Another system inherits none.
-    pub settings: BTreeMap<String, i64>,
+    pub settings: Table<i64>,
     /// Like `settings`, for settings whose values have names.
-    pub choices: BTreeMap<String, String>,
+    pub choices: Table<String>,
     /// Its broken rules. Those of the first run do not carry over.
     pub mutants: Vec<String>,
 }
@@ -869,10 +869,10 @@ pub struct Node {
     pub name: Option<String>,
     /// Settings by name.
     #[serde(default)]
-    pub settings: BTreeMap<String, i64>,
+    pub settings: Table<i64>,
     /// Settings whose values have names.
     #[serde(default)]
-    pub choices: BTreeMap<String, String>,
+    pub choices: Table<String>,
 }
 
 /// A pair of nodes that has settings of its own.
@@ -888,10 +888,10 @@ pub struct Pair {
     pub both: bool,
     /// Settings by name.
     #[serde(default)]
-    pub settings: BTreeMap<String, i64>,
+    pub settings: Table<i64>,
     /// Settings whose values have names.
     #[serde(default)]
-    pub choices: BTreeMap<String, String>,
+    pub choices: Table<String>,
 }
 
 /// Message delay, loss, duplication and reordering.
@@ -1005,7 +1005,7 @@ pub struct Generator {
     /// Number of keys.
     pub keys: u32,
     /// Verbs and their weights.
-    pub mix: BTreeMap<String, u32>,
+    pub mix: Table<u32>,
 }
 
 /// An action at a fixed time.
@@ -1159,7 +1159,7 @@ pub enum Action {
         node: String,
         /// The lie for each receiver that does not get the truth.
         #[serde(default)]
-        lies: BTreeMap<String, String>,
+        lies: Table<String>,
     },
 }
 

@@ -6,8 +6,9 @@ use super::changes::changes;
 use super::compile::Compiled;
 use super::lesson::Lesson;
 use super::schema::{self, FixPlan, Scenario};
-use netsplit_base::{NodeId, sorted};
+use netsplit_base::NodeId;
 use netsplit_contract::program::TestTerms;
+use netsplit_format::schema::Table;
 use netsplit_sim::plan::{Cluster, Plan};
 use netsplit_sim::resize::resized;
 use netsplit_timeline::predicate::Predicate;
@@ -72,7 +73,7 @@ fn what_if_among(scenario: &Scenario, steps: &[schema::Step]) -> Option<schema::
 pub(super) fn changed(mut plan: schema::Plan, fix: FixPlan) -> schema::Plan {
     // A number takes precedence over a choice of the same name, so the fix's choice must remove it.
     let kept = plan.settings.into_iter().filter(|(name, _)| !fix.choices.contains_key(name));
-    plan.settings = sorted::map_of(kept.chain(fix.settings));
+    plan.settings = Table::from_iter(kept.chain(fix.settings));
     plan.choices.extend(fix.choices);
     schema::Plan {
         seed: fix.seed.unwrap_or(plan.seed),

@@ -4,9 +4,9 @@
 use super::diagnostic::Diagnostic;
 use super::schema as text;
 use netsplit_contract::validate::OpenError;
+use netsplit_format::schema::Table;
 use netsplit_sim::plan::{Plan, Setting};
 use netsplit_toolkit as systems;
-use std::collections::BTreeMap;
 
 /// The most values that are tried as the cause. Each trial opens the plan.
 const TRIALS_MAX: usize = 100;
@@ -62,7 +62,7 @@ fn longest_delay(network: &text::Network) -> String {
 }
 
 /// The path of a setting within a table that has these numeric settings.
-fn setting(name: &str, numbers: &BTreeMap<String, i64>) -> String {
+fn setting(name: &str, numbers: &Table<i64>) -> String {
     format!("{}.{name}", if numbers.contains_key(name) { "settings" } else { "choices" })
 }
 

@@ -28,23 +28,9 @@ impl Lab {
     pub fn quick_actions(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.run().board().quick_actions())
     }
-
-    /// What one of `quickActions()` does at the cursor; null for an unknown id. A request comes from `selected`, if it can.
-    #[wasm_bindgen(js_name = quickPress, unchecked_return_type = "Press | null")]
-    pub fn quick_press(
-        &self,
-        #[wasm_bindgen(unchecked_param_type = "string")] id: JsValue,
-        #[wasm_bindgen(unchecked_param_type = "number | null")] selected: JsValue,
-    ) -> JsValue {
-        let press = self.with(|opened, read| {
-            let id = read.text(&id, "id")?;
-            Ok(row(&opened.playback.run().board().quick_press(&id, selected_node(read, &selected)?)))
-        });
-        press.unwrap_or(JsValue::NULL)
-    }
 }
 
-fn selected_node(read: Arguments, value: &JsValue) -> Fallible<Option<NodeId>> {
+pub(super) fn selected_node(read: Arguments, value: &JsValue) -> Fallible<Option<NodeId>> {
     if is_absent(value) {
         return Ok(None);
     }

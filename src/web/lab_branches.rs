@@ -1,7 +1,7 @@
 //! Lab calls that change a run: branches, interventions, undo and broken rules.
 
 use super::answers::{Fallible, answer, row};
-use super::lab::{Lab, OpenLab, empty_list, lesson_for};
+use super::lab::{Lab, OpenLab, empty_list};
 use super::tools::tools;
 use netsplit_base::NodeId;
 use netsplit_json::Value;
@@ -59,18 +59,6 @@ impl Lab {
         }))
     }
 
-    /// Undoes your last action before the cursor, on a new branch, or a move by returning to the branch before it. During a
-    /// comparison an action is undone on both branches, and the call fails until the other branch has caught up (`compared().there`), which takes a few ticks.
-    #[wasm_bindgen(unchecked_return_type = "Result<null>")]
-    pub fn undo(&self) -> JsValue {
-        answer(self.with(|opened, _| {
-            opened.playback.undo().map_err(|error| opened.problem(&error))?;
-            opened.remember_plan();
-            opened.playback.start_job();
-            Ok(JsValue::NULL)
-        }))
-    }
-
     /// Applies an action at the cursor: `{crash: 0}`, `{cut: {isolate: 2}}`, `{message: {message: "n0>n1#3", act: "drop"}}`. At
     /// the end of a branch it continues the run; in the past it creates a new branch. During a comparison it applies to both
     /// branches, and fails until the other one has caught up (`compared().there`). It also takes the forms of scenario files, such
@@ -100,42 +88,6 @@ impl Lab {
                 read.data(&operation, "operation")?
             };
             opened.act_all(vec![Action::Request { client, operation }]).map(|acted| row(&acted))
-        }))
-    }
-
-    /// Reopens the run with a rule broken or fixed. Your actions are replayed at their original times.
-    #[wasm_bindgen(js_name = setMutant, unchecked_return_type = "Result<null>")]
-    pub fn set_mutant(
-        &self,
-        #[wasm_bindgen(unchecked_param_type = "string")] id: JsValue,
-        #[wasm_bindgen(unchecked_param_type = "boolean")] on: JsValue,
-    ) -> JsValue {
-        answer(self.with(|opened, read| {
-            let id = read.text(&id, "id")?;
-            let on = read.flag(&on, "on")?;
-            let mut plan = opened.playback.run().session().plan();
-            let focus = opened.playback.run().focus();
-            let mut own = plan.alone(focus);
-            own.mutants.retain(|mutant| *mutant != id);
-            let known = opened.playback.run().session().run().info().mutants.iter().any(|mutant| mutant.id == id);
-            if !known {
-                return Err(read.problem("no-such-mutant", "id", &[("mutant", &id)]));
-            }
-            if on {
-                own.mutants.push(id);
-            }
-            plan.set_rules(focus, &own);
-            let (cursor, pauses) = (opened.playback.cursor(), opened.playback.pause_on());
-            let lesson = lesson_for(read, opened.built_in_id(), opened.own.as_deref())?;
-            let mut fresh = OpenLab::open(read.lang, plan, lesson, opened.own.clone())?;
-            fresh.playback.run_mut().set_focus(focus);
-            fresh.playback.run_mut().set_origin(opened.playback.run().origin());
-            fresh.playback.set_playing(cursor.playing);
-            fresh.playback.set_speed(cursor.speed);
-            fresh.playback.set_pause_on(pauses);
-            fresh.playback.hide_answers(opened.playback.run().hides_answers());
-            *opened = fresh;
-            Ok(JsValue::NULL)
         }))
     }
 }

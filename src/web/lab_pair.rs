@@ -45,12 +45,6 @@ impl Lab {
         self.get(JsValue::NULL, |opened| opened.saved(systems::alone(&opened.playback.run().session().plan(), RunSide::First)))
     }
 
-    /// The first difference between the two runs that a client noticed; null if there is none up to the cursor.
-    #[wasm_bindgen(js_name = firstDifference, unchecked_return_type = "Difference | null")]
-    pub fn first_difference(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.run().pair()?.difference)
-    }
-
     /// Like `verdicts()`, for either run.
     #[wasm_bindgen(js_name = verdictsOf, unchecked_return_type = "VerdictRow[]")]
     pub fn verdicts_of(&self, #[wasm_bindgen(unchecked_param_type = "Which")] run: JsValue) -> JsValue {

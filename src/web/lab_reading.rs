@@ -71,12 +71,6 @@ impl Lab {
         self.get(empty_list(), |opened| opened.playback.run().faults())
     }
 
-    /// Active partitions.
-    #[wasm_bindgen(unchecked_return_type = "CutRow[]")]
-    pub fn cuts(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().cuts())
-    }
-
     /// Entries of a node's log from position `first` to `last`, as far as they exist; at most ten thousand.
     #[wasm_bindgen(unchecked_return_type = "EntryRow[]")]
     pub fn log(
@@ -207,12 +201,6 @@ impl Lab {
     #[wasm_bindgen(unchecked_return_type = "Change[]")]
     pub fn changes(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.run().changes())
-    }
-
-    /// The results at the cursor, as sentences: all violations, and the verdicts and fields that the scenario's conditions name.
-    #[wasm_bindgen(unchecked_return_type = "string[]")]
-    pub fn measured(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().measured())
     }
 
     /// The pending events. `act({choose: item})` triggers one now.

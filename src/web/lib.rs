@@ -36,6 +36,8 @@ mod lab_drawing;
 mod lab_exercise;
 mod lab_explore;
 pub mod lab_files;
+#[cfg(feature = "tools")]
+mod lab_for_programs;
 mod lab_given;
 mod lab_hiding;
 mod lab_history;

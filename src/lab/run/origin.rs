@@ -25,7 +25,7 @@ impl OpenRun {
     pub fn own_plan(&self) -> Option<Plan> {
         let present = self.playground_plan()?;
         let Some(Origin { film: Some(_), before, .. }) = self.origin() else { return Some(present) };
-        let stored = before.and_then(|json| SavedRun::from_json(&json).and_then(SavedRun::today).ok());
+        let stored = before.and_then(|json| read_plan(&json));
         stored.or_else(|| Some(free_play::playground(&present.system)?.plan))
     }
 
@@ -55,4 +55,9 @@ impl OpenRun {
         let RunKind::Playground(playground) = &self.kind else { return None };
         playground.film.as_ref()
     }
+}
+
+/// Unlike `SavedRun::from_json`, it does not bring the first release's lessons into a small module.
+fn read_plan(json: &str) -> Option<Plan> {
+    SavedRun::from_value_by(&netsplit_json::parse(json).ok()?, None).and_then(SavedRun::today).ok()
 }

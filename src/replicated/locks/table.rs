@@ -10,7 +10,7 @@ use super::command::{Command, CommandResult, DELAY, Lease, Mode, QueuePosition, 
 use litemap::LiteMap;
 use netsplit_base::encode::list;
 use netsplit_base::{NodeMap, encode_fields};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// An entry in a lock's queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,18 +79,18 @@ pub struct Table {
     lock_delay: bool,
     leases: LiteMap<Lease, LeaseState>,
     ended: NodeMap<Ended>,
-    locks: BTreeMap<u32, Lock>,
+    locks: LiteMap<u32, Lock>,
     /// Number of entries removed plus delays ended. Like all state here, it is determined by the log.
     freed: u64,
 }
 
-encode_fields!(Table { leases => list(leases.iter()), ended, locks; skip permits, lock_delay, freed });
+encode_fields!(Table { leases => list(leases.iter()), ended, locks => list(locks.iter()); skip permits, lock_delay, freed });
 
 /// Accessors.
 impl Table {
     /// A table without locks. `permits` is at least 1.
     pub fn new(permits: usize, lock_delay: bool) -> Table {
-        let (leases, ended, locks) = (LiteMap::new(), NodeMap::new(), BTreeMap::new());
+        let (leases, ended, locks) = (LiteMap::new(), NodeMap::new(), LiteMap::new());
         Table { permits: permits.max(1), lock_delay, leases, ended, locks, freed: 0 }
     }
 
@@ -255,7 +255,7 @@ impl Table {
             ended.ops.insert(lease.op);
         }
         let (permits, delays) = (self.permits, self.lock_delay);
-        for lock in self.locks.values_mut() {
+        for (_, lock) in self.locks.iter_mut() {
             let holders = if lock.delayed.is_some() { 0 } else { front(&lock.queue, permits) };
             let left_alone = holders == 1 && lock.queue.first().is_some_and(|first| first.lease == lease);
             if left_alone && delays && expired.is_some() {

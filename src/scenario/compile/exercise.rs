@@ -11,7 +11,6 @@ use netsplit_contract::inspect::Scope;
 use netsplit_contract::program::{TestTerms, with_code};
 use netsplit_sim::plan::{Action, Cluster, Plan, PlannedOperation};
 use netsplit_toolkit as systems;
-use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// The default number of runs of a test.
@@ -95,7 +94,7 @@ impl Compiler<'_> {
             success_ppm: test.success.or(exercise.success).unwrap_or_default().ppm,
             end_us: own.end.us,
             cluster: plan.cluster,
-            settings: self.settings(path, Scope::All, &test.settings, &BTreeMap::new()),
+            settings: self.settings(path, Scope::All, &test.settings, &netsplit_format::schema::Table::new()),
             workload: if keeps_requests { plan.workload.clone() } else { self.in_test(path, |it| it.workload(own)) },
             network: self.in_test(path, |it| it.network(&own.network)),
             disk: disk(&own.disk),

@@ -7,6 +7,7 @@ use crate::schema as text;
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::design::NO_DESIGN;
 use netsplit_contract::inspect::Scope;
+use netsplit_format::schema::Table;
 use netsplit_node::Class;
 use netsplit_sim::naming::NAME_MAX;
 use netsplit_sim::pair::SecondRun;
@@ -15,7 +16,6 @@ use netsplit_sim::plan::{
     NodePlan, Operation, PairPlan, Plan, PlannedAction, PlannedOperation, Selector, Setting, Workload,
 };
 use netsplit_toolkit as systems;
-use std::collections::BTreeMap;
 
 impl Compiler<'_> {
     /// `None` after an error that leaves the nodes unknown.
@@ -105,13 +105,7 @@ impl Compiler<'_> {
         }
     }
 
-    pub(super) fn settings(
-        &mut self,
-        path: &str,
-        of: Scope,
-        numbers: &BTreeMap<String, i64>,
-        choices: &BTreeMap<String, String>,
-    ) -> Vec<Setting> {
+    pub(super) fn settings(&mut self, path: &str, of: Scope, numbers: &Table<i64>, choices: &Table<String>) -> Vec<Setting> {
         let mut settings: Vec<Setting> =
             numbers.iter().map(|(name, value)| self.setting(&format!("{path}.settings.{name}"), of, name, *value)).collect();
         // A numeric setting of the same name is an override and takes precedence.

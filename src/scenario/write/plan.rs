@@ -3,8 +3,9 @@
 use crate::recorded::Recorded;
 use crate::schema::{self as text, Chance, Shift, Span, Time};
 use netsplit_base::ids::PlaceKind;
-use netsplit_base::{EventId, NodeId, RunSide, sorted};
+use netsplit_base::{EventId, NodeId, RunSide};
 use netsplit_contract::inspect::SystemInfo;
+use netsplit_format::schema::Table;
 use netsplit_node::Class;
 use netsplit_sim::naming::NodeNames;
 use netsplit_sim::pair::SecondRun;
@@ -13,7 +14,6 @@ use netsplit_sim::plan::{
 };
 use netsplit_sim::traitor::TraitorAct;
 use netsplit_toolkit as systems;
-use std::collections::BTreeMap;
 
 pub(super) struct Writer<'a> {
     pub(super) plan: &'a Plan,
@@ -53,7 +53,7 @@ impl Writer<'_> {
             until: time(generator.end_us),
             every: span(generator.every_us_min, generator.every_us_max),
             keys: generator.keys,
-            mix: sorted::map_of(generator.mix.iter().cloned()),
+            mix: Table::from_iter(generator.mix.iter().cloned()),
         });
         let faults = plan
             .faults
@@ -92,8 +92,8 @@ impl Writer<'_> {
     }
 
     /// The settings with numbers, and those whose values have names.
-    fn settings(&self, all: &[Setting]) -> (BTreeMap<String, i64>, BTreeMap<String, String>) {
-        let (mut numbers, mut choices) = (BTreeMap::new(), BTreeMap::new());
+    fn settings(&self, all: &[Setting]) -> (Table<i64>, Table<String>) {
+        let (mut numbers, mut choices) = (Table::new(), Table::new());
         for Setting { name, value } in all {
             match usize::try_from(*value).ok().and_then(|value| self.info.choices(name).get(value).copied()) {
                 Some(word) => _ = choices.insert(name.clone(), word.to_owned()),
@@ -207,7 +207,7 @@ impl Writer<'_> {
             TraitorAct::Split(audience) => text::Action::TwoFaces { node, second: self.nodes(audience) },
             TraitorAct::Write => text::Action::WriteByHand(node),
             TraitorAct::Tell(told) => {
-                text::Action::Tell { node, lies: sorted::map_of(told.iter().map(|(to, lie)| (self.node(*to), lie.clone()))) }
+                text::Action::Tell { node, lies: Table::from_iter(told.iter().map(|(to, lie)| (self.node(*to), lie.clone()))) }
             }
         }
     }

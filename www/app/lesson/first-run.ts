@@ -6,7 +6,7 @@ import type { Ending, LessonParts, Plan, ScenarioText } from "../../netsplit.js"
 import type { App } from "../app.ts";
 import { restart } from "../run/run-again.ts";
 import { positionOf, toldOf } from "../run/runs.ts";
-import type { Asking } from "./prediction.ts";
+import { type Asking, keyOf } from "./prediction.ts";
 
 export type Finished = { scenario: ScenarioText; parts: LessonParts; ending: Ending };
 
@@ -26,8 +26,6 @@ type FirstRun = Pick<ScenarioText, "sentences" | "prediction"> & {
 export type StoredFirstRun = [string, FirstRun];
 
 const firstRuns = new Map<string, FirstRun>();
-
-const keyOf = ({ id, checksum }: ScenarioText) => `${id} ${checksum}`;
 
 const isOriginal = (app: App, parts: LessonParts) => !parts.is_fix && app.run.need().changes().length === 0;
 

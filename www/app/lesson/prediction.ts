@@ -14,7 +14,7 @@ const PLACE = `${PREFIX}predictions`;
 const answers: Map<string, number> = new Map();
 
 /** A lesson from a file has no id, so `toldOf` adds the checksum of its text. */
-const keyOf = ({ id, checksum }: ScenarioText & { checksum?: number }) => id || `file ${checksum}`;
+export const keyOf = ({ id, checksum }: ScenarioText & { checksum?: number }) => id || `file ${checksum}`;
 
 function stored(): Record<string, unknown> {
   try {

@@ -70,7 +70,7 @@ class WalkthroughPart extends Part {
     const count = actions.doneUntil(Infinity).length;
     const isNew = count !== this.#knownActions || (run.playing && !run.provenance);
     this.#knownActions = count;
-    if (isNew && walk.place.off_route && !actions.due?.is_latestByHost && mayTakeOver(this.app)) void takeOver(this.app);
+    if (isNew && walk.place.off_route && !actions.isLatestByHost && mayTakeOver(this.app)) void takeOver(this.app);
   }
 
   #draw() {

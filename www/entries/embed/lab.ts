@@ -112,7 +112,7 @@ export async function pressForHost(app: App, intent: Intent): Promise<Result<Pre
 /** Only the full module reads all forms of scenario files. It finds their actions in a copy of the run. */
 async function resolved({ run, wasm }: App, intent: Intent) {
   const link = (await wasm.loadTools()) && run.need().link();
-  const copy = link?.ok ? wasm.tools?.open({ link: link.value }) : null;
+  const copy = link?.ok ? wasm.coreFor(null)?.open({ link: link.value }) : null;
   if (!copy?.ok) return null;
   await copy.value.arrive();
   const pressed = copy.value.press(intent, { is_by_host: true });

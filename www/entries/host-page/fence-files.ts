@@ -1,7 +1,6 @@
 /** Finds the files that a code fence needs. Each error has a message for the page's author. */
 
 import { textIn } from "../../base/run-file.ts";
-import { unreadableIn } from "../../base/unreadable.ts";
 import { t } from "./words.ts";
 
 /** Some hosts answer with a page of their own for a missing file. */
@@ -28,7 +27,7 @@ export async function lessonAt(path: string): Promise<string> {
     const response = await fetch(place, { cache: "no-cache" }).catch(() => null);
     if (!response || !isFile(response)) continue;
     const text = await textIn(await response.blob());
-    for (const notice of unreadableIn(path, text)) console.warn(notice);
+    if (text.includes("\ufffd")) console.warn(`${path} has an unreadable character. Save the file as UTF-8.`);
     texts.add(text);
     // A file in the page's own folder shows that the sources have that folder. A file above it shows nothing.
     if (place.startsWith(new URL(".", location.href).href)) break;
