@@ -16,8 +16,9 @@ export function textsIn(root, lang, systems = readdirSync(join(root, "src/system
   const crates = ["words", ...systems.map((system) => `systems/${system}`)];
   for (const file of crates.map((crate) => join(root, "src", crate, `words.${lang}.json`)).filter(existsSync)) {
     const { lab, rules } = JSON.parse(readFileSync(file, "utf8"));
-    // Only a scenario's keys begin with a system and a slash.
-    const isNeeded = ([key]) => !owner || !/^\w+\//.test(key) || key.startsWith(`${owner}/`);
+    // Only a scenario's keys begin with a system and a slash. Only the full module has the interview questions.
+    const isOfModule = (key) => (/^\w+\//.test(key) ? key.startsWith(`${owner}/`) : !key.startsWith("interview."));
+    const isNeeded = ([key]) => !owner || isOfModule(key);
     Object.assign(texts.lab, Object.fromEntries(Object.entries(lab).filter(isNeeded)));
     Object.assign(texts.rules, rules);
   }

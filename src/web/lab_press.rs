@@ -73,9 +73,10 @@ fn context(read: Arguments, options: &JsValue) -> Fallible<Context> {
         return Ok(Context::default());
     }
     let options = read.untyped(options, "options")?;
+    let time = |key: &str| read.typed::<Option<u64>>(&options[key], &format!("options.{key}"));
     let limits = Limits {
-        from_us: options["from_us"].as_u64().unwrap_or(0),
-        to_us: options["to_us"].as_u64().unwrap_or(u64::MAX),
+        from_us: time("from_us")?.unwrap_or(0),
+        to_us: time("to_us")?.unwrap_or(u64::MAX),
         actions: read.typed(&options["actions"], "options.actions")?,
     };
     Ok(Context {

@@ -131,10 +131,11 @@ fn words_name_nodes_as_people_do() {
     assert_eq!((crashed.actions, crashed.plays), (vec![Action::Crash(leader)], true));
     assert_eq!(refusal(&mut lab, "crash leader", &Context::default()), "no-such-name");
     assert_eq!(refusal(&mut lab, "explode S1", &Context::default()), "no-such-intent");
+    assert_eq!(refusal(&mut lab, "step 1", &Context::default()), "no-such-control");
     assert_eq!(refusal(&mut lab, "heal", &Context::default()), "cannot-now");
     press(&mut lab, "split S1, client 1");
     assert!(lab.run().node_counts().cut);
-    assert!(matches!(&press(&mut lab, "put x 7").actions[..], [Action::Request { operation, .. }] if operation.args == [7]));
+    assert!(matches!(&press(&mut lab, "Put x 7").actions[..], [Action::Request { operation, .. }] if operation.args == [7]));
     assert_eq!(press(&mut lab, "repair").caption, "You repair every fault.");
     assert!(press(&mut lab, "undo").caption.starts_with("Undone: your last 2 actions."));
 }
@@ -147,6 +148,7 @@ fn an_embed_limits_actions_times_and_undo() {
     let embed = Context { limits, ..Context::default() };
     assert_eq!(refusal(&mut lab, "undo", &embed), "embed-forbids");
     assert_eq!(refusal(&mut lab, "crash S1", &embed), "embed-forbids");
+    assert_eq!(refusal(&mut lab, "show leader", &embed), "embed-forbids");
     assert!(press_with(&mut lab, "split S1", &embed).is_ok());
     assert_eq!(press_with(&mut lab, "split S3", &embed).expect("its heal is a part of it").actions.len(), 2);
     let later = Context { limits: Limits { from_us: u64::MAX, ..Limits::default() }, ..Context::default() };

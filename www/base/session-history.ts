@@ -121,6 +121,8 @@ export function followArrivals(onArrival: (arrival: Arrival) => void) {
     const jobs = waiting;
     waiting = null;
     const arrival = arrive(event);
+    // After a step of the page's own, a new entry does no harm.
+    if (jobs) returnable = null;
     for (const job of jobs ?? []) job();
     onArrival(jobs ? "itself" : arrival);
     if (!waiting) returnable = null;

@@ -12,7 +12,7 @@ const WASM_OPT = fileURLToPath(new URL("../../../node_modules/.bin/wasm-opt", im
 const FEW_NAMES = 0.05;
 
 /**
- * Sorts a module's functions, and drops duplicates and names. It then compresses about 10 % better, and no optimization gains more.
+ * Sorts a module's functions, and drops duplicates and names. It then compresses about 10 % better, and no pass that inlines would help.
  * A stripped module stays as it is.
  * @param {string} path
  */
@@ -26,6 +26,20 @@ export async function sortFunctions(path) {
   for (const [place, n] of order.entries()) functions[n].name = `f${String(place).padStart(7, "0")}`;
   writeFileSync(path, withNames(wasm, functions));
   // With a shrink level, it also merges the functions that become equal once their callees are merged.
-  const passes = ["--shrink-level=1", "--duplicate-function-elimination", "--reorder-functions-by-name", "--strip-debug"];
+  const tidying = [
+    "--precompute",
+    "--optimize-instructions",
+    "--remove-unused-brs",
+    "--remove-unused-names",
+    "--merge-blocks",
+    "--vacuum",
+  ];
+  const passes = [
+    "--shrink-level=1",
+    ...tidying,
+    "--duplicate-function-elimination",
+    "--reorder-functions-by-name",
+    "--strip-debug",
+  ];
   await promisify(execFile)(WASM_OPT, [...passes, path, "--output", path]);
 }

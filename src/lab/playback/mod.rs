@@ -227,7 +227,15 @@ impl Playback {
     /// Goes one step back. Returns false at the start of the run.
     pub fn step_back(&mut self, kind: StepKind) -> bool {
         self.halt();
-        self.run.session_mut().step_back(kind)
+        let from_us = self.cursor().at_us;
+        let has_moved = self.run.session_mut().step_back(kind);
+        // A lesson starts between two events, and offers its steps only from there.
+        let start_us = self.run.lesson().map_or(0, |lesson| lesson.start_us);
+        let next_us = self.run.session().event(self.cursor().event).map_or(0, |next| next.at_us);
+        if self.cursor().at_us < start_us && start_us < from_us && start_us < next_us {
+            self.run.session_mut().seek_time(start_us);
+        }
+        has_moved
     }
 
     /// Begins a seek to just after `position` events.

@@ -121,9 +121,12 @@ pub fn named_node(name: &str, open: &OpenRun) -> Result<NodeId, Problem> {
 
 fn request(text: &str, open: &OpenRun) -> Result<Intent, Problem> {
     let info = open.session().run().info();
-    if !info.verbs.contains(&text.split(' ').next().unwrap_or_default()) {
+    let (verb, rest) = text.split_once(' ').unwrap_or((text, ""));
+    let verb = verb.to_ascii_lowercase();
+    if !info.verbs.contains(&verb.as_str()) {
         return Err(Problem::new(open.lang(), "no-such-intent", "intent", &[("verbs", &info.verbs.join(", "))]));
     }
-    let operation = compile::operation(text, None, info).map_err(|wrong| Problem::of_text("bad-data", "intent", &wrong))?;
+    let operation = compile::operation(&format!("{verb} {rest}"), None, info)
+        .map_err(|wrong| Problem::of_text("bad-data", "intent", &wrong))?;
     Ok(Intent::Ask(None, operation))
 }

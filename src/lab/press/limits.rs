@@ -22,6 +22,10 @@ impl Default for Limits {
 }
 
 impl Limits {
+    pub(super) fn are_none(&self) -> bool {
+        self.from_us == 0 && self.to_us >= netsplit_json::SAFE_INTEGER_MAX && self.actions.is_none()
+    }
+
     pub(super) fn offers(&self, name: &str) -> bool {
         self.actions.as_ref().is_none_or(|names| names.iter().any(|allowed| allowed == name))
     }

@@ -83,6 +83,7 @@ impl Playback {
             Intent::Step(step) => return self.press_step(step, context),
             Intent::Undo => return self.press_undo(context),
             Intent::UndoExperiment => return self.press_undo_experiment(context),
+            Intent::Film(..) if !context.limits.are_none() => return Err(self.refusal("embed-forbids")),
             Intent::Film(id, with_remedy) => return self.open_film(&id, with_remedy),
             Intent::StartOver => return self.start_over(),
             Intent::Button(id) => self.button(&id, context)?,
@@ -94,7 +95,8 @@ impl Playback {
             Intent::Actions(chosen) => chosen,
         };
         if chosen.actions.is_empty() {
-            return Err(Problem { message: chosen.caption, ..self.refusal("cannot-now") });
+            let refusal = self.refusal("cannot-now");
+            return Err(if chosen.caption.is_empty() { refusal } else { Problem { message: chosen.caption, ..refusal } });
         }
         self.admit(&chosen.actions, context)?;
         let mut pressed = self.take(chosen, context)?;

@@ -53,7 +53,7 @@ test("whatever can be pressed looks so, also in a theme that was chosen against 
   await page.locator("dialog").waitFor({ state: "detached" });
 
   await page.evaluate(() => document.activeElement.blur());
-  await page.keyboard.press("Shift+ArrowLeft");
+  for (const key of ["Right", "Right", "Left"]) await page.keyboard.press(`Arrow${key}`);
   await page.locator("button.primary").click();
   await page.locator(".branches .branch").nth(1).waitFor();
   // It has a frame, or is underlined, or stands in a row of nothing else.

@@ -75,7 +75,7 @@ export async function go(page, hash) {
 export async function historyAtRest(page) {
   const isAtRest = () => {
     const layers = "dialog[open]:not([data-addressed]), [popover=auto]:popover-open, netsplit-playground[data-open]";
-    const { cut, tab } = document.querySelector("netsplit-lab")?.app.look ?? {};
+    const { cut, tab } = document.querySelector("netsplit-lab")?.app?.look ?? {};
     return !history.state?.extraId || Boolean(document.querySelector(layers) || cut || (tab && innerWidth < 768));
   };
   if (!(await page.evaluate(isAtRest))) await page.waitForFunction(isAtRest);

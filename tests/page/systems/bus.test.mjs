@@ -268,7 +268,9 @@ test("a design and an edited rule survive a link and a scenario file", async (t)
   const { design, interventions } = await planOf(page);
   const assertSame = async (page) => {
     const plan = await planOf(page);
-    assert.deepEqual([JSON.parse(plan.design), plan.interventions], [JSON.parse(design), interventions]);
+    // A scenario file has the actions, and not which press each came from.
+    const actionsOf = (all) => all.map(({ at, n, action }) => ({ at, n, action }));
+    assert.deepEqual([JSON.parse(plan.design), actionsOf(plan.interventions)], [JSON.parse(design), actionsOf(interventions)]);
     await seek(page, 3);
     assert.equal(await valueAt(page, "Mail", "effects"), "1");
   };

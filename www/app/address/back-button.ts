@@ -1,4 +1,4 @@
-/** Back closes the uppermost menu, dialog or sheet, and does nothing else. Any other navigation closes all of them. */
+/** Back closes the uppermost menu, dialog or sheet, and does nothing else. Any other navigation closes all menus and dialogs. */
 
 import { followArrivals, keepExtraEntry } from "../../base/session-history.ts";
 
@@ -7,12 +7,11 @@ const openMenus = () => [...document.querySelectorAll<HTMLElement>("[popover=aut
 /** The function that closes each open sheet or mode. */
 const sheets = new Map<string, () => void>();
 
-/** The uppermost comes last. A dialog with `data-addressed` opens and closes with an address of its own. */
-const openLayers = () => [
-  ...sheets.values(),
-  ...document.querySelectorAll<HTMLElement>("dialog[open]:not([data-addressed])"),
-  ...openMenus(),
-];
+/** A dialog with `data-addressed` opens and closes with an address of its own. */
+const openDialogs = () => [...document.querySelectorAll<HTMLElement>("dialog[open]:not([data-addressed])")];
+
+/** The uppermost comes last. */
+const openLayers = () => [...sheets.values(), ...openDialogs(), ...openMenus()];
 
 /** Lets Back close a sheet or a mode. Pass null when it has closed. */
 export function followSheet(name: string, closeSheet: (() => void) | null) {
@@ -26,7 +25,7 @@ export function followSheet(name: string, closeSheet: (() => void) | null) {
 export function followBackButton() {
   followArrivals((arrival) => {
     if (arrival === "back") openLayers().slice(-1).forEach(close);
-    if (arrival === "navigation") openLayers().forEach(close);
+    if (arrival === "navigation") [...openDialogs(), ...openMenus()].forEach(close);
     followLayers();
   });
   addEventListener("toggle", followLayers, { capture: true });

@@ -126,7 +126,8 @@ export function leftAt(address: string, ofEntry: Left | null): Left | null {
     sessionStorage.removeItem(KEY);
     const left = text && isReload() ? JSON.parse(text) : null;
     // A reload ignores URL changes made during unload, so it sees the previous link.
-    taken = left && (left.address === address || (isLink(left.address) && isLink(address))) ? left : ofEntry;
+    const isOfReload = left && (left.address === address || (isLink(left.address) && isLink(address)));
+    taken = ofEntry ?? (isOfReload ? left : null);
     storedId = null;
     if (taken?.firstRun) restoreFirstRun(taken.firstRun);
     return taken;

@@ -185,7 +185,8 @@ export async function playFrom(app: App, from_us: number, plays = true) {
   if (plays) app.time.play();
 }
 
-function playClean(app: App, plan: Plan, said: string) {
+/** Opens a playground's plan where an embed begins, and plays it. */
+export function playClean(app: App, plan: Plan, said: string) {
   if (app.run.given) app.time.pause();
   if (!restart(app, plan, said)) return;
   const { from_us } = app.run.limits;
@@ -203,6 +204,8 @@ export function startOver(app: App) {
     current = withVariant(current, run, { settings });
   }
   const plan: Plan = { ...current, interventions: [] };
+  // Of a shown solution, only its switches can remain.
+  if (lab.changes().length === 0) delete plan.origin;
   const said = t("The challenge starts over.");
   if (!restart(app, plan, said) || app.lab?.challenge()?.status !== "forbidden") return;
   const own = plan.lesson === undefined ? null : app.wasm.tools?.readScenario("lesson", plan.lesson);

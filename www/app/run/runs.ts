@@ -174,12 +174,15 @@ export class Runs {
     const opened = this.caption.accept((this.wasm.core as Basics).open(source));
     if (!opened || !scenario) return false;
     if (this.run.isPair) opened.value.setFocus(changedRun(this.run.need().plan(), opened.value.plan()) ?? this.run.focus);
+    const wasWalkthrough = this.run.traits.panel === "walkthrough";
     this.#leave(saves ? "always" : "never");
     // The scenario's texts depend on the settings and rules.
     this.#adopt(opened.value, toldOf(opened.value), { hidesAnswers: this.look.hidesAnswers });
     this.#startNodes();
     this.run.hasNoAddress = true;
-    if (saves) this.address.pushRun();
+    // To the reader, a walkthrough and its playground are two places.
+    const isWalkthrough = this.run.traits.panel === "walkthrough";
+    if (saves || isWalkthrough !== wasWalkthrough) this.address.pushRun();
     if (this.run.views.includes(view)) this.look.setView(view);
     opened.value.setSpeed(speed);
     if (by_event) opened.value.playByEvent();

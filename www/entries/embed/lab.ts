@@ -5,7 +5,7 @@ import { type EmbedOptions, NAMES, openingOf, partsOf } from "../../app/address/
 import type { App } from "../../app/app.ts";
 import { LabRoot } from "../../app/elements/root.ts";
 import { Limits } from "../../app/run/limits.ts";
-import { playFilm, restart } from "../../app/run/run-again.ts";
+import { playClean, playFilm } from "../../app/run/run-again.ts";
 import { silenceStopped } from "../../app/wasm/core.ts";
 import { onNewWorker } from "../../app/wasm/offline.ts";
 import { offerNewVersion } from "../../app/wasm/version.ts";
@@ -105,7 +105,7 @@ export async function pressForHost(app: App, intent: Intent): Promise<Result<Pre
   }
   if (!result.ok || !result.value.opens) return result;
   if (result.value.film) await playFilm(app, result.value);
-  else restart(app, result.value.opens, result.value.caption);
+  else playClean(app, result.value.opens, result.value.caption);
   return result;
 }
 

@@ -111,7 +111,7 @@ class Playground extends Part {
   }
 
   #unfold(isUnfolded: boolean) {
-    followSheet("faults", isUnfolded ? () => this.#unfold(false) : null);
+    followSheet("faults", isUnfolded && matchMedia(NARROW).matches ? () => this.#unfold(false) : null);
     const { look } = this.app;
     if (isUnfolded && look.tab) look.openPanel(null);
     if (isUnfolded && look.cut) look.endCut();

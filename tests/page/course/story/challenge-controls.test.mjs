@@ -13,7 +13,12 @@ const toolbar = (page) => page.locator("netsplit-actions button:not([data-key=mo
 const read = (page, member) => page.evaluate((member) => document.querySelector("netsplit-lab").app.lab[member](), member);
 const taken = async (page) => (await read(page, "plan")).interventions.map(({ action }) => Object.keys(action)[0]);
 /** Side A of each active partition. */
-const cutOff = async (page) => (await read(page, "cuts")).map(({ cut }) => cut.islands[0]);
+/** The first side of each partition since the last heal. */
+async function cutOff(page) {
+  const actions = (await read(page, "plan")).interventions.map(({ action }) => action);
+  const active = actions.slice(actions.findLastIndex((action) => action.heal) + 1);
+  return active.filter((action) => action.cut).map(({ cut }) => cut.islands[0]);
+}
 
 async function open(t, path, options) {
   const visit = await lab.visit(t, { path, calm: true, started: false, ...options });

@@ -69,7 +69,7 @@ test("the reader's own attempt after a solution counts", async (t) => {
   await settled(page);
   await page.evaluate((scenario) => {
     const { app } = document.querySelector("netsplit-lab");
-    app.runs.openBeside({ scenario, plan: app.lab.solutionPlan() });
+    app.runs.openBeside({ scenario, plan: { ...app.lab.solutionPlan(), origin: undefined } });
   }, id);
   await page.getByRole("button", { name: "Run and check" }).click();
   await hurry(page);
