@@ -2,6 +2,8 @@
 
 use super::inspect::{FieldValue, OperationView, int};
 use super::keys;
+use crate::run::Run;
+use netsplit_base::NodeId;
 
 /// A node's data. Frames ask for it, so it should cost no more than a few keys do.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -38,6 +40,18 @@ impl Stored {
 /// The key that a condition's field such as `stored.balance` names.
 pub fn key_in(field: &str) -> Option<&str> {
     field.strip_prefix("stored.")
+}
+
+/// Whether any node stores this key now.
+pub fn is_stored(run: &dyn Run, key: &str) -> bool {
+    let key = FieldValue::Data(key.to_owned());
+    (0..run.cluster().nodes() as u16).any(|node| run.stored(NodeId(node)).items.iter().any(|item| item.key == key))
+}
+
+/// Whether a node stores this key, or a request has named it.
+pub fn is_used(run: &dyn Run, key: &str) -> bool {
+    let names_key = |request: &str| request.split(' ').skip(1).any(|word| word == key);
+    is_stored(run, key) || run.operations(usize::MAX).iter().any(|operation| names_key(&operation.request))
 }
 
 /// A few words beside a node, such as the time that is left of its lease.

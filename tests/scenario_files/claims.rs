@@ -38,6 +38,7 @@ fn a_claim_that_checks_nothing_fails() {
         (PLAN, "at most 1 server with write-pause > 1 s and time >= 1 ms", "`write-pause`"),
         (PLAN, "not (all servers: write-pause > 1 s or S2.term = 99)", "`write-pause`"),
         (PLAN, "no server with stored.typo = 7", "`stored.typo`"),
+        (PLAN, "all servers: stored.typo = missing", "named the key `typo`"),
         (PLAN, "all operations ok", "no operations"),
         (PLAN, "0 servers with role = leader", "0 is always true"),
         (PLAN, "at most 3 servers with role = leader", "cannot exceed 3"),

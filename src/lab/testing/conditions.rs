@@ -96,7 +96,7 @@ impl Conditions {
 
     fn remember_key(&mut self, field: &str, text: &str, run: &dyn Run) {
         if let Some(key) = stored::key_in(field)
-            && !is_stored(run, key)
+            && !stored::is_stored(run, key)
             && self.unseen_keys.iter().all(|(known, _)| known != key)
         {
             self.unseen_keys.push((key.to_owned(), text.to_owned()));
@@ -105,13 +105,8 @@ impl Conditions {
 
     /// Fails for a tested key that nothing has used. A test may check a key before it writes it, so this waits for the test's end.
     pub(super) fn check_keys(&self, session: &Session) -> Tested<()> {
-        if self.unseen_keys.is_empty() {
-            return Ok(());
-        }
-        let operations = session.run().operations(usize::MAX);
         for (key, text) in &self.unseen_keys {
-            let is_requested = operations.iter().any(|operation| operation.request.split(' ').skip(1).any(|word| word == key));
-            if !is_requested && !is_stored(session.run(), key) {
+            if !stored::is_used(session.run(), key) {
                 let message = format!("In `{text}`: no request of this run named the key `{key}`, and no node stored it");
                 return Err(Failure::mistake(&message, "Check its spelling, or write it in the test"));
             }
@@ -299,11 +294,6 @@ fn role_in(test: &Test) -> Option<&str> {
 }
 
 /// Whether any node has the key, be it uncommitted or deleted.
-fn is_stored(run: &dyn Run, key: &str) -> bool {
-    let key = FieldValue::Data(key.to_owned());
-    (0..run.cluster().nodes() as u16).any(|node| run.stored(NodeId(node)).items.iter().any(|item| item.key == key))
-}
-
 fn met_before() -> Diagnostic {
     let hint = "to count from the start of the wait, write `new event` or `new operations`";
     refusal("this count was met before the test began".to_owned(), hint)

@@ -4,10 +4,11 @@ use super::Reader;
 use crate::Diagnostic;
 use crate::measure::Reading;
 use crate::predicate::vacuous::{self, Situation};
-use netsplit_base::Note;
+use netsplit_base::{Note, RunSide};
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::pair::part;
 use netsplit_contract::run::Run;
+use netsplit_contract::stored;
 use netsplit_sim::trace::Event;
 use netsplit_timeline::predicate::Count;
 use netsplit_timeline::{Predicate, Watch};
@@ -26,6 +27,8 @@ pub(super) struct Flaws {
     /// The turn of the first step that has not been examined, once it has begun.
     turn: Option<Turn>,
     is_goal_done: bool,
+    /// The keys that true conditions have tested, each with its path in the file.
+    tested_keys: Vec<(String, String)>,
     pub(super) found: Vec<Diagnostic>,
 }
 
@@ -85,6 +88,14 @@ impl Flaws {
         if !watch.clone().holds(run, now_us) {
             return;
         }
+        for (_, atom) in watch.predicate().atoms() {
+            let Predicate::Nodes { tests, .. } = atom else { continue };
+            for key in tests.iter().filter_map(|test| stored::key_in(&test.field)) {
+                if self.tested_keys.iter().all(|(known, _)| known != key) {
+                    self.tested_keys.push((key.to_owned(), path.to_owned()));
+                }
+            }
+        }
         let now = Situation { run, now_us, condition: watch.predicate(), client_roles: &self.client_roles, met_before };
         for reason in find(watch, now) {
             self.add(path, &reason.message, &reason.hint);
@@ -95,7 +106,15 @@ impl Flaws {
 impl Reader<'_> {
     pub(super) fn read_with(&mut self, flaws: &mut Flaws) {
         self.flaws = std::mem::take(flaws);
+        self.flaws.tested_keys.clear();
         self.read();
+        // A condition may test a key before the run writes it, so this waits for the end.
+        for (key, path) in std::mem::take(&mut self.flaws.tested_keys) {
+            if RunSide::BOTH.iter().all(|which| !stored::is_used(part(&*self.run, *which), &key)) {
+                let message = format!("No request of this run named the key `{key}`, and no node stored it.");
+                self.flaws.add(&path, &message, "check its spelling");
+            }
+        }
         *flaws = std::mem::take(&mut self.flaws);
     }
 

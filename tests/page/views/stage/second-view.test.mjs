@@ -75,7 +75,7 @@ test("the address keeps it; what comes to the left changes places with it; it en
 test("two branches that are compared have the stage; a narrow window has one view, and a wide one again both", async (t) => {
   const { page } = await lab.visit(t, { size: wide, calm: true, path: "?beside=log" });
   await second(page, "log");
-  await page.keyboard.press("Shift+ArrowLeft");
+  for (const key of ["Right", "Right", "Left"]) await page.keyboard.press(`Arrow${key}`);
   await page.locator("button.primary").click();
   await page.locator("netsplit-branches [data-key=compare]").click();
   await page.getByRole("menuitem", { name: "Compare with original" }).click();
