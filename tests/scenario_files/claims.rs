@@ -18,6 +18,8 @@ const CLOCK: &str = "system = 'clock'\n[plan]\ncluster = { servers = 3, clients 
 faults = [{ at = '100 ms', do = { system = { verb = 'send', node = 'S1', args = [2] } } }]\n";
 const LOCK: &str = "system = 'lock'\n[plan]\ncluster = { servers = 3, clients = 1 }\nend = '1 s'
 operations = [{ at = '10 ms', client = 'c1', ask = 'acquire x' }, { at = '500 ms', client = 'c1', ask = 'release x' }]\n";
+const READ: &str = "system = 'raft'\n[plan]\ncluster = { servers = 3, clients = 1 }\nend = '1 s'
+operations = [{ at = '500 ms', client = 'c1', ask = 'get x' }]\n";
 
 fn expecting(plan: &str, claim: &str) -> String {
     format!("{plan}[[expect]]\nthat = '''{claim} '''\n")
@@ -83,7 +85,7 @@ fn a_true_claim_passes_in_silence_in_any_spelling() {
         (CLOCK, "S2.vector < (1, 10, 0) and S2.vector >= (1, 0, 0) and S2.vector != (1, 1, 1)"),
         (CLOCK, "not S2.vector < (2, 0, 0) and not S2.vector > (0, 0, 1)"),
         (CLOCK, "S2.concurrent != [S1, S3] and S2.vector != missing and event clock.receives and S2.lamport = 2"),
-        (PLAN, "all servers: write-pause = missing, stored.x = missing"),
+        (READ, "all servers: write-pause = missing, stored.x = missing"),
         (PLAN, "event world.crashed or not S1.write-pause > 1 s"),
         (LOCK, "no client with role = holder"),
     ] {

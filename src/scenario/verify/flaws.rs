@@ -110,7 +110,8 @@ impl Reader<'_> {
         self.read();
         // A condition may test a key before the run writes it, so this waits for the end.
         for (key, path) in std::mem::take(&mut self.flaws.tested_keys) {
-            if RunSide::BOTH.iter().all(|which| !stored::is_used(part(&*self.run, *which), &key)) {
+            let has_flaw = self.flaws.found.iter().any(|flaw| flaw.place.path == path);
+            if !has_flaw && RunSide::BOTH.iter().all(|which| !stored::is_used(part(&*self.run, *which), &key)) {
                 let message = format!("No request of this run named the key `{key}`, and no node stored it.");
                 self.flaws.add(&path, &message, "check its spelling");
             }
