@@ -145,7 +145,8 @@ fn settings_that_conflict_are_refused_with_their_values() {
 fn keys_and_words_keep_their_spelling() {
     for key in ["k03", "k0010", "/locks/job"] {
         let text = asks("raft", 3, &format!("put {key} 7"));
-        assert!(ends_with(&text, &format!("S1.stored.{key} = 7 and S1.stored.k3 = missing")), "{key}");
+        assert!(ends_with(&text, &format!("S1.stored.{key} = 7")), "{key}");
+        assert!(!netsplit_contract::stored::is_stored(played(&text).run().session().run(), "k3"), "{key}");
         let link = link_text::write(&played(&text).run_mut().link(None)).expect("it fits");
         assert_eq!(link_text::read(&link).expect("it opens").plan.workload.operations[0].operation.key, key);
     }
