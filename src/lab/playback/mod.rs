@@ -311,7 +311,7 @@ impl Playback {
         }
     }
 
-    /// Leaves only the question in the [`question_views`](Self::question_views), or brings the answers back. While they are hidden,
+    /// Leaves only the question in the `question_views`, or brings the answers back. While they are hidden,
     /// a violation gets no chip, no mark on the time bar and no pause, and a run's summary has no counts. Queries such as
     /// `verdicts` still report everything.
     pub fn hide_answers(&mut self, hidden: bool) {
