@@ -57,6 +57,12 @@ import { Wasm } from "./wasm/wasm.ts";
 const CHANGES_BRANCHES: Change[] = ["open", "moment", "branches"];
 const CHANGES_QUERY: Change[] = ["open", "look", "panel", "settings"];
 
+/**
+ * What a file may use of the lab: the parts that it names, the Lab handle and the change notifications. A file of functions declares
+ * `type App = Parts<"run" | "time">`, and an element extends `Part<"run" | "time">`. A caller must have the parts of what it calls.
+ */
+export type Parts<Name extends keyof App = never> = Pick<App, Name | "lab" | "on" | "changed">;
+
 export class App {
   readonly settings = new Settings();
   readonly frames: Frames = new Frames({

@@ -1,10 +1,12 @@
 /** Moves the focus to where the reader goes on in a run that they chose. */
 
 import { isOverlay } from "../app/address/address.ts";
-import type { App } from "../app/app.ts";
+import type { Parts } from "../app/app.ts";
 import { requestFrame } from "../base/settled.ts";
 import { playground } from "../panels/on-demand.ts";
 import { walkthrough } from "./on-demand.ts";
+
+type App = Parts<"run" | "address">;
 
 /** For a link that is being followed. From an overlay, the open run's address only uncovers that run. */
 export function focusLinkedRun(app: App, hash: string) {

@@ -1,10 +1,12 @@
 /** The printout: the picture as SVG, and the events leading up to it. */
 
-import type { App } from "../app/app.ts";
+import type { Parts } from "../app/app.ts";
 import type { OpenTrace } from "../app/run/runs.ts";
 import { h } from "../base/dom.ts";
 import { t } from "../base/language.ts";
 import { time } from "../base/words.ts";
+
+type App = Parts<"run" | "look" | "runs">;
 
 /** An embed prints within its frame. */
 const FRAMED = "embed" in document.documentElement.dataset;

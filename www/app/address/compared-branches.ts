@@ -7,10 +7,12 @@
 
 import { t } from "../../base/language.ts";
 import type { Divergence, Lab } from "../../netsplit.js";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import { branchesOf } from "../run/branches.ts";
 import { BETWEEN, isLink } from "./address.ts";
 import { textOf } from "./link.ts";
+
+type App = Parts<"run">;
 
 export type Pair = { run: number; since: number; here: number; there: number };
 

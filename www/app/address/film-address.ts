@@ -1,8 +1,10 @@
 /** An address that names a film, such as `#lock/play?show=paused-holder`. */
 
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import { playFilm } from "../run/run-again.ts";
 import { type Problem, parseAddress } from "./address.ts";
+
+type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson">;
 
 /** Plays a film of the playground that has just opened, and returns what is wrong with its id. */
 export async function openFilm(app: App, id: string): Promise<Problem[]> {

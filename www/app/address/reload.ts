@@ -3,12 +3,16 @@
  * branch, or just the scenario if the user has not acted.
  */
 
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import { borrowedRun, restoreFirstRun, type StoredFirstRun } from "../lesson/first-run.ts";
 import { joined, storedIds, type Tree } from "../run/branches.ts";
 import type { BranchPlace, Kept } from "../run/run.ts";
 import { isLink } from "./address.ts";
 import { packedOf, textNow } from "./link.ts";
+
+type App = Parts<
+  "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "address" | "runs" | "navigation" | "searchLesson"
+>;
 
 export type Left = {
   address: string;

@@ -4,13 +4,17 @@
  * page is left or hidden. A run without user actions keeps its readable URL.
  */
 
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import { branchesOf } from "../run/branches.ts";
 import { BETWEEN } from "./address.ts";
 import { linksOf, pairOf, same } from "./compared-branches.ts";
 import { isAddressedFilm } from "./film-address.ts";
 import { textNow, textOf } from "./link.ts";
 import { keepForBack, keepForReload } from "./reload.ts";
+
+type App = Parts<
+  "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "address" | "runs" | "navigation" | "searchLesson"
+>;
 
 /** Idle time before the link is updated to the cursor. */
 const REST_MS = 500;

@@ -10,9 +10,11 @@ import { isEmbed } from "../../base/storage.ts";
 import { count } from "../../base/words.ts";
 import type { FailingRun, Lab, ProgramRow } from "../../netsplit.js";
 import { isReload } from "../address/reload.ts";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import { Drafts, lastShown, READER } from "./drafts.ts";
 import type { Tests } from "./tests.ts";
+
+type App = Parts<"wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "code">;
 
 /** The limit of a design in `src/contract/design.rs`, less room for its other keys. */
 const BYTES_MAX = 65_000;

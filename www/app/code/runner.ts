@@ -3,9 +3,11 @@
 import { t } from "../../base/language.ts";
 import { time } from "../../base/words.ts";
 import type { FailingRun, Plan } from "../../netsplit.js";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import { nameOf } from "../run/limits.ts";
 import type { Source } from "../wasm/core.ts";
+
+type App = Parts<"wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "code">;
 
 /** The time that the checks need after the last fault or request. */
 const SETTLE_US = 6e6;

@@ -4,9 +4,11 @@ import { t } from "../../base/language.ts";
 import { tracked } from "../../base/settled.ts";
 import { refusal } from "../../base/words.ts";
 import type { Lab, Result, TestReport } from "../../netsplit.js";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import { idOfRun } from "../progress/own-track.ts";
 import { finish } from "../progress/progress.ts";
+
+type App = Parts<"run" | "caption" | "look" | "code">;
 
 export class Tests {
   report: TestReport | null = null;

@@ -9,8 +9,10 @@ import { t } from "../../base/language.ts";
 import { icon } from "../../ui/icons.ts";
 import { fragment } from "../../ui/templates.ts";
 import { followLayers } from "../address/back-button.ts";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import type { LabRoot } from "./root.ts";
+
+type App = Parts<"run" | "presenter" | "runs">;
 
 type Options = {
   /** Whether the dialog covers the page. */

@@ -5,7 +5,7 @@ import { t } from "../../base/language.ts";
 import { progressIn } from "../../ui/download-bar.ts";
 import { Part } from "./part.ts";
 
-class DownloadStatus extends Part {
+class DownloadStatus extends Part<"wasm"> {
   setUp() {
     const { download } = this.app.wasm;
     const show = progressIn(this);

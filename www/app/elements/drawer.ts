@@ -1,8 +1,10 @@
 /** A dialog that ends above the time bar and leaves it usable. The run plays on. Using any other control closes the drawer. */
 
 import type { TemplateResult } from "lit-html";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import { appendDialog } from "./dialog.ts";
+
+type App = Parts<"run">;
 
 /** @param draw updates the content, now and whenever the run moves */
 export function openDrawer(app: App, title: string, content: TemplateResult, draw: () => void) {

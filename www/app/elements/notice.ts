@@ -8,10 +8,12 @@ import { t } from "../../base/language.ts";
 import { list } from "../../base/words.ts";
 import { button } from "../../ui/templates.ts";
 import { type LookQuery, linkTo, type Problem, SEED_MAX } from "../address/address.ts";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import { branchesOf } from "../run/branches.ts";
 import { isLinkable, isPickable } from "../run/look.ts";
 import { Part } from "./part.ts";
+
+type App = Parts<"frames" | "wasm" | "run" | "look" | "address">;
 
 /** Notices of a file that are shown at once. The reader can unfold the others. */
 const LISTED = 2;
@@ -103,7 +105,7 @@ function foldedList(problems: Problem[]) {
   </details>`;
 }
 
-class Notice extends Part {
+class Notice extends Part<keyof App> {
   #run = 0;
   #problems: Problem[] = [];
   #done = "";

@@ -1,18 +1,19 @@
 /** The base class of the page's elements: finds its lab, sets itself up once, and is subscribed whenever it is in the page. */
 
-import type { App } from "../app.ts";
+import type { App, Parts } from "../app.ts";
 import type { Change } from "../frames.ts";
 import type { LabRoot } from "./root.ts";
 
 /** Starts listening, and returns the function that stops it. */
 type Subscribe = () => () => void;
 
-export class Part extends HTMLElement {
+/** `Name` lists the parts of the lab that the element uses. */
+export class Part<Name extends keyof App = never> extends HTMLElement {
   #ready = false;
   /** Each subscription, with the function that ends it while it is active. */
   #subscriptions = new Map<Subscribe, (() => void) | null>();
 
-  get app(): App {
+  get app(): Parts<Name> {
     const root = this.closest("netsplit-lab") as LabRoot | null;
     if (!root) throw new Error(`<${this.localName}> stands outside of <netsplit-lab>`);
     return root.app;
@@ -77,7 +78,7 @@ export class Part extends HTMLElement {
 }
 
 /** A tab of the panel. It is created when opened, and notified only while open. */
-export class TabPart extends Part {
+export class TabPart<Name extends keyof App = never> extends Part<Name> {
   keep(changes: Change[], draw: () => void) {
     this.on(["open", "moment", ...changes], draw, { slow: true });
     draw();

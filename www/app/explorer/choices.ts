@@ -1,7 +1,9 @@
 /** What the user asks a search for. */
 
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import { type ExploreOptions, explorable } from "./search.ts";
+
+type App = Parts<"wasm" | "run" | "caption" | "time" | "actions" | "runs">;
 
 export type Choices = {
   method: "guided" | "systematic";

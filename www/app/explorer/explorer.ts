@@ -4,10 +4,12 @@ import { t } from "../../base/language.ts";
 import { tracked } from "../../base/settled.ts";
 import { capitalized, sentence } from "../../base/words.ts";
 import type { Branch, EventRow, TimeBar } from "../../netsplit.js";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import { currentBranchOf } from "../run/branches.ts";
 import { type Choices, DEPTHS, defaultChoices, optionsOf } from "./choices.ts";
 import { type Finding, type Search, startSearch } from "./search.ts";
+
+type App = Parts<"wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "searchLesson">;
 
 type Mark = TimeBar["marks"][number];
 

@@ -1,9 +1,11 @@
 /** The steps of a lesson that has a search: search, and open the result. A search that finds nothing ends the lesson's fix. */
 
 import { t } from "../../base/language.ts";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import type { Progress } from "../lesson/presenter.ts";
 import { defaultChoices } from "./choices.ts";
+
+type App = Parts<"wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "explorer">;
 
 export class SearchLesson {
   /** The serial number of the run whose question is answered. It stays answered while the reader goes back through the steps. */

@@ -3,9 +3,11 @@
 import { language, t } from "../../base/language.ts";
 import { tracked } from "../../base/settled.ts";
 import type { Counterexample, Explorable, Exploration, Explored, ExploreOptions, Lab, Result } from "../../netsplit.js";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import type { Wasm } from "../wasm/wasm.ts";
 import { type Outcome, Pool } from "./pool.ts";
+
+type App = Parts<"wasm" | "run" | "caption" | "time" | "actions" | "runs">;
 
 export type { Counterexample as Finding, Explorable, ExploreOptions };
 

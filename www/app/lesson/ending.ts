@@ -1,6 +1,8 @@
 import { t } from "../../base/language.ts";
 import type { Ending, Lab } from "../../netsplit.js";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
+
+type App = Parts<"look" | "searchLesson">;
 
 /** The ending of the open lesson. A search that finds nothing ends its lesson without a run. */
 export function currentEnding({ lab, look, searchLesson }: App): Ending | null {

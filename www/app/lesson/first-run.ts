@@ -3,10 +3,12 @@
 import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import type { Ending, LessonParts, Plan, ScenarioText } from "../../netsplit.js";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import { restart } from "../run/run-again.ts";
 import { positionOf, toldOf } from "../run/runs.ts";
 import { type Asking, keyOf } from "./prediction.ts";
+
+type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson">;
 
 export type Finished = { scenario: ScenarioText; parts: LessonParts; ending: Ending };
 

@@ -2,9 +2,11 @@
 
 import { storesNothing } from "../../base/storage.ts";
 import type { LessonParts, ScenarioText } from "../../netsplit.js";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import { PREFIX } from "../code/drafts.ts";
 import type { OpenRun } from "../run/run.ts";
+
+type App = Parts<"run" | "time" | "actions">;
 
 export type Asking = Pick<LessonParts, "asks_after" | "answer_order">;
 

@@ -2,8 +2,10 @@
 
 import { t } from "../../base/language.ts";
 import { isEmbed } from "../../base/storage.ts";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import { currentEnding } from "./ending.ts";
+
+type App = Parts<"run" | "look" | "explorer" | "searchLesson">;
 
 /** The lessons that the reader has ended or changed since the page loaded, by id or title. */
 const explored = new Set<string>();

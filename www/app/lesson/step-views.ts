@@ -1,7 +1,9 @@
 /** The views of steps: notes the one in which the user acts, and opens those that a lesson file names. */
 
 import { Store } from "../../base/storage.ts";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
+
+type App = Parts<"run" | "actions" | "walk" | "look">;
 
 /** A reload keeps the run, so it must keep these too. */
 const store = new Store("sessionStorage", "netsplit.acted-in.");

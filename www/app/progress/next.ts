@@ -1,10 +1,12 @@
 /** Where Next leads from the open scenario. It never leads to a finished scenario, or to the open one. */
 
 import { HOME } from "../address/address.ts";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import { idOfRun, isChallenge, OWN_TRACK } from "./own-track.ts";
 import { currentTrack, isExercise, lessonTracks, type Track } from "./path.ts";
 import { isFinished } from "./progress.ts";
+
+type App = Parts<"wasm" | "run">;
 
 export type WayOn = {
   /** The scenario behind the main button. Null if nothing is left. */

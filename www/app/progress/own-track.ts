@@ -4,8 +4,10 @@ import { t } from "../../base/language.ts";
 import { Store } from "../../base/storage.ts";
 import type { Lab } from "../../netsplit.js";
 import { OWN_LESSON } from "../address/address.ts";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import type { Wasm } from "../wasm/wasm.ts";
+
+type App = Parts<"run">;
 
 /** The id of a built-in scenario, or a lesson file as TOML. */
 export type Item = string | { title: string; lesson: string };

@@ -3,8 +3,10 @@
 import { t } from "../../base/language.ts";
 import { Store } from "../../base/storage.ts";
 import { OWN_LESSON } from "../address/address.ts";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import { idOfRun, nameOf, OWN_TRACK, openableIds, openedTrack } from "./own-track.ts";
+
+type App = Parts<"wasm" | "run">;
 
 /** `lessons` are ids in teaching order. A lecturer's track may have scenarios of any kind there. */
 export type Track = { id: string; name: string; lessons: string[]; challenge: string | null };

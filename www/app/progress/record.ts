@@ -2,11 +2,13 @@
 
 import type { Lab } from "../../netsplit.js";
 import { isLink } from "../address/address.ts";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import { isEarned } from "../lesson/ending.ts";
 import { idOfRun } from "./own-track.ts";
 import { carryProgressOver, finish } from "./progress.ts";
 import { isShownSolution } from "./shown-solution.ts";
+
+type App = Parts<"wasm" | "run" | "address" | "explorer">;
 
 export function recordProgress(app: App) {
   /** The serial numbers of the run that was seen last, and of the run that was recorded last. */

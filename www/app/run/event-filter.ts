@@ -5,7 +5,9 @@
 
 import { t } from "../../base/language.ts";
 import type { EventRow } from "../../netsplit.js";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
+
+type App = Parts<"look">;
 
 /** An empty list matches everything. */
 export type Filter = { nodes: number[]; kinds: string[]; sought: string };

@@ -2,7 +2,9 @@
 
 import { t } from "../../base/language.ts";
 import type { Lab } from "../../netsplit.js";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
+
+type App = Parts<"run" | "caption" | "actions" | "look">;
 
 /** The runs whose form has a text with an error, so that their answer belongs to an earlier text. */
 const outdated = new WeakSet<Lab>();

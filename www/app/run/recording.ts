@@ -4,7 +4,9 @@ import { t } from "../../base/language.ts";
 import { duration } from "../../base/words.ts";
 import type { ProgramRow } from "../../netsplit.js";
 import type { Left } from "../address/reload.ts";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
+
+type App = Parts<"run" | "caption" | "time" | "look" | "address" | "runs">;
 
 export const unchangeable = () => t("A recording cannot be changed. Run netsplit test again for another run.");
 

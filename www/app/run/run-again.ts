@@ -4,8 +4,10 @@ import { t } from "../../base/language.ts";
 import { tracked } from "../../base/settled.ts";
 import { list } from "../../base/words.ts";
 import type { MutantRow, Plan, Pressed, SetupControl } from "../../netsplit.js";
-import type { App } from "../app.ts";
+import type { Parts } from "../app.ts";
 import { variantOf, withVariant } from "./second-run.ts";
+
+type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson">;
 
 /** The time on screen before the first of the actions that are repeated. */
 const LEAD_IN_MS = 1500;

@@ -3,13 +3,15 @@
 import { html, nothing } from "lit-html";
 import { repeat } from "lit-html/directives/repeat.js";
 import { linkTo } from "../../app/address/address.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { isFinished } from "../../app/progress/progress.ts";
 import { t } from "../../base/language.ts";
 import { list, unbroken, unchecked } from "../../base/words.ts";
 import type { ScenarioCard as Card } from "../../netsplit.js";
 import { icon } from "../../ui/icons.ts";
 import { drawnPicture } from "./pictures.ts";
+
+type App = Parts<"frames" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "address" | "runs" | "code">;
 
 /** The catalog's dialog, as its parts see it. */
 export type Host = {

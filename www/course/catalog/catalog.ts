@@ -7,7 +7,7 @@
 
 import { html, render } from "lit-html";
 import { CATALOGUE, formatAddress, isCatalogue } from "../../app/address/address.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { openDialog } from "../../app/elements/dialog.ts";
 import { sentenceOf } from "../../app/elements/notice.ts";
 import { onProgress } from "../../app/progress/progress.ts";
@@ -20,6 +20,10 @@ import { focusNextRun } from "../run-focus.ts";
 import type { Host } from "./cards.ts";
 import type { Content } from "./content.ts";
 import { lineIcon } from "./line-icon.ts";
+
+type App = Parts<
+  "frames" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "address" | "runs" | "navigation" | "code"
+>;
 
 const SEARCH_ICON = "M17 10a7 7 0 1 1-14 0 7 7 0 0 1 14 0M15 15l6 6";
 

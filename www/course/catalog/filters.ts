@@ -1,10 +1,12 @@
 /** The catalog's filters. Each is a URL parameter and a select. */
 
 import { html } from "lit-html";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { language, t } from "../../base/language.ts";
 import type { ScenarioCard as Card } from "../../netsplit.js";
 import { type Host, kinds, levels, trackName } from "./cards.ts";
+
+type App = Parts<"frames" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "address" | "runs" | "code">;
 
 type Filter = { name: string; label: string; any?: string; of: (card: Card) => string[]; word: (value: string) => string };
 

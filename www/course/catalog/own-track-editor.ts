@@ -3,7 +3,7 @@
 import { html, render } from "lit-html";
 import { live } from "lit-html/directives/live.js";
 import { PACKED_MAX } from "../../app/address/link.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { canOpen, ITEMS_MAX, type Item, idOf, type OwnTrack, TITLE_MAX, titleOf } from "../../app/progress/own-track.ts";
 import { linkOfTrack } from "../../app/progress/own-track-link.ts";
 import { setText } from "../../base/dom.ts";
@@ -17,6 +17,8 @@ import { icon } from "../../ui/icons.ts";
 import { button } from "../../ui/templates.ts";
 import { cardsOf, kinds } from "./cards.ts";
 import { canUndo, changeDraft, draft, EMPTY, renameDraft, undoDraft } from "./own-track-draft.ts";
+
+type App = Parts<"frames" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "address" | "runs" | "code">;
 
 /** The editor that was built last. The catalog keeps it while it is open. */
 let editor: Editor | null = null;

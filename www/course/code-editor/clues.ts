@@ -4,13 +4,15 @@
  */
 
 import { html, render } from "lit-html";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import { isEmbed } from "../../base/storage.ts";
 import { time } from "../../base/words.ts";
 import type { EventRow, Lab, ProgramStep, VerdictRow } from "../../netsplit.js";
 import { button } from "../../ui/templates.ts";
 import type { Stage } from "../../views/stage/stage.ts";
+
+type App = Parts<"settings" | "run" | "time" | "look">;
 
 /** A line of the run's code at a moment, with a few words for the editor's margin. */
 export type Clue = Pick<ProgramStep, "label" | "at_us" | "event_n" | "line">;

@@ -1,6 +1,6 @@
 /** The File menu of the workbench. Code that a file or the starting code replaces is kept, also across a reload. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { allTexts } from "../../app/code/drafts.ts";
 import { openDialog } from "../../app/elements/dialog.ts";
 import { codeIn } from "../../app/engine/program-file.ts";
@@ -14,6 +14,8 @@ import { copyable } from "../../ui/fields.ts";
 import { openMenu } from "../../ui/menu.ts";
 import { earlierDraft, labelOf, otherDrafts, previousTitle } from "./other-drafts.ts";
 import { downloadStandalone, runsStandalone } from "./standalone.ts";
+
+type App = Parts<"wasm" | "run" | "caption" | "look" | "code">;
 
 /** The largest file that the editor opens. *Run* has a lower limit, and says so. */
 const FILE_BYTES_MAX = 1 << 18;

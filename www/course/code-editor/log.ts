@@ -1,12 +1,14 @@
 /** What the code has printed up to the cursor, and the errors that have halted it. */
 
 import { html } from "lit-html";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import { time } from "../../base/words.ts";
 import type { ProgramError } from "../../netsplit.js";
 import { button } from "../../ui/templates.ts";
 import { errorText, lineInEditor } from "./marks.ts";
+
+type App = Parts<"run" | "look" | "code">;
 
 /** The log of the selected server, or else of all: its number of lines, and the content of the Console tab. */
 export function consoleOf(app: App) {

@@ -1,10 +1,12 @@
 /** The lines that the open run points at. The run numbers the lines of the code that it runs, which the reader may have edited since. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import { list } from "../../base/words.ts";
 import type { ProgramError, ProgramMessage } from "../../netsplit.js";
 import type { Clue } from "./clues.ts";
+
+type App = Parts<"run" | "look" | "code">;
 
 /** `line` counts from 1, in the editor's text. */
 export type Mark = { kind: "clue" | "sent" | "error"; line: number; text: string };

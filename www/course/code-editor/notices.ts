@@ -1,12 +1,14 @@
 /** The notices beside the editor: whose code it shows, and why that was not stored or run. */
 
 import { html } from "lit-html";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { edited, type Version } from "../../app/code/drafts.ts";
 import { t } from "../../base/language.ts";
 import { button } from "../../ui/templates.ts";
 import { continueLabel, offerCopy, replace } from "./file-menu.ts";
 import { earlierDraft, previousTitle } from "./other-drafts.ts";
+
+type App = Parts<"wasm" | "run" | "caption" | "look" | "code">;
 
 export function codeNotices(app: App) {
   const { refusal, program } = app.code;

@@ -1,9 +1,11 @@
 /** The reader's code for exercises other than the open one, and for other versions of its file. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { edited, texts } from "../../app/code/drafts.ts";
 import { titleOf } from "../../app/progress/own-track.ts";
 import { dateTime } from "../../base/words.ts";
+
+type App = Parts<"wasm" | "code">;
 
 /** `editedMs` is 0 if the time is unknown, as after an import. */
 type Draft = { key: string; text: string; editedMs: number };

@@ -1,8 +1,10 @@
 /** The place of the task: its tab, or beside the code. There it covers the picture, or in a narrow window shares the workbench. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { h, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
+
+type App = Parts<"run" | "time" | "look" | "code">;
 
 /** Whether the picture stands beside the workbench, as in `workbench.css`. */
 const isWide = () => matchMedia("(width >= 960px) and (height >= 500px)").matches;

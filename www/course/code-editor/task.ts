@@ -1,7 +1,7 @@
 /** The Task tab: an exercise's goal, rules, messages and hints, or the introduction of another run with code. */
 
 import { linkTo } from "../../app/address/address.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { testsOf } from "../../app/code/tests.ts";
 import { whereNext } from "../../app/progress/next.ts";
 import { idOfRun, titleOf } from "../../app/progress/own-track.ts";
@@ -18,6 +18,8 @@ import { nextLink, related } from "../story/onward.ts";
 import { takeawayLine } from "../story/outcome.ts";
 import { suggestionList } from "../story/suggestions.ts";
 import { formatted } from "./formatted.ts";
+
+type App = Parts<"wasm" | "run" | "caption" | "look" | "code">;
 
 type Format = (text: string) => ReturnType<typeof formatted>;
 

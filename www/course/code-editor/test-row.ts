@@ -2,7 +2,7 @@
 
 import { html, nothing } from "lit-html";
 import { guard } from "lit-html/directives/guard.js";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { type Tests, testsOf } from "../../app/code/tests.ts";
 import { t } from "../../base/language.ts";
 import type { Exercise, TestReport, TestResult } from "../../netsplit.js";
@@ -10,6 +10,8 @@ import { icon } from "../../ui/icons.ts";
 import { button } from "../../ui/templates.ts";
 import { verdictIcon } from "../../ui/verdict-icon.ts";
 import { nextLink } from "../story/onward.ts";
+
+type App = Parts<"wasm" | "run" | "caption" | "look" | "code">;
 
 type Status = Parameters<typeof verdictIcon>[0];
 

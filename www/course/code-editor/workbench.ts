@@ -3,7 +3,7 @@
 import { html, render } from "lit-html";
 import { guard } from "lit-html/directives/guard.js";
 import { live } from "lit-html/directives/live.js";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { testsOf } from "../../app/code/tests.ts";
 import { TabPart } from "../../app/elements/part.ts";
 import type { CodeTab } from "../../app/run/look.ts";
@@ -25,6 +25,8 @@ import { drawTask } from "./task.ts";
 import { TaskPane } from "./task-pane.ts";
 import { testRow } from "./test-row.ts";
 
+type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "look" | "code">;
+
 const TABS: CodeTab[] = ["code", "task", "api", "console"];
 
 let editor: Editor | null = null;
@@ -32,7 +34,7 @@ let editor: Editor | null = null;
 /** The page's one editor. It outlives the workbench, and so does its undo history. */
 const editorOf = (app: App) => (editor ??= new Editor((text) => app.code.edit(text)));
 
-class Workbench extends TabPart {
+class Workbench extends TabPart<keyof App> {
   #task: TaskPane | null = null;
   #clues: Clues | null = null;
   /** The editor's document at the last drawing. */

@@ -1,6 +1,6 @@
 /** The story of a challenge: its rules, the lab's judgment of the run, and hints. It fills the places of a lesson's parts. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { whereNext } from "../../app/progress/next.ts";
 import { isShownSolution, offersSolution, showSolution } from "../../app/progress/shown-solution.ts";
 import { startOver } from "../../app/run/run-again.ts";
@@ -14,6 +14,23 @@ import { fold, foot } from "./folds.ts";
 import { hintList } from "./hints.ts";
 import { nextLink, related } from "./onward.ts";
 import { explanation, takeawayLine } from "./outcome.ts";
+
+type App = Parts<
+  | "settings"
+  | "frames"
+  | "wasm"
+  | "run"
+  | "caption"
+  | "time"
+  | "actions"
+  | "walk"
+  | "look"
+  | "address"
+  | "runs"
+  | "navigation"
+  | "code"
+  | "searchLesson"
+>;
 
 export type Places = { rules: HTMLElement; result: HTMLElement; end: HTMLElement };
 

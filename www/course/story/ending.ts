@@ -1,6 +1,6 @@
 /** The ending of a lesson: its answer and short explanation, the rest in folds, and one next action. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { type Finished, firstEnding, firstRunButton, movedSwitches, noteRun } from "../../app/lesson/first-run.ts";
 import { startLessonOver } from "../../app/run/run-again.ts";
 import { positionOf } from "../../app/run/runs.ts";
@@ -16,6 +16,8 @@ import { fold, foot } from "./folds.ts";
 import { incidentReport, leftOut } from "./incident.ts";
 import { nextLink, playgroundLink, related } from "./onward.ts";
 import { explanation, paragraph, runAgainButton, takeawayLine, unexplained } from "./outcome.ts";
+
+type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson">;
 
 /** The parts of an ending that the story draws or chooses. */
 type Given = {

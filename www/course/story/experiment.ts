@@ -1,10 +1,12 @@
 /** The reader's actions that no step asks for: what the story says about them, and its offers to repair or undo them. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { h, redraw, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { time, unbroken } from "../../base/words.ts";
 import type { Experiment } from "../../netsplit.js";
+
+type App = Parts<"run" | "time" | "actions">;
 
 export type Offer = { key: "repair" | "rewind"; label: string; take: () => void };
 export type Offered = Experiment & { offers: Offer[] };

@@ -1,11 +1,13 @@
 /** The story of a run that a search has found. It takes the place of the scenario's question and steps. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import type { FoundRun } from "../../app/explorer/explorer.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { unbroken } from "../../base/words.ts";
 import { foot } from "./folds.ts";
+
+type App = Parts<"run" | "time" | "actions" | "runs" | "navigation" | "explorer">;
 
 export const foundHead = ({ finding }: FoundRun) => ({
   question: t("Found by the search: {title}", { title: finding.title }),

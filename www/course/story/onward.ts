@@ -1,7 +1,7 @@
 /** The ways on from the end of a story: Next, the playground, and related scenarios with the sources. */
 
 import { linkTo, linkToSection } from "../../app/address/address.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { type WayOn, whereNext } from "../../app/progress/next.ts";
 import { idOfRun, isChallenge, itemOf, titleOf } from "../../app/progress/own-track.ts";
 import { currentTrack, followTrack, placeInWords } from "../../app/progress/path.ts";
@@ -10,6 +10,8 @@ import { type Child, h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { unbroken } from "../../base/words.ts";
 import type { ScenarioText } from "../../netsplit.js";
+
+type App = Parts<"wasm" | "run">;
 
 /** The link of class `next`. An embed with limits has none, because they were chosen for this scenario. */
 export function nextLink(app: App, scenario: ScenarioText, label = t("Next:")): HTMLElement | null {

@@ -1,11 +1,13 @@
 /** The end of the story: the explanation or what was measured, the takeaway, and the run with the fix. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { runWithCorrectRules, runWithFix } from "../../app/run/run-again.ts";
 import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { unbroken } from "../../base/words.ts";
 import type { Ending, Lab, LessonParts, Phrase, ScenarioText } from "../../netsplit.js";
+
+type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson">;
 
 export const paragraph = (phrases: Phrase[]) =>
   h(

@@ -1,6 +1,6 @@
 /** What remains of the story in presentation mode and in embeds: the question, the current step and the takeaway. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { Part } from "../../app/elements/part.ts";
 import { currentEnding } from "../../app/lesson/ending.ts";
 import { isPredictionDue } from "../../app/lesson/prediction.ts";
@@ -15,7 +15,11 @@ import { currentExperiment, type Offered, offerButton, presentOutcome } from "./
 import { leftOut } from "./incident.ts";
 import { explanation, runAgainButton, unexplained } from "./outcome.ts";
 
-class Question extends Part {
+type App = Parts<
+  "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "presenter" | "look" | "runs" | "navigation" | "searchLesson"
+>;
+
+class Question extends Part<keyof App> {
   setUp() {
     this.on(["open", "moment", "settings"], () => this.#draw(), { slow: true });
     this.on(["open", "settings"], () => this.#fit());
@@ -62,7 +66,7 @@ function isAtEnding(app: App) {
 export const takeawayOf = (ending: Ending | null) => (ending ? unbroken(ending.takeaway || ending.measured) : "");
 
 /** The step that is being performed, and at the end the takeaway. */
-class Step extends Part {
+class Step extends Part<keyof App> {
   #line = h("p", { role: "status" });
   #buttons = h("div", { class: "row" });
   #explanation = h("div", { class: "step-explanation", role: "region", "aria-label": t("What happened"), tabindex: 0 });

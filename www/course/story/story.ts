@@ -29,7 +29,23 @@ import { type Move, noteOn, stepItems } from "./steps.ts";
 /** The space above and below the current step together, in pixels. */
 const STEP_MARGINS = 16;
 
-class Story extends Part {
+class Story extends Part<
+  | "settings"
+  | "frames"
+  | "wasm"
+  | "run"
+  | "caption"
+  | "time"
+  | "actions"
+  | "walk"
+  | "look"
+  | "address"
+  | "runs"
+  | "navigation"
+  | "code"
+  | "explorer"
+  | "searchLesson"
+> {
   #head = h("div", { class: "story-head" });
   #guess = h("div", { class: "story-guess" });
   #steps = h("ol", { class: "steps" });

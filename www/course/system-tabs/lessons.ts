@@ -13,7 +13,10 @@ import { focusLinkedRun } from "../run-focus.ts";
 import { lessonsByTrack, practiceOf } from "./contents.ts";
 import { listedSystem, systemPageLink } from "./place.ts";
 
-class Lessons extends Part implements CardHost {
+class Lessons
+  extends Part<"frames" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "address" | "runs" | "code">
+  implements CardHost
+{
   setUp() {
     this.onWindow("popstate", () => this.#draw());
     this.whileConnected(() => onProgress(() => this.#draw()));

@@ -1,7 +1,7 @@
 /** Shows a system's list of lessons in place of the run while the address names it. The run waits, and the list loads on demand. */
 
 import { isCatalogue, systemOfLessons } from "../../app/address/address.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { holdRun } from "../../app/elements/dialog.ts";
 import { notLoaded } from "../../app/elements/on-demand.ts";
 import type { LabRoot } from "../../app/elements/root.ts";
@@ -9,6 +9,8 @@ import { t } from "../../base/language.ts";
 import { replaceEntry } from "../../base/session-history.ts";
 import { courseParts } from "../on-demand.ts";
 import { listedSystem } from "./place.ts";
+
+type App = Parts<"run" | "caption" | "address" | "runs">;
 
 export function followLessons(root: LabRoot) {
   const { app } = root;

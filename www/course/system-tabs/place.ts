@@ -1,9 +1,11 @@
 /** The system on screen, and which of its three tabs is the current one. */
 
 import { systemOfLessons } from "../../app/address/address.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { manualLink } from "../../app/elements/dialog.ts";
 import { t } from "../../base/language.ts";
+
+type App = Parts<"wasm" | "run" | "runs">;
 
 export type SystemTab = "walkthrough" | "lessons" | "play";
 

@@ -10,7 +10,7 @@ import { isForBrowser } from "../catalog/catalog.ts";
 import { focusLinkedRun, focusOpenRun } from "../run-focus.ts";
 import { listedSystem, type SystemTab, shownSystem, systemOfRun, tabOfRun } from "./place.ts";
 
-class Tabs extends Part {
+class Tabs extends Part<"settings" | "wasm" | "run" | "address" | "runs"> {
   setUp() {
     this.on(["open", "settings"], () => this.#draw());
     this.onWindow("popstate", () => this.#draw());

@@ -31,7 +31,20 @@ function sentencesOf(text: string) {
   return end < 0 ? [text] : [text.slice(0, end), text.slice(end + 1)];
 }
 
-class WalkthroughPart extends Part {
+class WalkthroughPart extends Part<
+  | "settings"
+  | "wasm"
+  | "run"
+  | "caption"
+  | "time"
+  | "actions"
+  | "walk"
+  | "presenter"
+  | "look"
+  | "runs"
+  | "navigation"
+  | "searchLesson"
+> {
   /** The glossary adds its links to this element, so no template may own its content. */
   #text = Object.assign(document.createElement("div"), { className: "walk-text" });
   #steering = Object.assign(document.createElement("div"), { className: "walk-steering" });

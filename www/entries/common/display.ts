@@ -1,12 +1,14 @@
 /** The Display dialog: theme, motion, playback, language and shortcuts. */
 
 import { html } from "lit-html";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { openDialog } from "../../app/elements/dialog.ts";
 import { LabRoot } from "../../app/elements/root.ts";
 import { LANGUAGES, language, t } from "../../base/language.ts";
 import type { Settings } from "../../base/preferences.ts";
 import type { Lang } from "../../netsplit.js";
+
+type App = Parts<"settings" | "run" | "look" | "speak">;
 
 export function openDisplay(app: App) {
   const { settings } = app;

@@ -12,7 +12,7 @@ import { count } from "../../base/words.ts";
 import { button, fieldList, fragment } from "../../ui/templates.ts";
 import "../../app/elements/download-status.ts";
 
-class FailureScreen extends Part {
+class FailureScreen extends Part<"run" | "recovery"> {
   setUp() {
     this.hidden = true;
     this.setAttribute("role", "alert");

@@ -1,7 +1,7 @@
 /** The Help dialog: legend, glossary, links to the manual, and keyboard shortcuts. */
 
 import { systemOfLessons } from "../../app/address/address.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { manualLink, openDialog } from "../../app/elements/dialog.ts";
 import { h } from "../../base/dom.ts";
 import { language, t } from "../../base/language.ts";
@@ -9,6 +9,10 @@ import { type Entry, Glossary } from "../../course/glossary/glossary.ts";
 import { listedSystem, shownSystem, systemPageLink } from "../../course/system-tabs/place.ts";
 import { quickButtons } from "../../views/actions/quick.ts";
 import { legend } from "./legend.ts";
+
+type App = Parts<
+  "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "walk" | "look" | "runs" | "navigation" | "searchLesson"
+>;
 
 /** What a learner looks for first: the system on screen, and how to use the lab. */
 function guides(app: App) {

@@ -4,12 +4,27 @@
  * Single-key shortcuts can be turned off under Display.
  */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import { quickButtons } from "../../views/actions/quick.ts";
 import { openRequest } from "../../views/actions/request.ts";
 import { cancelSending } from "../../views/actions/sending.ts";
 import { dialogs } from "./on-demand.ts";
+
+type App = Parts<
+  | "settings"
+  | "wasm"
+  | "run"
+  | "caption"
+  | "time"
+  | "actions"
+  | "walk"
+  | "presenter"
+  | "look"
+  | "runs"
+  | "navigation"
+  | "searchLesson"
+>;
 
 export function listenToKeys(app: App) {
   const focus = watchFocus();

@@ -3,13 +3,15 @@
  * except a cluster view that is a ring.
  */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { h, s } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { list } from "../../base/words.ts";
 import type { Lab, Mark, NodeRow, SystemText, ViewText } from "../../netsplit.js";
 import { symbol } from "../../ui/symbols.ts";
 import { shape, timeMarks } from "../../views/time-bar/track.ts";
+
+type App = Parts<"run" | "look" | "runs">;
 
 type MessageKind = SystemText["messages"][number];
 

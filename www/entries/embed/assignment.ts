@@ -2,13 +2,15 @@
 
 import { isLink } from "../../app/address/address.ts";
 import { packedOf } from "../../app/address/link.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { edited } from "../../app/code/drafts.ts";
 import { answerTo, saveAnswer } from "../../app/lesson/prediction.ts";
 import { storesNothing } from "../../base/storage.ts";
 import type { ScenarioText } from "../../netsplit.js";
 import { Scorer } from "./score.ts";
 import { planOf, runOf, type Start, startOf, type Work, workInLink } from "./work.ts";
+
+type App = Parts<"wasm" | "run" | "time" | "look" | "runs" | "code">;
 
 export type Progress = {
   /** 100 if the assignment is complete, or else the percentage of an exercise's points. Null if there is neither. */

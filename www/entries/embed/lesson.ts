@@ -1,9 +1,11 @@
 /** Opens the text of a lesson file that the host page has sent. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { refusal } from "../../base/words.ts";
+
+type App = Parts<"wasm" | "run" | "caption" | "runs">;
 
 export type Mistake = { line: number; column: number; message: string; hint: string };
 export type Refused = { message: string; mistakes: Mistake[] };

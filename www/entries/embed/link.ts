@@ -7,7 +7,7 @@ import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { openTab } from "../../ui/new-tab.ts";
 
-class FullLink extends Part {
+class FullLink extends Part<"run" | "time"> {
   #link = h(
     "a",
     { ...fullLab(location.hash), onclick: (event: MouseEvent) => void this.#open(event) },

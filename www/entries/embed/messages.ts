@@ -10,7 +10,7 @@
 
 import { addressOf, type EmbedOptions, partsOf } from "../../app/address/embed-options.ts";
 import { textOf } from "../../app/address/link.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import type { OpenRun, Verdict } from "../../app/run/run.ts";
 import { t } from "../../base/language.ts";
 import { sharedUrl } from "../../base/shared-url.ts";
@@ -19,6 +19,8 @@ import { type Command, type MessageId, readCommand, VERSION } from "./commands.t
 import type { Embed } from "./embed.ts";
 import { announceLesson, openLesson } from "./lesson.ts";
 import { isComplete, RESULTS } from "./results.ts";
+
+type App = Parts<"run" | "caption" | "time" | "presenter" | "code">;
 
 /** Minimum interval between change notifications. */
 const NOTICE_MS = 250;

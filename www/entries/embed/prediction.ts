@@ -8,7 +8,7 @@ import { t } from "../../base/language.ts";
 /** The least space above the prediction's question, in pixels. */
 const MARGIN = 6;
 
-class Predict extends Part {
+class Predict extends Part<"run" | "time" | "actions" | "searchLesson"> {
   setUp() {
     this.append(h("button", { type: "button", class: "primary", onclick: () => this.#ask() }, t("Make a prediction")));
     this.on(["open", "moment", "search"], () => this.#draw(), { slow: true });

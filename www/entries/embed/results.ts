@@ -1,8 +1,10 @@
 /** What the reader has achieved, as the host page gets it. Each result is null for a run that has none. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { isEarned } from "../../app/lesson/ending.ts";
 import { answerTo } from "../../app/lesson/prediction.ts";
+
+type App = Parts<"run" | "code">;
 
 /** Each is a command that asks for the result, and a message that is sent when it changes. */
 export const RESULTS = {

@@ -1,10 +1,12 @@
 /** The score of an assignment. For a partial score, it runs the exercise's tests on the starting code too. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { passedCount, pointsOf } from "../../app/code/points.ts";
 import { tracked } from "../../base/settled.ts";
 import type { TestReport } from "../../netsplit.js";
 import { isComplete } from "./results.ts";
+
+type App = Parts<"wasm" | "run" | "code">;
 
 export class Scorer {
   /** The number of tests that the starting code passes. Null until it is measured. */

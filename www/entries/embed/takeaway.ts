@@ -9,7 +9,7 @@ import { unbroken } from "../../base/words.ts";
 import { takeawayOf } from "../../course/story/presented.ts";
 import type { ScenarioText } from "../../netsplit.js";
 
-class Takeaway extends Part {
+class Takeaway extends Part<"run" | "look" | "searchLesson"> {
   setUp() {
     this.on(["open", "moment", "search"], () => this.#draw(), { slow: true });
   }

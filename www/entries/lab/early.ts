@@ -1,7 +1,9 @@
 /** Queues button presses until the lab has loaded. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
+
+type App = Parts<"wasm" | "run" | "caption">;
 
 /** Regions in which every button needs the lab. Other buttons are marked individually. */
 const NEEDS_LAB = ["netsplit-story", "netsplit-actions", "netsplit-time"].map((part) => `${part} button`).join();

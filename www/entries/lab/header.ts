@@ -17,7 +17,23 @@ import { systemButton, systemRow } from "./systems.ts";
 
 const crumbOf = (place: string, title: string) => html`<span>${place} /</span> <span>${title}</span>`;
 
-class Header extends Part {
+class Header extends Part<
+  | "settings"
+  | "frames"
+  | "wasm"
+  | "run"
+  | "caption"
+  | "time"
+  | "actions"
+  | "walk"
+  | "look"
+  | "address"
+  | "runs"
+  | "navigation"
+  | "code"
+  | "searchLesson"
+  | "speak"
+> {
   setUp() {
     this.#draw(null);
     const follow = () => isCatalogue(location.hash) && followCatalogue(this.app);

@@ -12,7 +12,7 @@
  */
 
 import { followRun } from "../../app/address/run-address.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { LabRoot } from "../../app/elements/root.ts";
 import { branchRestorer } from "../../app/run/on-demand.ts";
 import { silenceStopped } from "../../app/wasm/core.ts";
@@ -32,6 +32,8 @@ import { pressEarly } from "./early.ts";
 import { followPointer } from "./pointing.ts";
 import "./header.ts";
 import "../../course/system-tabs/tabs.ts";
+
+type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | "walk" | "look" | "runs" | "start">;
 
 /** The time that the first lesson has to itself before the rest loads. */
 const HEAD_START_MS = 1000;

@@ -2,13 +2,15 @@
 
 import { html, nothing } from "lit-html";
 import { linkTo } from "../../app/address/address.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import { shownSystem } from "../../course/system-tabs/place.ts";
 import type { PlaygroundEntry } from "../../netsplit.js";
 import { icon } from "../../ui/icons.ts";
 import { openMenu } from "../../ui/menu.ts";
 import { moveInRow, moveTabStop } from "../../ui/one-tab-stop.ts";
+
+type App = Parts<"wasm" | "run" | "runs" | "navigation">;
 
 /** The featured systems, and a menu of the others. */
 export function systemRow(app: App) {

@@ -1,9 +1,11 @@
 /** The button and panel that filter the event list by node and event type. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { type Filter, KINDS } from "../../app/run/event-filter.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
+
+type App = Parts<"run" | "look">;
 
 /** Above this many nodes, only chosen or selected ones are listed. If those are too many as well, they share one entry. */
 const MANY = 24;

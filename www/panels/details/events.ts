@@ -43,7 +43,7 @@ const WINDOW = 60;
 /** Minimum group size. */
 const FOLD_MIN = 3;
 
-class Events extends TabPart {
+class Events extends TabPart<"run" | "time" | "look" | "explorer"> {
   #levels = h("div", { class: "levels", role: "group", "aria-label": t("Level of detail") });
   #choice = new FilterChoice((part) => this.#filter(part));
   #find = new EventFind(

@@ -1,11 +1,13 @@
 /** Fields and buttons for the Faults tab. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { h, redraw, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import type { Action, NodeRow } from "../../netsplit.js";
 import { field } from "../../ui/fields.ts";
 import { actOnAll } from "../../views/actions/several.ts";
+
+type App = Parts<"run" | "caption" | "actions">;
 
 export type Group = {
   content: (Node | string)[];

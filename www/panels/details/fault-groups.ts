@@ -1,12 +1,14 @@
 /** The forms of the Faults tab: slow nodes, clocks, disks and pending events. Links are in `fault-links.ts`. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { h, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { duration, list } from "../../base/words.ts";
 import type { Action, NodeRow } from "../../netsplit.js";
 import { button, checkRange, fields, type Group, nodeChoice, number, PPM, passing, row } from "./fault-fields.ts";
 import { links } from "./fault-links.ts";
+
+type App = Parts<"run" | "caption" | "actions">;
 
 type DiskAct = Extract<Action, { disk: unknown }>["disk"]["act"];
 

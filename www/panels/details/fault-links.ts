@@ -1,10 +1,12 @@
 /** Link faults, for all messages or for one class or type. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { field } from "../../ui/fields.ts";
 import { type Blank, blank, button, checkRange, fields, type Group, nodeChoice, number, PPM, part, row } from "./fault-fields.ts";
+
+type App = Parts<"run" | "caption" | "actions">;
 
 const CLASSES = ["request", "reply", "oneway"] as const;
 const KIND = "kind:";

@@ -26,7 +26,7 @@ const titles = (): [GroupName, string][] => [
   ["order", t("Pending events")],
 ];
 
-class Faults extends TabPart {
+class Faults extends TabPart<"run" | "caption" | "time" | "actions" | "look"> {
   #notices = document.createElement("div");
   #forms = document.createElement("div");
   /** Redraw callbacks of the built groups. */

@@ -1,11 +1,13 @@
 /** The parts of Inspect for a run with a program. Everything that the code has written is shown as text. */
 
 import { html } from "lit-html";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import { time } from "../../base/words.ts";
 import type { ProgramLog, ProgramLogLine } from "../../netsplit.js";
 import { button, fieldList } from "../../ui/templates.ts";
+
+type App = Parts<"run" | "look" | "code">;
 
 /** The number of characters shown of one value. */
 const LENGTH_MAX = 4000;

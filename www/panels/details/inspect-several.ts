@@ -1,11 +1,13 @@
 /** Compares several nodes in Inspect. Only fields that all of them have are compared. */
 
 import { html } from "lit-html";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import type { NodeRow } from "../../netsplit.js";
 import { fieldList } from "../../ui/templates.ts";
 import { namesOf } from "../../views/actions/several.ts";
+
+type App = Parts<"run" | "actions">;
 
 /** Each value with the nodes that have it. */
 type Compared = { label: string; values: Map<string, number[]> };

@@ -33,7 +33,9 @@ const RECENT = 60;
 
 const eventLine = ({ at_us, text }: EventRow) => html`<p><span class="muted">${time(at_us)}</span> ${text}</p>`;
 
-class Inspect extends TabPart {
+class Inspect extends TabPart<
+  "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "code" | "searchLesson"
+> {
   #head = document.createElement("div");
   #latest = Object.assign(document.createElement("div"), { className: "latest" });
   #actions = Object.assign(document.createElement("div"), { className: "row actions" });

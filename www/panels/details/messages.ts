@@ -11,7 +11,9 @@ import { openRequest, requestLabel } from "../../views/actions/request.ts";
 /** The greatest number of messages in the list. */
 const LISTED = 60;
 
-class Messages extends TabPart {
+class Messages extends TabPart<
+  "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson"
+> {
   setUp() {
     this.addEventListener("keydown", (event) => this.#key(event));
     this.keep(["branches"], () => this.#draw());

@@ -24,7 +24,7 @@ const commonTabs: () => [Tab, string][] = () => [
   ["settings", t("Settings#tab")],
 ];
 
-class Panel extends Part {
+class Panel extends Part<"run" | "look" | "runs"> {
   #tabs = Object.assign(document.createElement("div"), { role: "tablist", ariaLabel: t("Details") });
   #body = Object.assign(document.createElement("div"), {
     className: "panel-body",

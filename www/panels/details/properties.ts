@@ -2,7 +2,7 @@
  * `<netsplit-properties>`: the checked properties with their verdicts and evidence, and the search for a run that violates one.
  */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { TabPart } from "../../app/elements/part.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
@@ -12,7 +12,9 @@ import { verdictIcon } from "../../ui/verdict-icon.ts";
 import { capital } from "../../views/history/verdict.ts";
 import "../explorer/panel.ts";
 
-class Properties extends TabPart {
+type App = Parts<"run" | "time" | "look">;
+
+class Properties extends TabPart<keyof App> {
   #list = h("div");
 
   setUp() {

@@ -10,7 +10,9 @@ import { unchecked } from "../../base/words.ts";
 import type { MutantRow as Mutant, RuleSource as Rule } from "../../netsplit.js";
 import { rightAndWrong, rulesOf, ruleWords } from "../../views/caption/rule-code.ts";
 
-class Rules extends TabPart {
+class Rules extends TabPart<
+  "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "explorer" | "searchLesson"
+> {
   setUp() {
     this.keep([], () => this.#draw());
   }

@@ -2,13 +2,15 @@
 
 import { html } from "lit-html";
 import { live } from "lit-html/directives/live.js";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { ANY, type Choices, CONDITION, DEPTHS } from "../../app/explorer/choices.ts";
 import type { Explorable } from "../../app/explorer/search.ts";
 import { pageUrl } from "../../base/download/files.ts";
 import { Draft } from "../../base/draft.ts";
 import { t } from "../../base/language.ts";
 import { capitalized, count, time } from "../../base/words.ts";
+
+type App = Parts<"run" | "explorer">;
 
 /** What the controls offer for the open run. */
 export type Offer = Explorable & { properties: { property: string; name: string }[] };

@@ -13,7 +13,9 @@ import { showStageAbove } from "../details/sheet.ts";
 import { conclusion, coverage, gapList } from "./coverage.ts";
 import { controls, link, type Offer } from "./form.ts";
 
-class ExplorerPanel extends Part {
+class ExplorerPanel extends Part<
+  "frames" | "wasm" | "run" | "caption" | "time" | "actions" | "walk" | "look" | "address" | "runs" | "code" | "explorer"
+> {
   /** It is read once for each run, because the lab tries out every size. */
   #offer: Offer | null = null;
   /** The search and its state when they were last scrolled into view. */

@@ -13,7 +13,7 @@ import { icon } from "../../ui/icons.ts";
 /** The greatest number of steps that get a mark each. */
 const MARKS_MAX = 12;
 
-class FoundSteps extends Part {
+class FoundSteps extends Part<"runs" | "explorer"> {
   setUp() {
     this.hidden = true;
     this.on(["open", "moment", "search"], () => this.#draw(), { slow: true });

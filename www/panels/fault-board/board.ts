@@ -16,7 +16,9 @@ import { BoardSlider } from "./board-slider.ts";
 /** The most letters of a node's name for which the switches share one width. */
 const SHORT_NAME_MAX = 3;
 
-class Board extends Part {
+class Board extends Part<
+  "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson"
+> {
   #focus = new BoardFocus(this);
   #sliders: BoardSlider[] = [];
 

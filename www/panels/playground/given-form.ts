@@ -3,7 +3,7 @@
 import { html, render } from "lit-html";
 import { live } from "lit-html/directives/live.js";
 import { linkTo } from "../../app/address/address.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { Part } from "../../app/elements/part.ts";
 import { markOutdated } from "../../app/run/given.ts";
 import { replace, restart } from "../../app/run/run-again.ts";
@@ -14,6 +14,8 @@ import { refusal } from "../../base/words.ts";
 import type { Plan } from "../../netsplit.js";
 import { RestoreText } from "../../ui/restore-text.ts";
 import "../../views/stage/hide-answers.ts";
+
+type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson">;
 
 /** The pause in typing after which the text is read. */
 const TYPING_MS = 500;
@@ -40,7 +42,7 @@ export async function openExample(app: App) {
   requestFrame(() => document.getElementById("given-text")?.focus());
 }
 
-class GivenForm extends Part {
+class GivenForm extends Part<keyof App> {
   /** The text in the field. */
   #text = "";
   /** The open run's starting point, as the lab writes it. */

@@ -18,7 +18,9 @@ import "./suggestion.ts";
 /** The windows in which the story, too, is a strip above the stage. A phone in landscape has a column. */
 const NARROW = "(width < 560px), (width < 960px) and (height >= 500px)";
 
-class Playground extends Part {
+class Playground extends Part<
+  "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "walk" | "look" | "runs" | "navigation" | "searchLesson"
+> {
   #heading = h("h2", { class: "hidden", id: "play-heading", tabindex: -1 });
   #toggle = h(
     "button",

@@ -12,7 +12,7 @@ const ANNOUNCE_MS = 800;
 /** The time between two drawings during playback. */
 const DRAW_MS = 125;
 
-class ServiceCard extends Part {
+class ServiceCard extends Part<"run" | "caption" | "actions" | "look"> {
   #cards = h("div", { class: "service-cards", role: "group" });
   /** The cards count seconds and events, so only this element is a live region. */
   #status = h("p", { role: "status", class: "hidden" });

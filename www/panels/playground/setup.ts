@@ -13,7 +13,9 @@ import { givenForm, panelParts } from "../on-demand.ts";
 /** The windows in which the settings fit below the board. */
 const TALL = "(height >= 900px)";
 
-class Setup extends Part {
+class Setup extends Part<
+  "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson"
+> {
   /** The slider that is being dragged, and the option under its thumb. */
   #dragged: { id: string; option: number } | null = null;
   /** The actions that the latest change has dropped, and the serial number of the run that it began. */

@@ -1,7 +1,9 @@
 /** Tells a film while it plays. Its actions are ordinary ones, so the reader can rewind, share it, or take over. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import type { EventRow, Rehearsal } from "../../netsplit.js";
+
+type App = Parts<"settings" | "run" | "caption" | "time">;
 
 export class Showing {
   /** `left` means that the reader has acted, or has gone to another run or branch. */

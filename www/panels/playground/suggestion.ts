@@ -33,7 +33,9 @@ function forgetFilmsUnlessShown() {
   films = noFilms();
 }
 
-class Suggestions extends Part {
+class Suggestions extends Part<
+  "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson"
+> {
   setUp() {
     this.on(["open"], () => this.#opened());
     this.on(["moment"], () => this.#follow());

@@ -1,8 +1,12 @@
 /** The way from a walkthrough into a playground at the same moment, and back. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { replace } from "../../app/run/run-again.ts";
 import { t } from "../../base/language.ts";
+
+type App = Parts<
+  "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "walk" | "look" | "runs" | "navigation" | "searchLesson"
+>;
 
 export function mayTakeOver({ walk, run, wasm }: App) {
   const hasPlayground = wasm.course.playgrounds.some(({ system }) => system === run.scenario?.system);

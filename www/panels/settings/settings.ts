@@ -1,6 +1,6 @@
 /** `<netsplit-settings>`: cluster size, load and the system's own settings. A change restarts the run. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { TabPart } from "../../app/elements/part.ts";
 import { replayWith, restart, runAgain } from "../../app/run/run-again.ts";
 import { variantOf, withSetting } from "../../app/run/second-run.ts";
@@ -10,6 +10,8 @@ import type { Lab, NoticeRow, Plan, RulesText, SystemText, Which } from "../../n
 import { pairingButton, unpairingButton } from "../../views/two-runs/pairing.ts";
 import { explain } from "./refusal.ts";
 import { span, type Unit, unitOf } from "./unit.ts";
+
+type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson">;
 
 /** A numeric field and its change handler. */
 interface Field {
@@ -53,7 +55,7 @@ export function settingsOf({ run }: App, node: number): string[][] {
 
 const amount = (value: number, unit: Unit) => `${numbers(value / unit.size)} ${unit.name}`.trim();
 
-class Settings extends TabPart {
+class Settings extends TabPart<keyof App> {
   /** The node whose own settings are shown; null for those of all nodes. */
   #node: number | null = null;
   /** The field whose last change was refused, and why. */

@@ -1,7 +1,7 @@
 /** The Share dialog's part that saves a scenario as a SCORM package. */
 
 import { html } from "lit-html";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { fetchFile, IS_ONE_FILE } from "../../base/download/files.ts";
 import { language, t } from "../../base/language.ts";
 import { isPublished } from "../../base/published.ts";
@@ -11,6 +11,8 @@ import { button } from "../../ui/templates.ts";
 import { addressOfStart } from "../embed-snippet/embed-opening.ts";
 import { unverified, verifyLesson } from "../open-file/scenario-file.ts";
 import type { Assignment } from "./scorm-package.ts";
+
+type App = Parts<"frames" | "wasm" | "run" | "look" | "address" | "runs">;
 
 /** Empty for a run without a goal to grade. */
 export function scormPart(app: App) {

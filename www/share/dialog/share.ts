@@ -2,7 +2,7 @@
 
 import { html } from "lit-html";
 import { PACKED_MAX, textOf } from "../../app/address/link.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { holdRun, openDialog } from "../../app/elements/dialog.ts";
 import { currentBranchOf } from "../../app/run/branches.ts";
 import type { OpenTrace } from "../../app/run/runs.ts";
@@ -22,6 +22,8 @@ import { openSlides } from "../slides/dialog.ts";
 import { offlineCopy } from "./one-file.ts";
 import { scormPart } from "./scorm.ts";
 import { examSuffix, stillOfRun, stillOfTrace } from "./still.ts";
+
+type App = Parts<"frames" | "wasm" | "run" | "caption" | "time" | "actions" | "walk" | "look" | "address" | "runs" | "code">;
 
 export async function openShare(app: App) {
   const { lab } = app;

@@ -1,8 +1,10 @@
 /** The open view as a picture that stands alone. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import type { Result, Still, TraceDiagram } from "../../netsplit.js";
+
+type App = Parts<"look">;
 
 /** A still chooses its own size. */
 const ANY_SIZE = { width: 1, height: 1, dpr: 1 };

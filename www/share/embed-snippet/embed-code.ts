@@ -2,7 +2,7 @@
 
 import { formatLook } from "../../app/address/address.ts";
 import { isOrigin, readOptions } from "../../app/address/embed-options.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { manualLink } from "../../app/elements/dialog.ts";
 import { h } from "../../base/dom.ts";
 import { IS_ONE_FILE, pageUrl } from "../../base/download/files.ts";
@@ -15,6 +15,8 @@ import { limitFields } from "./embed-limits.ts";
 import { addressOfStart, openingPicture } from "./embed-opening.ts";
 import { siteField } from "./embed-site.ts";
 import { snippetOf } from "./snippet.ts";
+
+type App = Parts<"wasm" | "run" | "actions" | "look">;
 
 /** Frame sizes in CSS pixels: the minimum, beside text, and full width. */
 const SIZES = { small: [320, 280], medium: [640, 420], large: [960, 600] } as const;

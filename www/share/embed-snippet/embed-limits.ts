@@ -1,12 +1,14 @@
 /** The fields of Share > Embed that limit the reader to a time range and to chosen actions. */
 
 import { hasButtonsByDefault, TIME_MAX_US } from "../../app/address/embed-options.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { BETRAYALS, nameOf } from "../../app/run/limits.ts";
 import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { count } from "../../base/words.ts";
 import { check, field, select } from "../../ui/fields.ts";
+
+type App = Parts<"run">;
 
 /** @param isTask a challenge or an exercise has the buttons unless its address turns them off, as a playground does */
 export function limitFields(app: App, isTask: boolean) {

@@ -3,9 +3,11 @@
 import { formatAddress, isLink, parseAddress } from "../../app/address/address.ts";
 import { type EmbedOptions, openingOf } from "../../app/address/embed-options.ts";
 import { packedOf, textOf } from "../../app/address/link.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import type { Source } from "../../app/wasm/core.ts";
 import type { HistoryLook, Lab, Plan } from "../../netsplit.js";
+
+type App = Parts<"wasm" | "run" | "look">;
 
 type Look = { width: number; height: number; theme: "light" | "dark"; history: HistoryLook; hidesAnswers: boolean };
 

@@ -1,11 +1,13 @@
 /** The texts typed into *Make a lesson*. Each run has a draft of its own, and so has each lesson that is revised. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { checksum } from "../../base/checksum.ts";
 import { Draft, type Texts } from "../../base/draft.ts";
 import { Store } from "../../base/storage.ts";
 import type { LessonForm, MadeLesson, MadeStop, Plan, ScenarioText } from "../../netsplit.js";
 import { draftOfRun, noteEdit } from "./run-drafts.ts";
+
+type App = Parts<"run">;
 
 const ANSWERS = 4;
 

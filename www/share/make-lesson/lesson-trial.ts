@@ -1,10 +1,12 @@
 /** *Try it*: opens a made lesson in the lab, and returns to the run that it was made from, even after a reload. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { h } from "../../base/dom.ts";
 import { loadStyles } from "../../base/download/files.ts";
 import { t } from "../../base/language.ts";
 import { trials } from "../on-demand.ts";
+
+type App = Parts<"run" | "caption" | "time" | "look" | "runs">;
 
 /** The lesson's text, and the author's run. */
 type Trial = { lesson: string; plan: object; scenario: string; event: number; at_us: number; speed: number; view: string };

@@ -1,6 +1,6 @@
 /** Share > Make a lesson: turns the open run into a lesson, or revises the open one, to try and to hand out. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { manualLink, openDialog } from "../../app/elements/dialog.ts";
 import { viewOfAction } from "../../app/lesson/step-views.ts";
 import type { Tools } from "../../app/wasm/core.ts";
@@ -21,6 +21,8 @@ import { LessonDraft } from "./lesson-draft.ts";
 import { lessonFields, otherDraftList, predictionGap } from "./lesson-form.ts";
 import { leaveTrial, resumeTrial, tryLesson } from "./lesson-trial.ts";
 import { noteEdit } from "./run-drafts.ts";
+
+type App = Parts<"wasm" | "run" | "caption" | "time" | "actions" | "walk" | "look" | "runs">;
 
 /** A lesson with its file's name, and with the plan that opens it. */
 type Lesson = MadeLesson & { name: string; plan: object };

@@ -1,11 +1,13 @@
 /** Finds the draft of a lesson by its run. A run inherits texts only from its own past. */
 
 import { textNow } from "../../app/address/link.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { checksum } from "../../base/checksum.ts";
 import { Draft } from "../../base/draft.ts";
 import { Store } from "../../base/storage.ts";
 import type { Plan } from "../../netsplit.js";
+
+type App = Parts<"run">;
 
 /** `link` opens the draft's run. It is empty if it would take too much of the storage. */
 type Entry = { editedMs: number; link: string };

@@ -1,7 +1,9 @@
 /** Takes the files that are dropped on the page. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { shareParts } from "../on-demand.ts";
+
+type App = Parts<"frames" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "address" | "runs" | "code">;
 
 export function listenToDrops(app: App) {
   addEventListener("dragover", (event) => {

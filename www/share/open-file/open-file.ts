@@ -1,6 +1,6 @@
 /** Opens scenario files, saved runs, exported progress, imported traces and histories. Errors include line and column. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { openDialog } from "../../app/elements/dialog.ts";
 import { showFileNotice } from "../../app/elements/notice.ts";
 import { isProgress } from "../../app/progress/progress-file.ts";
@@ -17,6 +17,8 @@ import { askForLink } from "./open-link.ts";
 import { importProgress } from "./progress-transfer.ts";
 import { isScenario, openScenario } from "./scenario-file.ts";
 import { unpack } from "./unpack.ts";
+
+type App = Parts<"frames" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "address" | "runs" | "code">;
 
 /** Bytes read to detect the file type. */
 const HEAD = 1 << 16;

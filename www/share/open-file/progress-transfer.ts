@@ -1,6 +1,6 @@
 /** *Export* and *Import…* of the reader's progress and code. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { openDialog } from "../../app/elements/dialog.ts";
 import { titleOf } from "../../app/progress/own-track.ts";
 import { mergeProgress, type Progress, progressText, readProgress } from "../../app/progress/progress-file.ts";
@@ -9,6 +9,8 @@ import { t } from "../../base/language.ts";
 import { save, textIn } from "../../base/run-file.ts";
 import { tracked } from "../../base/settled.ts";
 import { list } from "../../base/words.ts";
+
+type App = Parts<"wasm" | "code">;
 
 /** More than a browser's storage holds. */
 const MB_MAX = 16;

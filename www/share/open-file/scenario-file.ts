@@ -1,6 +1,6 @@
 /** Opens and verifies a scenario file (TOML), or lists its errors and leaves the open run as it is. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { manualLink, openDialog } from "../../app/elements/dialog.ts";
 import { showFileNotice } from "../../app/elements/notice.ts";
 import { h } from "../../base/dom.ts";
@@ -10,6 +10,8 @@ import { unreadableIn } from "../../base/unreadable.ts";
 import { refusal } from "../../base/words.ts";
 import type { ScenarioFile } from "../../netsplit.js";
 import { findings } from "../../views/imported-traces/open.ts";
+
+type App = Parts<"frames" | "wasm" | "run" | "look" | "address" | "runs">;
 
 /** Maximum file size in bytes. */
 const SIZE_MAX = 8 << 20;

@@ -2,7 +2,7 @@
 
 import { html, nothing, render, type TemplateResult } from "lit-html";
 import { live } from "lit-html/directives/live.js";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { openDialog } from "../../app/elements/dialog.ts";
 import type { Look } from "../../app/run/look.ts";
 import { loadStyles } from "../../base/download/files.ts";
@@ -20,6 +20,8 @@ import { pageTemplate } from "./page.ts";
 import { printInstead } from "./print.ts";
 import { type Range, rangeForm, rangeThatFits, SLIDES_MAX } from "./range.ts";
 import { savePptx } from "./save.ts";
+
+type App = Parts<"wasm" | "run" | "look">;
 
 /** A slide in the dialog. Its `url` leads to this copy of the lab, and its page's link to the published one. */
 type Entry = { title: string; page: Page; url: string | null; isChosen: boolean };

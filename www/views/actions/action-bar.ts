@@ -65,7 +65,9 @@ function foldedItem(button: HTMLButtonElement): Item {
 
 const isIdleRepair = (button: Element) => button.matches("[data-key=quick-repair][aria-disabled=true]");
 
-class Actions extends Part {
+class Actions extends Part<
+  "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "explorer" | "searchLesson"
+> {
   /** The key of the button that had the focus last, which is the toolbar's single tab stop. Arrow keys reach the other buttons. */
   #stop = "";
   #more = h(

@@ -1,8 +1,10 @@
 /** A menu item that applies one action, unless the limits leave it out. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import type { Action } from "../../netsplit.js";
 import type { Item } from "../../ui/menu.ts";
+
+type App = Parts<"run" | "actions">;
 
 export const actionItem = (app: App, label: string, action: Action): Item => ({
   label,

@@ -1,8 +1,10 @@
 /** Delivery by hand: all links hold their messages, and the Messages tab lists them. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import type { Link } from "../../netsplit.js";
+
+type App = Parts<"run" | "caption" | "time" | "actions" | "look">;
 
 function holdAll(app: App) {
   const ids = app.run.system?.nodes.map(({ id }) => id) ?? [];

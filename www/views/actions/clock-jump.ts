@@ -1,10 +1,12 @@
 /** The dialog that makes one node's wall clock jump. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { openDialog } from "../../app/elements/dialog.ts";
 import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { field, select } from "../../ui/fields.ts";
+
+type App = Parts<"run" | "actions" | "look">;
 
 /** Among a few chosen actions, the jump has a button and a menu item. Otherwise it is only in the Faults tab. */
 export const featuresJump = ({ run: { limits } }: App) => !limits.offersAll && limits.offers("clock-jump");

@@ -1,11 +1,13 @@
 /** The commands that a system declares, as toolbar buttons and menu items. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { restart } from "../../app/run/run-again.ts";
 import { t } from "../../base/language.ts";
 import type { Action, Command, CommandGroup, Plan } from "../../netsplit.js";
 import { type Item, openMenu } from "../../ui/menu.ts";
 import { viewParts } from "../on-demand.ts";
+
+type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson">;
 
 /** An item for each group, or only for the commands of one node. */
 export function commandItems(app: App, node?: number): (Item & { group: string })[] {

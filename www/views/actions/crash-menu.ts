@@ -1,11 +1,13 @@
 /** The toolbar's Crash and Restart menus. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import type { NodeRow } from "../../netsplit.js";
 import { openMenu } from "../../ui/menu.ts";
 import { actionItem } from "./action-item.ts";
 import { actOnAll } from "./several.ts";
+
+type App = Parts<"run" | "caption" | "actions">;
 
 /** Larger clusters are not listed in a menu. */
 const CROWD = 60;

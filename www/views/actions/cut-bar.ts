@@ -24,7 +24,7 @@ const CROWD = 60;
 /** More nodes than this are counted, not named. */
 const NAMED = 9;
 
-class CutBar extends Part {
+class CutBar extends Part<"run" | "time" | "actions" | "look"> {
   /** Overlays the toolbar and caption, so that the stage does not move while the user picks nodes. */
   #sheet = h("div", { class: "cut-sheet" });
   /** Whether the members of large groups have switches too. */

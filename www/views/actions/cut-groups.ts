@@ -1,7 +1,9 @@
 /** The groups of nodes that the partition editor offers as a whole. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import type { GroupRow } from "../../netsplit.js";
+
+type App = Parts<"run">;
 
 /** A cluster of up to this many nodes has a switch for each. */
 const FEW = 12;

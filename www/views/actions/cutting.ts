@@ -1,10 +1,12 @@
 /** Editing a partition: the side of each node, and the resulting action. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import type { CutKind, CutMode } from "../../app/run/look.ts";
 import { t } from "../../base/language.ts";
 import type { Action, Lab, Link, LinkRow } from "../../netsplit.js";
 import { cutGroups } from "./cut-groups.ts";
+
+type App = Parts<"run" | "time" | "actions" | "look">;
 
 /** Indexed by side. A bridge node belongs to neither A nor B. */
 export const sideNames = () => [t("side A"), t("side B"), t("bridge")];

@@ -1,9 +1,11 @@
 /** The switches that a system declares: flipping one, and offering them in a node's menu. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import type { Board, Lab, Plan, Switch, SwitchGroup } from "../../netsplit.js";
 import type { Item } from "../../ui/menu.ts";
+
+type App = Parts<"run" | "caption" | "time" | "actions" | "look" | "runs">;
 
 /** The ids of each run's boards that have switches. Its settings decide that, so the answer lasts. */
 const usable = new WeakMap<Lab, string[]>();

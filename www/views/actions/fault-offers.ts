@@ -1,6 +1,8 @@
 /** Which parts of the Faults tab the limits of an embed or a challenge leave. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
+
+type App = Parts<"run">;
 
 /** The family of actions in each form. */
 const FORMS = { links: "links", clockErrors: "time", disks: "disks", order: "order" } as const;

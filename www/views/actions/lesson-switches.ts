@@ -3,7 +3,7 @@
  * Until the lesson's first ending they are menus under More.
  */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { Part } from "../../app/elements/part.ts";
 import { isQuiet } from "../../app/lesson/quiet.ts";
 import { moveSwitch } from "../../app/run/run-again.ts";
@@ -12,6 +12,10 @@ import { requestFrame } from "../../base/settled.ts";
 import type { LessonSwitch } from "../../netsplit.js";
 import { overflows } from "../../ui/fit.ts";
 import { type Item, openMenu } from "../../ui/menu.ts";
+
+type App = Parts<
+  "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "explorer" | "searchLesson"
+>;
 
 const move = (app: App, { label, options }: LessonSwitch, index: number, option: number) =>
   void moveSwitch(app, index, option, `${label}: ${options[option]}`);
@@ -29,7 +33,7 @@ export function switchMenus(app: App): Item[] {
   });
 }
 
-class Switches extends Part {
+class Switches extends Part<keyof App> {
   #switches: LessonSwitch[] = [];
   #isQuiet = true;
 

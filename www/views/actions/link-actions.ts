@@ -1,10 +1,12 @@
 /** The state and actions of a link between two nodes, in both directions. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import type { Link } from "../../netsplit.js";
 import { type Item, isOffered, openMenu } from "../../ui/menu.ts";
 import { actionItem } from "./action-item.ts";
+
+type App = Parts<"run" | "actions" | "look">;
 
 /** Parses an id such as `link:0:1`. */
 export function linkOf(id: string | null): Link | null {

@@ -1,6 +1,6 @@
 /** Node and message actions, shared by the menus and Inspect. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { onlyEventsOf } from "../../app/run/event-filter.ts";
 import { BETRAYALS } from "../../app/run/limits.ts";
 import { isPickable } from "../../app/run/look.ts";
@@ -17,6 +17,8 @@ import { openRequest, requestLabel } from "./request.ts";
 import { localEventItem } from "./sending.ts";
 import { actOnAll } from "./several.ts";
 import { openTraitor } from "./traitor.ts";
+
+type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson">;
 
 const DELAYS_US = [10_000, 100_000, 1_000_000];
 

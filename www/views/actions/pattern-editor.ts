@@ -1,6 +1,6 @@
 /** The dialog for commands whose text is an event pattern. It tests the pattern against a sample event while the user types. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { manualLink, openDialog } from "../../app/elements/dialog.ts";
 import { checksum } from "../../base/checksum.ts";
 import { h, setText } from "../../base/dom.ts";
@@ -9,6 +9,8 @@ import { t } from "../../base/language.ts";
 import type { Action, Command, CommandGroup } from "../../netsplit.js";
 import { field, select } from "../../ui/fields.ts";
 import { RestoreText } from "../../ui/restore-text.ts";
+
+type App = Parts<"wasm" | "run" | "caption" | "time" | "actions">;
 
 type SystemAction = Extract<Action, { system: unknown }>;
 

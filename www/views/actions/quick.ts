@@ -1,12 +1,14 @@
 /** The playground's buttons and their keys. Each acts at once, on a target that the lab chooses. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { givenAnswer } from "../../app/run/given.ts";
 import { nameOf } from "../../app/run/limits.ts";
 import { startPlaygroundOver } from "../../app/run/run-again.ts";
 import { t } from "../../base/language.ts";
 import type { QuickAction } from "../../netsplit.js";
 import { skipValues } from "./request.ts";
+
+type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson">;
 
 export type QuickButton = {
   id: string;

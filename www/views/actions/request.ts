@@ -1,11 +1,13 @@
 /** The "Send a request" form, prefilled so that Enter submits it. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { openDialog } from "../../app/elements/dialog.ts";
 import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import type { Ask, AskedNumber, Lab } from "../../netsplit.js";
 import { field, select } from "../../ui/fields.ts";
+
+type App = Parts<"run" | "caption" | "time" | "actions">;
 
 /** The user's values start high, so that they differ from those the workload writes. */
 let nextValue = 1001;

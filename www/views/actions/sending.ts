@@ -1,10 +1,12 @@
 /** Sending a message in a challenge or in a playground: the reader picks the sender, then the receiver. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import type { Action, Operation } from "../../netsplit.js";
 import { type Item, openMenu } from "../../ui/menu.ts";
 import { actionItem } from "./action-item.ts";
+
+type App = Parts<"run" | "caption" | "time" | "actions" | "look">;
 
 /** The verb for which the system names a sender, if the reader may send it now. */
 function sendVerb({ lab, run }: App) {

@@ -1,9 +1,11 @@
 /** Naming several nodes and acting on all of them. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import { list } from "../../base/words.ts";
 import type { Action } from "../../netsplit.js";
+
+type App = Parts<"run" | "actions">;
 
 /** More nodes than this are counted, not named. */
 const NAMED = 8;

@@ -1,10 +1,12 @@
 /** A drawer that lists the map's state, with a switch for each change. */
 
 import { html, render } from "lit-html";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { openDrawer } from "../../app/elements/drawer.ts";
 import type { Board, Switch, SwitchGroup } from "../../netsplit.js";
 import { flip, switchesOf } from "./declared-switches.ts";
+
+type App = Parts<"run" | "caption" | "time" | "actions" | "look" | "runs">;
 
 export function openBoard(app: App, { id, title, about }: Board) {
   const list = Object.assign(document.createElement("div"), { className: "board" });

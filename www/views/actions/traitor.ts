@@ -2,10 +2,12 @@
 
 import { html, render } from "lit-html";
 import { live } from "lit-html/directives/live.js";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { manualLink, openDialog } from "../../app/elements/dialog.ts";
 import { t } from "../../base/language.ts";
 import type { Action, Lie } from "../../netsplit.js";
+
+type App = Parts<"run" | "actions">;
 
 const TRUTH = "truth";
 

@@ -17,7 +17,7 @@ import "../../app/elements/download-status.ts";
 const SPOKEN_MS_MIN = 2000;
 const LOADING_MS = 400;
 
-class CaptionBar extends Part {
+class CaptionBar extends Part<"run" | "caption" | "time" | "actions" | "look" | "code" | "explorer"> {
   #text = h("p", { class: "caption-text" });
   #more = h("div", { class: "row" });
   #status = h("p", { role: "status", class: "hidden" });

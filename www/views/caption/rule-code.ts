@@ -1,9 +1,11 @@
 /** Shows rules from the protocol's source: description, origin, and the correct and broken code. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { h } from "../../base/dom.ts";
 import { ruleTexts, t } from "../../base/language.ts";
 import type { Excerpts, RuleSource as Rule } from "../../netsplit.js";
+
+type App = Parts;
 
 /** In the page's language. */
 export function rulesOf(app: App, system: string): Excerpts | null {

@@ -1,9 +1,11 @@
 /** The shortest run drops the user actions that a violation does not need (`src/timeline/shrink.rs`). */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import { count, list } from "../../base/words.ts";
 import type { Failure, Lab, VerdictRow } from "../../netsplit.js";
+
+type App = Parts<"run" | "caption" | "time" | "actions" | "look">;
 
 /** Delay before the search for the shortest run shows a message. */
 const SLOW_MS = 300;

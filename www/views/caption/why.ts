@@ -1,13 +1,15 @@
 /** The "Why?" dialog: an event's reason, the rules that decided it with their source code, and the event that caused it. */
 
 import { html } from "lit-html";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { openDialog } from "../../app/elements/dialog.ts";
 import { t } from "../../base/language.ts";
 import { time } from "../../base/words.ts";
 import type { EventRow, MutantRow, RuleSource as Rule } from "../../netsplit.js";
 import { button } from "../../ui/templates.ts";
 import { ruleCode, rulesOf, ruleWords } from "./rule-code.ts";
+
+type App = Parts<"run" | "time">;
 
 export function openWhy(app: App, event: EventRow) {
   const notes = event.notes.filter((note) => note.text !== event.text);

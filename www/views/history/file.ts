@@ -1,6 +1,6 @@
 /** `<netsplit-history-file>`: reads a history file in chunks, judges it, and shows the result in a dialog. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { manualLink, openDialog } from "../../app/elements/dialog.ts";
 import { Part } from "../../app/elements/part.ts";
 import type { Tools } from "../../app/wasm/core.ts";
@@ -14,6 +14,8 @@ import { pictureButtons } from "../../ui/picture-buttons.ts";
 import { findings } from "../imported-traces/open.ts";
 import { Lanes } from "./lanes.ts";
 import { drawVerdict, modelNames } from "./verdict.ts";
+
+type App = Parts<"wasm" | "run" | "look">;
 
 /** Chunk size in bytes. */
 const CHUNK = 1 << 19;
@@ -65,7 +67,7 @@ export function openHistory(file: Blob, name: string) {
 
 export const openExampleHistory = () => openHistory(new Blob([EXAMPLE]), t("a stale read"));
 
-class FileHistory extends Part {
+class FileHistory extends Part<keyof App> {
   #model = select("model", [
     ...Object.entries(modelNames()),
     ["eventual", t("Eventual")],

@@ -24,7 +24,7 @@ const STEP = 48;
 
 let created = 0;
 
-export class Lanes extends Part {
+export class Lanes extends Part<"settings"> {
   #canvas = Object.assign(document.createElement("canvas"), { ariaHidden: "true" });
   #id = `lanes-${(created += 1)}`;
   #subject: Subject | null = null;

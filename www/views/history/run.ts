@@ -10,7 +10,7 @@ import type { Stage } from "../stage/stage.ts";
 import { Lanes } from "./lanes.ts";
 import { capital, drawVerdict, modelNames } from "./verdict.ts";
 
-class RunHistory extends Part {
+class RunHistory extends Part<"run" | "look" | "explorer" | "searchLesson"> {
   #models = h("div", { class: "history-models", role: "group", "aria-label": t("Consistency model") });
   #verdict = h("p", { class: "history-verdict" });
   #chips = h("div", { class: "history-chips" });

@@ -1,13 +1,15 @@
 /** The verdicts on an imported log. Each line of evidence selects its event. */
 
 import { html } from "lit-html";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import type { OpenTrace } from "../../app/run/runs.ts";
 import { Draft } from "../../base/draft.ts";
 import { language, t } from "../../base/language.ts";
 import type { PatternField, TraceCheckRow, TraceEventRow } from "../../netsplit.js";
 import { fragment } from "../../ui/templates.ts";
 import { selectEvent } from "./names.ts";
+
+type App = Parts<"runs">;
 
 /** Null if the trace has nothing to check. */
 export function checks(app: App, trace: OpenTrace) {

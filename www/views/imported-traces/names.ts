@@ -1,8 +1,10 @@
 /** Execution names and event selection for imported traces. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import type { OpenTrace } from "../../app/run/runs.ts";
 import { t } from "../../base/language.ts";
+
+type App = Parts<"runs">;
 
 /** @param seen the trace on screen; executions from other files get their file name as a prefix */
 export function executionName(trace: OpenTrace, execution = trace.execution, seen: OpenTrace = trace) {

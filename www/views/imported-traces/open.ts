@@ -1,6 +1,6 @@
 /** Imports a trace in chunks, reports parse errors, and asks for patterns if the file has none. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { manualLink, openDialog } from "../../app/elements/dialog.ts";
 import type { OpenTrace } from "../../app/run/runs.ts";
 import { Stopped } from "../../app/wasm/core.ts";
@@ -12,6 +12,8 @@ import { count, refusal } from "../../base/words.ts";
 import type { FindingRow, TraceFile } from "../../netsplit.js";
 import { RestoreText } from "../../ui/restore-text.ts";
 import { showTraces } from "./trace.ts";
+
+type App = Parts<"wasm" | "run" | "time" | "look" | "runs">;
 
 type Patterns = { parser?: string; delimiter?: string };
 /** One log, or the logs of one execution. */

@@ -5,7 +5,7 @@
 
 import { html, nothing, render } from "lit-html";
 import { live } from "lit-html/directives/live.js";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { Part, TabPart } from "../../app/elements/part.ts";
 import type { OpenTrace } from "../../app/run/runs.ts";
 import { redraw } from "../../base/dom.ts";
@@ -19,6 +19,8 @@ import { checks } from "./checks.ts";
 import { executionName, others, selectEvent, selectedOf } from "./names.ts";
 import { findings, showTrace } from "./open.ts";
 import "../space-time/diagram.ts";
+
+type App = Parts<"wasm" | "run" | "time" | "look" | "runs">;
 
 /** The number of rendered rows. */
 const WINDOW = 60;
@@ -66,7 +68,7 @@ function foldedFindings({ findings: found, unlisted }: TraceText) {
   return html`<details ?open=${errors > 0}><summary>${summary}</summary>${findings(found)}${more}</details>`;
 }
 
-class Foreign extends Part {
+class Foreign extends Part<keyof App> {
   #head = Object.assign(document.createElement("div"), { className: "foreign-head" });
   #differences = Object.assign(document.createElement("section"), { className: "foreign-differences", hidden: true });
   #about = Object.assign(document.createElement("div"), { className: "foreign-about" });
@@ -194,7 +196,7 @@ class Foreign extends Part {
 }
 customElements.define("netsplit-foreign", Foreign);
 
-class ForeignEvents extends TabPart {
+class ForeignEvents extends TabPart<keyof App> {
   #list = Object.assign(document.createElement("ol"), { className: "events" });
   #sought = "";
   /** The matches so far, or null to list all events. */
@@ -296,7 +298,7 @@ class ForeignEvents extends TabPart {
 }
 customElements.define("netsplit-foreign-events", ForeignEvents);
 
-class ForeignInspect extends TabPart {
+class ForeignInspect extends TabPart<keyof App> {
   #body = document.createElement("div");
 
   setUp() {
@@ -350,7 +352,7 @@ class ForeignInspect extends TabPart {
 }
 customElements.define("netsplit-foreign-inspect", ForeignInspect);
 
-class ForeignProperties extends TabPart {
+class ForeignProperties extends TabPart<keyof App> {
   setUp() {
     this.keep(["look"], () => {
       const { trace } = this.app.runs;
@@ -363,7 +365,7 @@ class ForeignProperties extends TabPart {
 }
 customElements.define("netsplit-foreign-properties", ForeignProperties);
 
-class ForeignNone extends TabPart {
+class ForeignNone extends TabPart<keyof App> {
   setUp() {
     const text = t("An imported trace is read-only. There is no simulation to play, check or inject faults into.");
     render(html`<p class="muted">${text}</p>`, this);

@@ -1,10 +1,12 @@
 /** The branch that a run's diagram is compared with. */
 
 import { likenessOf } from "../../app/address/compared-branches.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import { requestFrame } from "../../base/settled.ts";
 import { count } from "../../base/words.ts";
+
+type App = Parts<"caption">;
 
 type Of = {
   app: () => App;

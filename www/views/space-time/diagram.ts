@@ -6,7 +6,7 @@
  * Down change lanes.
  */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { Part } from "../../app/elements/part.ts";
 import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
@@ -35,7 +35,9 @@ import { Trace } from "./trace.ts";
 import { Twin } from "./twin.ts";
 import { FIRST, Window } from "./window.ts";
 
-class SpaceTime extends Part {
+type App = Parts<"settings" | "run" | "caption" | "time" | "look" | "runs">;
+
+class SpaceTime extends Part<keyof App> {
   #canvas = h("canvas", { "aria-hidden": "true" });
   #twin = new Twin({
     onkeydown: (event) => this.#key(event),

@@ -1,8 +1,10 @@
 /** Adapts the open run for the space-time diagram. Cursor, detail level and hover are shared with the page. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import type { SpaceTimeLook } from "../../netsplit.js";
 import type { Subject } from "./subject.ts";
+
+type App = Parts<"run" | "caption" | "time" | "look">;
 
 export class Run implements Subject {
   #app;

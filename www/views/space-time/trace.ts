@@ -3,13 +3,15 @@
  * and inspector.
  */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import type { OpenTrace } from "../../app/run/runs.ts";
 import { language } from "../../base/language.ts";
 import type { SpaceTimeLook, TraceDiagram } from "../../netsplit.js";
 import { executionName, selectEvent } from "../imported-traces/names.ts";
 import type { Subject } from "./subject.ts";
 import { FIRST } from "./window.ts";
+
+type App = Parts<"run" | "runs">;
 
 /** The event at which a trace opens. A Raft log opens at its violation, or else as a whole (null). */
 function firstShown({ file, execution, wording }: OpenTrace) {

@@ -4,7 +4,7 @@ import { Part } from "../../app/elements/part.ts";
 import { t } from "../../base/language.ts";
 import { check } from "../../ui/fields.ts";
 
-export class HideAnswers extends Part {
+export class HideAnswers extends Part<"look"> {
   #box = check("hide-answers", t("Hide the answers"));
 
   setUp() {

@@ -9,7 +9,7 @@ import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import type { Stage } from "./stage.ts";
 
-class RuleSign extends Part {
+class RuleSign extends Part<"settings" | "run" | "look" | "explorer" | "searchLesson"> {
   #button = h("button", { type: "button", hidden: true, onclick: () => this.#open() });
 
   setUp() {

@@ -4,13 +4,15 @@
  */
 
 import { formatLook } from "../../app/address/address.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { Part } from "../../app/elements/part.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { updateEntry } from "../../base/session-history.ts";
 import type { ViewName } from "../../netsplit.js";
 import { addStage } from "./split.ts";
+
+type App = Parts<"run" | "look" | "runs">;
 
 const WIDE = matchMedia("(width >= 1600px)");
 const NAME = "beside";
@@ -20,7 +22,7 @@ const nameOf = ({ run }: App, view: string) => run.system?.view_texts.find(({ id
 /** The second view requested in the URL. */
 const asked = () => new URLSearchParams(location.search).get(NAME);
 
-class SecondView extends Part {
+class SecondView extends Part<keyof App> {
   #select = h("select", { onchange: () => this.#choose(this.#select.value as ViewName | "") });
   /** The main stage's view at the last update. */
   #first: ViewName | null = null;

@@ -40,7 +40,9 @@ const HANDS = [
   "touchmove",
 ];
 
-export class Stage extends Part {
+export class Stage extends Part<
+  "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson"
+> {
   #canvas = h("canvas", { "aria-hidden": "true" });
   #label = t("Up and Down move through the picture. Enter opens the action menu.");
   #twin = h("ul", {

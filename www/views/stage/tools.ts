@@ -1,12 +1,14 @@
 /** The buttons on the stage while it is zoomed in or several nodes are selected. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { openActions } from "../actions/node-actions.ts";
 import type { Choosing } from "./choosing.ts";
 import type { Lens } from "./lens.ts";
 import type { Stage } from "./stage.ts";
+
+type App = Parts<"wasm" | "run" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson">;
 
 /** Keeps itself up to date. */
 export function stageTools(stage: Stage, lens: Lens, choosing: Choosing): HTMLElement {

@@ -1,11 +1,13 @@
 /** What Inspect says about a traitor: its behavior, the signed messages that convict it, and its second face. */
 
 import { html, nothing } from "lit-html";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import { time } from "../../base/words.ts";
 import type { Testimony, Traitor } from "../../netsplit.js";
 import { fieldList } from "../../ui/templates.ts";
+
+type App = Parts<"time" | "look">;
 
 /** The verdict on a traitor, with the two messages side by side if there are any. */
 export function misbehaviorProof(app: App, { verdict, conviction }: Traitor) {

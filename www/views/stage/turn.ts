@@ -20,7 +20,7 @@ const LEAST = { width: 320, height: 200 };
 /** A narrower form has small text and margins, in logical pixels. */
 const ROOMY = 420;
 
-class TurnForm extends Part {
+class TurnForm extends Part<"settings" | "run" | "caption" | "time" | "actions" | "look"> {
   #turn: Turn | null = null;
   #forges = false;
   /** The element that had the focus before the form took it. */

@@ -58,7 +58,7 @@ function promise(runs: RunSummary[]) {
   return runs.length > 1 ? t("Each keeps its own promise") : t("{run} keeps its promise", { run: harmed.name });
 }
 
-class Views extends Part {
+class Views extends Part<"run" | "time" | "look" | "explorer" | "searchLesson"> {
   #tabs = h("div", { role: "tablist", "aria-label": t("View"), onkeydown: (event: KeyboardEvent) => this.#key(event) });
   #more = h(
     "button",

@@ -20,7 +20,7 @@ import { timeWindow } from "./window.ts";
 /** The buttons that a small window has in a menu. */
 const FOLDED = "netsplit-zoom button, netsplit-branches > [data-key=unfold], .kept > button";
 
-class TimeBar extends Part {
+class TimeBar extends Part<"run" | "caption" | "time" | "actions" | "presenter" | "look" | "runs"> {
   #play = h("button", {
     type: "button",
     class: "play",

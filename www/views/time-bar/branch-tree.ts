@@ -33,7 +33,7 @@ const LITTLE_ROOM = "(width < 600px), (height < 500px)";
 /** Hover delay. Ignores a passing pointer and leaves time to reach the thumbnail. */
 const HOVER_MS = 200;
 
-class Branches extends Part {
+class Branches extends Part<"run" | "caption" | "time" | "actions" | "look" | "address"> {
   #tree = h("div", {
     role: "tree",
     class: "branch-tree",

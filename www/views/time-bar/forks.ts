@@ -30,7 +30,7 @@ const STILL = 6;
 
 const finger = matchMedia("(pointer: coarse)");
 
-class Forks extends Part {
+class Forks extends Part<"run" | "caption" | "time" | "actions" | "look"> {
   #picture = s("svg", { "aria-hidden": "true" });
   #targets = h("div");
   /** Marks are not redrawn while one is pressed. */

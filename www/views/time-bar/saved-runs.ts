@@ -3,11 +3,13 @@
  * has that button only for its own runs, and a lesson's second run has none.
  */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import type { Run } from "../../app/run/runs.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { type Item, openMenu } from "../../ui/menu.ts";
+
+type App = Parts<"run" | "runs">;
 
 /** The longest name on a button, in characters: beside the scrubber, and in a row below it. */
 const NAME_MAX = { narrow: 20, wide: 45 };

@@ -1,9 +1,11 @@
 /** The time bar's choice of speed. In a playground, the chosen option also says when playback departs from it. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { h, redraw, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { briefSpeed, offeredSpeeds, speed } from "../../base/words.ts";
+
+type App = Parts<"run" | "time">;
 
 /** The option for stepping event by event. */
 const BY_EVENT = "event";

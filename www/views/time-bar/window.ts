@@ -6,8 +6,10 @@
  * A playground's range slides along with such a view.
  */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { type Range, Window } from "../space-time/window.ts";
+
+type App = Parts<"run" | "look">;
 
 /** A long run's window covers this much playback time at the scenario's speed. */
 const WATCHED_MS = 30_000;

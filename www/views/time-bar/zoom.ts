@@ -5,7 +5,7 @@
  * On the scrubber, + and - zoom and 0 toggles the full range. Ctrl+wheel and pinching also zoom, and horizontal scrolling pans.
  */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { Part } from "../../app/elements/part.ts";
 import { branchesOf } from "../../app/run/branches.ts";
 import { h, redraw, s, setText } from "../../base/dom.ts";
@@ -17,7 +17,9 @@ import { drawOutages } from "./outages.ts";
 import { shape, timeMarks, track } from "./track.ts";
 import { isOverTime, timeScale, timeWindow } from "./window.ts";
 
-class Zoom extends Part {
+type App = Parts<"settings" | "run" | "look" | "explorer">;
+
+class Zoom extends Part<keyof App> {
   #marks = s("svg", { class: "marks", "aria-hidden": "true" });
   #part = h("i");
   #cursor = h("b");

@@ -38,7 +38,7 @@ function hereOf(lab: Lab): Here {
   return { branch, event, at_us };
 }
 
-export class CompareBar extends Part {
+export class CompareBar extends Part<"run" | "caption" | "time" | "address"> {
   #sides = Object.assign(document.createElement("div"), {
     className: "compare-sides",
     role: "group",

@@ -6,7 +6,7 @@
 import { alone, BETWEEN } from "../../app/address/address.ts";
 import { differenceOf, likenessOf, linksIn, linksOf, pairOf, same } from "../../app/address/compared-branches.ts";
 import { packedOf } from "../../app/address/link.ts";
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { branchesOf } from "../../app/run/branches.ts";
 import type { Comparison } from "../../app/run/comparison.ts";
 import { t } from "../../base/language.ts";
@@ -16,6 +16,8 @@ import { addStage } from "../stage/split.ts";
 import type { Stage } from "../stage/stage.ts";
 import type { CompareBar } from "./bar.ts";
 import "./bar.ts";
+
+type App = Parts<"run" | "caption" | "time" | "actions" | "address">;
 
 /** How long a comparison's caption stays after it ends. */
 const SAID_MS = 4000;

@@ -1,5 +1,7 @@
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { viewParts } from "../on-demand.ts";
+
+type App = Parts<"run" | "caption" | "time" | "actions" | "address" | "navigation">;
 
 /** Lets an address with two branches open their comparison, whose code loads on demand. */
 export function followComparisons(app: App) {

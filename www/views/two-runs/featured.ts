@@ -1,11 +1,13 @@
 /** The settings that a system offers outside the Settings tab, such as the conflict rule. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { replayWith } from "../../app/run/run-again.ts";
 import { withSetting } from "../../app/run/second-run.ts";
 import { h, redraw } from "../../base/dom.ts";
 import type { FeaturedSetting, RunSummary, Which } from "../../netsplit.js";
 import { pairingButton } from "./pairing.ts";
+
+type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson">;
 
 /** @returns false after reporting an error */
 const choose = (app: App, run: Which, { name, label, choices }: FeaturedSetting, value: number) =>

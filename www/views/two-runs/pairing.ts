@@ -1,6 +1,6 @@
 /** The buttons that add a second run beside the open one, and remove it. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { replayWith } from "../../app/run/run-again.ts";
 import { variantOf, withSetting } from "../../app/run/second-run.ts";
 import { h } from "../../base/dom.ts";
@@ -8,6 +8,8 @@ import { t } from "../../base/language.ts";
 import { tracked } from "../../base/settled.ts";
 import type { Lab, Plan, SecondRun } from "../../netsplit.js";
 import { openMenu } from "../../ui/menu.ts";
+
+type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson">;
 
 type Offer = { label: string; plan: Plan; said: string };
 

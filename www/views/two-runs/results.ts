@@ -23,7 +23,9 @@ const costs = (): Record<string, string> => ({
 const figure = ({ id, label, value, text }: RunSummary["tally"][number]) =>
   html`<div data-figure=${id} ?data-none=${!value} title=${costs()[id] ?? nothing}><dt>${label}</dt><dd>${text}</dd></div>`;
 
-class Results extends Part {
+class Results extends Part<
+  "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson"
+> {
   setUp() {
     this.id = "results";
     this.hidden = true;

@@ -1,11 +1,13 @@
 /** Chooses the run of a pair that Details and a single stage show. */
 
-import type { App } from "../../app/app.ts";
+import type { Parts } from "../../app/app.ts";
 import { Part } from "../../app/elements/part.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import type { RunSummary } from "../../netsplit.js";
 import { verdictIcon } from "../../ui/verdict-icon.ts";
+
+type App = Parts<"run" | "look" | "runs">;
 
 export const runButton = (app: App, { run, name, violated }: RunSummary, label = name) =>
   h(
@@ -15,7 +17,7 @@ export const runButton = (app: App, { run, name, violated }: RunSummary, label =
     violated > 0 && verdictIcon("violated"),
   );
 
-class RunSwitch extends Part {
+class RunSwitch extends Part<keyof App> {
   setUp() {
     this.role = "group";
     this.ariaLabel = t("Run shown in Details");

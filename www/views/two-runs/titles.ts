@@ -22,7 +22,9 @@ const FULL_MIN = { width: 768, height: 900 };
 /** The least height of a window for two stages one above the other, in logical pixels. */
 const STACK_MIN = 800;
 
-class Titles extends Part {
+class Titles extends Part<
+  "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson"
+> {
   /** The serial number of the run whose ending has moved the focus. */
   #followed = 0;
 

@@ -1,10 +1,12 @@
 /** The times to which a flag can move. Steps are round numbers that suit the visible part of the time bar. */
 
-import type { App } from "../../../app/app.ts";
+import type { Parts } from "../../../app/app.ts";
 import type { Movable, Stretch } from "../../../netsplit.js";
 import type { Range } from "../../space-time/window.ts";
 import { timeWindow } from "../window.ts";
 import type { Hand } from "./hand.ts";
+
+type App = Parts<"run" | "look">;
 
 export const roundTo = (us: number, step: number) => Math.round(us / step) * step;
 

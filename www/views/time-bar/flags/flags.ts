@@ -34,7 +34,7 @@ const keyOf = ({ ids }: Movable) => ids[0] ?? 0;
 /** The number of the last run that has opened from a link. It outlasts the element, which a change of language replaces. */
 let linkedRun: number | null = null;
 
-export class Flags extends Part {
+export class Flags extends Part<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | "presenter" | "look"> {
   #movables: Movable[] = [];
   #hand: Hand | null = null;
   #sliders = new Map<number, HTMLElement>();

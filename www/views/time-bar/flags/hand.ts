@@ -1,12 +1,14 @@
 /** The flag in hand: its move, which the picture follows as fast as it can, and the sample of how the run ends. */
 
-import type { App } from "../../../app/app.ts";
+import type { Parts } from "../../../app/app.ts";
 import { currentBranchOf } from "../../../app/run/branches.ts";
 import type { Caption } from "../../../app/run/caption.ts";
 import type { Movable, Moved, Sample } from "../../../netsplit.js";
 import { timeWindow } from "../window.ts";
 import { rangeOf } from "./axis.ts";
 import { Sampler } from "./sampler.ts";
+
+type App = Parts<"wasm" | "run" | "caption" | "actions" | "look">;
 
 export class Hand {
   /** The flag's time, which may be ahead of the picture's. */

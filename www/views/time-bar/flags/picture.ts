@@ -1,12 +1,14 @@
 /** Ties the flags to a picture over time: the track takes the picture's axis, and the end of a fault's bar gets a grip. */
 
-import type { App } from "../../../app/app.ts";
+import type { Parts } from "../../../app/app.ts";
 import { h } from "../../../base/dom.ts";
 import { t } from "../../../base/language.ts";
 import type { Movable, Target } from "../../../netsplit.js";
 import type { Range } from "../../space-time/window.ts";
 import type { Stage } from "../../stage/stage.ts";
 import { interpolate, isOverTime, type Knot, timeWindow } from "../window.ts";
+
+type App = Parts<"settings" | "run" | "look">;
 
 /** The pixels by which the axis may overhang the track. */
 const OVERHANG = 4;

@@ -1,11 +1,13 @@
 /** Samples how the run ends for each time of an action. It needs the full module, and downloads that without a dialog. */
 
-import type { App } from "../../../app/app.ts";
+import type { Parts } from "../../../app/app.ts";
 import { t } from "../../../base/language.ts";
 import { tracked } from "../../../base/settled.ts";
 import { refusal } from "../../../base/words.ts";
 import type { Sample, Stretch, Sweep } from "../../../netsplit.js";
 import type { Range } from "../../space-time/window.ts";
+
+type App = Parts<"wasm" | "run">;
 
 /** A run with more events takes long to replay, and gets fewer samples. */
 const LONG_EVENTS = 5000;
