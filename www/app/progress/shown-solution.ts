@@ -8,11 +8,11 @@ import { restart } from "../run/run-again.ts";
 type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson">;
 
 /** Any embed may be graded, because its host page gets the result. */
-export const offersSolution = ({ run }: App) => Boolean(run.scenario?.id) && !isEmbed();
+export const offersSolution = ({ run }: Parts<"run">) => Boolean(run.scenario?.id) && !isEmbed();
 
 export function showSolution(app: App) {
   const plan = app.run.need().solutionPlan();
   if (plan && restart(app, plan, t("This is one solution."))) app.time.playUntilStep(0);
 }
 
-export const isShownSolution = ({ lab }: App) => lab?.origin()?.is_solution ?? false;
+export const isShownSolution = ({ lab }: Parts) => lab?.origin()?.is_solution ?? false;
