@@ -30,7 +30,7 @@ try {
 async function measure(system) {
   const page = await browser.newPage({ viewport: sizes.desktop, serviceWorkers: "block" });
   await page.goto(`${site.url}#${system}/play`);
-  await page.waitForSelector("netsplit-board", { timeout: 60_000 });
+  await page.waitForSelector("netsplit-service", { timeout: 60_000 });
   // The full module loads after the first picture.
   await page.waitForLoadState("networkidle");
   const speed = await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.cursor().speed);

@@ -6,7 +6,12 @@ import { Camera } from "./camera.mjs";
 
 const WINDOW = { width: 1120, height: 700 };
 /** In the order of the legend. */
-const PARTS = ["service", "board", "setup", "views", "stage", "actions", "caption", "time"].map((name) => `netsplit-${name}`);
+const PARTS = [
+  "netsplit-service",
+  "netsplit-suggestion",
+  ".all-faults",
+  ...["setup", "views", "stage", "actions", "caption", "time"].map((name) => `netsplit-${name}`),
+];
 
 const site = await serve(undefined, undefined, undefined, { compresses: false });
 const browser = await launch(["--disable-lcd-text"]);
@@ -31,8 +36,8 @@ async function playUntilNewLeader(page) {
   // The run then opens paused, so the fault always comes at the same moment.
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(`${site.url}#raft/play`);
-  const cutOff = page.getByRole("button", { name: "S1: Cut off", exact: true });
-  await cutOff.waitFor();
+  const cutOff = page.getByLabel("S1: Cut off", { exact: true });
+  await cutOff.waitFor({ state: "attached" });
   // After a cut at this moment, only one server stands for election.
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(955_000));
   await page.clock.pauseAt(Date.now() + 60_000);

@@ -13,12 +13,12 @@ const WINDOW = { width: 1120, height: 630 };
 const RESULT_MS = 2400;
 const POINTER = { x: 330, y: 470 };
 const SCENE_FRAMES = 40;
-/** In each scene, the pointer presses a button or switch. The film then runs `pace` times as fast as the page. */
+/** In each scene, the pointer presses a button. The film then runs `pace` times as fast as the page. */
 const SCENES = [
-  { system: "raft", press: "S1: Cut off", pace: 2 },
+  { system: "raft", press: "Split the network", pace: 2 },
   { system: "lock", press: "Pause the holder", pace: 9 },
-  { system: "clock", press: "S1: Cut off", pace: 1 },
-  { system: "router", press: "Virginia: Crashed", pace: 4 },
+  { system: "clock", press: "Split the network", pace: 1 },
+  { system: "router", press: "Crash a region", pace: 4 },
 ];
 
 const site = await serve(undefined, undefined, undefined, { compresses: false });

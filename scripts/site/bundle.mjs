@@ -13,6 +13,7 @@ import { ENGINE_DEFINE, ENGINE_PACKAGES, ENGINE_PATH, ENGINE_WASM } from "./engi
 import { SHORT } from "./esbuild-options.mjs";
 import { crateLicenses, packageLicenses } from "./licenses.mjs";
 import { textsIn } from "./texts.mjs";
+import { TYPEFACE_PACKAGE, typeface } from "./typeface.mjs";
 import { addStart } from "./wasm/glue.mjs";
 import { sortFunctions } from "./wasm/sorted-wasm.mjs";
 
@@ -154,6 +155,7 @@ await build({
   entryPoints: Object.entries(SHEETS).map(([out, path]) => ({ in: join(www, path), out })),
   outdir: join(site, "styles"),
 });
+writeFileSync(join(site, "styles/inter.woff2"), await typeface());
 writeManual(join(www, ".."), site);
 // This script is not in lab/, which every visitor of the lab stores for offline use.
 const manual = await build({
@@ -168,7 +170,10 @@ const bundled = Object.keys({ ...metafile.inputs, ...manual.metafile.inputs, ...
 );
 // JSZip comes as one file that includes these.
 bundled.push("immediate", "lie", "pako", "setimmediate");
-writeFileSync(join(site, "lab/package-licenses.txt"), packageLicenses(join(www, ".."), [...bundled, ...ENGINE_PACKAGES]));
+writeFileSync(
+  join(site, "lab/package-licenses.txt"),
+  packageLicenses(join(www, ".."), [...bundled, ...ENGINE_PACKAGES, TYPEFACE_PACKAGE]),
+);
 writeFileSync(join(site, "lab/crate-licenses.txt"), crateLicenses(join(www, "..")));
 
 // A language is one file: the page's texts, and those of every system.

@@ -125,8 +125,9 @@ impl<'a> Brush<'a> {
         if self.font != Some(font) {
             self.font = Some(font);
             let weight = if text.bold { "600 " } else { "" };
-            let family = if text.mono { MONO } else { SANS };
-            self.context.set_font(&format!("{weight}{}px {family}", Fixed(text.size)));
+            // The page provides Inter.
+            let (preferred, family) = if text.mono { ("", MONO) } else { ("Inter, ", SANS) };
+            self.context.set_font(&format!("{weight}{}px {preferred}{family}", Fixed(text.size)));
         }
         let align = match text.anchor {
             Anchor::Start => "left",

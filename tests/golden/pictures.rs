@@ -13,12 +13,11 @@ use netsplit_drawing::palette::Theme;
 use netsplit_drawing::scene::Scene;
 use netsplit_drawing::scene::{Form, Role, Shape};
 use netsplit_drawing::svg::{to_inline_svg, to_svg};
-use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::playback::Playback;
 use netsplit_node::{Class, MessageKind, Shape as Glyph};
 use netsplit_rpc::requests::LoadSecond;
 use netsplit_rpc::views::plot::{PlotInput, plot_scene};
-use netsplit_scenario::schema::Scenario;
-use netsplit_scenario::{Lesson, compile, library};
+use netsplit_scenario::{Compiled, compile, library};
 use netsplit_sim::plan::{Action, Cluster, Cut, PlannedAction};
 use netsplit_toolkit::replicated::log_grid::{LogGridInput, log_rows, log_scene, log_window};
 use netsplit_view::{Chip, ClusterInput, cluster_scene};
@@ -471,57 +470,29 @@ fn each_side_has_its_label_on_it() {
     }
 }
 
-/// The scenario that opens where none is named: the first of those to start with. The page names it.
-fn opening() -> &'static Scenario {
-    let scenario = library::all().iter().find(|scenario| scenario.start == Some(1)).expect("there is a first one");
-    let home = format!(r#"data-home="{}""#, scenario.id);
-    assert!(include_str!("../../www/index.html").contains(&home), "the page opens with {}", scenario.id);
-    scenario
+/// The playground that opens where no scenario is named. The page names it, and the first of the lessons to start with.
+fn opening() -> Compiled {
+    let page = include_str!("../../www/index.html");
+    let first = library::all().iter().find(|scenario| scenario.start == Some(1)).expect("there is a first one");
+    assert!(page.contains(&format!(r#"data-first-lesson="{}""#, first.id)), "the page offers {}", first.id);
+    assert!(page.contains(r#"data-home="raft/play""#));
+    library::compiled("raft/play").expect("it is there").expect("it compiles")
 }
 
 /// What the page shows until the lab is there (`www/index.html`), for the usual sizes of its stage.
 #[test]
 fn the_page_holds_a_picture_of_its_opening_moment() {
-    let scenario = opening();
-    let compiled = compile(scenario, netsplit_toolkit::info(&scenario.system).expect("it is there")).expect("it compiles");
-    let mut session = session_of(compiled.plan);
+    let compiled = opening();
+    let view = compiled.lesson.view.clone();
+    let mut session = session_of(compiled.plan.clone());
     session.seek_time(compiled.lesson.start_us);
-    let playback = Playback::new(session, Lang::En, Goals::default(), compiled.lesson.pace_us_per_ms as f64);
-    for (name, width, height) in [("wide", 1100.0, 622.0), ("low", 1026.0, 434.0), ("narrow", 360.0, 302.0)] {
-        let scene = playback.scene(&compiled.lesson.view, &ViewOptions::sized(width, height)).expect("the view exists");
+    let playback = Playback::of_lesson(session, Lang::En, compiled);
+    for (name, width, height) in [("wide", 1100.0, 616.0), ("low", 1026.0, 429.0), ("narrow", 360.0, 359.0)] {
+        let scene = playback.scene(&view, &ViewOptions::sized(width, height)).expect("the view exists");
         let svg = to_inline_svg(&scene);
         assert!(!svg.contains('#') && !svg.contains("style="), "colours come from the page's style sheet");
         assert_current(&format!("www/entries/lab/opening/{name}.svg"), &svg);
     }
-}
-
-/// What the page says until the lab is there: the story's question, its two sentences and its steps, as `www/course/story/story.ts` lays them
-/// out.
-#[test]
-fn the_page_holds_the_beginning_of_its_story() {
-    let scenario = opening();
-    let compiled = compile(scenario, netsplit_toolkit::info(&scenario.system).expect("it is there")).expect("it compiles");
-    let parts = netsplit_json::json!(netsplit_view::rows::LessonParts::new(Lang::En, &compiled.lesson, &compiled.plan));
-    assert_eq!(parts["asks_after"], 0, "it asks before the first step");
-    let order: Vec<usize> = netsplit_json::decode(&parts["answer_order"]).expect("they are indexes");
-    let Lesson { question, about, steps, prediction, .. } = compiled.lesson;
-    let prediction = prediction.expect("it asks for a prediction");
-    let option = |answer: &String| format!(r#"<label><input type="radio" name="opening-guess">{answer}</label>"#);
-    let (asked, options) = (&prediction.question, order.iter().map(|n| option(&prediction.answers[*n])).collect::<String>());
-    let steps: Vec<&str> = steps.iter().map(|step| &*step.text).collect();
-    assert!(!format!("{question}{about}{steps:?}{prediction:?}").contains(['<', '>', '&']), "it needs no escape");
-    let (first, others) = steps.split_first().expect("there is something to do");
-    let others: String = others.iter().map(|step| format!("<li><span>{step}</span></li>")).collect();
-    let welcome = r#"<small class="welcome">Netsplit is a lab for breaking distributed systems.</small>"#;
-    let html = format!(
-        r#"<div class="opening-story">
-<div class="story-head">{welcome}<h2><span class="unfold">{question}</span><span class="question">{question}</span></h2><p>{about}</p></div>
-<div class="story-guess"><fieldset class="choice" inert><legend><span>Make a prediction</span> {asked}</legend>{options}</fieldset></div>
-<ol class="steps"><li aria-current="step"><div><button type="button" class="primary" data-key="step">{first}</button></div></li>{others}</ol>
-</div>
-"#
-    );
-    assert_current("www/entries/lab/opening/story.html", &html);
 }
 
 #[test]

@@ -48,7 +48,17 @@ export class Settings extends EventTarget {
     this.values = { ...DEFAULTS, ...stored() };
     for (const query of [...Object.values(this.#queries), ...this.#sizes])
       query.addEventListener("change", () => this.#changed());
+    this.#followDensity();
     this.#apply();
+  }
+
+  /** Zooming, or a move to another screen, can change the pixel density and leave every size as it is. */
+  #followDensity() {
+    const changed = () => {
+      this.#followDensity();
+      this.#changed();
+    };
+    matchMedia(`(resolution: ${devicePixelRatio}dppx)`).addEventListener("change", changed, { once: true });
   }
 
   #sizes = PRESENTED.map(({ width, height }) => matchMedia(`(width >= ${width}px) and (height >= ${height}px)`));

@@ -1,9 +1,18 @@
-/** `<netsplit-menu>`: the popup menu. Arrow keys navigate, Enter activates, and Esc closes it and restores the focus. */
+/**
+ * `<netsplit-menu>`: the popup menu, as a list or as a small bar. Arrow keys navigate, Enter activates, and Esc closes it and
+ * restores the focus.
+ */
 
 import { h } from "../base/dom.ts";
+import { t } from "../base/language.ts";
+import { type IconName, icon } from "./icons.ts";
 
 export interface Item {
   label: string;
+  /** An item with an icon is one of the few that a bar shows. */
+  icon?: IconName;
+  /** A part of the label that is enough in a bar. */
+  brief?: string;
   /** A second line: what the item affects, or why it is disabled. */
   note?: string;
   /** A disabled item still takes the focus, so that its note can be read. */
@@ -13,6 +22,9 @@ export interface Item {
   /** @param at the anchor for a further menu */
   run: (at: Element | DOMRect) => void;
 }
+
+/** The distance of a popover from its anchor and from the window's edge, in pixels. */
+const GAP = 4;
 
 export const isOffered = (item: Item) => item.offered !== false;
 
@@ -30,11 +42,20 @@ export function itemButton(item: Item): HTMLElement {
 /** Puts an open popover below a rectangle, or else above it. */
 export function placePopover(popover: HTMLElement, at: DOMRect) {
   const { width, height } = popover.getBoundingClientRect();
-  const gap = 4;
-  const below = at.bottom + gap + height <= innerHeight;
-  const top = below ? at.bottom + gap : Math.max(gap, at.top - gap - height);
-  popover.style.top = `${Math.min(top, Math.max(gap, innerHeight - height - gap))}px`;
-  popover.style.left = `${Math.max(gap, Math.min(at.left, innerWidth - width - gap))}px`;
+  const below = at.bottom + GAP + height <= innerHeight;
+  const top = below ? at.bottom + GAP : Math.max(GAP, at.top - GAP - height);
+  popover.style.top = `${Math.min(top, Math.max(GAP, innerHeight - height - GAP))}px`;
+  popover.style.left = `${Math.max(GAP, Math.min(at.left, innerWidth - width - GAP))}px`;
+}
+
+/** Centers an open bar above a rectangle, or else below it, and keeps it over the picture. */
+function placeBar(bar: HTMLElement, at: DOMRect, picture: DOMRect) {
+  const { width, height } = bar.getBoundingClientRect();
+  const above = at.top - 2 * GAP - height;
+  const top = above >= Math.max(0, picture.top) ? above : at.bottom + 2 * GAP;
+  const centered = Math.max(picture.left + GAP, at.left + (at.width - width) / 2);
+  bar.style.top = `${Math.min(top, innerHeight - height - GAP)}px`;
+  bar.style.left = `${Math.max(GAP, Math.min(centered, picture.right - width - GAP))}px`;
 }
 
 class Menu extends HTMLElement {
@@ -54,14 +75,42 @@ class Menu extends HTMLElement {
    * @param at the anchor rectangle
    */
   open(title: string, items: Item[], at: DOMRect) {
-    if (this.matches(":popover-open")) this.hidePopover();
-    this.#back = document.activeElement as HTMLElement | null;
-    this.setAttribute("aria-label", title);
-    const buttons = items.map((item) => button(item, { role: "menuitem", tabindex: -1 }, () => this.#run(item, at)));
-    this.replaceChildren(h("p", { class: "menu-title", role: "presentation" }, title), ...buttons);
-    this.showPopover();
+    const buttons = items.map((item) => this.#button(item, at));
+    this.#show(title, "vertical", [h("p", { class: "menu-title", role: "presentation" }, title), ...buttons]);
     placePopover(this, at);
     (buttons.find((each) => !each.ariaDisabled) ?? buttons[0])?.focus();
+  }
+
+  /** Shows the items that have an icon in a row, and a button that lists the others. The focus stays where it is. */
+  openBar(title: string, items: Item[], at: DOMRect, picture: DOMRect) {
+    const buttons: HTMLElement[] = [];
+    for (const item of items) {
+      if (!item.icon) continue;
+      const made = this.#button(item, at);
+      made.ariaLabel = item.label;
+      made.replaceChildren(icon(item.icon), item.brief ?? item.label);
+      buttons.push(made);
+    }
+    const rest = items.filter((item) => !item.icon);
+    const more = this.#button({ label: "", run: () => this.open(title, rest, at) }, at);
+    Object.assign(more, { ariaLabel: t("More"), ariaHasPopup: "menu" }).append(icon("more"));
+    this.#show(title, "horizontal", rest.length > 0 ? [...buttons, more] : buttons);
+    placeBar(this, at, picture);
+  }
+
+  #button(item: Item, at: DOMRect) {
+    return button(item, { role: "menuitem", tabindex: -1 }, () => this.#run(item, at));
+  }
+
+  #show(title: string, orientation: "horizontal" | "vertical", children: HTMLElement[]) {
+    if (this.matches(":popover-open")) this.hidePopover();
+    if (!this.contains(document.activeElement)) this.#back = document.activeElement as HTMLElement | null;
+    this.ariaLabel = title;
+    this.ariaOrientation = orientation;
+    this.replaceChildren(...children);
+    // The previous place would limit the width.
+    this.style.left = "0";
+    this.showPopover();
   }
 
   #run(item: Item, at: DOMRect) {
@@ -76,7 +125,9 @@ class Menu extends HTMLElement {
   #key(event: KeyboardEvent) {
     const items = [...this.querySelectorAll("button")];
     const at = items.indexOf(document.activeElement as HTMLButtonElement);
-    const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: -1 }[event.key];
+    const sideways = this.ariaOrientation === "horizontal" && { ArrowRight: at + 1, ArrowLeft: at - 1 };
+    const steps: Record<string, number> = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: -1, ...sideways };
+    const to = steps[event.key];
     if (to !== undefined) {
       items.at(to === items.length ? 0 : to)?.focus();
       event.preventDefault();
@@ -94,11 +145,28 @@ customElements.define("netsplit-menu", Menu);
 
 let menu: Menu | null = null;
 
-export function openMenu(title: string, items: Item[], at: Element | DOMRect) {
+function theMenu() {
   if (!menu) {
     menu = document.createElement("netsplit-menu") as Menu;
     // Put the menu in a landmark for screen readers. It still renders on top.
     document.querySelector("netsplit-lab main")?.append(menu);
   }
-  menu.open(title, items.filter(isOffered), at instanceof Element ? at.getBoundingClientRect() : at);
+  return menu;
+}
+
+export function openMenu(title: string, items: Item[], at: Element | DOMRect) {
+  theMenu().open(title, items.filter(isOffered), at instanceof Element ? at.getBoundingClientRect() : at);
+}
+
+/** Opens a small bar beside a thing in a picture, and returns the bar's first button. */
+export function openBar(title: string, items: Item[], at: DOMRect, picture: DOMRect) {
+  theMenu().openBar(title, items.filter(isOffered), at, picture);
+  return theMenu().querySelector("button");
+}
+
+/** Returns whether a bar was open. */
+export function closeBar() {
+  if (!menu?.matches("[aria-orientation=horizontal]:popover-open")) return false;
+  menu.hidePopover();
+  return true;
 }

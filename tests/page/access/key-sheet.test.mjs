@@ -91,7 +91,7 @@ const same = (key) =>
     .replace(/^=$/, "+");
 
 test("the sheet names every key that the page takes, and no other", async (t) => {
-  const { page } = await lab.visit(t, { calm: true, path: "?present=1" });
+  const { page } = await lab.visit(t, { calm: true, path: "?present=1#raft/acknowledged-write" });
   await page.keyboard.press("?");
   const keys = page.getByRole("dialog", { name: "Help" }).locator("kbd");
   await keys.first().waitFor();

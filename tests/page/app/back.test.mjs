@@ -37,7 +37,7 @@ async function open(page, name) {
 test("Back closes a dialog or menu and keeps the run, and Escape leaves no entry behind", async (t) => {
   const { page } = await visitBoth(t);
   const [run, entries] = [await runNumber(page), await entriesBefore(page)];
-  for (const name of ["Share", "Help", "Display", "Course", "Other systems"]) {
+  for (const name of ["Share", "Help", "Display", "Course", "More systems"]) {
     for (const close of [() => page.goBack(), () => page.keyboard.press("Escape")]) {
       await open(page, name);
       await close();

@@ -130,7 +130,12 @@ test("a browser that refuses the wasm says why, and tries again on request", asy
     };
   };
   const prepare = (page) => page.addInitScript(refuseOnce);
-  const visit = await lab.visit(t, { calm: true, path: "?tab=events&filter=S3", started: false, prepare });
+  const visit = await lab.visit(t, {
+    calm: true,
+    path: "?tab=events&filter=S3#raft/acknowledged-write",
+    started: false,
+    prepare,
+  });
   const screen = visit.page.locator("netsplit-failure");
   await screen.waitFor();
   assert.match(await screen.innerText(), /This browser cannot run the lab\s+CompileError: invalid opcode/);
@@ -146,7 +151,7 @@ test("a browser that refuses the wasm says why, and tries again on request", asy
 });
 
 test("starting over keeps a rule that was broken by hand", async (t) => {
-  const visit = await lab.visit(t, { calm: true, path: "?tab=rules" });
+  const visit = await lab.visit(t, { calm: true, path: "?tab=rules#raft/acknowledged-write" });
   visit.expectComplaint(/panic|unreachable/);
   const { page } = visit;
   const broken = () => page.evaluate(() => document.querySelector("netsplit-lab").app.run.system.broken.map(({ id }) => id));

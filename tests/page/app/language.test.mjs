@@ -25,7 +25,7 @@ async function events(page) {
 }
 
 test("the page becomes German by keyboard, with the run as it is, and English again", async (t) => {
-  const visit = await lab.visit(t, { path: "", calm: true });
+  const visit = await lab.visit(t, { path: "#raft/acknowledged-write", calm: true });
   const { page } = visit;
   await visit.loaded();
   assert.deepEqual(
@@ -72,10 +72,10 @@ test("the page becomes German by keyboard, with the run as it is, and English ag
 });
 
 test("a browser that prefers German opens in German, and an address that says English in English", async (t) => {
-  const german = await lab.visit(t, { path: "", locale: "de-CH" });
+  const german = await lab.visit(t, { path: "#raft/acknowledged-write", locale: "de-CH" });
   assert.equal(await german.page.getAttribute(":root", "lang"), "de");
   assert.equal(await german.page.title(), "Absturz nach einem Schreibzugriff - Netsplit");
-  const english = await lab.visit(t, { locale: "de-CH", path: "?lang=en" });
+  const english = await lab.visit(t, { locale: "de-CH", path: "?lang=en#raft/acknowledged-write" });
   assert.equal(await english.page.getAttribute(":root", "lang"), "en");
 });
 
@@ -89,7 +89,7 @@ test("a saved run is renamed in the new language", async (t) => {
 });
 
 test("another language does not reduce a press to its last action", async (t) => {
-  const { page } = await lab.visit(t, { path: "", calm: true });
+  const { page } = await lab.visit(t, { path: "#raft/acknowledged-write", calm: true });
   await page.locator("netsplit-lab").evaluate(async ({ app }) => {
     app.actions.press({ step: 0 });
     app.time.pause();

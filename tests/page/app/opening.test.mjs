@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { laboratory } from "../support/harness.mjs";
-import { cursor, cursorWhere, placeOf, twin } from "../support/reading.mjs";
+import { laboratory, sizes } from "../support/harness.mjs";
+import { misplaced } from "../support/layout.mjs";
+import { cursor, cursorWhere, go, opens, placeOf, settled, twin } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -44,15 +45,13 @@ test("the first load is bare: at most 20 Tab stops, one filled button, three reg
     const stops = controls.filter((each) => visible(each) && each.tabIndex >= 0);
     // Radio buttons of one group are one stop.
     const groups = new Set(stops.map((each) => (each instanceof HTMLInputElement && each.type === "radio" ? each.name : each)));
-    const prose = [...document.querySelectorAll("h2, p, legend, .welcome")].filter(
-      (each) => visible(each) && !each.matches(".hidden"),
-    );
+    const prose = [...document.querySelectorAll("h2, p, legend")].filter((each) => visible(each) && !each.matches(".hidden"));
     const text = prose.map((each) => each.innerText).join(" ");
     return {
       stops: groups.size,
       words: text.split(/\s+/).filter(Boolean).length,
       filled: [...document.querySelectorAll("button.primary")].filter(visible).length,
-      regions: ["netsplit-story", "main", "netsplit-time", "netsplit-panel"].filter((name) => {
+      regions: ["netsplit-story", "netsplit-playground", "main", "netsplit-time", "netsplit-panel"].filter((name) => {
         const region = document.querySelector(name);
         return region !== null && visible(region);
       }),
@@ -62,9 +61,18 @@ test("the first load is bare: at most 20 Tab stops, one filled button, three reg
   assert.ok(found.stops <= 20, `${found.stops} Tab stops`);
   assert.ok(found.words <= 60, `${found.words} words`);
   assert.equal(found.filled, 1);
-  assert.deepEqual(found.regions, ["netsplit-story", "main", "netsplit-time"]);
+  assert.deepEqual(found.regions, ["netsplit-playground", "main", "netsplit-time"]);
   assert.equal(found.dialogs, 0);
 });
+
+/** The texts of the playground's column and the toolbar's buttons, each with its place. */
+async function column(page, region) {
+  await page.waitForFunction(() => document.fonts.size > 0);
+  return page
+    .locator(`${region} :is(p:not(.hidden), .film), netsplit-actions button`)
+    .filter({ visible: true })
+    .evaluateAll((all) => all.map((each) => [each.innerText, each.getBoundingClientRect().x, each.getBoundingClientRect().y]));
+}
 
 test("before the lab is there, its opening moment is; the canvas takes its place without a jump", async (t) => {
   const visit = await lab.visit(t, { path: "", calm: true });
@@ -86,12 +94,13 @@ test("before the lab is there, its opening moment is; the canvas takes its place
     .first()
     .evaluate((text) => getComputedStyle(text).fill);
   assert.equal(fill, "rgb(27, 31, 36)", "its colours are the page's");
-  const [story, step] = [page.locator("netsplit-story"), page.getByRole("button", { name: "Crash the leader" })];
-  const [text, box] = [await story.innerText(), await step.boundingBox()];
+  const prerendered = await column(page, "netsplit-story");
   deliver();
   await visit.started();
   await picture.waitFor({ state: "detached" });
-  assert.deepEqual([await story.innerText(), await step.boundingBox()], [text, box], "question and first step are there, too");
+  await page.getByText("All faults").waitFor();
+  await settled(page);
+  assert.deepEqual(await column(page, "netsplit-playground"), prerendered, "the texts and buttons are there, too");
   assert.deepEqual(await page.locator("netsplit-stage").boundingBox(), before);
   const node = await placeOf(page, /^S1/);
   assert.ok(Math.abs(node.x - ((name?.x ?? 0) + (name?.width ?? 0) / 2)) < 2, "the node stands where it stood");
@@ -111,14 +120,59 @@ test("on a low laptop screen, the opening picture fits the stage", async (t) => 
   assert.ok(inner.y + inner.height <= outer.y + outer.height + 1);
 });
 
-test("the opening's step crashes the leader and loses its copies, but cuts no link", async (t) => {
+test("the opening says what it is, and after the first fault offers the walkthrough and the first lesson", async (t) => {
+  for (const window of [{ size: sizes.laptop }, { size: sizes.phone, touch: true }]) {
+    const visit = await lab.visit(t, { ...window, path: "", calm: true });
+    const { page } = visit;
+    const welcome = page.locator("netsplit-welcome");
+    await welcome.getByText("Real Raft servers run in this tab.").waitFor();
+    const cores = page.getByRole("toolbar", { name: "Systems" }).getByRole("link");
+    assert.deepEqual(await cores.allInnerTexts(), ["Raft", "Locks", "Clocks", "Routing"]);
+    assert.deepEqual(await misplaced(page, window), []);
+    const before = await welcome.boundingBox();
+    await page.getByRole("button", { name: "Split the network" }).click();
+    await page.waitForURL(/#v\d/);
+    await settled(page);
+    assert.deepEqual(await welcome.getByRole("link").allInnerTexts(), ["How Raft works", "First lesson"]);
+    assert.equal((await welcome.boundingBox()).height, before.height);
+    assert.deepEqual(await page.locator(".primary:visible").allInnerTexts(), ["Repair everything"]);
+    await visit.assertAccessible();
+    await welcome.getByRole("link", { name: "First lesson" }).click();
+    await opens(page, "raft/acknowledged-write");
+    await go(page, "raft/play");
+    await page.locator(".service-card").waitFor();
+    assert.ok(await welcome.isHidden(), "only the bare address welcomes");
+  }
+});
+
+test("a returning student is offered the next lesson, and a former opening counts as the first one", async (t) => {
+  const prepare = (page) =>
+    page.addInitScript(() => {
+      for (const id of ["raft/step-by-step", "raft/write-at-risk"]) localStorage.setItem(`netsplit.finished.${id}`, "1");
+    });
+  const { page } = await lab.visit(t, { path: "", calm: true, prepare });
+  const lessons = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.course.tracks[0].lessons);
+  assert.deepEqual(lessons.slice(0, 2), ["raft/step-by-step", "raft/acknowledged-write"]);
+  await page
+    .locator("netsplit-welcome")
+    .getByRole("link", { name: /^Next: / })
+    .click();
+  await opens(page, lessons[2]);
+});
+
+test("an address with only a seed still opens the first lesson", async (t) => {
+  const { page } = await lab.visit(t, { path: "#?seed=7", calm: true });
+  await opens(page, "raft/acknowledged-write");
+});
+
+test("the first lesson's step crashes the leader and loses its copies, but cuts no link", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/acknowledged-write", calm: true });
   await page.getByRole("button", { name: "Crash the leader" }).click();
   await page.locator(".caption-text", { hasText: "S1 has crashed, and its copies for S3 and S4 are lost." }).waitFor();
   assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.nodeCounts().cut), false);
 });
 
-test("the playing opening keeps the caption of the crash, and stops at the refused vote", async (t) => {
+test("the playing first lesson keeps the caption of the crash, and stops at the refused vote", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/acknowledged-write", calm: true });
   await page.getByRole("button", { name: "Crash the leader" }).waitFor();
   const captions = await page.evaluate(async () => {

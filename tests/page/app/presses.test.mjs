@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { ask, frame, hostPage } from "../support/host-page.mjs";
-import { caption, pressAction, settled, until } from "../support/reading.mjs";
+import { caption, pressAction, settled, until, watchFailure } from "../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -75,7 +75,7 @@ for (const reloads of [false, true])
     for (const intent of ["crash S2", "undo", "crash S3"]) await press(page, intent);
     await hasBranches(page, 2);
     await settled(page);
-    await button(page, "Show me").click();
+    await watchFailure(page);
     await hasBranches(page, 1);
     if (reloads) await reload(visit);
     await page.goBack();
@@ -120,6 +120,7 @@ test("a change of setup keeps the loss", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/play", calm: true, size: sizes.wide });
   const loss = async () => (await read(page, "faultBoard", null)).sliders.at(-1);
   await press(page, (await loss()).stops[4].press);
+  await page.getByText("Setup", { exact: true }).click();
   await page.locator("netsplit-setup").getByRole("button", { name: "Increase" }).first().click();
   await until(
     page,

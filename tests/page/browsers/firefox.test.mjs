@@ -33,7 +33,7 @@ async function visit(t) {
   });
   page.setDefaultTimeout(Number(process.env.NETSPLIT_WAIT_MS ?? 60_000));
   await page.setViewport(sizes.desktop);
-  await page.goto(site.url);
+  await page.goto(`${site.url}#raft/acknowledged-write`);
   await page.waitForSelector(":root[data-lab=ready]");
   return page;
 }

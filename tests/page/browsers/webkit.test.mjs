@@ -55,8 +55,8 @@ describe("in WebKit", { skip }, () => {
   const embed = (address) => frame(`${site.url}embed.html${address}`, 'width="1200" height="600"');
   const hurry = () => page.evaluate(() => document.querySelector("netsplit-lab").app.time.setSpeed(1e6));
 
-  test("the opening has its question inside its card, and its buttons play the lesson to the takeaway", async () => {
-    await openLab("");
+  test("the first lesson has its question inside its card, and its buttons play the lesson to the takeaway", async () => {
+    await openLab("#raft/acknowledged-write");
     const [card, question] = await page.evaluate(() =>
       ["fieldset", "legend"].map((part) => document.querySelector(`.story-guess ${part}`).getBoundingClientRect().top),
     );

@@ -13,7 +13,11 @@ const box = (page, selector) =>
     .evaluate((element) => element.getBoundingClientRect().toJSON());
 
 test("in a lecture hall there is the stage, large, and what is said; a clicker goes from step to step", async (t) => {
-  const { page } = await lab.visit(t, { path: "?present=1", size: { width: 1280, height: 720 }, calm: true });
+  const { page } = await lab.visit(t, {
+    path: "?present=1#raft/acknowledged-write",
+    size: { width: 1280, height: 720 },
+    calm: true,
+  });
   for (const gone of ["netsplit-story", ".branches"]) assert.ok(!(await page.locator(gone).isVisible()), gone);
   const [stage, caption, time] = await Promise.all(
     ["netsplit-stage", ".caption-text", "netsplit-time"].map((selector) => box(page, selector)),

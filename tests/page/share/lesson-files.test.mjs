@@ -32,7 +32,7 @@ const asks = (page, question) => page.locator(".question", { hasText: question }
 const planOf = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.plan());
 
 test("a dropped lesson survives a reload, another rule, another language and embedding", async (t) => {
-  const { page } = await lab.visit(t, { path: "?tab=rules", calm: true });
+  const { page } = await lab.visit(t, { path: "?tab=rules#raft/acknowledged-write", calm: true });
   await drop(page, { "drill.txt": LESSON });
   await asks(page, QUESTION);
   await page.waitForURL(/#v1\./);
@@ -100,7 +100,7 @@ test("the first step can crash a node in a lesson that opens at 0 s", async (t) 
 });
 
 test("the parts of a file that have no effect are named when it opens, and beside their settings", async (t) => {
-  const { page } = await lab.visit(t, { path: "?tab=settings", calm: true });
+  const { page } = await lab.visit(t, { path: "?tab=settings#raft/acknowledged-write", calm: true });
   const idle = `settings = { w = 2 }\nclocks = [{ node = "client 1", ahead = "1 s" }]\n`;
   await drop(page, { "idle.toml": `${PLAN.replace("raft", "store")}${idle}` });
   const notice = page.locator("netsplit-notice");

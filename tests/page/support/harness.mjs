@@ -62,6 +62,7 @@ const MIME = {
   ".toml": "application/toml",
   ".ts": "text/plain; charset=utf-8",
   ".wasm": "application/wasm",
+  ".woff2": "font/woff2",
 };
 
 /** Cache of compressed files, by the hash of their content. */

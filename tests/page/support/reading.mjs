@@ -177,6 +177,20 @@ export async function openFaultsTab(page) {
   await page.getByRole("tab", { name: "Faults", exact: true }).click();
 }
 
+/** Unfolds a playground's board, which is under All faults. In a small window, press Faults first. */
+export async function unfoldBoard(page) {
+  await page.locator(".all-faults").evaluate((fold) => fold.setAttribute("open", ""));
+}
+
+/** Presses a famous failure in a playground's list; by default the first. */
+export const watchFailure = (page, title = "") => page.locator("netsplit-suggestion .film", { hasText: title }).first().click();
+
+/** Chooses Inspect in the small bar that a click on a node, message or link has opened. */
+export async function inspectFromBar(page) {
+  await page.getByRole("menuitem", { name: "More", exact: true }).click();
+  await page.getByRole("menuitem", { name: "Inspect", exact: true }).click();
+}
+
 /** Flips a switch of a lesson's board, such as "S2: Crashed", and closes the panel again. */
 export async function flipSwitch(page, name) {
   await openFaultsTab(page);

@@ -1,5 +1,6 @@
 /** Reads and writes the part of the URL that names the open run and its view. */
 
+import { language } from "../../base/language.ts";
 import type { Settings } from "../../base/preferences.ts";
 import { isEmbed, pushEntry, replaceEntry, updateEntry } from "../../base/session-history.ts";
 import type { Lang } from "../../netsplit.js";
@@ -9,6 +10,9 @@ import { formatLook, type LookQuery, type Problem, parseLook } from "./address.t
 import { textNow } from "./link.ts";
 
 export const asksToHideAnswers = () => parseLook(location.search).look.answers === "0";
+
+/** Whether the prerendered opening fits the address. Its texts are in English. */
+export const showsOpening = () => location.hash === "" && !asksToHideAnswers() && language() === "en";
 
 export class AddressBar {
   /** The last address opened. Overlays such as the catalog have their own address. */

@@ -43,6 +43,8 @@ export type LookQuery = {
 
 /** The default scenario. It comes from the HTML, which contains its opening picture. */
 export const HOME = document.documentElement.dataset.home ?? "";
+/** The lesson that a newcomer is offered. The page used to open with it, so an address with only a seed still means it. */
+export const FIRST_LESSON = document.documentElement.dataset.firstLesson ?? HOME;
 export const SEED_MAX = 2n ** 64n - 1n;
 /** Allowed values of each query parameter. An empty list allows any text. */
 const LOOKS: Record<string, string[]> = {

@@ -21,6 +21,7 @@ import type { Wasm } from "../wasm/wasm.ts";
 import {
   BETWEEN,
   CATALOGUE,
+  FIRST_LESSON,
   formatAddress,
   HOME,
   isCatalogue,
@@ -191,7 +192,7 @@ export class Navigation {
     if (isLink(hash)) return this.#openLink(hash, module, left);
     if (isTrackLink(hash)) return this.#openTrack(hash);
     const address = parseAddress(hash);
-    const scenario = address.scenario ?? HOME;
+    const scenario = address.scenario ?? (address.seed === null ? HOME : FIRST_LESSON);
     if (scenario.startsWith(OWN_LESSON)) return this.#openOwnLesson(hash, scenario);
     const isSystem = this.wasm.catalogue.some(({ system }) => system === scenario);
     const named = isSystem ? { system: scenario, free_play: this.addsScriptedRequests } : { scenario };
@@ -273,7 +274,7 @@ export class Navigation {
     if (!read.ok) return this.#refuse(hash, read.message);
     const ids = adoptTrack(this.wasm, read.track);
     followTrack(OWN_TRACK);
-    const first = formatAddress(ids.find((id) => !isFinished(id)) ?? ids[0] ?? HOME, null);
+    const first = formatAddress(ids.find((id) => !isFinished(id)) ?? ids[0] ?? FIRST_LESSON, null);
     replaceEntry(null, first);
     await this.openAddress();
     // The header opens the catalog when it draws the run.

@@ -2,6 +2,7 @@
 
 import { t } from "../../base/language.ts";
 import { isEmbed } from "../../base/storage.ts";
+import { FIRST_LESSON } from "../address/address.ts";
 import type { Parts } from "../app.ts";
 import { currentEnding } from "./ending.ts";
 
@@ -10,7 +11,7 @@ type App = Parts<"run" | "look" | "explorer" | "searchLesson">;
 /** The lessons that the reader has ended or changed since the page loaded, by id or title. */
 const explored = new Set<string>();
 
-/** Whether the open run has steps to follow. The page that is still loading counts, since it opens with a lesson. */
+/** Whether the open run has steps to follow. A page that is still loading counts. */
 export const isLesson = ({ run: { scenario, program, traits }, searchLesson }: App) =>
   scenario === null || ((scenario.steps.length > 0 || searchLesson.isOn) && !program && !traits.isTask);
 
@@ -24,9 +25,9 @@ export function isQuiet(app: App) {
   return !explored.has(key);
 }
 
-/** Whether the page still shows the lesson with which it opens, before its ending. A first visit gets the fewest controls. */
-export const isOpening = (app: App) =>
-  !app.run.scenario || (app.run.scenario.id === document.documentElement.dataset.home && !isEmbed() && isQuiet(app));
+/** Whether the course's first lesson is open, before its ending. It has the fewest controls, as has a page that is still loading. */
+export const isFirstLesson = (app: App) =>
+  !app.run.scenario || (app.run.scenario.id === FIRST_LESSON && !isEmbed() && isQuiet(app));
 
 /** Whether calling a rule broken would answer the lesson's prediction. */
 export const isOutcomeOpen = (app: App) => app.look.hidesAnswers || (Boolean(app.run.scenario?.prediction) && isQuiet(app));

@@ -1,6 +1,6 @@
 /** Where Next leads from the open scenario. It never leads to a finished scenario, or to the open one. */
 
-import { HOME } from "../address/address.ts";
+import { FIRST_LESSON } from "../address/address.ts";
 import type { Parts } from "../app.ts";
 import { idOfRun, isChallenge, OWN_TRACK } from "./own-track.ts";
 import { currentTrack, isExercise, lessonTracks, type Track } from "./path.ts";
@@ -63,8 +63,8 @@ function restOf(app: App, { id, lessons }: Track, here: string, parent: string |
       ...lessons.slice(0, at).filter((each) => !isChallenge(app.wasm, each) && !isExercise(app, each)),
     ];
   }
-  // The opening comes ahead of its turn, so the walkthrough before it is still due.
-  if (here === HOME) return lessons;
+  // The first lesson comes ahead of its turn, so the walkthrough before it is still due.
+  if (here === FIRST_LESSON) return lessons;
   return lessons.slice(Math.max(0, lessons.indexOf(parent ?? here)));
 }
 

@@ -6,11 +6,11 @@ import type { Wasm } from "../wasm/wasm.ts";
 const store = new Store("localStorage", "netsplit.finished.");
 const listeners = new Set<() => void>();
 
-const { home = "", formerHome } = document.documentElement.dataset;
+const { firstLesson = "", formerHome } = document.documentElement.dataset;
 const isStored = (id: string) => store.get(id) === "1";
 
 /** For each scenario of an earlier release, the one that it counts for today. */
-const successors = new Map<string, string>(formerHome?.split(" ").map((former) => [former, home]));
+const successors = new Map<string, string>(formerHome?.split(" ").map((former) => [former, firstLesson]));
 
 /** Lets each replaced walkthrough count for its successor. */
 export function carryProgressOver({ catalogue, course }: Wasm) {

@@ -3,7 +3,7 @@
  * next step is the page's only primary button.
  */
 
-import { HOME, isLink, parseAddress } from "../../app/address/address.ts";
+import { showsOpening } from "../../app/address/address-bar.ts";
 import { Part } from "../../app/elements/part.ts";
 import type { FoundRun } from "../../app/explorer/explorer.ts";
 import { currentEnding } from "../../app/lesson/ending.ts";
@@ -13,7 +13,7 @@ import { whereNext } from "../../app/progress/next.ts";
 import { onProgress } from "../../app/progress/progress.ts";
 import { startLessonOver } from "../../app/run/run-again.ts";
 import { h, redraw, setText } from "../../base/dom.ts";
-import { language, t } from "../../base/language.ts";
+import { t } from "../../base/language.ts";
 import { unbroken } from "../../base/words.ts";
 import type { Challenge, Ending, LessonParts, ScenarioText, StepMark } from "../../netsplit.js";
 import { tighten } from "../../ui/fit.ts";
@@ -64,9 +64,7 @@ class Story extends Part<
   #showsReport = false;
 
   setUp() {
-    // The prerendered story is the default scenario's, in English.
-    const { scenario } = parseAddress(location.hash);
-    if ((scenario ?? HOME) !== HOME || isLink(location.hash) || language() !== "en") this.replaceChildren();
+    if (!showsOpening()) this.replaceChildren();
     this.append(this.#head, this.#guess, this.#steps, this.#end, this.#said);
     this.on(["open"], () => this.#opened());
     this.on(["open", "moment", "search"], () => this.#draw(), { slow: true });
@@ -105,9 +103,7 @@ class Story extends Part<
     const incident = !found && !this.#parts?.is_fix && this.#parts?.incident;
     const isUnfolded = String(this.hasAttribute("data-unfolded"));
     if (this.#head.dataset.question !== question) this.#head.dataset.question = question;
-    const isOpening = scenario.id === HOME && !found && !this.closest("[data-embed]");
-    redraw(this.#head, [question, sentences, isOpening, incident], () => [
-      isOpening && h("small", { class: "welcome" }, t("Netsplit is a lab for breaking distributed systems.")),
+    redraw(this.#head, [question, sentences, incident], () => [
       h(
         "h2",
         { tabindex: -1 },
@@ -169,10 +165,9 @@ class Story extends Part<
       stepItems(texts, marks, move, inStep, () => this.#press(marks.length, move)),
     );
     const isNewGuess = this.#drawGuess(scenario, ending ? null : marks.length);
-    // The opening page keeps its strip as low as the prerendered one.
     const isAtStart = texts.length > 0 && marks.length === 0 && this.app.actions.doneUntil(Infinity).length === 0;
     const asksMidway = marks.length > 0 && isPredictionDue(this.app);
-    this.toggleAttribute("data-asking", (scenario.id !== HOME && isAtStart) || asksMidway);
+    this.toggleAttribute("data-asking", isAtStart || asksMidway);
     this.toggleAttribute("data-midway", asksMidway);
     this.#drawEnd(scenario, ending, experiment);
     const asked = asksMidway ? `${t("Make a prediction")}: ${scenario.prediction?.question}` : "";

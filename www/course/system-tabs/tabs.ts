@@ -1,4 +1,4 @@
-/** `<netsplit-doors>`: the tabs How it works, Lessons and Playground of the system on screen. Each is a link with an address. */
+/** `<netsplit-doors>`: the tabs Playground, How it works and Lessons of the system on screen. Each is a link with an address. */
 
 import { html, nothing, render } from "lit-html";
 import { live } from "lit-html/directives/live.js";
@@ -26,9 +26,9 @@ class Tabs extends Part<"settings" | "wasm" | "run" | "address" | "runs"> {
       html`
         <nav aria-label=${system.name}>
           <div role="toolbar" @keydown=${moveInRow} @focusin=${moveTabStop}>
+            ${this.#runTab("play", t("Playground"), system.id)}
             ${system.walkthrough && this.#runTab("walkthrough", t("How it works"), system.walkthrough)}
             ${this.#tab("lessons", t("Lessons"), linkToLessons(system.system))}
-            ${this.#runTab("play", t("Playground"), system.id)}
           </div>
         </nav>`,
       this,

@@ -6,6 +6,7 @@
 
 import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
+import { closeBar } from "../../ui/menu.ts";
 import { quickButtons } from "../../views/actions/quick.ts";
 import { openRequest } from "../../views/actions/request.ts";
 import { cancelSending } from "../../views/actions/sending.ts";
@@ -197,9 +198,9 @@ function toEvidence(app: App) {
   else app.caption.say(t("No check has failed at this moment."));
 }
 
-/** Each Esc dismisses one thing: mode, multiple selection, panel, selection. Menus and dialogs close themselves. */
+/** Each Esc dismisses one thing: bar, mode, multiple selection, panel, selection. Menus and dialogs close themselves. */
 function leave(app: App) {
-  if (cancelSending(app)) return true;
+  if (closeBar() || cancelSending(app)) return true;
   if (app.look.cut) app.look.endCut();
   else if (app.presenter.explains) app.presenter.explain(false);
   else if (app.look.viewport.chosen.size > 0 || app.look.viewport.choosing) app.look.chooseNone();

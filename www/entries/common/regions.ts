@@ -3,6 +3,8 @@
 // First, because every other element asks the root for the App.
 import "../../app/elements/root.ts";
 import type { LabRoot } from "../../app/elements/root.ts";
+import { fetchFile } from "../../base/download/files.ts";
+import { loadTypeface } from "../../base/typeface.ts";
 import { followProgram } from "../../course/code-editor/load.ts";
 import { followWalkthrough } from "../../course/walkthrough/load.ts";
 import { followPlayground } from "../../panels/playground/load.ts";
@@ -27,6 +29,8 @@ import "../../panels/details/panel.ts";
 import "./failure.ts";
 
 export function connectRegions(root: LabRoot) {
+  // Canvases are painted again, and rows are fitted again.
+  void loadTypeface(fetchFile).then((isLoaded) => isLoaded && root.app.changed("settings"));
   listenToKeys(root.app);
   followComparisons(root.app);
   followProgram(root);

@@ -1,7 +1,7 @@
 /**
  * Entry point: defines the elements, loads the lab and opens the run in the URL. The page loads in steps:
  *
- * 1. `index.html` contains the styles, the question, the steps and the opening picture, which the lab drew into `opening/`.
+ * 1. `index.html` contains the styles, the playground's column and the opening picture, which the lab drew into `opening/`.
  * 2. These modules load. From then on the catalog opens, and a pressed button acts as soon as the lab is ready.
  * 3. The wasm module of the address (`modules.ts`) compiles while it downloads, and opens the run. `download.ts` reports stalls.
  * 4. A second later, `THE_REST` and the full module follow. An embed waits until it needs them.
@@ -29,13 +29,14 @@ import { offerSecondView } from "../../views/stage/second-view.ts";
 import { dialogs } from "../common/on-demand.ts";
 import { connectRegions } from "../common/regions.ts";
 import { pressEarly } from "./early.ts";
+import { followOpening } from "./opening.ts";
 import { followPointer } from "./pointing.ts";
 import "./header.ts";
 import "../../course/system-tabs/tabs.ts";
 
 type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | "walk" | "look" | "runs" | "start">;
 
-/** The time that the first lesson has to itself before the rest loads. */
+/** The time that the first run has to itself before the rest loads. */
 const HEAD_START_MS = 1000;
 
 const THE_REST = [
@@ -55,6 +56,7 @@ const THE_REST = [
 silenceStopped();
 const root = document.querySelector("netsplit-lab");
 if (root instanceof LabRoot) {
+  followOpening(root.app);
   followPointer(root.app.settings);
   listenToDrops(root.app);
   pressEarly(root.app);

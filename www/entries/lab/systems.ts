@@ -26,7 +26,7 @@ export function systemRow(app: App) {
       ${featured.map(link)}
       <button type="button" class="quiet" tabindex="-1" aria-haspopup="menu"
         aria-current=${shown?.featured === false ? "true" : nothing}
-        @click=${(event: Event) => offer(app, others, event)}>${t("Other systems")}${icon("down")}</button>
+        @click=${(event: Event) => offer(app, others, event)}><span>${t("More systems")}</span>${icon("down")}</button>
     </div>`;
 }
 

@@ -1,5 +1,6 @@
 /** Entry point of the manual's pages, published as `docs/manual.js`. */
 
+import { loadTypeface } from "../../base/typeface.ts";
 import { offerLivePictures } from "./live.ts";
 import { followMovedAddress } from "./moved.ts";
 import { followOutline } from "./outline.ts";
@@ -7,8 +8,10 @@ import { offerSearch } from "./search.ts";
 
 const script = document.currentScript as HTMLScriptElement;
 const pageUrl = (path: string) => new URL(`../${path}`, script.src);
+const fetchFile = (path: string) => fetch(pageUrl(path));
 
+void loadTypeface(fetchFile);
 followMovedAddress();
 followOutline();
 offerLivePictures(pageUrl("embed.html"));
-offerSearch({ pageUrl, fetchFile: (path) => fetch(pageUrl(path)) });
+offerSearch({ pageUrl, fetchFile });

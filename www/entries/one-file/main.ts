@@ -1,6 +1,7 @@
 /** Entry point of `netsplit.html`. The query decides which page of the site it becomes: the lab, an embed, or the manual. */
 
 import { isTooOld } from "../../base/too-old.ts";
+import { loadTypeface } from "../../base/typeface.ts";
 import { followMovedAddress } from "../manual/moved.ts";
 import { followOutline } from "../manual/outline.ts";
 import { offerSearch } from "../manual/search.ts";
@@ -69,6 +70,7 @@ async function showManual(path: string, leadsToLab: boolean) {
   }
   for (const image of page.querySelectorAll("img"))
     image.src = await blobUrl(resolve(image.getAttribute("src")).pathname.slice(1));
+  void loadTypeface(fetchFile);
   await loadStyles("styles/manual.css");
   show(page);
   document.getElementById(location.hash.slice(1))?.scrollIntoView();

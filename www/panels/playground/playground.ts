@@ -1,6 +1,6 @@
 /**
- * `<netsplit-playground>`: what clients get, the things to try, the board of faults and the setup of a new run. Where the window has no
- * room for a column, it shows only the first of them, and a button unfolds the rest.
+ * `<netsplit-playground>`: what clients get, the famous failures and, folded, the board of faults and the setup of a new run. Where the
+ * window has no room for a column, it shows only the first of them, and a button unfolds the rest.
  */
 
 import { followSheet } from "../../app/address/back-button.ts";
@@ -14,6 +14,7 @@ import "../fault-board/board.ts";
 import "./service.ts";
 import "./setup.ts";
 import "./suggestion.ts";
+import "./welcome.ts";
 
 /** The windows in which the story, too, is a strip above the stage. A phone in landscape has a column. */
 const NARROW = "(width < 560px), (width < 960px) and (height >= 500px)";
@@ -29,7 +30,12 @@ class Playground extends Part<
   );
   #return = h("button", { type: "button", class: "play-return", onclick: () => this.app.walk.back() });
   #suggestion = document.createElement("netsplit-suggestion");
-  #board = document.createElement("netsplit-board");
+  #board: HTMLDetailsElement = h(
+    "details",
+    { class: "all-faults" },
+    h("summary", { onclick: () => requestFrame(() => this.#board.scrollIntoView({ block: "nearest" })) }, t("All faults")),
+    document.createElement("netsplit-board"),
+  );
   #givenForm = document.createElement("netsplit-given");
   #controls = h(
     "div",
@@ -44,6 +50,7 @@ class Playground extends Part<
     app.walk.reopen = () => reopen(app);
     this.setAttribute("aria-labelledby", this.#heading.id);
     const head = h("div", { class: "play-head" }, this.#return, document.createElement("netsplit-service"), this.#toggle);
+    if (!this.closest("[data-embed]")) head.prepend(document.createElement("netsplit-welcome"));
     this.append(this.#heading, head, this.#controls);
     this.#unfold(false);
     this.addEventListener("keydown", (event) => this.#foldOnEscape(event));
@@ -62,10 +69,6 @@ class Playground extends Part<
     const isStrip = isSmall || this.app.settings.values.present;
     this.toggleAttribute("data-strip", isStrip);
     if (!isStrip) this.#unfold(false);
-    // A small window has room for only one of the two, and its button promises the faults.
-    if (isSmall === (this.#board.nextSibling === this.#suggestion)) return;
-    if (isSmall) this.#suggestion.before(this.#board);
-    else this.#suggestion.after(this.#board);
   }
 
   /** A picture of two parts, such as a ring and its logs, loses one of them to the unfolded controls. */
@@ -76,11 +79,13 @@ class Playground extends Part<
   }
 
   #revealSuggestion() {
-    if (this.hasAttribute("data-strip") && !this.#isUnfolded) {
-      this.#unfold(true);
-      this.#suggestion.querySelector("button")?.focus();
-    }
-    requestFrame(() => this.#suggestion.querySelector("button")?.scrollIntoView({ block: "nearest" }));
+    const remedy = () => this.#suggestion.querySelector<HTMLElement>("button.strong");
+    const unfolds = this.hasAttribute("data-strip") && !this.#isUnfolded;
+    if (unfolds) this.#unfold(true);
+    requestFrame(() => {
+      if (unfolds) remedy()?.focus();
+      remedy()?.scrollIntoView({ block: "nearest" });
+    });
   }
 
   #opened() {
@@ -95,6 +100,8 @@ class Playground extends Part<
     const hasActions = document.querySelector("netsplit-actions") !== null;
     this.#toggle.hidden = !hasActions;
     this.#controls.hidden = !hasActions;
+    // Limits leave out the films and the setup, so only the board is left.
+    if (!this.app.run.limits.isFree) this.#board.open = true;
     this.#offerGivenForm();
   }
 

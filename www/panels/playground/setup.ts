@@ -10,9 +10,6 @@ import { requestFrame, tracked } from "../../base/settled.ts";
 import type { Plan, SetupControl } from "../../netsplit.js";
 import { givenForm, panelParts } from "../on-demand.ts";
 
-/** The windows in which the settings fit below the board. */
-const TALL = "(height >= 900px)";
-
 class Setup extends Part<
   "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson"
 > {
@@ -32,11 +29,9 @@ class Setup extends Part<
     this.hidden = !this.app.run.hasSetup;
     // A checked radio button that is reused under another name would uncheck the right one.
     const rows = controls.map((control) => keyed(control.id, this.#row(control)));
-    // With a projector's large text, the board needs the room.
-    const hasRoom = !this.app.settings.values.present && matchMedia(TALL).matches;
     render(
       html`
-        <details ?open=${hasRoom}>
+        <details>
           <summary @click=${() => this.#reveal()}>${t("Setup")}</summary>
           <div class="setup-rows"><h3>${t("Changes here start a new run")}</h3>${rows}${this.#repeatButton()}${this.#givenButton()}</div>
           ${this.#allSettings()}

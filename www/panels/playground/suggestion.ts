@@ -1,17 +1,19 @@
-/** `<netsplit-suggestion>`: the things to try in a playground. One press shows a failure, and another one its remedy. */
+/** `<netsplit-suggestion>`: a playground's famous failures. One press shows a failure, and another one its remedy. */
 
 import { html, nothing, render } from "lit-html";
-import { live } from "lit-html/directives/live.js";
+import { guard } from "lit-html/directives/guard.js";
 import { linkTo } from "../../app/address/address.ts";
 import { Part } from "../../app/elements/part.ts";
 import { playFilm } from "../../app/run/run-again.ts";
 import { language, t } from "../../base/language.ts";
 import { unbroken } from "../../base/words.ts";
 import type { Lab, Lang, Suggestion } from "../../netsplit.js";
+import { icon } from "../../ui/icons.ts";
 import { Showing } from "./showing.ts";
 
 type Films = {
   system: string;
+  /** The index of the film that the run came from, or `NONE`. */
   chosen: number;
   showing: Showing | null;
   /** What the chosen suggestion has shown: first without its remedy, and then with it. */
@@ -22,7 +24,9 @@ type Films = {
   language: Lang;
 };
 
-const noFilms = (): Films => ({ system: "", chosen: 0, showing: null, results: [], lab: null, language: language() });
+const NONE = -1;
+
+const noFilms = (): Films => ({ system: "", chosen: NONE, showing: null, results: [], lab: null, language: language() });
 
 /** This outlives the element, which a change of language replaces. */
 let films = noFilms();
@@ -48,7 +52,7 @@ class Suggestions extends Part<
 
   #opened() {
     const system = this.app.run.playground?.system ?? "";
-    if (system !== films.system) this.#choose(0);
+    if (system !== films.system) this.#choose(NONE);
     films.system = system;
     if (films.language !== language()) this.#translate();
     this.#follow();
@@ -58,9 +62,8 @@ class Suggestions extends Part<
   /** Takes up the film that the open run came from, be it by a press, an address, a link or a reload. */
   #adopt(lab: Lab) {
     const { demonstrations = [], film = null } = this.app.run.playground ?? {};
-    const index = demonstrations.findIndex(({ id }) => id === lab.origin()?.film);
     // Results describe the film on screen, and no later run.
-    this.#choose(index < 0 ? films.chosen : index);
+    this.#choose(demonstrations.findIndex(({ id }) => id === lab.origin()?.film));
     films.lab = lab;
     if (!film) return;
     const [id, hasRemedy] = film;
@@ -115,8 +118,8 @@ class Suggestions extends Part<
     return films.results.length === 1 ? remedy : null;
   }
 
-  #show(suggestion: Suggestion) {
-    const pressed = this.app.actions.press({ film: suggestion.id, remedy: this.#dueRemedy(suggestion) !== null });
+  #show({ id }: Suggestion, remedy: boolean) {
+    const pressed = this.app.actions.press({ film: id, remedy });
     if (!pressed) return;
     void playFilm(this.app, pressed);
     this.dispatchEvent(new Event("needs-picture"));
@@ -124,25 +127,36 @@ class Suggestions extends Part<
 
   #draw() {
     const all = this.app.run.playground?.demonstrations ?? [];
-    const suggestion = all[films.chosen];
-    this.hidden = !suggestion || !this.app.run.limits.isFree;
-    if (!suggestion) return;
-    const label = this.#dueRemedy(suggestion) ?? t("Show me");
-    render(
-      html`
-        <h3>${t("Try this")}</h3>
-        ${all.length > 1 ? this.#menu(all) : nothing}
-        <div class="suggestion-text">${this.#sentences(suggestion).map((text) => html`<p>${unbroken(text)}</p>`)}</div>
-        <button type="button" class="primary" @click=${() => this.#show(suggestion)}>${label}</button>
-        ${films.results.length > 0 ? this.#lessonLink(suggestion.lesson) : nothing}`,
-      this,
-    );
+    this.hidden = all.length === 0 || !this.app.run.limits.isFree;
+    const items = all.map((suggestion, n) => this.#item(suggestion, n));
+    render(html`<h3>${t("Watch a famous failure")}</h3><ul>${items}</ul>`, this);
   }
 
-  #menu(all: Suggestion[]) {
-    const choose = ({ target }: Event) => this.#choose((target as HTMLSelectElement).selectedIndex);
-    const options = all.map(({ title }, n) => html`<option .selected=${live(n === films.chosen)}>${title}</option>`);
-    return html`<select aria-label=${t("Try this")} @change=${choose}>${options}</select>`;
+  #item(suggestion: Suggestion, index: number) {
+    const isChosen = index === films.chosen;
+    return html`
+      <li>
+        <button type="button" class="film" data-key="film-${index}" aria-current=${isChosen ? "true" : nothing}
+          @click=${() => this.#show(suggestion, false)}>${guard([], () => icon("play"))}${suggestion.title}</button>
+        ${isChosen ? this.#account(suggestion) : nothing}
+      </li>`;
+  }
+
+  /** The chosen film's question, step or result, and after the result its remedy and its lesson. */
+  #account(suggestion: Suggestion) {
+    const remedy = this.#dueRemedy(suggestion);
+    return html`
+      <div class="suggestion-account">
+        <div class="suggestion-text">${this.#sentences(suggestion).map((text) => html`<p>${unbroken(text)}</p>`)}</div>
+        ${remedy ? html`<button type="button" class="strong" @click=${() => this.#showRemedy(suggestion)}>${remedy}</button>` : nothing}
+        ${films.results.length > 0 ? this.#lessonLink(suggestion.lesson) : nothing}
+      </div>`;
+  }
+
+  /** The remedy's button disappears, so the film's own takes the focus. */
+  #showRemedy(suggestion: Suggestion) {
+    this.querySelector<HTMLElement>("[aria-current]")?.focus();
+    this.#show(suggestion, true);
   }
 
   #sentences({ question }: Suggestion) {

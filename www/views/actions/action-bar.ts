@@ -1,10 +1,12 @@
 /**
  * `<netsplit-actions>`: the toolbar for injecting and repairing faults. Buttons that do not fit its box go under More. In a lesson,
- * so do all but the basic faults and the repairs. A playground has its quick buttons in view, and its repair while there is a fault.
+ * so do all but the basic faults and the repairs. A playground has its main fault, the split and its request in view. At
+ * its right end is the repair while there is a fault, and otherwise a hint.
  */
 
+import { showsOpening } from "../../app/address/address-bar.ts";
 import { Part } from "../../app/elements/part.ts";
-import { isLesson, isOpening, isQuiet } from "../../app/lesson/quiet.ts";
+import { isFirstLesson, isLesson, isQuiet } from "../../app/lesson/quiet.ts";
 import { BETRAYALS } from "../../app/run/limits.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
@@ -38,10 +40,14 @@ const URGENT = "[data-key=heal], [data-key=restart], [data-key=proof], [data-key
 const BASIC = `[data-key=crash], [data-key=cut], .first-board, ${URGENT}`;
 /** The buttons that a playground has in view. All others are under More at any width. */
 const PLAYED =
-  "[data-key^=quick-]:not([data-key=quick-over]), .featured, [data-key=cut], [data-key=send], [data-key=jump], [data-key=traitor], [data-key=proof], [data-key=by-hand]";
+  "[data-key^=quick-]:not([data-key=quick-over], [data-key=quick-demonstration]), .featured, [data-key=send], [data-key=jump], [data-key=traitor], [data-key=proof], [data-key=by-hand]";
+/** Those that it also has in view, on the page and in an embed. */
+const PLAYED_ON_PAGE = "[data-key=split]";
+const PLAYED_IN_EMBED = "[data-key=cut], [data-key=quick-demonstration]";
 /** The quick buttons, in the order in which they go under More. */
 const QUICK_ORDER = ["quick-demonstration", "quick-over", "quick-request", "quick-fault", "quick-trial", "quick-repair"];
-/** An embed's board is closed, so its toolbar keeps the partition longer. */
+/** Where the partition stands in that order, on the page and in an embed. */
+const PAGE_ORDER = QUICK_ORDER.flatMap((key) => (key === "quick-request" ? [key, "split"] : key));
 const EMBED_ORDER = QUICK_ORDER.flatMap((key) => (key === "quick-request" ? ["cut", key] : key));
 /** More senders than this are picked only in the picture. */
 const SENDERS_MAX = 6;
@@ -50,7 +56,7 @@ const SENDERS_MAX = 6;
 function rank(button: HTMLElement) {
   const key = button.dataset.key ?? "";
   if (key === "faults") return -1;
-  const order = button.closest("[data-embed] [data-playground]") ? EMBED_ORDER : QUICK_ORDER;
+  const order = button.closest("[data-embed] [data-playground]") ? EMBED_ORDER : PAGE_ORDER;
   if (order.includes(key)) return 2 + order.indexOf(key);
   return Number(button.matches(URGENT));
 }
@@ -76,6 +82,7 @@ class Actions extends Part<
     t("More"),
     icon("down"),
   );
+  #hint = h("p", { class: "action-hint" }, t("Click a server, or drag a line through the network."));
   /** The items that are under More at any width. */
   #extras: () => Item[] = () => [];
 
@@ -94,6 +101,8 @@ class Actions extends Part<
   #draw() {
     const { lab } = this.app;
     const { cut } = this.app.look;
+    // The opening's buttons are in `index.html`.
+    if (!lab && this.querySelector(".opening-actions") && showsOpening()) return;
     this.hidden = !this.app.run.traits.allowsActions;
     this.classList.toggle("away", cut !== null);
     // Until the lab loads, show the buttons for a healthy cluster; see `entries/lab/early.ts`.
@@ -127,7 +136,7 @@ class Actions extends Part<
     const hasMenu = groups.length > 0 && !isFeatured;
     const commands = isFeatured && featured.map((group) => ({ id: group.id, label: groupLabel(group) }));
     this.#extras = () => [...(commands && boards.length === 0 ? this.#otherCommands(commands) : []), otherRunsItem(this.app)];
-    const lesson = [this.#isBasic, isQuiet(this.app), isOpening(this.app), this.app.run.n];
+    const lesson = [this.#isBasic, isQuiet(this.app), isFirstLesson(this.app), this.app.run.n];
     const isNew = redraw(
       this,
       [
@@ -143,11 +152,14 @@ class Actions extends Part<
         proof,
         offers,
         lesson,
+        isCluster,
         quick.map(({ label, shortcut }) => [label, singleKey(shortcut)]),
       ],
       () => [
         isSpent && h("p", { class: "muted" }, t("You have used all your actions. Undo takes one back.")),
-        quick.filter(({ id }) => id !== "repair").map((each) => this.#quick(each)),
+        quick.filter(({ id }) => id === "fault").map((each) => this.#quick(each)),
+        hasQuickButtons && this.#split(),
+        quick.filter(({ id }) => id !== "fault" && id !== "repair").map((each) => this.#quick(each)),
         hasQuickButtons ? this.#send() : this.#senders(),
         featuresJump(this.app) && this.#button("jump", `${t("Make a clock jump")}…`, () => openJump(this.app)),
         boards.length > 0 ? this.#own(boards) : commands ? this.#commands(commands) : this.#common(hasMenu),
@@ -159,10 +171,11 @@ class Actions extends Part<
           this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
         proof !== "" && this.#button("proof", proof, () => showProof(this.app)),
         this.#more,
+        hasQuickButtons && isCluster && !this.#isLimited && this.#hint,
         quick.filter(({ id }) => id === "repair").map((each) => this.#quick(each)),
       ],
     );
-    (this.#more.firstChild as Text).data = isOpening(this.app) ? t("More actions") : t("More");
+    (this.#more.firstChild as Text).data = isFirstLesson(this.app) ? t("More actions") : t("More");
     const repairBefore = this.#byKey("quick-repair")?.ariaDisabled;
     for (const each of quick) this.#showObstacle(each);
     if (isNew || repairBefore !== this.#byKey("quick-repair")?.ariaDisabled) this.#fit(focused);
@@ -172,8 +185,26 @@ class Actions extends Part<
     return this.querySelector<HTMLButtonElement>(`[data-key=${key}]`);
   }
 
-  #quick({ id, label, run, shortcut }: QuickButton) {
-    return this.#button(`quick-${id}`, label, run, shortcut);
+  #quick({ id, label, icon: name, run, shortcut }: QuickButton) {
+    const button = this.#button(`quick-${id}`, label, run, shortcut);
+    if (name) button.prepend(icon(name));
+    return button;
+  }
+
+  #split() {
+    if (!this.#offers("cut")) return null;
+    const button = this.#button("split", t("Split the network"), () => this.app.actions.press("split"));
+    button.prepend(icon("bolt"));
+    return button;
+  }
+
+  /** One button is filled: the repair while there is a fault, and otherwise the main fault. */
+  #fill() {
+    const repair = this.#byKey("quick-repair");
+    const hasFault = repair !== null && !isIdleRepair(repair);
+    repair?.classList.toggle("primary", hasFault);
+    this.#byKey("quick-fault")?.classList.toggle("primary", !hasFault);
+    this.#hint.hidden = hasFault;
   }
 
   /** A quick button that cannot be used keeps its place and the focus. Its tooltip has the reason, or else its key. */
@@ -195,15 +226,19 @@ class Actions extends Part<
   }
 
   #isAlwaysFolded(button: HTMLButtonElement) {
-    if (this.app.run.traits.hasQuickButtons) return !button.matches(PLAYED) || isIdleRepair(button);
-    return this.#isBasic && !button.matches(isOpening(this.app) ? URGENT : BASIC);
+    const played = `${PLAYED}, ${this.closest("[data-embed]") ? PLAYED_IN_EMBED : PLAYED_ON_PAGE}`;
+    if (this.app.run.traits.hasQuickButtons) return !button.matches(played) || isIdleRepair(button);
+    return this.#isBasic && !button.matches(isFirstLesson(this.app) ? URGENT : BASIC);
   }
 
   /** Hides buttons, from the end, until the rest fit. */
   #fit(focused: boolean) {
+    if (!this.#more.isConnected) return;
     const buttons = this.#foldable.reverse().sort((a, b) => rank(a) - rank(b));
     for (const button of buttons) button.hidden = this.#isAlwaysFolded(button);
     this.#more.hidden = !this.#underMore().some(isOffered);
+    this.#fill();
+    if (overflows(this)) this.#hint.hidden = true;
     for (const button of buttons) {
       if (!overflows(this)) break;
       button.hidden = true;

@@ -3,10 +3,10 @@
 import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import type { Link } from "../../netsplit.js";
-import { type Item, isOffered, openMenu } from "../../ui/menu.ts";
+import { type Item, isOffered } from "../../ui/menu.ts";
 import { actionItem } from "./action-item.ts";
 
-type App = Parts<"run" | "actions" | "look">;
+type App = Parts<"run" | "actions">;
 
 /** Parses an id such as `link:0:1`. */
 export function linkOf(id: string | null): Link | null {
@@ -38,21 +38,11 @@ export function linkActions(app: App, link: Link): Item[] {
   const held = rows.some((row) => row.held);
   const way = ([from, to]: Link) => ({ from: nameOf(app, from), to: nameOf(app, to) });
   return [
-    ...(cut.length < 2 ? [actionItem(app, t("Cut this link"), { cut: { links: both } })] : []),
+    ...(cut.length < 2 ? [actionItem(app, t("Cut this link"), { cut: { links: both } }, "bolt")] : []),
     ...(cut.length === 0
       ? both.map((one) => actionItem(app, t("Cut from {from} to {to}", way(one)), { cut: { links: [one] } }))
       : []),
-    ...(cut.length > 0 || clogged ? [actionItem(app, t("Heal this link"), { heal: both })] : []),
-    held ? actionItem(app, t("Release"), { release: both }) : actionItem(app, t("Hold"), { hold: both }),
+    ...(cut.length > 0 || clogged ? [actionItem(app, t("Heal this link"), { heal: both }, "tick")] : []),
+    held ? actionItem(app, t("Release"), { release: both }, "play") : actionItem(app, t("Hold"), { hold: both }, "pause"),
   ].filter(isOffered);
-}
-
-export function openLinkActions(app: App, id: string, at: DOMRect) {
-  const link = linkOf(id);
-  if (link)
-    openMenu(
-      toldLink(app, link).name,
-      [...linkActions(app, link), { label: t("Inspect"), run: () => app.look.openPanel("inspect") }],
-      at,
-    );
 }

@@ -6,6 +6,7 @@ import { nameOf } from "../../app/run/limits.ts";
 import { startPlaygroundOver } from "../../app/run/run-again.ts";
 import { t } from "../../base/language.ts";
 import type { QuickAction } from "../../netsplit.js";
+import type { IconName } from "../../ui/icons.ts";
 import { skipValues } from "./request.ts";
 
 type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson">;
@@ -13,6 +14,7 @@ type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | 
 export type QuickButton = {
   id: string;
   label: string;
+  icon?: IconName | undefined;
   shortcut: string;
   /** Why it cannot be used at the cursor. A press then says so. */
   obstacle: string | null;
@@ -20,6 +22,8 @@ export type QuickButton = {
 };
 
 const SHORTCUTS = { fault: "x", request: "c", demonstration: "v", repair: "r" };
+/** The icon of the repair, and that of a main fault by its action. */
+const ICONS: Record<string, IconName> = { repair: "tick", crash: "crash", pause: "pause", cut: "bolt" };
 
 /** The buttons that the limits leave. Only a playground has any. */
 export function quickButtons(app: App): QuickButton[] {
@@ -56,9 +60,10 @@ function isOffered({ run }: App, { id, needs }: QuickAction) {
   return !run.omits(id) && required.every((name) => run.limits.offers(name));
 }
 
-function buttonFor(app: App, { id, label, obstacle, waiting }: QuickAction): QuickButton {
+function buttonFor(app: App, { id, label, needs, obstacle, waiting }: QuickAction): QuickButton {
   const run = () => (id === "fault" ? pressWhenDue(app, id) : pressQuick(app, id));
-  return { id, label, shortcut: SHORTCUTS[id], obstacle: waiting && app.run.playing ? null : obstacle, run };
+  const icon = id === "fault" ? ICONS[needs.at(-1) ?? ""] : ICONS[id];
+  return { id, label, icon, shortcut: SHORTCUTS[id], obstacle: waiting && app.run.playing ? null : obstacle, run };
 }
 
 let stopWaiting = () => {};

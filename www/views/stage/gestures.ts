@@ -1,7 +1,7 @@
 /**
  * Pointer and keyboard gestures on the stage.
  *
- * A click selects and inspects an item, and a second click opens its actions. So does a long press or right click. Shift or
+ * A click selects an item, and shows its main faults or else inspects it. A long press or right click lists all actions. Shift or
  * *Select more* adds to the selection. Dragging a node moves it. Dragging from empty space draws a partition line, selects a
  * rectangle with Shift, or pans when zoomed in. Ctrl+wheel and pinching zoom. While editing a partition, a click moves a node to
  * the other side. In a view that compares two items, a click or Enter picks one of them.
@@ -28,8 +28,6 @@ type Press = {
   what: "press" | "move" | "line" | "band" | "look" | "pinch" | "menu";
   shift: boolean;
   touch: boolean;
-  /** Whether this is the second press of a double click. */
-  again: boolean;
 } & Point;
 
 /** Pixels that a pointer must move before it draws a line. */
@@ -38,13 +36,10 @@ const LINE_MIN = 24;
 const DRAG_MIN = 5;
 const DRAG_MIN_TOUCH = 12;
 const LONG_MS = 500;
-/** Time and distance limits of a double click, even if the layout shifts in between. */
-const TWICE_MS = 500;
-const TWICE_MAX = 12;
+/** Pixels that a bar keeps free above and below the pointer. */
+const POINTER_ROOM = 12;
 /** How long to wait for a click event after a touch ends. */
 const NO_CLICK_MS = 400;
-/** Delay before opening the panel, which would intercept a second tap. */
-const SHEET_MS = 300;
 /** How far a key press moves a node, as a fraction of the viewport. */
 const KEY_STEP = 0.03;
 
@@ -60,11 +55,8 @@ export class Gestures {
   /** Positions of the pressed pointers. */
   #pointers: Map<number, Point> = new Map();
   /** The pending click's target, and whether it was a long press. */
-  #clicked: { id: string | null; shift: boolean; touch: boolean; menu: boolean } | null = null;
-  /** The previous click's target, page position and time. */
-  #before: { id: string; at: Point; ms: number } | null = null;
+  #clicked: { id: string | null; shift: boolean; at: DOMRect; menu: boolean } | null = null;
   #long = 0;
-  #sheet = 0;
 
   constructor(stage: Stage) {
     this.#stage = stage;
@@ -142,18 +134,9 @@ export class Gestures {
     if (this.#pointers.size === 2) return this.#pinch();
     if (this.#pointers.size > 2) return;
     const touch = event.pointerType === "touch";
-    const again = this.#isAgain(event);
-    const id = again ? (this.#before as { id: string }).id : this.#hit(at);
-    this.#press = { ...at, id, what: "press", shift: event.shiftKey, touch, again };
+    this.#press = { ...at, id: this.#hit(at), what: "press", shift: event.shiftKey, touch };
     clearTimeout(this.#long);
     if (touch) this.#long = window.setTimeout(() => this.#longPress(), LONG_MS);
-  }
-
-  /** A double click keeps the first click's target, even if opening the panel has moved it. */
-  #isAgain({ clientX, clientY }: PointerEvent) {
-    const before = this.#before;
-    if (!before || before.id !== this.#app.look.selected || performance.now() - before.ms > TWICE_MS) return false;
-    return Math.hypot(clientX - before.at.x, clientY - before.at.y) <= TWICE_MAX;
   }
 
   #longPress() {
@@ -277,12 +260,10 @@ export class Gestures {
     this.#release(event);
     if (!press || this.#pointers.size > 0) return;
     if (press.what === "menu" || press.what === "press") {
-      const same = press.what === "menu" || press.again || this.#hit(at) === press.id;
-      this.#clicked = { id: same ? press.id : null, shift: event.shiftKey, touch: press.touch, menu: press.what === "menu" };
-      this.#before =
-        this.#clicked.id && !press.again
-          ? { id: this.#clicked.id, at: { x: event.clientX, y: event.clientY }, ms: performance.now() }
-          : null;
+      // A message moves on between press and release.
+      const same = press.what === "menu" || press.id?.startsWith("message:") || this.#hit(at) === press.id;
+      const around = new DOMRect(event.clientX, event.clientY - POINTER_ROOM, 0, 2 * POINTER_ROOM);
+      this.#clicked = { id: same ? press.id : null, shift: event.shiftKey, at: around, menu: press.what === "menu" };
     }
     // Some browsers fire no click after a long press.
     if (press.what === "menu") setTimeout(() => this.#clicked?.menu && this.#click(), NO_CLICK_MS);
@@ -295,7 +276,6 @@ export class Gestures {
   #click() {
     const click = this.#clicked;
     this.#clicked = null;
-    clearTimeout(this.#sheet);
     if (!click) return;
     if (click.menu && click.id) return this.#menu(click.id);
     const node = nodeOf(click.id);
@@ -308,11 +288,12 @@ export class Gestures {
     if (pickToSend(this.#app, node)) return;
     const again = click.id !== null && click.id === this.#app.look.selected;
     if (again && this.#app.run.given && !isInspected(click.id)) return this.#select(null);
-    if (again) return this.#menu(click.id as string);
     this.#select(click.id);
-    if (!isInspected(click.id)) return;
-    if (click.touch) this.#sheet = window.setTimeout(() => this.#app.look.selected === click.id && this.#inspect(), SHEET_MS);
-    else this.#inspect();
+    if (click.id === null) return;
+    // The bounds of a link may span the whole picture.
+    if (this.#stage.showFaults(click.id, node === null ? click.at : undefined)) return;
+    if (again) this.#menu(click.id);
+    else if (isInspected(click.id)) this.#inspect();
   }
 
   /** Opens Inspect without moving the focus. Embeds, comparisons and pairs have no room for it. */
@@ -323,9 +304,7 @@ export class Gestures {
     if (tab === null && (comparing || showsBoth || document.documentElement.hasAttribute("data-embed"))) return;
     // The picture of a typed question answers for the selection itself.
     if (tab === null && this.#app.look.view === this.#app.run.given?.view) return;
-    // Delivery by hand needs its list, and the message's menu has the same actions as Inspect.
-    if (tab === "messages" && this.#app.look.selectedMessage !== null) return;
-    // The workbench beside the picture shows the line that sent a message, and the log of a node.
+    // The workbench beside the picture needs the panel's room.
     if (tab === null && this.#app.run.program && innerWidth >= 768 && innerHeight >= 500) return;
     if (tab !== "inspect") this.#app.look.openPanel("inspect", false);
   }

@@ -1,13 +1,12 @@
 /**
  * `<netsplit-stage>`: the canvas and its accessible twin for keyboards and screen readers.
  *
- * Hovering previews an item, a click selects it, and a second click opens its actions. The stage is one tab stop: Up and Down
- * move between items, and Enter opens the actions. Other gestures are in `gestures.ts`.
+ * Hovering previews an item, and a click selects it and shows its main faults. The stage is one tab stop: Up and Down
+ * move between items, and Enter acts as a click. Other gestures are in `gestures.ts`.
  *
  * A prerendered opening frame is shown until the lab has loaded.
  */
 
-import { HOME, parseAddress } from "../../app/address/address.ts";
 import { asksToHideAnswers } from "../../app/address/address-bar.ts";
 import { notLoaded } from "../../app/elements/on-demand.ts";
 import { Part } from "../../app/elements/part.ts";
@@ -15,7 +14,8 @@ import { isPickable } from "../../app/run/look.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import type { Target, ViewName, Which } from "../../netsplit.js";
-import { openActions } from "../actions/node-actions.ts";
+import { closeBar } from "../../ui/menu.ts";
+import { openActions, openFaults } from "../actions/node-actions.ts";
 import { pickToSend } from "../actions/sending.ts";
 import { diagrams } from "../on-demand.ts";
 import { Gestures } from "./gestures.ts";
@@ -85,8 +85,7 @@ export class Stage extends Part<
   }
 
   setUp() {
-    const { scenario, seed } = parseAddress(location.hash);
-    if (seed !== null || asksToHideAnswers() || (scenario ?? HOME) !== HOME) this.#dropOpening();
+    if (location.hash !== "" || asksToHideAnswers()) this.#dropOpening();
     // Another run may open with a diagram, which then loads beside the wasm.
     if (!this.querySelector(".opening")) void diagrams.load();
     this.id ||= "stage";
@@ -236,6 +235,7 @@ export class Stage extends Part<
     const ids = this.targets().map(({ id }) => id);
     const at = ids.indexOf(this.app.look.selected ?? "");
     const to = way === 0 ? 0 : at < 0 ? (way > 0 ? 0 : -1) : Math.min(ids.length - 1, Math.max(0, at + way));
+    closeBar();
     this.app.look.select(ids.at(to) ?? null);
   }
 
@@ -249,23 +249,31 @@ export class Stage extends Part<
   #key(event: KeyboardEvent) {
     const command = event.altKey || event.ctrlKey || event.metaKey;
     const plain = !event.shiftKey && !command;
+    const { selected } = this.app.look;
     if (plain && event.key === "Enter" && pickToSend(this.app, this.app.look.selectedNode)) return event.preventDefault();
     if (plain && event.key === "ArrowDown") this.walk(1);
     else if (plain && event.key === "ArrowUp") this.walk(-1);
     else if (!command && event.key.toLowerCase() === "m") this.#walkMessages(event.shiftKey ? -1 : 1);
-    else if (
-      ((plain && event.key === "Enter") || event.key === "ContextMenu" || (event.shiftKey && event.key === "F10")) &&
-      this.app.look.selected
-    )
-      this.openSelected();
+    else if (selected && plain && event.key === "Enter") this.#enter(selected);
+    else if (selected && (event.key === "ContextMenu" || (event.shiftKey && event.key === "F10")))
+      openActions(this.app, selected, this.placeOf(selected));
     else if (isGesture(event)) this.#withGestures().key(event);
     else return;
     event.preventDefault();
   }
 
-  openSelected() {
-    const { selected } = this.app.look;
-    if (selected) openActions(this.app, selected, this.placeOf(selected));
+  #enter(id: string) {
+    const first = this.showFaults(id);
+    if (first) first.focus();
+    else openActions(this.app, id, this.placeOf(id));
+  }
+
+  /**
+   * Opens the small bar of a node, message or link. Returns its first button, or null for any other item.
+   * @param at where it was clicked; by default its bounds
+   */
+  showFaults(id: string, at = this.placeOf(id)) {
+    return openFaults(this.app, id, at, this.getBoundingClientRect());
   }
 
   /** An item's bounds on the page. */

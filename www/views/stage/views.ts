@@ -1,7 +1,7 @@
 /** `<netsplit-views>`: the view tabs, the properties chip and the Details button. */
 
 import { Part } from "../../app/elements/part.ts";
-import { isOpening, isQuiet, ruleNotice } from "../../app/lesson/quiet.ts";
+import { isFirstLesson, isQuiet, ruleNotice } from "../../app/lesson/quiet.ts";
 import { h, redraw, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { singleKey } from "../../base/preferences.ts";
@@ -156,8 +156,8 @@ class Views extends Part<"run" | "time" | "look" | "explorer" | "searchLesson"> 
     const { view } = this.app.look;
     if (!system) return;
     const tabs = this.#tabbed.flatMap((tab) => system.view_texts.filter(({ id }) => id === tab));
-    // The opening has all its views under More, until the reader chooses one.
-    this.#tabs.hidden = isOpening(this.app) && view === this.app.run.scenario?.view;
+    // The first lesson has all its views under More, until the reader chooses one.
+    this.#tabs.hidden = isFirstLesson(this.app) && view === this.app.run.scenario?.view;
     this.#hiding.hidden = !this.app.run.questionViews.includes(view);
     const isNew = redraw(this.#tabs, [tabs, view, this.#hiding.hidden, this.#tabs.hidden, this.#offered], () =>
       tabs.map(({ id, name }) =>

@@ -291,9 +291,10 @@ const widths = new Map<string, number>();
 /** The width of a text in the font of `.marks text`. */
 export function widthOf(text: string, isBold = false) {
   if (widths.size > WIDTHS_MAX) widths.clear();
-  const key = isBold ? `\n${text}` : text;
+  // A width holds only until the typeface has loaded.
+  const key = `${document.fonts.size} ${isBold} ${text}`;
   if (ruler && !widths.has(key)) {
-    ruler.font = `${isBold ? 600 : 400} 12px system-ui, sans-serif`;
+    ruler.font = `${isBold ? 600 : 400} 12px Inter, system-ui, sans-serif`;
     widths.set(key, ruler.measureText(text).width);
   }
   return widths.get(key) ?? Infinity;

@@ -81,7 +81,7 @@ test("a lesson's address enters its track; Next and See also skip what is finish
 
 test("the opening leads on to Raft's walkthrough, also in a tab that was on the former tour", async (t) => {
   const prepare = (page) => page.addInitScript(() => sessionStorage.setItem("netsplit.path.raft/acknowledged-write", "tour"));
-  const { page } = await lab.visit(t, { path: "", prepare });
+  const { page } = await lab.visit(t, { path: "#raft/acknowledged-write", prepare });
   await page.getByText("Netsplit is a lab for breaking distributed systems.").waitFor();
   await playToNext(page);
   assert.match(await place(page), /^Consensus with Raft, lesson 2 of/);
@@ -193,7 +193,7 @@ test("the keyboard alone gets from lesson to lesson without storage", async (t) 
         });
     });
   // The opening page stays paused, or its steps would advance between a look at the focus and the next key.
-  const { page } = await lab.visit(t, { path: "", prepare, calm: true });
+  const { page } = await lab.visit(t, { path: "#raft/acknowledged-write", prepare, calm: true });
   const enter = async (button) => {
     for (let tabs = 0; !(await button.evaluate((element) => element === document.activeElement)); tabs++) {
       assert.ok(tabs < 12, "the main button is a few Tab stops ahead");

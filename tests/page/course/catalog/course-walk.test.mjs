@@ -17,7 +17,7 @@ async function read(page, id) {
 }
 
 test("the main button leads from the opening page through all tracks, without a dead end or a repeat", async (t) => {
-  const { page } = await lab.visit(t, { ...LAPTOP, path: "" });
+  const { page } = await lab.visit(t, { ...LAPTOP, path: "#raft/acknowledged-write" });
   const { tracks, walkthroughs } = await course(page);
   const lessons = [...new Set([await openId(page), ...tracks.flatMap(({ lessons }) => lessons)])];
   assert.ok(lessons.length >= 52, `${lessons.length} lessons`);
@@ -47,7 +47,7 @@ test("the main button leads from the opening page through all tracks, without a 
 });
 
 test("the main button leads through all incidents, which wait for their reader", async (t) => {
-  const { page } = await lab.visit(t, { ...LAPTOP, path: "" });
+  const { page } = await lab.visit(t, { ...LAPTOP, path: "#raft/acknowledged-write" });
   const cards = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.catalogue);
   const incidents = cards.filter(({ kind }) => kind === "incident").map(({ id }) => id);
   await follow(page, null, () => go(page, `#${incidents[0]}`));

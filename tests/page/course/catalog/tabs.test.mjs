@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { course, finishBefore, follow } from "../../support/course.mjs";
 import { laboratory, sizes } from "../../support/harness.mjs";
 import { misplaced } from "../../support/layout.mjs";
-import { boxOf, drawn, go, opens, pressInHeader } from "../../support/reading.mjs";
+import { boxOf, drawn, go, opens, pressInHeader, unfoldBoard } from "../../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -21,7 +21,7 @@ test("the tabs lead through a system and keep their place, and Back retraces the
   await finishBefore(page, lessons.slice(0, 2));
   await isCurrent(page, "Play");
   const place = await tab(page, "How it works").boundingBox();
-  await tab(page, "Play").press("Home");
+  await tab(page, "Play").press("ArrowRight");
   await page.keyboard.press("Enter");
   await page.locator("netsplit-walkthrough [data-key=next]:focus").waitFor();
   await opens(page, lessons[0]);
@@ -47,6 +47,7 @@ test("the tabs lead through a system and keep their place, and Back retraces the
 
 test("a playground waits behind the list, takes no keys there, and goes on as it was left", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/play" });
+  await unfoldBoard(page);
   await page.getByRole("button", { name: "S1: Crashed" }).click();
   await page.waitForURL(/#v\d/);
   const before = await runState(page);
@@ -69,7 +70,7 @@ test("a list opens by its address, and an unknown system is reported", async (t)
   const { page } = await lab.visit(t, { path: "#paxos/lessons" });
   await list(page).getByRole("heading", { name: "Paxos", exact: true }).waitFor();
   assert.equal((await runState(page)).playing, false);
-  await page.getByRole("button", { name: "Other systems" }).click();
+  await page.getByRole("button", { name: "More systems" }).click();
   await follow(page, page.getByRole("menuitem", { name: "PBFT" }));
   await isCurrent(page, "Play");
   await go(page, "#chord/lessons");
@@ -102,7 +103,7 @@ test("a walkthrough that the reader breaks stays under How it works, and Play le
   const { page } = await lab.visit(t, { path: "#lock/lessons", calm: true });
   await follow(page, tab(page, "How it works"));
   await page.getByRole("button", { name: "Break it here" }).click();
-  await page.locator("netsplit-board").waitFor();
+  await page.getByText("All faults").waitFor();
   await isCurrent(page, "How it works");
   await tab(page, "Play").click();
   await opens(page, "lock/play");

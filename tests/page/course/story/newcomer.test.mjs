@@ -12,7 +12,7 @@ const WINDOWS = [
 
 for (const [name, window] of WINDOWS) {
   test(`on ${name}: press what is filled until nothing is, and read in view that the writes survived, and why`, async (t) => {
-    const { page } = await lab.visit(t, { ...window, path: "" });
+    const { page } = await lab.visit(t, { ...window, path: "#raft/acknowledged-write" });
     const filled = page.locator("button.primary").filter({ visible: true });
     const pressed = [];
     for (;;) {

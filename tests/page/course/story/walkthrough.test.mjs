@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { finished, follow, openId } from "../../support/course.mjs";
 import { laboratory, sizes } from "../../support/harness.mjs";
 import { misplaced } from "../../support/layout.mjs";
-import { settled } from "../../support/reading.mjs";
+import { settled, unfoldBoard } from "../../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -32,7 +32,7 @@ async function choose(page, n) {
 }
 
 test("a newcomer walks through Raft with four controls or the keys, and arrives at a lesson", async (t) => {
-  const visit = await lab.visit(t, { path: "" });
+  const visit = await lab.visit(t, { path: "#raft/acknowledged-write" });
   const { page } = visit;
   await follow(page, page.getByRole("link", { name: "How it works" }));
   await assertAt(page, 1);
@@ -63,6 +63,7 @@ test("Break it here opens the board at the same moment, survives a reload, and l
   await choose(page, 7);
   const before = await cursor(page);
   await button(page, "Break it here").click();
+  await unfoldBoard(page);
   await page.locator(".board-switches button").first().waitFor();
   await settled(page);
   const { event, at_us, playing } = await cursor(page);

@@ -62,7 +62,7 @@ async function sweep() {
 }
 
 test("in every view, a clicker performs the steps as verify does, goes back, and Play repeats the same run", async (t) => {
-  const { page } = await lab.visit(t, { path: "?present=1", size: HALL, calm: true });
+  const { page } = await lab.visit(t, { path: "?present=1#raft/acknowledged-write", size: HALL, calm: true });
   for (const { id, takeaway } of await oneLessonPerView("pbft/you-are-the-traitor")) {
     await go(page, `#${id}`);
     await opens(page, id);
@@ -121,7 +121,12 @@ test("presentation mode names each step, ends with the takeaway and then the exp
 });
 
 test("presentation mode shows its controls for the pointer, a touch and the keyboard, over a picture that stays", async (t) => {
-  const { page } = await lab.visit(t, { path: "?present=1", size: { width: 1280, height: 720 }, touch: true, calm: true });
+  const { page } = await lab.visit(t, {
+    path: "?present=1#raft/acknowledged-write",
+    size: { width: 1280, height: 720 },
+    touch: true,
+    calm: true,
+  });
   const share = page.getByRole("button", { name: "Share" });
   const look = async () => [
     await share.evaluate((button) => button.checkVisibility({ opacityProperty: true })),

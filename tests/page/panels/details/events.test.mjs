@@ -301,7 +301,7 @@ test("an open fold of thousands has a window of rows in the page, which are read
 });
 
 test("typing scrolls to a match and leaves the cursor where it is", async (t) => {
-  const { page } = await lab.visit(t, { path: "?tab=events", calm: true });
+  const { page } = await lab.visit(t, { path: "?tab=events#raft/acknowledged-write", calm: true });
   const events = page.locator("netsplit-events");
   await events.getByRole("button", { name: "Everything" }).click();
   const before = await page.locator(".now").innerText();

@@ -196,7 +196,7 @@ test("a guided search goes on until it is stopped, says little meanwhile, and cl
 });
 
 test("the Rules tab finds what a broken rule violates, from the opening page", async (t) => {
-  const { page } = await lab.visit(t, { path: "?tab=rules", calm: true });
+  const { page } = await lab.visit(t, { path: "?tab=rules#raft/acknowledged-write", calm: true });
   await page.getByRole("switch", { name: "no_persist_vote" }).click();
   await page.getByRole("button", { name: "Search for a failure", exact: true }).click();
   await page.getByRole("heading", { name: "Election Safety is violated" }).waitFor();

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../../support/harness.mjs";
-import { boxOf, caption, go, opens, pressAction, settled } from "../../support/reading.mjs";
+import { boxOf, caption, go, opens, pressAction, settled, unfoldBoard, watchFailure } from "../../support/reading.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -26,6 +26,7 @@ async function type(page, ...keys) {
 
 test("the board and the toolbar break and repair a cluster by keyboard, and keep the focus", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.laptop, calm: true });
+  await unfoldBoard(page);
   await page.locator("netsplit-board [tabindex='0']").focus();
   await type(page, "ArrowRight", "Space", "ArrowDown", "ArrowDown", "ArrowLeft", "Enter", "ArrowDown", "ArrowDown", "ArrowDown");
   assert.deepEqual(await switchedOn(page), ["S2: Crashed", "S1: Cut off"]);
@@ -43,12 +44,12 @@ test("the board and the toolbar break and repair a cluster by keyboard, and keep
   await type(page, "s", "c");
   assert.equal(await actionCount(page), 1);
 
-  const before = await boxOf(button(page, "Partition…"));
+  const before = await boxOf(button(page, "Write"));
   await button(page, "Crash the leader").focus();
   await type(page, "x");
   await type(page, "Enter");
   assert.equal(await caption(page), "There is no leader to crash.");
-  assert.deepEqual(await boxOf(button(page, "Partition…")), before);
+  assert.deepEqual(await boxOf(button(page, "Write")), before);
 
   await go(page, "lock/play");
   await opens(page, "lock/play");
@@ -72,22 +73,24 @@ test("an embed has only the switches, buttons and keys of its actions", async (t
   assert.equal(await actionCount(page), 2);
 });
 
-test("Show me plays a failure and then its remedy by keyboard, and the reader can take over", async (t) => {
+test("one press plays a failure and then its remedy by keyboard, and the reader can take over", async (t) => {
   const { page } = await lab.visit(t, { path: "#lock/play", size: sizes.laptop, calm: true });
   const results = page.locator(".suggestion-text");
   const hurry = () => page.evaluate(() => document.querySelector("netsplit-lab").app.time.setSpeed(20_000));
-  await button(page, "Show me").press("Enter");
+  await button(page, "A paused holder").press("Enter");
   await hurry();
   await button(page, "Again with fencing").waitFor();
   assert.match(await results.innerText(), /overwrote the newer value/);
+  await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await hurry();
-  await button(page, "Show me").waitFor();
+  await results.getByText(/^Now:/).waitFor();
+  assert.equal(await page.locator(":focus").innerText(), "A paused holder");
   assert.match(await results.innerText(), /overwrote the newer value.*rejected the old token/s);
 
   await page.getByLabel("Speed").selectOption("1000");
-  await page.getByLabel("Try this").selectOption("A node forgets its keys");
-  await button(page, "Show me").click();
+  await watchFailure(page, "A node forgets its keys");
+  await unfoldBoard(page);
   await page.locator("[aria-label='S4: Cut off'][aria-pressed=true]").waitFor();
   await page.keyboard.press("Space");
   await button(page, "S1: Crashed").click();
@@ -107,7 +110,7 @@ test("a change of language during or after a film keeps its result and its remed
     await page.getByRole("dialog", { name: code === "en" ? "Display" : /^(?!Display)/ }).waitFor();
     await page.keyboard.press("Escape");
   };
-  await button(page, "Show me").click();
+  await watchFailure(page);
   await speak("de");
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.setSpeed(20_000));
   await page.locator("netsplit-suggestion button", { hasText: "Fencing" }).waitFor();
@@ -119,6 +122,7 @@ test("a change of language during or after a film keeps its result and its remed
 
 test("changed settings offer to repeat the reader's faults, and another clock keeps them", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.laptop, calm: true });
+  await unfoldBoard(page);
   await button(page, "S3: Crashed").click();
   await page.locator("netsplit-setup > details > summary").click();
   for (const name of ["Pre-vote", "Check quorum"]) await page.getByRole("radiogroup", { name }).getByLabel("on").check();
@@ -137,8 +141,7 @@ test("changed settings offer to repeat the reader's faults, and another clock ke
 test("a film opens with its question, holds its last frame, and Start over clears its result", async (t) => {
   const { page } = await lab.visit(t, { path: "#clock/play", size: sizes.laptop, calm: true });
   const results = page.locator(".suggestion-text");
-  const question = await results.innerText();
-  await button(page, "Show me").click();
+  await watchFailure(page);
   await page.locator("netsplit-caption", { hasText: "Which came first" }).waitFor();
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.setSpeed(20_000));
   await results.getByText("No process can tell").waitFor();
@@ -146,5 +149,5 @@ test("a film opens with its question, holds its last frame, and Start over clear
   const { at_us, end_us } = await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.cursor());
   assert.deepEqual([at_us, end_us], [1_370_000, 1_370_000]);
   await pressAction(page, "Start over");
-  await results.getByText(question).waitFor();
+  await results.waitFor({ state: "detached" });
 });

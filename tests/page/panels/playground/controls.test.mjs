@@ -2,27 +2,29 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../../support/harness.mjs";
-import { openFaultsTab, pressInHeader, settled } from "../../support/reading.mjs";
+import { openFaultsTab, pressInHeader, settled, unfoldBoard } from "../../support/reading.mjs";
 
 const lab = laboratory();
 
 const open = async (t, path, size = sizes.laptop) => (await lab.visit(t, { path, size, calm: true })).page;
 const button = (page, name) => page.getByRole("button", { name, exact: true });
-const countControls = (page) =>
-  page.locator(":is(button, a[href], select, input, summary):not(.board-switches *)").filter({ visible: true }).count();
+const countControls = (page) => page.locator("button, a[href], select, input, summary").filter({ visible: true }).count();
 
-test("the opening has at most 24 controls, and Raft's playground 34 beside the board's switches", async (t) => {
-  const opening = await open(t, "");
-  await settled(opening);
-  assert.ok((await countControls(opening)) <= 24);
+test("the first lesson has at most 24 controls, and Raft's playground 36", async (t) => {
+  const lesson = await open(t, "#raft/acknowledged-write");
+  await settled(lesson);
+  assert.ok((await countControls(lesson)) <= 24);
   const page = await open(t, "#raft/play");
-  await button(page, "S1: Crashed").waitFor();
-  assert.ok((await countControls(page)) <= 34);
+  await page.getByText("All faults").waitFor();
+  const count = await countControls(page);
+  t.diagnostic(`${count} controls`);
+  assert.ok(count <= 36, `${count} controls`);
   assert.ok((await page.getByLabel("Speed").locator("option").count()) <= 6);
 });
 
 test("a playground has one board, one Repair everything and one place for settings", async (t) => {
   const page = await open(t, "#raft/play");
+  await page.getByText("All faults").click();
   await button(page, "S2: Crashed").click();
   await openFaultsTab(page);
   await page.locator("netsplit-faults summary").first().waitFor();
@@ -41,6 +43,7 @@ test("a playground has one board, one Repair everything and one place for settin
 test("on a phone, Repair everything is in reach with the board open and closed", async (t) => {
   const page = await open(t, "#lock/play", sizes.phone);
   await button(page, "Faults").click();
+  await page.getByText("All faults").click();
   await button(page, "S2: Crashed").click();
   assert.equal(await button(page, "Repair everything").count(), 1);
   await button(page, "Faults").click();
@@ -50,6 +53,7 @@ test("on a phone, Repair everything is in reach with the board open and closed",
 test("a switch and a setting explain themselves on hover and on focus, until Esc", async (t) => {
   const page = await open(t, "#raft/play");
   const line = page.locator(".description");
+  await unfoldBoard(page);
   await button(page, "S3: Skewed").hover();
   await line.getByText("clock is wrong").waitFor();
   await page.getByText("Setup", { exact: true }).click();

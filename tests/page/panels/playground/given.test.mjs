@@ -70,7 +70,7 @@ test("an error keeps the text and the run, and withdraws the answer, also after 
   await settled(page);
   assert.match(await caption(page), /^S1 would get 1 of 3 votes/);
   await page.getByRole("link", { name: "Back to the playground" }).click();
-  await page.getByRole("button", { name: "Show me" }).waitFor();
+  await page.getByText("Watch a famous failure").waitFor();
 });
 
 test("a typed question comes back after random ones, and in a new tab", async (t) => {

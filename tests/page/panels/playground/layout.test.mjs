@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../../support/harness.mjs";
 import { misplaced } from "../../support/layout.mjs";
-import { boxOf, drawn, go, opens, pressAction, settled } from "../../support/reading.mjs";
+import { boxOf, drawn, go, opens, pressAction, settled, unfoldBoard } from "../../support/reading.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -21,6 +21,7 @@ const box = (page, selector) => boxOf(page.locator(selector));
 
 test("another size starts a clean run and saves the earlier one, from the playground and from Details", async (t) => {
   const { page } = await lab.visit(t, { path: "?tab=settings#raft/play", calm: true });
+  await unfoldBoard(page);
   await button(page, "S1: Crashed").click();
   await page.locator("netsplit-setup > details").evaluate((details) => details.setAttribute("open", ""));
   await button(page, "Increase").press("Enter");
@@ -45,7 +46,7 @@ test("another size starts a clean run and saves the earlier one, from the playgr
   assert.ok("request" in (await planOf(page)).interventions[0].action);
 });
 
-test("a laptop shows the suggestion, the board and the folded setup of the four cores without scrolling", async (t) => {
+test("a laptop shows the famous failures and both folds of the four cores without scrolling", async (t) => {
   const visit = await lab.visit(t, { path: "#raft/play", size: sizes.laptop, calm: true });
   const { page } = visit;
   for (const id of CORES) {
@@ -64,6 +65,7 @@ test("a phone keeps the card and the picture in sight, with the buttons or with 
   await settled(page);
   assert.ok((await box(page, "netsplit-actions")).bottom <= (await box(page, "netsplit-time")).top);
   await button(page, "Faults").tap();
+  await unfoldBoard(page);
   await button(page, "S1: Crashed").tap();
   await settled(page);
   const stage = await box(page, "#stage");
@@ -89,7 +91,7 @@ test("neither the buttons nor the board cover the picture in a lecture hall or a
 });
 
 test("on a phone, a lesson's toolbar stays in sight after the reader's own actions, and its stage after a rotation", async (t) => {
-  const { page } = await lab.visit(t, { path: "", size: sizes.phone, touch: true, calm: true });
+  const { page } = await lab.visit(t, { path: "#raft/acknowledged-write", size: sizes.phone, touch: true, calm: true });
   await pressAction(page, "Partition…");
   await button(page, "Apply").tap();
   await pressAction(page, "Send a request…");
@@ -169,6 +171,7 @@ test("a projector gives the picture half of the screen beside the open board, an
   assert.equal(await button(page, "Increase").isVisible(), false);
   await page.locator("netsplit-setup > details > summary").press("Enter");
   await button(page, "Increase").click();
+  await unfoldBoard(page);
   await button(page, "S6: Crashed").waitFor();
   assert.ok(await button(page, "Increase").isVisible());
   await visit.assertAccessible();
@@ -209,14 +212,14 @@ test("the partition editor's picture names no side that its text calls empty", a
   assert.doesNotMatch(await picture(), /Side A/);
 });
 
-test("a laptop's presentation has Show me in sight, and gives the buttons' row to the picture", async (t) => {
+test("a laptop's presentation has the famous failures in sight, and gives the buttons' row to the picture", async (t) => {
   const { page } = await lab.visit(t, { path: "?present=1#raft/play", size: sizes.laptop, calm: true });
   await button(page, "Faults").click();
   for (const id of CORES) {
     await go(page, id);
     await opens(page, id);
     await settled(page);
-    assert.ok((await boxOf(button(page, "Show me"))).bottom <= (await box(page, ".play-controls")).bottom, id);
+    assert.ok((await boxOf(page.locator(".film").first())).bottom <= (await box(page, ".play-controls")).bottom, id);
     assert.equal((await box(page, "#stage")).bottom, (await box(page, "netsplit-caption")).top, id);
   }
   await page.waitForFunction(() => getComputedStyle(document.querySelector(".action-row")).opacity === "0");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory } from "../../support/harness.mjs";
-import { caption } from "../../support/reading.mjs";
+import { caption, unfoldBoard } from "../../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -14,6 +14,7 @@ const cursor = (page) => page.evaluate(() => document.querySelector("netsplit-la
  * @param {string[]} names
  */
 async function toggleDown(page, ...names) {
+  await unfoldBoard(page);
   for (const name of names) await page.getByLabel(`${name}: Crashed`, { exact: true }).click();
 }
 
@@ -21,6 +22,7 @@ test("a cluster without a majority looks and sounds dead, also without traffic",
   const visit = await lab.visit(t, { calm: true, path: "#raft" });
   const { page } = visit;
   await page.locator(".service-card:not([data-harm])").waitFor();
+  await unfoldBoard(page);
   const board = await page.locator("netsplit-board").boundingBox();
   await toggleDown(page, "S1", "S2", "S3");
   await page.locator("[data-harm] > .service-headline", { hasText: "No client can write" }).waitFor();

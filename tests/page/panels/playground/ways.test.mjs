@@ -22,14 +22,14 @@ test("the header's systems are one Tab stop, keep their place, and open a playgr
   assert.equal(await row.locator("[aria-current]:focus").innerText(), "Locks");
   assert.deepEqual(await row.boundingBox(), place);
 
-  await button(page, "Other systems").click();
+  await button(page, "More systems").click();
   assert.equal(await page.getByRole("menuitem").count(), 8);
   await page.getByRole("menuitem", { name: "Paxos" }).click();
   await page.locator(".crumb", { hasText: "Playground / Paxos" }).waitFor();
 });
 
 test("a phone has one menu in a header of one row, and reduced motion opens a playground paused", async (t) => {
-  const { page } = await lab.visit(t, { path: "?lang=de", size: { width: 320, height: 640 }, touch: true, calm: true });
+  const { page } = await lab.visit(t, { path: "?lang=de#raft/play", size: { width: 320, height: 640 }, touch: true, calm: true });
   assert.ok((await page.locator("netsplit-header").boundingBox()).height < 50);
   await button(page, "Raft").tap();
   assert.equal(await page.getByRole("menuitem").count(), 12);

@@ -46,7 +46,7 @@ test("another view stands beside the first, at the same moment, with the same se
 });
 
 test("the keyboard walks either half, and what is done in one is done to the run", async (t) => {
-  const { page } = await lab.visit(t, { size: wide, calm: true, path: "?view=log&beside=cluster" });
+  const { page } = await lab.visit(t, { size: wide, calm: true, path: "?view=log&beside=cluster#raft/acknowledged-write" });
   await second(page, "cluster");
   await page.locator("[data-beside] [role=option]").first().waitFor({ state: "attached" });
   await page.locator("[data-beside] [role=listbox]").focus();
@@ -73,7 +73,7 @@ test("the address keeps it; what comes to the left changes places with it; it en
 });
 
 test("two branches that are compared have the stage; a narrow window has one view, and a wide one again both", async (t) => {
-  const { page } = await lab.visit(t, { size: wide, calm: true, path: "?beside=log" });
+  const { page } = await lab.visit(t, { size: wide, calm: true, path: "?beside=log#raft/acknowledged-write" });
   await second(page, "log");
   for (const key of ["Right", "Right", "Left"]) await page.keyboard.press(`Arrow${key}`);
   await page.locator("button.primary").click();
@@ -90,7 +90,7 @@ test("two branches that are compared have the stage; a narrow window has one vie
 });
 
 test("another language leaves both views where they are", async (t) => {
-  const { page } = await lab.visit(t, { size: wide, calm: true, path: "?beside=log" });
+  const { page } = await lab.visit(t, { size: wide, calm: true, path: "?beside=log#raft/acknowledged-write" });
   await second(page, "log");
   await page.evaluate(async () => {
     const root = document.querySelector("netsplit-lab");

@@ -140,7 +140,7 @@ test("without a pointer: several selected, moved, looked at closely", async (t) 
 });
 
 test("on a touch screen: a long press opens the actions, Select more adds, a finger drags", async (t) => {
-  const { page } = await lab.visit(t, { path: "", calm: true, touch: true, size: sizes.phone });
+  const { page } = await lab.visit(t, { path: "#raft/acknowledged-write", calm: true, touch: true, size: sizes.phone });
   const touch = await page.context().newCDPSession(page);
   const send = (type, touchPoints) => touch.send("Input.dispatchTouchEvent", { type, touchPoints });
   const at = await middle(page, "S2");
