@@ -1,7 +1,8 @@
 //! The application without a browser. `web` and the command line only convert its arguments and results.
 //!
 //! `run` has the open run, and reads it at the cursor. `stage` draws it, and `board`, `steps`, `explore`, `moments`, `slides` and `authoring` borrow
-//! it too. A [`Playback`](playback::Playback) owns the run and moves its cursor, and `press` does what the reader asks for.
+//! it too. A [`Playback`](playback::Playback) owns the run and moves its cursor. `press` does what the reader asks for, and
+//! `cue` plays and tells the run.
 
 // The unit tests need crates that are only built natively.
 #![cfg(not(all(test, target_arch = "wasm32")))]
@@ -11,6 +12,7 @@ mod board;
 pub mod call_rows;
 mod cards;
 pub mod compare;
+pub mod cue;
 pub mod diagram;
 pub mod explore;
 pub mod failure;

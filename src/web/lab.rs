@@ -254,6 +254,20 @@ impl OpenLab {
         self.panic_context.plan.replace(row(&self.saved(self.playback.run().session().plan())));
     }
 
+    /// The packed link to the cursor.
+    pub(super) fn link(&mut self) -> Fallible<JsValue> {
+        let scenario = self.built_in_id().map(str::to_owned);
+        let link = self.playback.link(scenario.as_deref());
+        packed(&link, self)
+    }
+
+    /// The same on the compared branch; null if there is none or it does not fit.
+    pub(super) fn link_there(&mut self) -> JsValue {
+        let scenario = self.built_in_id().map(str::to_owned);
+        let link = self.playback.on_other(|lab| lab.link(scenario.as_deref()));
+        link.and_then(|link| packed(&link, self).ok()).unwrap_or(JsValue::NULL)
+    }
+
     fn remember_moment(&self) {
         let cursor = self.playback.run().session().cursor();
         self.panic_context.event.set(cursor.position);
@@ -304,7 +318,7 @@ pub(super) fn with<T>(
 }
 
 /// A link's bytes, as JavaScript has them.
-pub(super) fn packed(link: &Link, opened: &OpenLab) -> Fallible<JsValue> {
+fn packed(link: &Link, opened: &OpenLab) -> Fallible<JsValue> {
     let run = opened.playback.run();
     let attached =
         Attachments { lesson: opened.own_text().map(str::to_owned), engine: run.engine_version(), origin: run.origin() };
@@ -484,11 +498,7 @@ impl Lab {
     /// compressed and as text (`www/app/address/link.ts`). Fails with `link-too-long` if the run does not fit in a link.
     #[wasm_bindgen(unchecked_return_type = "Result<Uint8Array>")]
     pub fn link(&self) -> JsValue {
-        answer(self.with(|opened, _| {
-            let scenario = opened.built_in_id().map(str::to_owned);
-            let link = opened.playback.run_mut().link(scenario.as_deref());
-            packed(&link, opened)
-        }))
+        answer(self.with(|opened, _| opened.link()))
     }
 
     /// Whether this run matches the link it was opened from; null if it was not opened from a link.

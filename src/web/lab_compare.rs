@@ -2,7 +2,7 @@
 
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
-use super::lab::{Lab, OpenLab, packed, with};
+use super::lab::{Lab, OpenLab, with};
 use super::lab_drawing::{Picture, view_options};
 use super::promises::sliced;
 use super::tools::unpack_link;
@@ -41,18 +41,16 @@ impl Lab {
     /// Like `link()`, for the compared branch; null if there is none or it does not fit in a link.
     #[wasm_bindgen(js_name = linkThere, unchecked_return_type = "Uint8Array | null")]
     pub fn link_there(&self) -> JsValue {
-        let link = self.with(|opened, _| {
-            let scenario = opened.built_in_id().map(str::to_owned);
-            opened.playback.on_other(|lab| lab.run_mut().link(scenario.as_deref())).map(|link| packed(&link, opened)).transpose()
-        });
-        link.ok().flatten().unwrap_or(JsValue::NULL)
+        self.with(|opened, _| Ok(opened.link_there())).unwrap_or(JsValue::NULL)
     }
 
     /// Creates a branch from the actions in a link. Fails if the link belongs to a different run or diverges too far ahead.
     #[wasm_bindgen(unchecked_return_type = "Promise<Result<Grafted>>")]
     pub fn graft(&self, #[wasm_bindgen(unchecked_param_type = "Uint8Array")] link: JsValue) -> Promise {
         let begun = self.with(|opened, read| {
-            let Link { plan, branch, marks, .. } = opened.link_of_this_run(read, &link)?;
+            let link = opened.link_of_this_run(read, &link)?;
+            opened.playback.learn_moves(&link);
+            let Link { plan, branch, marks, .. } = link;
             let graft = opened.playback.graft_begin(plan.interventions, branch).map_err(|error| opened.problem(&error))?;
             Ok((Some(graft), marks.events))
         });

@@ -76,15 +76,6 @@ impl Lab {
         self.get(JsValue::NULL, |opened| opened.playback.stage().lesson_span(&view.as_string()?))
     }
 
-    /// Sets whether playing and stepping stop when they arrive where a step's action is due (off by default).
-    #[wasm_bindgen(js_name = pauseWhenDue, unchecked_return_type = "Result<null>")]
-    pub fn pause_when_due(&self, #[wasm_bindgen(unchecked_param_type = "boolean")] on: JsValue) -> JsValue {
-        answer(self.with(|opened, read| {
-            opened.playback.run_mut().pause_when_due(read.flag(&on, "on")?);
-            Ok(JsValue::NULL)
-        }))
-    }
-
     /// Moves the cursor back to where the open step's action was due.
     #[wasm_bindgen(js_name = returnToStep, unchecked_return_type = "Result<null>")]
     pub fn return_to_step(&self) -> JsValue {

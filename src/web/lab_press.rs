@@ -1,20 +1,24 @@
-//! The Lab's calls for a reader's presses.
+//! The Lab's calls for a reader's presses, and for the page's playback and captions.
 
-use super::answers::{Fallible, answer, row};
+use super::answers::{Fallible, answer, row, set};
 use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab};
-use netsplit_base::NodeId;
+use super::lab_time::TICK_MS;
+use super::promises::{now_ms, stopwatch};
+use netsplit_base::{Level, NodeId};
 use netsplit_json::Value;
+use netsplit_lab::cue::{Cue, Cued, StopsRow};
 use netsplit_lab::press::{Chosen, Context, Intent, Limits, named_node};
 use netsplit_sim::plan::Action;
-use wasm_bindgen::JsValue;
+use std::rc::Rc;
 use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsCast, JsValue};
 
 #[wasm_bindgen]
 impl Lab {
     /// Does what a reader asks for with one press, such as `"crash leader"`, `"split"`, `"put x 7"`, `{ step: 0 }` or `"undo"`.
-    /// The result has the caption, what changed, and whether to play on.
-    #[wasm_bindgen(unchecked_return_type = "Result<Pressed>")]
+    /// The result has the caption and what changed. Playback goes on if that shows the effect.
+    #[wasm_bindgen(unchecked_return_type = "Result<Pressed & { backup?: Backup }>")]
     pub fn press(
         &self,
         #[wasm_bindgen(unchecked_param_type = "Intent")] intent: JsValue,
@@ -22,13 +26,64 @@ impl Lab {
     ) -> JsValue {
         answer(self.with(|opened, read| {
             let intent = opened.read_intent(&read.untyped(&intent, "intent")?)?;
+            let backs_up = read.property(&options, "backs_up", "options")?.is_truthy();
             let mut pressed = opened.playback.press(intent, &context(read, &options)?)?;
             if let Some(opens) = &mut pressed.opens {
                 opens.lesson = opened.own_text().map(str::to_owned);
             }
             opened.remember_plan();
-            Ok(row(&pressed))
+            let result = row(&pressed);
+            if backs_up && pressed.opens.is_none() {
+                set(result.unchecked_ref(), "backup", &opened.backup());
+            }
+            Ok(result)
         }))
+    }
+
+    /// What the page keeps outside the wasm, to reopen the run after a trap or a reload.
+    #[wasm_bindgen(unchecked_return_type = "Backup")]
+    pub fn backup(&self) -> JsValue {
+        let backup = self.with(|opened, _| {
+            opened.remember_plan();
+            Ok(opened.backup())
+        });
+        backup.unwrap_or(JsValue::NULL)
+    }
+
+    /// Plays, pauses or chooses a caption for a reader. A number plays to the end of the step with that index.
+    #[wasm_bindgen(unchecked_return_type = "Cued")]
+    pub fn cue(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "Cue")] cue: JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "CueOptions")] options: JsValue,
+    ) -> JsValue {
+        let cued = self.with(|opened, read| Ok(opened.playback.cue(read_cue(read, &cue, &options)?, &context(read, &options)?)));
+        row(&cued.unwrap_or_default())
+    }
+
+    /// Like `tick`, with the stops and the captions of `cue`.
+    #[wasm_bindgen(unchecked_return_type = "Cued")]
+    pub fn advance(&self, #[wasm_bindgen(unchecked_param_type = "number")] elapsed_ms: JsValue) -> JsValue {
+        self.get(row(&Cued::default()), |opened| {
+            let mut spent = stopwatch(TICK_MS);
+            let panic_context = Rc::clone(&opened.panic_context);
+            opened.playback.advance(elapsed_ms.as_f64().unwrap_or(0.0), now_ms(), &mut |event| {
+                panic_context.event.set(event);
+                spent()
+            })
+        })
+    }
+
+    /// What the playback of `cue` waits for.
+    #[wasm_bindgen(unchecked_return_type = "Stops")]
+    pub fn stops(&self) -> JsValue {
+        self.get(row(&StopsRow::default()), |opened| opened.playback.stops())
+    }
+
+    /// Whether there is a move or a press to undo within an embed's limits.
+    #[wasm_bindgen(js_name = canUndo)]
+    pub fn can_undo(&self, #[wasm_bindgen(unchecked_param_type = "PressOptions")] options: JsValue) -> bool {
+        self.with(|opened, read| Ok(opened.playback.can_undo(&context(read, &options)?.limits))).unwrap_or(false)
     }
 
     /// Whether a press may take these actions. With `at_us`, it only asks the embed's limits, for that time.
@@ -70,7 +125,7 @@ impl Lab {
 
 fn context(read: Arguments, options: &JsValue) -> Fallible<Context> {
     if is_absent(options) {
-        return Ok(Context::default());
+        return Ok(Context { now_ms: now_ms(), ..Context::default() });
     }
     let options = read.untyped(options, "options")?;
     let time = |key: &str| read.typed::<Option<u64>>(&options[key], &format!("options.{key}"));
@@ -84,11 +139,52 @@ fn context(read: Arguments, options: &JsValue) -> Fallible<Context> {
         selected: read.typed(&options["selected"], "options.selected")?,
         is_by_host: options["is_by_host"] == true,
         stays_paused: options["stays_paused"] == true,
-        watches_step: options["watches_step"] == true,
+        waits_for_steps: options["waits_for_steps"] == true,
+        asks_prediction: options["asks_prediction"] == true,
+        now_ms: now_ms(),
+    })
+}
+
+fn read_cue(read: Arguments, cue: &JsValue, options: &JsValue) -> Fallible<Cue> {
+    if let Some(step) = cue.as_f64() {
+        return Ok(Cue::PlayToStep(step as usize));
+    }
+    let property = read.property(options, "property", "options")?.as_string();
+    let text = read.property(options, "text", "options")?.as_string();
+    Ok(match read.text(cue, "cue")?.as_str() {
+        "reset" => Cue::Reset,
+        "play" => Cue::Play,
+        "resume" => Cue::Resume,
+        "play-on" => Cue::PlayOn,
+        "pause" => Cue::Pause,
+        "before-step" => Cue::BeforeStep,
+        "stepped" => Cue::Stepped,
+        "quiet" => Cue::Quiet,
+        "story" => Cue::Latest(Level::Story),
+        "everything" => Cue::Latest(Level::Everything),
+        "picture" => Cue::Picture,
+        "linked-moment" => Cue::LinkedMoment,
+        "violation" => Cue::Violation { property, text },
+        "new-violation" => Cue::NewViolation,
+        "skip-violations" => Cue::SkipViolations,
+        "retell" => Cue::Retell,
+        "said" => Cue::Said { property, text: text.unwrap_or_default() },
+        _ => return Err(read.problem("bad-data", "cue", &[("why", "unknown cue")])),
     })
 }
 
 impl OpenLab {
+    /// It shares the plan with the panic report, so call `remember_plan` first.
+    fn backup(&mut self) -> JsValue {
+        let backup = js_sys::Object::new();
+        set(&backup, "plan", &self.panic_context.plan.borrow());
+        set(&backup, "link", &self.link().unwrap_or(JsValue::NULL));
+        set(&backup, "link_there", &self.link_there());
+        set(&backup, "compared", &row(&self.playback.run().session().compared().map(|branch| branch.0)));
+        set(&backup, "branches", &row(&self.playback.run().branches()));
+        backup.into()
+    }
+
     fn read_intent(&self, intent: &Value) -> Fallible<Intent> {
         let read = self.read();
         let text = |key: &str| intent[key].as_str().map(str::to_owned);

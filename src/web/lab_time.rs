@@ -18,7 +18,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// Longest work within one frame, milliseconds.
-const TICK_MS: f64 = 6.0;
+pub(super) const TICK_MS: f64 = 6.0;
 /// Default limit of *run until*, microseconds.
 const LIMIT_US: u64 = 600_000_000;
 /// Default limit of a step to the next story event, microseconds.

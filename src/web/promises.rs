@@ -15,7 +15,7 @@ const SLICE_MS: f64 = 7.0;
 extern "C" {
     /// Milliseconds on a clock that does not go backwards; in windows and in workers.
     #[wasm_bindgen(js_namespace = performance, js_name = now)]
-    fn now_ms() -> f64;
+    pub(super) fn now_ms() -> f64;
 
     /// Node's function for a task of its own. Browsers have none.
     #[wasm_bindgen(thread_local_v2, js_name = setImmediate)]

@@ -242,6 +242,17 @@ export interface Branch {
   }>;
 }
 
+/** The sentence below the picture. */
+export interface Caption {
+  text: string;
+  /** The event that it tells. */
+  event: EventRow | null;
+  /** The violation that it tells. */
+  verdict: VerdictRow | null;
+  /** The time that it is about, if it describes the state of the run. */
+  at_us: Microseconds | null;
+}
+
 /** A challenge, and its result at the cursor. */
 export interface Challenge {
   /** `solved`; `open` while there is time; `missed` after the time limit; `forbidden` if the run breaks the challenge's rules. */
@@ -423,6 +434,28 @@ export interface Course {
   unlisted: Array<string>;
   /** The ids of former walkthroughs. Finishing one counts for its card's `parent`. */
   replaced: Array<string>;
+}
+
+/** What the page should show after a cue, a frame or a press. */
+export interface Cued {
+  /** The new caption; null if the previous one stays. */
+  caption: Caption | null;
+  /** Whether a playground's picture has moved on from a routine caption, which stays until it has been read. */
+  is_overtaken: boolean;
+  /** Whether a frame has changed the picture. */
+  has_moved: boolean;
+  /** Whether a frame has ended in a pause. */
+  has_paused: boolean;
+  /** Whether playback was asked to go on. */
+  has_resumed: boolean;
+  /** Whether time does not go on, because a lesson's step is due. */
+  is_held: boolean;
+  /** Whether the reader must take a traitor's turn first. */
+  asks_turn: boolean;
+  /** The cursor afterward. */
+  cursor: Cursor;
+  /** The focused run of a pair. */
+  focus: Which | null;
 }
 
 /** The cursor's position. */
@@ -1809,7 +1842,7 @@ export interface Press {
   caption: string;
 }
 
-/** What a press has done, and how playback should go on. */
+/** What a press has done. */
 export interface Pressed {
   /** What to tell the reader; empty if nothing has happened yet. */
   caption: string;
@@ -1819,20 +1852,12 @@ export interface Pressed {
   event: EventRow | null;
   /** Whether a new branch began, because the cursor was in the past. */
   branched: boolean;
-  /** Whether actions were taken back. */
-  is_undo: boolean;
-  /** Whether the press has paused playback, before any of the following. */
-  pauses: boolean;
-  /** Whether playback should go on, to show the effect. */
+  /** Whether playback was asked to go on, to show their effect. */
   plays: boolean;
-  /** The step to whose end playback should go. */
-  plays_to_step: number | null;
-  /** The step at whose end playback should stop, if it is still going on. */
-  stops_at_step: number | null;
-  /** Whether the press has completed its step, so that the lesson's own sentence is due. */
-  ends_step: boolean;
-  /** Whether the caption should stay while the run plays to the next step. */
-  keeps_caption: boolean;
+  /** Whether the fault's moment has yet to come, so that the press must be repeated then. */
+  is_early: boolean;
+  /** What the page should show. */
+  cued: Cued;
   /** The plan of the run that the press asks for, for `Lab.open`. This run stays as it is. */
   opens: Plan | null;
   /** The steps and the result of the film that it opens. */
@@ -2570,6 +2595,16 @@ export interface Still {
   height: number;
   /** The text alternative. */
   description: string;
+}
+
+/** What playback waits for. */
+export interface Stops {
+  /** The step to whose end playback goes. One past the last step means the goal. */
+  watched: number | null;
+  /** Whether the latest playback would stop at the cursor, because a step is due. */
+  is_waiting: boolean;
+  /** Whether Play or a single step has stopped at the cursor for that reason. */
+  is_held: boolean;
 }
 
 /** How far the reader has come in a lesson. */

@@ -130,7 +130,21 @@ export interface PressOptions {
   selected?: number | null;
   is_by_host?: boolean;
   stays_paused?: boolean;
-  watches_step?: boolean;
+  waits_for_steps?: boolean;
+  asks_prediction?: boolean;
+  backs_up?: boolean;
+}
+export type Cue =
+  | number | "reset" | "play" | "resume" | "play-on" | "pause" | "before-step" | "stepped" | "quiet" | "story" | "everything"
+  | "picture" | "linked-moment" | "violation" | "new-violation" | "skip-violations" | "retell" | "said";
+export interface CueOptions extends PressOptions { property?: string | undefined; text?: string | undefined }
+/** A link is null if the run does not fit into one. `link_there` is that of the `compared` branch. */
+export interface Backup {
+  plan: Plan;
+  link: Uint8Array | null;
+  link_there: Uint8Array | null;
+  compared: number | null;
+  branches: Branch[];
 }
 export interface JobOptions { signal?: AbortSignal }
 /** `onProgress` gets the results so far after each run. The seeds of each test begin with `firstSeed`, 1 by default. */

@@ -92,7 +92,8 @@ fn saved_runs_and_links_keep_node_names() {
     assert_eq!(SavedRun::from_json(&saved).expect("a saved run").plan, plan);
     let cursor = Moment::default();
     let (fingerprint, marks) = (Fingerprint(0), Marks::default());
-    let link = Link { scenario: None, plan, branch: None, cursor, behaviour: info().behaviour, fingerprint, marks };
+    let link =
+        Link { scenario: None, plan, branch: None, cursor, behaviour: info().behaviour, fingerprint, marks, moves: Vec::new() };
     assert_eq!(Link::unpack(&link.pack().expect("it fits")).expect("a link").plan, link.plan);
 }
 

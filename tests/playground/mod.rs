@@ -6,6 +6,7 @@ mod captions;
 mod causes;
 mod clock_cluster;
 mod consequences;
+mod cues;
 mod expiries;
 mod given_logs;
 mod hidden_answers;

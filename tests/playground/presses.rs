@@ -13,7 +13,7 @@ use netsplit_timeline::{Config, Session};
 use netsplit_view::problem::Problem;
 use netsplit_words::Lang;
 
-fn open(id: &str, plan: Option<Plan>, lang: Lang) -> Playback {
+pub(super) fn open(id: &str, plan: Option<Plan>, lang: Lang) -> Playback {
     let scenario = library::compiled(id).expect("it is built in").expect("it compiles");
     let start_us = scenario.lesson.start_us;
     let plan = plan.unwrap_or_else(|| scenario.plan.clone());
@@ -23,7 +23,7 @@ fn open(id: &str, plan: Option<Plan>, lang: Lang) -> Playback {
     lab
 }
 
-fn seek(lab: &mut Playback, at_us: u64) {
+pub(super) fn seek(lab: &mut Playback, at_us: u64) {
     lab.seek_time(at_us);
     lab.work(&mut |_| false);
 }
@@ -33,7 +33,7 @@ fn press_with(lab: &mut Playback, words: &str, context: &Context) -> Result<Pres
     lab.press(intent, context)
 }
 
-fn press(lab: &mut Playback, words: &str) -> Pressed {
+pub(super) fn press(lab: &mut Playback, words: &str) -> Pressed {
     press_with(lab, words, &Context::default()).unwrap_or_else(|problem| panic!("{words}: {}", problem.message))
 }
 
@@ -44,7 +44,7 @@ fn refusal(lab: &mut Playback, words: &str, context: &Context) -> &'static str {
 /// The run of a lab's link at its cursor.
 fn through_link(id: &str, lab: &mut Playback, lang: Lang) -> Playback {
     let attached = Attachments { origin: lab.run().origin(), ..Attachments::default() };
-    let packed = lab.run_mut().link(Some(id)).pack_all(attached).expect("it fits");
+    let packed = lab.link(Some(id)).pack_all(attached).expect("it fits");
     let (link, attached) = Link::unpack_by(&packed, None).expect("it opens");
     let mut copy = open(id, Some(link.plan.clone()), lang);
     copy.run_mut().set_origin(attached.origin);
@@ -158,6 +158,58 @@ fn an_embed_limits_actions_times_and_undo() {
 }
 
 #[test]
+fn an_embed_judges_every_action_of_the_press_that_it_undoes() {
+    let mut lab = open("raft/play", None, Lang::En);
+    let both = vec![Action::Pause(NodeId(0)), Action::Crash(NodeId(1))];
+    lab.press(Intent::Actions(both.into()), &Context::default()).expect("it acts");
+    let limits = Limits { actions: Some(vec!["crash".into()]), ..Limits::default() };
+    assert_eq!(refusal(&mut lab, "undo", &Context { limits, ..Context::default() }), "embed-forbids");
+}
+
+fn move_first_flag(lab: &mut Playback, at_us: u64) {
+    let mut pending = lab.move_begin(&lab.movable()[0].ids, at_us, true).expect("it can move");
+    lab.move_work(&mut pending, &mut |_| false).expect("it moves");
+}
+
+#[test]
+fn undo_in_a_link_takes_back_moves_before_their_press() {
+    let mut lab = open("raft/play", None, Lang::En);
+    let start_us = lab.cursor().at_us;
+    press(&mut lab, "crash S2");
+    seek(&mut lab, start_us + 300_000);
+    press(&mut lab, "restart S2");
+    seek(&mut lab, start_us + 900_000);
+    move_first_flag(&mut lab, start_us + 100_000);
+    move_first_flag(&mut lab, start_us + 200_000);
+    press(&mut lab, "pause S3");
+    // A link that is made of a link keeps the moves too.
+    let mut copy = through_link("raft/play", &mut through_link("raft/play", &mut lab, Lang::En), Lang::En);
+    let mut moves_undone = 0;
+    while action_count(&lab) > 0 {
+        let caption = press(&mut lab, "undo").caption;
+        let copied = press(&mut copy, "undo").caption;
+        if caption.contains("is back at") {
+            assert_eq!(copied, caption);
+            moves_undone += 1;
+        }
+        assert_eq!(copy.run().session().plan(), lab.run().session().plan());
+        assert_eq!(copy.run().session().fingerprint(), lab.run().session().fingerprint());
+    }
+    assert_eq!(moves_undone, 2);
+}
+
+#[test]
+fn an_embed_without_actions_keeps_the_moves_of_its_link() {
+    let mut lab = open("raft/play", None, Lang::En);
+    let start_us = lab.cursor().at_us;
+    press(&mut lab, "crash S2");
+    seek(&mut lab, start_us + 300_000);
+    move_first_flag(&mut lab, start_us + 100_000);
+    let embed = Context { limits: Limits { actions: Some(Vec::new()), ..Limits::default() }, ..Context::default() };
+    assert_eq!(refusal(&mut through_link("raft/play", &mut lab, Lang::En), "undo", &embed), "embed-forbids");
+}
+
+#[test]
 fn a_challenge_limits_the_reader_and_not_the_host() {
     let mut lab = open("store/challenge-quorums", None, Lang::En);
     let slow = Intent::Actions(vec![Action::Pause(NodeId(0)), Action::Resume(NodeId(0))].into());
@@ -169,9 +221,10 @@ fn a_challenge_limits_the_reader_and_not_the_host() {
 fn a_step_acts_only_when_it_is_due() {
     let mut lab = open("raft/leader-crash", None, Lang::En);
     let early = press(&mut lab, "step 2");
-    assert_eq!((early.actions.len(), early.plays_to_step), (0, Some(1)));
+    assert_eq!((early.actions.len(), lab.stops().watched), (0, Some(1)));
     let due = press(&mut lab, "step 1");
-    assert!(matches!(due.actions[..], [Action::Crash(_)]) && due.pauses);
+    assert!(matches!(due.actions[..], [Action::Crash(_)]) && due.cued.cursor.playing);
+    assert_eq!(lab.stops().watched, Some(0));
     assert_eq!(refusal(&mut lab, "step 99", &Context::default()), "no-such-control");
 }
 

@@ -96,6 +96,7 @@ fn declarations() -> String {
         view::history { CheckRow, Page, Report }
         view::trace_report { FileRow }
         lab::compare { ComparedRow, DivergenceRow }
+        lab::cue { StopsRow }
         lab::explore { ExplorableRow }
         lab::failure { ShortestRow }
         lab::press { DueStep, Pressed }

@@ -173,12 +173,6 @@ export class App {
     this.runs.title();
     void this.code.tests?.translate();
     await tracked(translateFirstRuns(this));
-    const { text, event, verdict } = this.caption.current;
-    const told = event && this.lab.events(event.n, event.n + 1).find((row) => row.n === event.n);
-    if (told) this.caption.tell(told);
-    else if (!verdict) this.caption.tellLatest();
-    else this.caption.tellViolation();
-    if (verdict && verdict.text !== text) this.caption.tellPicture();
-    else if (!verdict) this.actions.retellPress();
+    this.caption.tell("retell");
   }
 }

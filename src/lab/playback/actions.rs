@@ -54,7 +54,7 @@ impl Playback {
     /// Undoes the last user action or group on a new branch, and starts a seek to the cursor's time there. During a comparison it
     /// undoes on both branches. Undoing a traitor's message returns to that turn, and undoing a move to the branch before it.
     pub fn undo(&mut self) -> Result<JobId, netsplit_timeline::Error> {
-        if self.undo_move() {
+        if self.undo_move() || self.undo_earlier_move() {
             return Ok(self.transport.begin());
         }
         self.settle();

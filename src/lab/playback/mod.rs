@@ -7,6 +7,7 @@ mod actions;
 mod by_hand;
 mod experiment;
 mod lesson;
+mod linked_moves;
 mod movable;
 mod moves;
 mod pacing;
@@ -56,6 +57,7 @@ pub use {
 };
 
 use crate::compare::Comparison;
+use crate::cue::{Captions, Cued, Stops};
 use crate::diagram::LiveDiagram;
 use crate::run::SLICE;
 use experiment::LastExperiment;
@@ -78,6 +80,10 @@ pub struct Playback {
     pub(crate) run: OpenRun,
     pub(crate) transport: Transport,
     pub(crate) comparison: Comparison,
+    pub(crate) stops: Stops,
+    pub(crate) captions: Captions,
+    /// The result of the cue or press that is under way.
+    pub(crate) cued: Cued,
     moves: Moves,
     last_experiment: Option<LastExperiment>,
     /// The space-time graph and diagram, created on first use.
@@ -104,6 +110,9 @@ impl Playback {
             run,
             transport,
             comparison: Comparison::default(),
+            stops: Stops::default(),
+            captions: Captions::default(),
+            cued: Cued::default(),
             moves: Moves::default(),
             last_experiment: None,
             space_time: None,
@@ -323,6 +332,7 @@ impl Playback {
     /// on arrival. A run whose code waits stays at time 0 and is not checked.
     pub fn follow(&mut self, link: &Link) -> JobId {
         self.run.remember_link(link);
+        self.learn_moves(link);
         let seek = if self.run.code_waits() { self.seek_time(0) } else { self.seek_moment(link.cursor) };
         self.transport.following = Some(seek);
         seek

@@ -63,10 +63,7 @@ impl Playback {
         let first = &press[0];
         let branch = self.run.session().cursor().branch;
         let range = self.run.move_range(script, indexes, self.horizon_us());
-        let was_us = match self.latest_move() {
-            Some(latest) if latest.n == first.n => Some(latest.was_us),
-            _ => None,
-        };
+        let was_us = self.move_to_undo().filter(|(n, _)| *n == first.n).map(|(_, was_us)| was_us);
         MovableRow {
             ids: press.iter().map(|done| done.n).collect(),
             name: self.run.press_name(press),
@@ -78,6 +75,15 @@ impl Playback {
             missed: press.iter().any(|done| self.run.session().is_missed_on(branch, done.n)),
             invitation: self.run.invitation(first),
         }
+    }
+
+    /// The number and the earlier time of the action whose move Undo would take back.
+    fn move_to_undo(&self) -> Option<(u32, u64)> {
+        if let Some(latest) = self.latest_move() {
+            return Some((latest.n, latest.was_us));
+        }
+        let unmoved = self.moves.earlier[self.earlier_move()?].unmoved()?;
+        Some((unmoved.n, unmoved.at.at_us))
     }
 
     /// The plan's end, or the end of what was played if that is later.

@@ -1,6 +1,7 @@
 //! Moving actions to another time: a preview that replaces the previous one, and the one branch that keeps it.
 
 use super::Playback;
+use super::linked_moves::EarlierMove;
 use crate::run::moved_ending::{SampleRow, is_on_time};
 use crate::run::replica::all_of;
 use crate::run::{SLICE, Spent};
@@ -47,12 +48,12 @@ pub struct PendingMove {
 /// A move of the press whose first action has the number `n`.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct Move {
-    source: BranchId,
+    pub(super) source: BranchId,
     pub(super) n: u32,
     pub(super) was_us: u64,
     at_us: u64,
     /// The number of the source's actions.
-    actions: usize,
+    pub(super) actions: usize,
     /// The cursor on the source.
     cursor: Moment,
     /// Set if the cursor goes to the ending: the time that stands in where the run has none.
@@ -68,6 +69,8 @@ pub(super) struct Moves {
     ticket: Arc<()>,
     preview: Option<Preview>,
     kept: Vec<(BranchId, Move)>,
+    /// Those of the opened links, latest first.
+    pub(super) earlier: Vec<EarlierMove>,
     /// True once the scripted run has been played, even if it did not reach its ending.
     has_tried_script: bool,
     /// Tells a sweep whether it is continued in the playback in which it began.
@@ -281,7 +284,7 @@ impl Playback {
     }
 
     /// Removes the preview and all that was cached for its branch's id. The next branch shares this many events with the source.
-    fn leave_preview(&mut self, mut shared: u64) {
+    pub(super) fn leave_preview(&mut self, mut shared: u64) {
         if let Some(preview) = self.moves.preview.take() {
             self.drop_job();
             self.run.replace_before(preview.before);
@@ -317,7 +320,7 @@ impl Playback {
         }
     }
 
-    fn kept_move(&self, branch: BranchId) -> Option<Move> {
+    pub(super) fn kept_move(&self, branch: BranchId) -> Option<Move> {
         self.moves.kept.iter().find(|(own, _)| *own == branch).map(|(_, record)| *record)
     }
 

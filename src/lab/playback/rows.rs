@@ -50,7 +50,7 @@ impl StoryStepRow {
 }
 
 /// The cursor's position.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Cursor"))]
 pub struct CursorRow {
     /// Virtual time, microseconds.

@@ -81,7 +81,7 @@ pub(crate) struct Transport {
     pub(super) by_event: bool,
     /// Real milliseconds since the last event was played.
     pub(super) waited_ms: f64,
-    pub(super) pause_on: PauseOn,
+    pub(crate) pause_on: PauseOn,
     pub(super) job: Option<JobId>,
     /// The job that `start_job` left unfinished, for `settle` to finish.
     pub(super) begun: Option<JobId>,

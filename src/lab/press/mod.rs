@@ -15,6 +15,7 @@ pub use step::DueStep;
 
 use crate::call_rows::{Acted, ActedThere, RunWithLesson};
 use crate::compare::ActedInBoth;
+use crate::cue::Cued;
 use crate::playback::Playback;
 use netsplit_base::NodeId;
 use netsplit_scenario::suggestion::Rehearsal;
@@ -25,7 +26,7 @@ use netsplit_view::rows::EventRow;
 use netsplit_words as words;
 use serde::Serialize;
 
-/// What the page knows about a press, and the run does not.
+/// What the page knows about a press or a cue, and the run does not.
 #[derive(Clone, Debug, Default)]
 pub struct Context {
     pub limits: Limits,
@@ -35,11 +36,15 @@ pub struct Context {
     pub is_by_host: bool,
     /// Whether the reader has paused on purpose, or wants no motion.
     pub stays_paused: bool,
-    /// Whether playback is on its way to the end of a step.
-    pub watches_step: bool,
+    /// Whether playback stops where a lesson's step is due.
+    pub waits_for_steps: bool,
+    /// Whether the reader has yet to make the lesson's prediction.
+    pub asks_prediction: bool,
+    /// The real time in milliseconds, which decides how long a caption stays.
+    pub now_ms: f64,
 }
 
-/// What a press has done, and how playback should go on.
+/// What a press has done.
 #[derive(Default, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct Pressed {
@@ -51,20 +56,12 @@ pub struct Pressed {
     pub event: Option<EventRow>,
     /// Whether a new branch began, because the cursor was in the past.
     pub branched: bool,
-    /// Whether actions were taken back.
-    pub is_undo: bool,
-    /// Whether the press has paused playback, before any of the following.
-    pub pauses: bool,
-    /// Whether playback should go on, to show the effect.
+    /// Whether playback was asked to go on, to show their effect.
     pub plays: bool,
-    /// The step to whose end playback should go.
-    pub plays_to_step: Option<usize>,
-    /// The step at whose end playback should stop, if it is still going on.
-    pub stops_at_step: Option<usize>,
-    /// Whether the press has completed its step, so that the lesson's own sentence is due.
-    pub ends_step: bool,
-    /// Whether the caption should stay while the run plays to the next step.
-    pub keeps_caption: bool,
+    /// Whether the fault's moment has yet to come, so that the press must be repeated then.
+    pub is_early: bool,
+    /// What the page should show.
+    pub cued: Cued,
     /// The plan of the run that the press asks for, for `Lab.open`. This run stays as it is.
     pub opens: Option<RunWithLesson>,
     /// The steps and the result of the film that it opens.
@@ -78,6 +75,15 @@ impl Playback {
             return Err(self.refusal("code-waits"));
         }
         self.settle();
+        self.begin_cue(context.now_ms);
+        let pressed = self.perform(intent, context)?;
+        Ok(Pressed { cued: self.end_cue(), ..pressed })
+    }
+
+    fn perform(&mut self, intent: Intent, context: &Context) -> Result<Pressed, Problem> {
+        if let Some(waiting) = self.wait_for_fault(&intent, context) {
+            return Ok(waiting);
+        }
         let is_request = matches!(intent, Intent::Ask(..));
         let chosen = match intent {
             Intent::Step(step) => return self.press_step(step, context),
@@ -103,10 +109,33 @@ impl Playback {
         if is_request && !pressed.plays && !context.is_by_host && self.answer_needs_play() {
             pressed.add(words::word(self.run.lang(), "press.needs-play"));
         }
+        self.show_actions(&pressed, context);
         Ok(pressed)
     }
 
-    /// Applies actions that are allowed, and tells them.
+    /// The main fault's moment may come and go within a second, so a reader's press during playback waits for it.
+    fn wait_for_fault(&mut self, intent: &Intent, context: &Context) -> Option<Pressed> {
+        if !self.transport.playing || context.is_by_host || !matches!(intent, Intent::Button(id) if id == "fault") {
+            return None;
+        }
+        let caption = self.run.board().quick_actions().into_iter().find_map(|button| button.waiting)?;
+        self.captions.say(caption.clone());
+        Some(Pressed { caption, is_early: true, ..Pressed::default() })
+    }
+
+    /// Tells the actions of a press, and plays on if that shows their effect.
+    fn show_actions(&mut self, pressed: &Pressed, context: &Context) {
+        self.tell_press(pressed);
+        // The action may have ended a step, and the next one's moment is now.
+        if self.transport.playing && self.is_waiting() {
+            self.pause();
+        }
+        if pressed.plays {
+            self.play(context);
+        }
+    }
+
+    /// Applies actions that are allowed, and words their caption.
     fn take(&mut self, Chosen { actions, caption, note }: Chosen, context: &Context) -> Result<Pressed, Problem> {
         let lang = self.run.lang();
         let parent = self.run.name_of(self.run.session().cursor().branch);
@@ -194,7 +223,7 @@ impl Playback {
 
     /// Whether the reader delivers the messages, or must take a traitor's turn.
     fn waits_for_reader(&self) -> bool {
-        self.run.by_hand() == Some(true) || (!self.transport.playing && self.run.turn().is_some_and(|turn| turn.waits))
+        self.run.by_hand() == Some(true) || self.waits_for_turn()
     }
 
     fn answer_needs_play(&mut self) -> bool {
@@ -244,6 +273,6 @@ fn is_on_one_item(action: &Action) -> bool {
 }
 
 /// Ends a text with a period, unless it has an ending.
-fn sentence(text: String) -> String {
+pub(crate) fn sentence(text: String) -> String {
     if text.ends_with(['.', '?']) { text } else { text + "." }
 }

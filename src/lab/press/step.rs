@@ -42,15 +42,18 @@ impl Playback {
             self.seek_time(0);
             self.work(&mut |_| false);
         }
-        let watch = Pressed { plays_to_step: Some(step), ..Pressed::default() };
-        let Some(DueStep { is_late, .. }) = self.due_step(context).filter(|due| due.step == step) else { return Ok(watch) };
-        let keeps_playing = self.transport.playing && !context.watches_step && !is_late;
-        self.transport.playing = keeps_playing;
+        let Some(DueStep { is_late, .. }) = self.due_step(context).filter(|due| due.step == step) else {
+            return Ok(self.watch_step(step, context));
+        };
+        let keeps_playing = self.transport.playing && self.stops.watched.is_none() && !is_late;
+        if !keeps_playing {
+            self.pause();
+        }
         if is_late {
             self.return_to_step();
         }
         let actions = self.run.steps().due_actions();
-        let Some(first) = actions.first() else { return Ok(watch) };
+        let Some(first) = actions.first() else { return Ok(self.watch_step(step, context)) };
         // In a pair, a step's message or timer is the first run's.
         if is_on_one_item(first) {
             self.run.set_focus(RunSide::First);
@@ -58,24 +61,37 @@ impl Playback {
         let is_compound = !is_on_one_item(first) && actions.iter().any(is_on_one_item);
         let count = actions.len();
         let mut pressed = self.take(actions.into(), context)?;
-        pressed.pauses = !keeps_playing;
-        if pressed.actions.len() < count {
-            return Ok(pressed);
-        }
+        let is_whole = pressed.actions.len() == count;
         // An action on messages would not explain the step by itself.
-        if is_compound {
+        if is_whole && is_compound {
             let earlier = pressed.actions[..count - 1].iter().map(|action| sentence(self.run.action_title(action)));
             pressed.caption = format!("{} {}", Vec::from_iter(earlier).join(" "), pressed.caption);
         }
-        let done = self.run.steps().done();
-        if done.get(step) != Some(&true) {
-            pressed.plays_to_step = (!keeps_playing).then_some(step);
+        self.show_actions(&pressed, context);
+        if !is_whole {
             return Ok(pressed);
         }
-        pressed.ends_step = !is_late;
-        pressed.keeps_caption = is_compound;
+        let done = self.run.steps().done();
+        if done.get(step) != Some(&true) {
+            if !keeps_playing {
+                self.play_until(Some(step), context);
+            }
+            return Ok(pressed);
+        }
+        if !is_late {
+            self.tell_picture();
+        }
+        self.captions.is_kept = is_compound;
         // A run that plays on must not pass the stop before its last step.
-        pressed.stops_at_step = (keeps_playing && step + 2 < done.len()).then_some(step + 1);
+        if keeps_playing && self.transport.playing && step + 2 < done.len() {
+            self.play_until(Some(step + 1), context);
+        }
         Ok(pressed)
+    }
+
+    /// Plays to the end of a step that has nothing to do now.
+    fn watch_step(&mut self, step: usize, context: &Context) -> Pressed {
+        self.play_until(Some(step), context);
+        Pressed::default()
     }
 }

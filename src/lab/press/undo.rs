@@ -1,28 +1,39 @@
 //! Undo as a press.
 
-use super::{Context, Pressed, sentence};
-use crate::playback::Playback;
+use super::{Context, Limits, Pressed, sentence};
+use crate::playback::{MovableRow, Playback};
+use netsplit_base::Level;
 use netsplit_sim::plan::{Action, Intervention};
 use netsplit_view::problem::Problem;
 use netsplit_words as words;
-use std::slice;
 
 impl Playback {
-    /// Takes back the last move, or else the last press. In an embed, that must be one which the reader could have made.
+    /// Whether there is a move or a press to undo. In an embed, it must be one that the reader could have made.
+    pub fn can_undo(&self, limits: &Limits) -> bool {
+        if let Some((moved, was_us)) = self.last_moved() {
+            return limits.allow(&moved.actions, moved.at_us) && limits.allow(&moved.actions, was_us);
+        }
+        let press = self.run.session().last_press();
+        let actions = Vec::from_iter(press.iter().map(|done| done.action.clone()));
+        press.first().is_some_and(|first| limits.allow(&actions, first.at.at_us))
+    }
+
+    /// The press whose move Undo would take back, and its earlier time.
+    fn last_moved(&self) -> Option<(MovableRow, u64)> {
+        self.movable().into_iter().find_map(|row| row.was_us.map(|was_us| (row, was_us)))
+    }
+
+    /// Takes back the last move, or else the last press.
     pub(super) fn press_undo(&mut self, context: &Context) -> Result<Pressed, Problem> {
-        let lang = self.run.lang();
-        let moved = self.movable().into_iter().find_map(|row| Some((row.was_us?, row.name)));
-        let is_allowed = |done: &Intervention| context.limits.allow(slice::from_ref(&done.action), done.at.at_us);
-        if moved.is_none() && !self.run.session().last_action().is_none_or(is_allowed) {
+        if !self.run.interventions().is_empty() && !self.can_undo(&context.limits) {
             return Err(self.refusal("embed-forbids"));
         }
+        let moved = self.last_moved();
         let before = self.before_undo();
         self.undo().map_err(|error| self.problem(&error))?;
-        let mut pressed = self.undone(before);
-        if let Some((was_us, name)) = moved {
-            pressed.caption = words::format(lang, "press.move-undone", &[("action", &name), ("at", &words::time(lang, was_us))]);
-        }
-        Ok(pressed)
+        let Some((moved, was_us)) = moved else { return Ok(self.tell_undo(self.undone_caption(before))) };
+        let at = words::time(self.run.lang(), was_us);
+        Ok(self.tell_undo(words::format(self.run.lang(), "press.move-undone", &[("action", &moved.name), ("at", &at)])))
     }
 
     pub(super) fn press_undo_experiment(&mut self, context: &Context) -> Result<Pressed, Problem> {
@@ -31,8 +42,16 @@ impl Playback {
         }
         let before = self.before_undo();
         self.undo_experiment().map_err(|error| self.problem(&error))?;
-        self.transport.playing = false;
-        Ok(Pressed { pauses: true, ..self.undone(before) })
+        self.pause();
+        Ok(self.tell_undo(self.undone_caption(before)))
+    }
+
+    fn tell_undo(&mut self, caption: String) -> Pressed {
+        self.start_job();
+        self.tell_latest(Level::Story);
+        let pressed = Pressed { caption, ..Pressed::default() };
+        self.tell_press(&pressed);
+        pressed
     }
 
     /// The current branch's name and actions.
@@ -40,20 +59,18 @@ impl Playback {
         (self.run.name_of(self.run.session().cursor().branch), self.run.interventions().to_vec())
     }
 
-    fn undone(&mut self, (branch, mut gone): (String, Vec<Intervention>)) -> Pressed {
-        self.start_job();
+    fn undone_caption(&self, (branch, mut gone): (String, Vec<Intervention>)) -> String {
         let lang = self.run.lang();
         gone.retain(|done| !self.run.interventions().iter().any(|left| left.n == done.n));
         // A partition stands for its press, rather than the heal that made way for it.
         let cut = gone.iter().find(|done| matches!(done.action, Action::Cut(_)));
-        let Some(named) = cut.or(gone.first()) else { return Pressed { is_undo: true, ..Pressed::default() } };
+        let Some(named) = cut.or(gone.first()) else { return String::new() };
         // A playground's buttons take many actions, for which no single one stands.
         let what = if self.run.is_live() && gone.len() > 1 && cut.is_none() {
             words::format(lang, "press.last-actions", &[("n", &gone.len().to_string())])
         } else {
             sentence(self.run.action_title(&named.action))
         };
-        let caption = words::format(lang, "press.undone", &[("what", &what), ("branch", &branch)]);
-        Pressed { caption, is_undo: true, ..Pressed::default() }
+        words::format(lang, "press.undone", &[("what", &what), ("branch", &branch)])
     }
 }

@@ -49,6 +49,7 @@ impl OpenRun {
             behaviour: self.session.part(RunSide::First).info().behaviour,
             fingerprint: self.session.fingerprint(),
             marks: Marks::default(),
+            moves: Vec::new(),
         }
     }
 

@@ -6,7 +6,7 @@
 //! |---|---|
 //! | 1 | the format's version: 3 |
 //! | 3 | the length of the link's text in characters, little endian; 0 if unknown. The text encoder fills it in, so that a reader can tell how much of a link is missing |
-//! | the rest | a [saved run](super::saved) as JSON with one more field, `link`: the scenario's id, the branch's name, the cursor, its fingerprint, and the [`Marks`] before it. A lesson that is not built in follows as `lesson`, in TOML, and the version of the engine that ran its code as `engine`. Common phrases are replaced by codes |
+//! | the rest | a [saved run](super::saved) as JSON with one more field, `link`: the scenario's id, the branch's name, the cursor, its fingerprint, the [`Marks`] before it, and any [moves](LinkedMove). A lesson that is not built in follows as `lesson`, in TOML, and the version of the engine that ran its code as `engine`. Common phrases are replaced by codes |
 //!
 //! The text is `#v1.` and base64url(deflate-raw(packed)). That `1` is the version of the text encoding, which all formats share. The
 //! page encodes it in `www/app/address/link.ts`, the command line in [`link_text`](super::link_text).
@@ -60,6 +60,19 @@ pub struct Link {
     pub fingerprint: Fingerprint,
     /// Fingerprints of earlier positions.
     pub marks: Marks,
+    /// The moves of actions that Undo takes back, latest first.
+    pub moves: Vec<LinkedMove>,
+}
+
+/// A move of a press to another time, with what is needed to take it back.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LinkedMove {
+    /// The number of the press's first action.
+    pub n: u32,
+    /// How many actions the run had. Later ones are undone first.
+    pub actions: usize,
+    /// The number and the earlier moment of each action that the move has shifted.
+    pub before: Vec<(u32, Moment)>,
 }
 
 /// Truncated fingerprints at evenly spaced events before the cursor. They locate where a replay starts to differ; the full
@@ -156,6 +169,8 @@ struct Position {
     fingerprint: String,
     /// The marks, 8 hexadecimal digits each.
     prints: String,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    moves: Vec<LinkedMove>,
 }
 
 /// The content of a link: a saved run and a position in it.
@@ -211,6 +226,7 @@ impl Link {
             events: self.marks.events,
             fingerprint: self.fingerprint.to_string(),
             prints: self.marks.prints.iter().map(|print| format!("{print:08x}")).collect(),
+            moves: self.moves.clone(),
         };
         let run = SavedRun { behaviour: self.behaviour, ..SavedRun::new(self.plan.clone()) };
         let json = to_json(&Content { link: place, run, lesson, engine, origin });
@@ -298,7 +314,7 @@ fn unpack(bytes: &[u8]) -> Result<(Link, Attachments), LinkError> {
     if let Some(place) = missing_in(&sent, &understood) {
         return Err(unknown(DecodeError { place, why: "unknown field or value".into() }));
     }
-    let Content { link: Position { scenario, branch, cursor, events, fingerprint, prints }, run, lesson, engine, origin } =
+    let Content { link: Position { scenario, branch, cursor, events, fingerprint, prints, moves }, run, lesson, engine, origin } =
         content;
     let digits = |digits: &str| u32::from_str_radix(digits, 16).ok();
     let prints = prints.as_bytes().chunks(8).map(|print| digits(str::from_utf8(print).ok()?)).collect::<Option<_>>();
@@ -308,7 +324,7 @@ fn unpack(bytes: &[u8]) -> Result<(Link, Attachments), LinkError> {
     let SavedRun { behaviour, plan } = run.with_keys_of(&sent);
     let plan = as_of(plan, behaviour);
     Ok((
-        Link { scenario, plan, branch, cursor, behaviour, fingerprint, marks: Marks { events, prints } },
+        Link { scenario, plan, branch, cursor, behaviour, fingerprint, marks: Marks { events, prints }, moves },
         Attachments { lesson, engine, origin },
     ))
 }

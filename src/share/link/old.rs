@@ -103,7 +103,7 @@ pub(super) fn unpack(version: u8, bytes: &[u8]) -> Result<Link, LinkError> {
         }
     };
     respell_keys(&mut plan);
-    Ok(Link { scenario, plan, branch, cursor, behaviour, fingerprint, marks })
+    Ok(Link { scenario, plan, branch, cursor, behaviour, fingerprint, marks, moves: Vec::new() })
 }
 
 /// Decodes the bytes after the header. An error names the first bad byte.

@@ -89,23 +89,22 @@ impl Session {
     /// Undoes the last press before the cursor (or the last of all, if none is before it): makes a branch without its actions,
     /// keeps the later ones, and begins a seek to the cursor's time there.
     pub fn undo(&mut self) -> Result<Undone, Error> {
-        let branch = self.tree.branch(self.here.branch);
-        let last = self.last_index().ok_or(Error::NothingToUndo)?;
-        let is_together = |done: &&Intervention| done.shares_press(&branch.script[last]);
-        let before = branch.script[..last].iter().rev().take_while(is_together).count();
-        let after = branch.script[last..].iter().take_while(is_together).count();
-        self.undo_range(last - before..last + after)
+        self.undo_range(self.last_press_range().ok_or(Error::NothingToUndo)?)
     }
 
-    /// The action whose press [`undo`](Session::undo) would take back.
-    pub fn last_action(&self) -> Option<&Intervention> {
-        Some(&self.tree.branch(self.here.branch).script[self.last_index()?])
+    /// The actions that [`undo`](Session::undo) would take back.
+    pub fn last_press(&self) -> &[Intervention] {
+        &self.tree.branch(self.here.branch).script[self.last_press_range().unwrap_or_default()]
     }
 
-    fn last_index(&self) -> Option<usize> {
-        let count = self.tree.branch(self.here.branch).script.len();
-        let carried = self.here.player.next_intervention().min(count);
-        if carried > 0 { Some(carried - 1) } else { count.checked_sub(1) }
+    fn last_press_range(&self) -> Option<Range<usize>> {
+        let script = &self.tree.branch(self.here.branch).script;
+        let carried = self.here.player.next_intervention().min(script.len());
+        let last = if carried > 0 { carried - 1 } else { script.len().checked_sub(1)? };
+        let is_together = |done: &&Intervention| done.shares_press(&script[last]);
+        let before = script[..last].iter().rev().take_while(is_together).count();
+        let after = script[last..].iter().take_while(is_together).count();
+        Some(last - before..last + after)
     }
 
     /// Undoes the intervention with this number.

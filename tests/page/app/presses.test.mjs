@@ -38,23 +38,30 @@ async function skipToEnd(page) {
   await settled(page);
 }
 
-test("Crash the leader changes the run with one call", async (t) => {
-  const { page } = await lab.visit(t, { path: "#raft/play", calm: true });
-  await page.evaluate(() => {
+/** Notes the Lab's calls from the start of the next click until it has reached the window again. */
+const countCallsOfClick = (page) =>
+  page.evaluate(() => {
     const { run } = document.querySelector("netsplit-lab").app;
     const calls = Object.assign(window, { calls: [] }).calls;
+    let isClicking = false;
     const counted = (target, name) => {
-      calls.push(name);
+      if (isClicking) calls.push(name);
       return target[name];
     };
     run.lab = new Proxy(run.lab, { get: counted });
+    addEventListener("click", () => (isClicking = true), { capture: true, once: true });
+    addEventListener("click", () => (isClicking = false), { once: true });
   });
-  await pressAction(page, "Crash the leader");
-  const calls = await page.evaluate(() => Reflect.get(window, "calls"));
-  const deciding = calls.filter((name) => ["press", "act", "actAll", "quickPress", "admits"].includes(name));
-  assert.deepEqual(deciding, ["press"]);
-  assert.equal((await read(page, "nodeCounts")).down, 1);
-});
+
+for (const path of ["#raft/play", "#raft/leader-crash"])
+  for (const calm of [true, false])
+    test(`Crash the leader crosses into wasm once in ${path}${calm ? " with reduced motion" : ""}`, async (t) => {
+      const { page } = await lab.visit(t, { path, calm });
+      await countCallsOfClick(page);
+      await button(page, "Crash the leader").click();
+      assert.deepEqual(await page.evaluate(() => Reflect.get(window, "calls")), ["press"]);
+      assert.equal((await read(page, "nodeCounts")).down, 1);
+    });
 
 test("after a reload, Undo takes back a whole repair", async (t) => {
   const visit = await lab.visit(t, { path: "#raft/play", calm: true });

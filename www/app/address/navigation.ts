@@ -309,7 +309,7 @@ export class Navigation {
     await lab.arrive();
     if (lab !== this.run.lab) return;
     this.run.provenance = lab.provenance();
-    if (!said) this.caption.tellLinkedMoment();
+    if (!said) this.caption.tell("linked-moment");
     this.run.moved();
     this.frames.changed("branches", "look");
     const told = this.run.provenance?.text ?? this.run.provenance?.keeps;

@@ -43,7 +43,7 @@ export async function openFailure(app: App, { plan, event, at_us, reason }: Fail
   if (lab === app.lab) await seekFirstViolation(app);
   if (lab !== app.lab) return;
   app.caption.say(reason);
-  app.caption.tellViolation();
+  app.caption.tell("violation");
 }
 
 /** Opens a waiting run again, now that its code may run. */
@@ -69,7 +69,7 @@ async function judgeHere(app: App) {
   const { event, at_us } = lab.cursor();
   const { test } = JSON.parse(lab.plan().design ?? "{}");
   if (test?.success_ppm && (await lab.seekTime(test.end_us)).ok && lab === app.lab) await app.time.seekEvent(event, at_us);
-  if (lab === app.lab) app.caption.tellViolation();
+  if (lab === app.lab) app.caption.tell("violation");
 }
 
 async function seekFirstViolation({ run, time }: App) {
@@ -112,7 +112,7 @@ async function showResult(app: App) {
   if (lab !== app.lab) return;
   const open = app.run.verdicts().find(({ status }) => status === "unknown");
   app.caption.say(open?.text ?? t("The code has run for {time}, and all checks pass.", { time: time(end_us) }));
-  app.caption.tellViolation();
+  app.caption.tell("violation");
   app.run.moved();
   app.run.keepPlan();
   app.changed("branches");

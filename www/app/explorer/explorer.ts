@@ -177,8 +177,8 @@ export class Explorer {
     }
     if (step) await app.time.seekEvent(step.event);
     if (search !== this.search) return;
-    if (n >= finding.steps.length && finding.property) app.caption.tellViolation(finding.property);
-    else app.caption.tellLatest("everything");
+    if (n >= finding.steps.length && finding.property) app.caption.tell("violation", { property: finding.property });
+    else app.caption.tell("everything");
     app.changed("search");
   }
 
@@ -205,7 +205,8 @@ export class Explorer {
 
   /** An event that ends a step gets the step's sentence. The search's own actions are not told as the user's. */
   #retold(event: EventRow): EventRow {
-    const { finding } = this;
+    // Without a search, a caption needs no call to the lab.
+    const finding = this.#search && this.finding;
     if (!finding || !this.place || event.n < this.from.event) return event;
     const index = finding.steps.findIndex((step) => event.n < step.event);
     const step = finding.steps[index];

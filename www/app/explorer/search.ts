@@ -112,7 +112,7 @@ export class Search {
     if (place.branch !== this.#lab?.cursor().branch) this.app.actions.switchBranch(place.branch);
     await this.app.time.seekEvent(place.event);
     if (!this.#isCurrent) return null;
-    this.app.caption.countViolations();
+    this.app.caption.tell("skip-violations");
     return { branch: place.branch };
   }
 

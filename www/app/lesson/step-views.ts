@@ -18,7 +18,7 @@ export function viewOfAction(app: App, at_us: number) {
 
 export function followStepViews(app: App) {
   const { actions, look, run } = app;
-  actions.onActed = () => store.set(keyOf(app, run.need().cursor().at_us), look.view);
+  actions.onActed = (at_us) => store.set(keyOf(app, at_us), look.view);
 
   let last = { n: -1, view: "" };
   app.on(["open", "moment"], () => {

@@ -26,9 +26,7 @@ export class Walk {
     private readonly caption: Captions,
     private readonly time: Time,
     private readonly actions: Actions,
-  ) {
-    time.waitsOnlyIf.push(() => !this.place?.off_route);
-  }
+  ) {}
 
   /** The reader's place; null unless a walkthrough is open. */
   get place() {
@@ -86,8 +84,8 @@ export class Walk {
     this.time.pause();
     if (this.place?.other_plan) this.reopen();
     if (!this.caption.accept(this.run.need().goToStop(stop))?.value) return false;
-    this.caption.tellLatest();
-    this.caption.tellPicture();
+    this.caption.tell("story");
+    this.caption.tell("picture");
     this.run.moved();
     this.frames.changed("branches");
     this.run.keepPlan();

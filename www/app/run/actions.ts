@@ -2,7 +2,7 @@
 
 import { t } from "../../base/language.ts";
 import type { Settings } from "../../base/preferences.ts";
-import { refusal, sentence } from "../../base/words.ts";
+import { refusal } from "../../base/words.ts";
 import type { Action, Experiment, Intent, Movable, Moved, Operation, Pressed, PressOptions, Result } from "../../netsplit.js";
 import type { Frames } from "../frames.ts";
 import { currentBranchOf } from "./branches.ts";
@@ -14,8 +14,8 @@ import type { Time } from "./time.ts";
 export class Actions {
   /** Fork navigation, available while there are several branches. */
   forks: { here(): string; jump(way: 1 | -1): void } | null = null;
-  /** Called after each action, with the cursor at its time. */
-  onActed = () => {};
+  /** Called after each action, with its time. */
+  onActed = (_at_us: number) => {};
   /** Whether the latest action came from an embed's host page. */
   isLatestByHost = false;
   /** The number of previews and keeps begun so far. */
@@ -44,40 +44,24 @@ export class Actions {
     return this.#press(intent, { is_by_host: true });
   }
 
+  /** One call does the press, and returns all that the page must know of it. */
   #press(intent: Intent, more: PressOptions) {
     const { run, time } = this;
     const stays_paused = this.settings.reducedMotion || time.isPausedByReader;
     const result = run
       .need()
-      .press(intent, { ...run.embedLimits.options, stays_paused, watches_step: time.watched !== null, ...more });
-    if (result.ok && !result.value.opens) this.#show(result.value, more.is_by_host ?? false);
-    return result;
-  }
-
-  #show(pressed: Pressed, isByHost: boolean) {
-    const { run, caption, time } = this;
-    if (pressed.pauses) time.pause();
-    if (pressed.is_undo) caption.tellLatest();
-    if (pressed.event) caption.tellAction(pressed.event, pressed.caption);
-    else if (pressed.caption) caption.say(pressed.caption);
-    if (pressed.actions.length > 0) this.#acted(isByHost);
-    run.moved();
+      .press(intent, { ...run.embedLimits.options, ...time.options, stays_paused, backs_up: true, ...more });
+    if (!result.ok || result.value.opens) return result;
+    const { actions, cued, backup } = result.value;
+    if (actions.length > 0) {
+      this.isLatestByHost = more.is_by_host ?? false;
+      this.onActed(cued.cursor.at_us);
+    }
+    run.moved(cued);
     this.frames.changed("branches");
-    run.keepPlan();
-    if (pressed.plays) time.play();
-    if (pressed.ends_step) caption.tellPicture();
-    if (pressed.keeps_caption) caption.keep();
-    const step = pressed.plays_to_step ?? (run.playing ? pressed.stops_at_step : null);
-    if (step !== null) time.playUntilStep(step);
-  }
-
-  #acted(isByHost: boolean) {
-    this.isLatestByHost = isByHost;
-    this.onActed();
-    // The action may have ended a step, and the next one's moment is now.
-    if (this.run.playing && this.time.isWaiting) this.time.pause();
-    // No playback follows that would report a violation.
-    if (this.run.need().byHand()) this.caption.tellNewViolation();
+    run.keepPlan(backup);
+    time.follow(cued);
+    return result;
   }
 
   /** Returns whether the action was applied. */
@@ -102,16 +86,6 @@ export class Actions {
     if (own) return own;
     this.caption.accept(result, () => this.request(client, operation));
     return result.error.code === "other-behind" ? null : refusal(result.error);
-  }
-
-  /** If the caption tells only the last action of a press, it gives way to the lesson's sentence or to a list of all. */
-  retellPress() {
-    const { event } = this.caption.current;
-    if (!event?.key.startsWith("world.")) return;
-    const done = this.doneUntil(event.at_us).filter(({ at_us, missed }) => at_us === event.at_us && !missed);
-    if (done.length < 2) return;
-    const text = this.run.need().story()?.caption ?? done.map(({ text }) => sentence(text)).join(" ");
-    this.caption.show({ ...this.caption.current, text });
   }
 
   /** The step whose button takes its actions now. */
@@ -203,14 +177,9 @@ export class Actions {
 
   /** Says what a moved action has led to at the cursor. */
   #tellOutcome() {
-    this.caption.tellLatest();
-    if (this.caption.violatedCount > 0) this.caption.tellViolation();
-    this.caption.tellPicture();
-  }
-
-  /** The action whose move made this branch. Undo takes that move back. */
-  get #lastMoved() {
-    return this.run.lab?.movable().find(({ was_us }) => was_us !== null);
+    this.caption.tell("story");
+    this.caption.tell("violation");
+    this.caption.tell("picture");
   }
 
   fork() {
@@ -229,9 +198,7 @@ export class Actions {
 
   /** Whether there is an action to undo. In an embed, it must be one that the reader could have taken. */
   get canUndo() {
-    if (this.#lastMoved) return true;
-    const last = this.doneUntil(this.run.limits.to_us).at(-1);
-    return last !== undefined && this.#isInEmbed([last.action], last.at_us);
+    return this.run.lab?.canUndo(this.run.embedLimits.options) ?? false;
   }
 
   /** Whether the reader could have taken an experiment's actions, and so may undo them. */
@@ -241,7 +208,7 @@ export class Actions {
 
   switchBranch(id: number) {
     if (!this.caption.accept(this.run.need().switchBranch(id))) return;
-    this.caption.tellLatest();
+    this.caption.tell("story");
     this.run.moved();
     this.frames.changed("branches");
     this.run.keepPlan();

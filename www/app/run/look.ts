@@ -186,8 +186,8 @@ export class Look {
     if (on === this.hidesAnswers || !this.run.lab) return;
     this.applyHiding(on);
     if (on && tellsAnswers(this.tab)) this.openPanel(null);
-    this.caption.tellLatest();
-    if (!this.run.playing) this.caption.tellPicture();
+    this.caption.tell("story");
+    if (!this.run.playing) this.caption.tell("picture");
     this.frames.changed("look", "moment", "branches", "panel");
   }
 

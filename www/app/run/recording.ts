@@ -44,7 +44,7 @@ export async function showRecording(app: App, at?: { event: number; at_us: numbe
     verdicts.find(({ status }) => status === "unknown")?.text ?? t("The recording ends here, and no check has failed."),
   );
   const violation = verdicts.find(({ witness }) => witness?.event_n === first - 1);
-  app.caption.tellViolation(violation?.property);
+  app.caption.tell("violation", { property: violation?.property });
   if (violation && !at) app.look.chooseViewFor(violation);
 }
 

@@ -34,8 +34,11 @@ export async function restoreBranches(core: Basics, run: OpenRun, caption: Capti
     const own = grown?.ids.get(current);
     if (grown && own !== undefined) await goTo(grown.lab, own, cursor.event, cursor.at_us);
     const isUnchanged = isOpen() && stateOf(lab) === before;
-    if (grown && own !== undefined && isUnchanged) takeOver(run, grown, branches, storedId);
-    else grown?.lab.free();
+    if (grown && own !== undefined && isUnchanged) {
+      takeOver(run, grown, branches, storedId);
+      caption.tell("skip-violations");
+      caption.show(caption.current);
+    } else grown?.lab.free();
     if (!isUnchanged) continue;
     const lost = [...branches].filter(([id]) => id !== current && (own === undefined || !grown?.ids.has(id)));
     if (lost.length > 0) caption.say(t("Could not restore: {branches}.", { branches: list(lost.map(([, { name }]) => name)) }));

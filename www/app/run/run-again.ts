@@ -69,7 +69,7 @@ export async function moveSwitch(app: App, index: number, option: number, change
   if (!run || !(isKept ? restart : replace)(app, run.plan, `${change}.`)) return;
   const { lab } = app;
   await app.time.seekEvent(run.event, run.at_us);
-  if (app.lab === lab) app.caption.tellPicture();
+  if (app.lab === lab) app.caption.tell("picture");
 }
 
 /** Like `restart`. Changing the setting back restores the previous run, so that is saved only for its other branches. */

@@ -5,7 +5,9 @@ import { fill } from "../../base/language.ts";
 import type {
   Action,
   ActionKind,
+  Backup,
   Branch,
+  Cued,
   Given,
   Lab,
   Plan,
@@ -20,7 +22,6 @@ import type {
 import type { Frames } from "../frames.ts";
 import { Stopped } from "../wasm/core.ts";
 import type { Again } from "../wasm/recovery.ts";
-import { branchesOf } from "./branches.ts";
 import type { Comparison } from "./comparison.ts";
 import { introductionOf, TRAITS } from "./kinds.ts";
 import { Limits } from "./limits.ts";
@@ -272,12 +273,15 @@ export class OpenRun {
     return template ? fill(template, args) : null;
   }
 
-  /** The run or the cursor moved. */
-  moved() {
+  /**
+   * The run or the cursor moved.
+   * @param cued the result of the call that moved it, if that has one
+   */
+  moved(cued?: Cued) {
     this.#limits = null;
     this.asked = false;
-    if (this.kept) this.kept.event = this.need().cursor().event;
-    this.#followFocus();
+    if (this.kept) this.kept.event = (cued?.cursor ?? this.need().cursor()).event;
+    this.#followFocus(cued ? cued.focus : this.need().focus());
     this.#followEmptyViews();
     this.frames.changed("moment");
   }
@@ -287,8 +291,7 @@ export class OpenRun {
   }
 
   /** The Lab moves the focus itself when it pauses at a violation. */
-  #followFocus() {
-    const focus = this.need().focus();
+  #followFocus(focus: Which | null) {
     this.isPair = focus !== null;
     if (this.focus === (focus ?? "first")) return;
     this.focus = focus ?? "first";
@@ -312,32 +315,17 @@ export class OpenRun {
     return (["first", "second"] as const).flatMap((run) => lab.verdictsOf(run).map((verdict) => ({ ...verdict, run })));
   }
 
-  /** Backs up the user's actions as a plan and, if they fit, as a link. */
-  keepPlan() {
+  /**
+   * Backs up the user's actions as a plan and, if they fit, as a link.
+   * @param backup the Lab's backup, if a call has just returned it
+   */
+  keepPlan(backup?: Backup) {
     const { kept } = this;
     if (this.isPreview) return;
     // A recording is large, and never changes.
     if (kept && this.recording) kept.plan ??= this.need().plan();
-    else if (kept) {
-      const link = this.need().link();
-      kept.link = link.ok ? link.value : null;
-      kept.plan = this.need().plan();
-      this.#keepBranches(kept);
-    }
+    else if (kept) keep(kept, backup ?? this.need().backup());
     this.#keptAt = performance.now();
-  }
-
-  /** Only the current and the compared branch can have new actions. */
-  #keepBranches(kept: Kept) {
-    const lab = this.need();
-    const compared = lab.compared()?.branch;
-    const branches = branchesOf(lab);
-    for (const branch of branches) {
-      const { id, name, current } = branch;
-      if (current) kept.branch = id;
-      const link = current ? kept.link : id === compared ? lab.linkThere() : kept.branches.get(id)?.link;
-      if (link !== undefined) kept.branches.set(id, { name, link, place: placeOf(branch, branches) });
-    }
   }
 
   /** Continues the run in another Lab, which has these branches. */
@@ -354,6 +342,18 @@ export class OpenRun {
 
   keepPlanIfDue() {
     if (performance.now() - this.#keptAt >= KEEP_MS) this.keepPlan();
+  }
+}
+
+/** Only the current and the compared branch can have new actions. */
+function keep(kept: Kept, backup: Backup) {
+  kept.link = backup.link;
+  kept.plan = backup.plan;
+  for (const branch of backup.branches) {
+    const { id, name, current } = branch;
+    if (current) kept.branch = id;
+    const link = current ? backup.link : id === backup.compared ? backup.link_there : kept.branches.get(id)?.link;
+    if (link !== undefined) kept.branches.set(id, { name, link, place: placeOf(branch, backup.branches) });
   }
 }
 

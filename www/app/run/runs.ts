@@ -218,9 +218,8 @@ export class Runs {
     this.look.view = this.run.views.includes(scenario.view) ? scenario.view : (this.run.views[0] ?? "cluster");
     this.look.applyHiding(hidesAnswers);
     this.time.startAnew();
-    this.caption.countViolations();
     this.caption.current = { text: "", event: null, verdict: null };
-    if (!this.run.busy) this.caption.tellLatest();
+    if (!this.run.busy) this.caption.tell("story");
     this.run.moved();
     this.run.keepPlan();
     this.frames.changed("open", "branches", "look", "mode");
@@ -248,10 +247,10 @@ export class Runs {
     if (!this.#opening) return;
     this.#opening = false;
     this.look.followChallenge();
-    if (this.caption.current.text === "") this.caption.tellLatest();
+    if (this.caption.current.text === "") this.caption.tell("story");
     // The time bar also offers the saved run, so the lesson's own caption comes first.
     const { event, text, yieldsToLesson } = this.caption.current;
-    if (event || text === "" || yieldsToLesson) this.caption.tellPicture();
+    if (event || text === "" || yieldsToLesson) this.caption.tell("picture");
     if (this.#plays && (this.run.invitesActions || isReadyToAct(this.run.need()))) this.time.play();
     document.documentElement.dataset.lab = "ready";
   }

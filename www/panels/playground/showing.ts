@@ -52,7 +52,7 @@ export class Showing {
     const { run, time, caption } = this.app;
     await time.seekTime(this.rehearsal.end_us);
     if (run.branchKey !== this.#branch) return;
-    if (caption.violatedCount > 0) caption.tellViolation(undefined, this.rehearsal.result);
+    if (caption.violatedCount > 0) caption.tell("violation", { text: this.rehearsal.result });
     else caption.say(this.rehearsal.result);
   }
 

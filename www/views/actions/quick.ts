@@ -74,10 +74,8 @@ let stopWaiting = () => {};
  */
 function pressWhenDue(app: App, id: QuickAction["id"]) {
   stopWaiting();
+  if (!pressQuick(app, id)?.is_early) return;
   const waiting = () => app.lab?.quickActions().find((action) => action.id === id)?.waiting;
-  const caption = waiting();
-  if (!app.run.playing || !caption) return pressQuick(app, id);
-  app.caption.say(caption);
   const { lab } = app;
   const stopCanceling = app.on(["open", "branches"], () => {
     const latest = app.actions.doneUntil(Infinity).at(-1);
@@ -95,6 +93,8 @@ function pressWhenDue(app: App, id: QuickAction["id"]) {
 }
 
 export function pressQuick(app: App, id: QuickAction["id"]) {
-  const [action] = app.actions.press({ button: id }, app.look.selectedNode)?.actions ?? [];
+  const pressed = app.actions.press({ button: id }, app.look.selectedNode);
+  const [action] = pressed?.actions ?? [];
   if (typeof action === "object" && "request" in action) skipValues(action.request.operation.args);
+  return pressed;
 }

@@ -41,7 +41,7 @@ export function pickToSend(app: App, node: number | null): boolean {
   if (sender === server.id && isChallenge) return cancelSending(app);
   if (sender === server.id) {
     app.look.viewport.sender = null;
-    app.caption.tellLatest();
+    app.caption.tell("story");
     app.changed("look");
     return false;
   }

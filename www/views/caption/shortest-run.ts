@@ -28,7 +28,7 @@ async function lead(app: App, failure: Failure, said: string) {
   await app.time.seekEvent(failure.event);
   if (!lab || lab !== app.lab) return;
   const verdict = app.run.verdicts().find(({ property, status }) => property === failure.property && status === "violated");
-  app.caption.countViolations();
+  app.caption.tell("skip-violations");
   if (verdict?.run) app.look.focusOn(verdict.run);
   if (verdict) tell(app, verdict, said);
 }

@@ -99,7 +99,7 @@ function leave(app: App) {
 function giveWay(app: App) {
   const said = app.caption.current;
   setTimeout(
-    () => void (app.lab && app.caption.current === said && !said.event && !said.verdict && app.caption.tellLatest()),
+    () => void (app.lab && app.caption.current === said && !said.event && !said.verdict && app.caption.tell("story")),
     SAID_MS,
   );
 }

@@ -77,9 +77,9 @@ test("who takes over is said also where the next commit comes within the same fr
     const { actions, caption, time } = document.querySelector("netsplit-lab").app;
     await actions.act({ crash: 2 });
     caption.say("");
-    const show = caption.show.bind(caption);
+    const follow = caption.follow.bind(caption);
     window.said = [];
-    caption.show = (next, ...rest) => said.push(next.text) && show(next, ...rest);
+    caption.follow = (cued) => said.push(cued.caption?.text ?? "") && follow(cued);
     time.play();
   });
   await page.waitForFunction(() => said.some((text) => /becomes leader of term\s2/.test(text)));

@@ -1,0 +1,327 @@
+//! Chooses the caption, one sentence at a time.
+
+use crate::playback::Playback;
+use crate::press::{Pressed, sentence};
+use netsplit_base::{Level, RunSide};
+use netsplit_view::rows::{EventRow, VerdictRow};
+use netsplit_words as words;
+use serde::Serialize;
+
+/// How long a caption stays at least during playback, in real milliseconds.
+const ROUTINE_MS: f64 = 1500.0;
+/// The same for a key event, an action or a violation. It is long enough for a screen reader to announce the caption.
+const MAJOR_MS: f64 = 2500.0;
+/// How many story events of a frame are searched for a key event.
+const FRAME_EVENTS_MAX: usize = 8;
+
+/// The sentence below the picture.
+#[derive(Clone, Debug, Default, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct Caption {
+    pub text: String,
+    /// The event that it tells.
+    pub event: Option<EventRow>,
+    /// The violation that it tells.
+    pub verdict: Option<VerdictRow>,
+    /// The time that it is about, if it describes the state of the run.
+    pub at_us: Option<u64>,
+}
+
+/// The caption that the page shows, and what decides when it gives way.
+#[derive(Default)]
+pub(crate) struct Captions {
+    current: Caption,
+    /// Whether the page has yet to get it.
+    is_new: bool,
+    /// Whether it tells the reader's own action.
+    is_action: bool,
+    /// Whether it stays while the run plays to the next step.
+    pub(crate) is_kept: bool,
+    /// Whether a story event has been played since it appeared.
+    is_behind: bool,
+    /// The real time until which it is being read.
+    unread_until_ms: f64,
+    /// The real time of the current call.
+    pub(super) now_ms: f64,
+    /// The index of the last story event that was played or told.
+    played: u64,
+    /// The number of violations that need no telling.
+    violations: usize,
+}
+
+impl Captions {
+    fn show(&mut self, caption: Caption) {
+        let is_major = caption.verdict.is_some() || caption.event.as_ref().is_some_and(|event| event.is_major);
+        self.unread_until_ms = self.now_ms + if is_major { MAJOR_MS } else { ROUTINE_MS };
+        self.current = caption;
+        self.is_new = true;
+        self.is_action = false;
+        self.is_kept = false;
+        self.is_behind = false;
+    }
+
+    pub(crate) fn say(&mut self, text: String) {
+        self.show(Caption { text, ..Caption::default() });
+    }
+
+    pub(super) fn take_new(&mut self) -> Option<Caption> {
+        std::mem::take(&mut self.is_new).then(|| self.current.clone())
+    }
+
+    pub(super) fn is_overtaken(&self) -> bool {
+        self.is_behind && !self.is_action && self.current.event.as_ref().is_some_and(|event| !event.is_major)
+    }
+
+    fn has_been_read(&self) -> bool {
+        self.now_ms >= self.unread_until_ms
+    }
+
+    /// The key event whose caption still needs time to be read. Readers know their own action.
+    pub(super) fn unread_event(&self) -> Option<&EventRow> {
+        self.current.event.as_ref().filter(|event| event.is_major && !self.is_action && !self.has_been_read())
+    }
+}
+
+impl Playback {
+    /// Follows a frame whose story event is `newest`. A key event is usually told at once. Otherwise the caption moves on to the
+    /// newest event once it has been read. No sentence waits for its turn, because the picture would have moved on.
+    pub(super) fn follow_frame(&mut self, newest: Option<EventRow>) {
+        let Some(newest) = newest else {
+            if self.captions.has_been_read() {
+                self.tell_newest();
+            }
+            return;
+        };
+        let played = newest.n;
+        let event = self.key_event_up_to(newest);
+        if self.captions.has_been_read() || self.interrupts(&event) {
+            self.tell(event);
+        } else if self.captions.current.event.as_ref().is_none_or(|told| told.n != event.n) {
+            self.captions.is_behind = true;
+        }
+        self.captions.played = played;
+    }
+
+    /// The last key event of a frame, or else its newest event. In a playground, the tick has already chosen.
+    fn key_event_up_to(&self, newest: EventRow) -> EventRow {
+        if newest.is_major || self.run.is_live() {
+            return newest;
+        }
+        let recent = self.run.recent(Level::Story, FRAME_EVENTS_MAX);
+        recent.into_iter().rfind(|event| event.is_major && event.n > self.captions.played).unwrap_or(newest)
+    }
+
+    /// A lesson's violation is read first. Equal events share a sentence, but a second leader or a second action is news.
+    fn interrupts(&self, event: &EventRow) -> bool {
+        if !event.is_major || (self.captions.current.verdict.is_some() && !self.run.is_live()) {
+            return false;
+        }
+        let is_equal = self.captions.unread_event().is_some_and(|unread| unread.key == event.key);
+        !is_equal || event.elects || is_action(event)
+    }
+
+    /// Catches up with the picture, unless that would hide a key event such as the refusal of a forgery.
+    pub(super) fn tell_newest(&mut self) {
+        if self.captions.is_behind
+            && self.captions.unread_event().is_none()
+            && let Some(event) = self.run.recent(Level::Story, 1).pop()
+        {
+            self.tell(event);
+        }
+    }
+
+    fn tell(&mut self, event: EventRow) {
+        self.captions.played = event.n;
+        if self.run.hides_answers() {
+            return self.captions.say(String::new());
+        }
+        self.captions.show(Caption { text: event.text.clone(), at_us: Some(event.at_us), event: Some(event), verdict: None });
+    }
+
+    /// Tells a press, whose caption may say more than its last event.
+    pub(crate) fn tell_press(&mut self, pressed: &Pressed) {
+        if let Some(event) = &pressed.event {
+            self.tell(event.clone());
+            self.captions.current.text.clone_from(&pressed.caption);
+            self.captions.is_action = true;
+            self.captions.unread_until_ms = self.captions.now_ms + MAJOR_MS;
+        } else if !pressed.caption.is_empty() {
+            self.captions.say(pressed.caption.clone());
+        }
+        // No playback follows that would report a violation.
+        if self.run.by_hand() == Some(true) {
+            self.tell_new_violation();
+        }
+    }
+
+    pub(crate) fn tell_latest(&mut self, level: Level) {
+        match self.run.recent(level, 1).pop() {
+            Some(event) => self.tell(event),
+            None => self.captions.say(String::new()),
+        }
+        self.skip_violations();
+    }
+
+    pub(super) fn tell_step(&mut self) {
+        if let Some(event) = self.run.latest() {
+            self.tell(event);
+        }
+        self.tell_new_violation();
+    }
+
+    pub(super) fn tell_no_step(&mut self) {
+        self.captions.say(self.quiet_text().to_owned());
+        self.tell_new_violation();
+    }
+
+    /// A run that waits for the reader keeps its last event's sentence, which is the result of the reader's action.
+    pub(super) fn tell_quiet(&mut self) {
+        let mut text = self.quiet_text().to_owned();
+        if self.run.introduction().is_some() {
+            self.tell_latest(Level::Story);
+            text = format!("{} {text}", self.captions.current.text).trim_start().to_owned();
+        }
+        self.captions.say(text);
+    }
+
+    fn quiet_text(&self) -> &'static str {
+        let key = if self.run.is_recording() {
+            "playback.recording-ends"
+        } else if self.run.by_hand() == Some(true) && !self.run.session().run().brief_messages().is_empty() {
+            "playback.needs-delivery"
+        } else if self.run.introduction().is_some() {
+            "playback.needs-action"
+        } else {
+            "playback.quiet"
+        };
+        words::word(self.run.lang(), key)
+    }
+
+    /// The lesson's sentence comes first, then a violation by the last event, and then that event.
+    pub(super) fn tell_linked_moment(&mut self) {
+        self.tell_latest(Level::Everything);
+        let last = self.cursor().event.checked_sub(1);
+        let is_by_last =
+            |verdict: &VerdictRow| last.is_some() && verdict.witness.as_ref().is_some_and(|seen| seen.event_n == last);
+        if let Some((_, verdict)) = self.violations(None).iter().find(|(_, verdict)| is_by_last(verdict)) {
+            self.tell_violation(Some(verdict.property), None);
+        }
+        self.tell_picture();
+    }
+
+    /// A finished lesson closes with what was measured. That replaces a checker's sentence, but keeps the way to the evidence.
+    pub(crate) fn tell_picture(&mut self) {
+        if self.run.hides_answers() {
+            return;
+        }
+        let text = self.story().and_then(|story| story.caption);
+        let challenge = if self.run.steps().goal_reached() { self.run.challenge() } else { None };
+        let is_over = match &challenge {
+            Some(challenge) => challenge.status == "solved",
+            None => self.is_at_lessons_ending(),
+        };
+        if is_over && let Some(property) = self.violated_subject() {
+            self.tell_violation(Some(property), text);
+        } else if let Some(challenge) = challenge {
+            self.captions.say(challenge.sentence);
+        } else if let Some(text) = text.filter(|text| !text.is_empty()) {
+            self.captions.show(Caption { text, at_us: Some(self.cursor().at_us), ..Caption::default() });
+        }
+    }
+
+    pub(super) fn is_at_lessons_ending(&mut self) -> bool {
+        self.story().and_then(|story| story.ending).is_some_and(|ending| ending.event == self.cursor().event)
+    }
+
+    /// The property that the lesson or else the caption is about, if it is violated.
+    fn violated_subject(&self) -> Option<&'static str> {
+        let told = self.captions.current.verdict.as_ref().map(|verdict| verdict.property);
+        let subject = self.run.lesson().and_then(|lesson| lesson.violates()).or(told)?;
+        Some(self.violations(Some(subject)).first()?.1.property)
+    }
+
+    /// In a pair, it also moves the focus to the violation's run.
+    pub(super) fn tell_violation(&mut self, property: Option<&str>, text: Option<String>) {
+        self.skip_violations();
+        // Of simultaneous violations, the one listed first is told.
+        let violations = self.violations(property).into_iter().rev();
+        let latest = violations.max_by_key(|(_, verdict)| verdict.witness.as_ref().map(|seen| (seen.at_us, seen.event_n)));
+        let Some((which, verdict)) = latest else { return };
+        self.run.set_focus(which);
+        let text = text.unwrap_or_else(|| verdict.text.clone());
+        self.captions.show(Caption { text, verdict: Some(verdict), ..Caption::default() });
+    }
+
+    pub(super) fn tell_new_violation(&mut self) {
+        if self.violation_count() > self.captions.violations {
+            self.tell_violation(None, None);
+        }
+    }
+
+    pub(super) fn skip_violations(&mut self) {
+        self.captions.violations = self.violation_count();
+    }
+
+    pub(super) fn violation_count(&self) -> usize {
+        self.violations(None).len()
+    }
+
+    /// The violations of one property or of all, in both runs of a pair. There are none while the answers are hidden.
+    fn violations(&self, property: Option<&str>) -> Vec<(RunSide, VerdictRow)> {
+        let mut violations = Vec::new();
+        if self.run.hides_answers() {
+            return violations;
+        }
+        for &which in self.run.sides() {
+            for verdict in self.run.with_focus(which, || self.run.verdicts()) {
+                if verdict.status == "violated" && property.is_none_or(|property| property == verdict.property) {
+                    violations.push((which, verdict));
+                }
+            }
+        }
+        violations
+    }
+
+    pub(super) fn note_said(&mut self, property: Option<&str>, text: String) {
+        let violation = if property.is_some() { self.violations(property).pop() } else { None };
+        self.captions.show(Caption { text, verdict: violation.map(|(_, verdict)| verdict), ..Caption::default() });
+        self.captions.is_new = false;
+    }
+
+    pub(super) fn retell(&mut self) {
+        let Caption { text, event, verdict, .. } = std::mem::take(&mut self.captions.current);
+        if let Some(verdict) = verdict {
+            self.tell_violation(None, None);
+            if verdict.text != text {
+                self.tell_picture();
+            }
+            return;
+        }
+        match event.and_then(|told| self.run.events(told.n..told.n + 1).pop()) {
+            Some(event) => self.tell(event),
+            None => self.tell_latest(Level::Story),
+        }
+        self.retell_press();
+    }
+
+    /// If the caption tells only the last action of a press, it gives way to the lesson's sentence or to a list of all.
+    fn retell_press(&mut self) {
+        let Some(at_us) = self.captions.current.event.as_ref().filter(|event| is_action(event)).map(|event| event.at_us) else {
+            return;
+        };
+        let branch = self.run.session().cursor().branch;
+        let mut titles = Vec::new();
+        for done in self.run.interventions() {
+            if done.at.at_us == at_us && !self.run.session().is_missed_on(branch, done.n) {
+                titles.push(sentence(self.run.action_title(&done.action)));
+            }
+        }
+        if titles.len() > 1 {
+            self.captions.current.text = self.story().and_then(|story| story.caption).unwrap_or_else(|| titles.join(" "));
+        }
+    }
+}
+
+fn is_action(event: &EventRow) -> bool {
+    event.key.starts_with("world.")
+}
