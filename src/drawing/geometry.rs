@@ -42,6 +42,11 @@ impl Point {
         if length == 0.0 { Point::new(1.0, 0.0) } else { Point::new((other.x - self.x) / length, (other.y - self.y) / length) }
     }
 
+    /// The scalar product.
+    pub fn dot(self, other: Point) -> f64 {
+        self.x * other.x + self.y * other.y
+    }
+
     /// Turned by a quarter, clockwise on the screen.
     pub fn right(self) -> Point {
         Point::new(-self.y, self.x)
@@ -150,6 +155,11 @@ impl Area {
         Point::new(self.left, self.top)
     }
 
+    /// Clockwise from the top left.
+    pub fn corners(self) -> [Point; 4] {
+        [(0.0, 0.0), (self.width, 0.0), (self.width, self.height), (0.0, self.height)].map(|(x, y)| self.corner().by(x, y))
+    }
+
     pub fn middle(self) -> Point {
         self.corner().by(self.width / 2.0, self.height / 2.0)
     }
@@ -180,6 +190,24 @@ impl Area {
     pub fn union(self, other: Area) -> Area {
         let (left, top) = (self.left.min(other.left), self.top.min(other.top));
         Area { left, top, width: self.right().max(other.right()) - left, height: self.bottom().max(other.bottom()) - top }
+    }
+
+    /// The part of another area that lies in this one.
+    pub fn intersection(self, other: Area) -> Area {
+        other.projected(&|corner| self.nearest(corner))
+    }
+
+    /// The area between the images of its top left and bottom right corners.
+    pub fn projected(self, project: &dyn Fn(Point) -> Point) -> Area {
+        let near = project(self.corner());
+        let far = project(self.corner().by(self.width, self.height));
+        Area { left: near.x, top: near.y, width: far.x - near.x, height: far.y - near.y }
+    }
+
+    /// The gap between two areas, which is 0 if they overlap.
+    pub fn distance(self, other: Area) -> f64 {
+        let own = self.nearest(other.middle());
+        own.distance(other.nearest(own))
     }
 
     pub fn overlaps(self, other: Area) -> bool {

@@ -108,6 +108,8 @@ pub struct ViewOptions {
     pub focus: Option<String>,
     /// The sides of a partition that the user is still drawing.
     pub draft: Option<Vec<Vec<NodeId>>>,
+    /// Two points of the line along which the user drew the latest partition, as fractions (0 to 1) of width and height.
+    pub cut_line: Option<(Point, Point)>,
     /// Nodes that are selected together.
     pub chosen: Vec<NodeId>,
     /// What the user has chosen to tell each receiver of a traitor's draft, and has not sent yet: the id of a lie.
@@ -142,6 +144,23 @@ impl ViewOptions {
     /// Default options at this size.
     pub fn sized(width: f64, height: f64) -> ViewOptions {
         ViewOptions { width, height, ..ViewOptions::default() }
+    }
+
+    /// Two points of the line that the user drew, in pixels.
+    pub fn drawn_line(&self) -> Option<(Point, Point)> {
+        let scaled = |point: Point| Point::new(point.x * self.width, point.y * self.height);
+        self.cut_line.map(|(from, to)| (scaled(from), scaled(to)))
+    }
+
+    /// Converts the heights of moved nodes and of the drawn line, which are fractions of the stage, for a part of that stage.
+    pub fn convert_heights(&mut self, convert: &dyn Fn(f64) -> f64) {
+        for (_, _, y) in &mut self.moved {
+            *y = convert(*y);
+        }
+        if let Some((from, to)) = &mut self.cut_line {
+            from.y = convert(from.y);
+            to.y = convert(to.y);
+        }
     }
 
     /// Whether a part may be drawn. It is given by its id, such as `size:quorum`, or by its kind, such as `cache`.

@@ -11,7 +11,7 @@
 //! | `value`, `chip`, `card` | A stored value as a large box, a box with a word, and a box with a title and lines |
 //! | `figure`, `tally`, `callout` | The decisive number, two quorums as two rows, and a speech bubble. A picture has at most one of each |
 //! | `marks`, `curve`, `actors` | Arrows and signs; nodes, messages in flight and the outline of the selection |
-//! | `labels`, `links`, `side_panel` | The parts that all cluster views share: their top layer, faulty links, and the sides of a partition |
+//! | `labels`, `links`, `rift`, `quorum` | The parts that all cluster views share: their top layer, links, and the sides of a partition with their counts |
 //! | `still` | A finished view as a picture that stands alone: cropped, on white, with its cards and its caption |
 //! | `frame` | `ViewFrame`, which gives a view its words |
 //! | `lanes` | Lanes on a time axis. `paint` draws any `Chart` of bands, pins and arrows; a system only reads its run into one, with `systems::lanes` |
@@ -43,12 +43,13 @@ pub mod legend;
 pub mod links;
 pub mod marks;
 pub mod palette;
+pub mod quorum;
+pub mod rift;
 pub mod room;
 pub mod scale;
 pub mod scene;
 pub mod selectable;
 pub mod sheet;
-pub mod side_panel;
 pub mod sides;
 pub mod still;
 pub mod svg;

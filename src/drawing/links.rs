@@ -1,9 +1,10 @@
-//! The routes of links, and their faults as dashes, bars and words.
+//! Links in every cluster picture: their routes, their lines, their stubs at a rift, and their faults as dashes, bars and words.
 
 use super::actors::Actors;
 use super::geometry::Point;
 use super::labels::Labels;
 use super::layout::NARROW;
+use super::rift::Rift;
 use super::scene::{Anchor, Dash, Role, Scene, Shape};
 use super::selectable::Selectable;
 use netsplit_base::NodeId;
@@ -14,6 +15,17 @@ use netsplit_words as words;
 const WORDS_UP_TO: usize = 4;
 /// Faults of the two directions are drawn this far from the middle of the link, each to the right of its way.
 const LANE: f64 = 4.0;
+/// The length of what a rift leaves of a link, pixels.
+const STUB: f64 = 28.0;
+
+/// The look of a link that works.
+#[derive(Clone, Copy, Debug)]
+pub enum OpenLook {
+    /// With this opacity.
+    Hairline(f64),
+    /// A color and a width in pixels.
+    Strong(Role, f64),
+}
 
 /// A picture with links.
 pub trait LinkFrame {
@@ -66,6 +78,31 @@ impl Route {
             return Shape::line(self.from, self.to);
         }
         Shape::polyline((0..=16).map(|n| self.at(f64::from(n) / 16.0)).collect())
+    }
+}
+
+/// Draws the selectable line of a link that works. It is heavy while it is pointed at, and otherwise has this look.
+pub fn draw_open(scene: &mut Scene, actors: Actors<'_>, frame: &dyn LinkFrame, (a, b): (NodeId, NodeId), look: OpenLook) {
+    let object = Selectable::Link(a, b);
+    let line = frame.route(a, b, 0.0).shape();
+    let line = match look {
+        _ if frame.is_pointed_at(object) => line.outlined(Role::Ink, 3.0),
+        OpenLook::Strong(hue, width) => line.outlined(hue, width),
+        OpenLook::Hairline(opacity) => line.outlined(Role::Line, 1.0).faded(opacity),
+    };
+    let label = || words::healthy_link(actors.options.lang, a, b, &actors.names);
+    scene.push(actors.named(line, object, label).faded(frame.link_strength(a, b)));
+}
+
+/// Draws what a rift leaves of a link: a dotted stub at each end.
+pub fn draw_stubs(scene: &mut Scene, frame: &dyn LinkFrame, (a, b): (NodeId, NodeId), rift: &Rift) {
+    for (from, to) in [(a, b), (b, a)] {
+        let route = frame.route(from, to, 0.0);
+        let longest = STUB / route.from.distance(route.to).max(STUB);
+        let stub = route.until(rift.edge(route).unwrap_or(0.0).min(longest));
+        if stub.from.distance(stub.to) >= STUB / 4.0 {
+            scene.push(stub.shape().stroked(Role::Line, 1.6, Dash::Dotted).faded(0.8 * frame.link_strength(a, b)));
+        }
     }
 }
 

@@ -9,6 +9,8 @@ use super::scene::Anchor;
 pub struct Room {
     limits: Area,
     taken: Vec<Area>,
+    /// The pieces of a rift, on which only an opaque card may lie.
+    pub cracks: Vec<Area>,
     /// Points of lines, which a label covers only if it must.
     pub avoided: Vec<Point>,
     /// The ends of arrows between lanes, which are too long and too many to be avoided point by point.
@@ -19,7 +21,7 @@ pub struct Room {
 
 impl Room {
     pub fn new(limits: Area) -> Room {
-        Room { limits, taken: Vec::new(), avoided: Vec::new(), arrows: Vec::new(), landmarks: Vec::new() }
+        Room { limits, taken: Vec::new(), cracks: Vec::new(), avoided: Vec::new(), arrows: Vec::new(), landmarks: Vec::new() }
     }
 
     pub fn take(&mut self, area: Area) {
@@ -28,6 +30,11 @@ impl Room {
 
     /// Whether an area lies within the limits and clear of all that is taken.
     pub fn is_free(&self, area: Area) -> bool {
+        self.is_free_for_card(area) && !self.cracks.iter().any(|crack| crack.overlaps(area))
+    }
+
+    /// The same for an opaque card, which may cover a rift.
+    pub fn is_free_for_card(&self, area: Area) -> bool {
         self.limits.contains(area) && !self.taken.iter().any(|taken| taken.overlaps(area))
     }
 
@@ -41,7 +48,7 @@ impl Room {
     pub fn blocks(&self, (from, to): (Point, Point)) -> bool {
         let (way, length) = (from.direction(to), from.distance(to));
         let mut steps = (1..).map(|n| 6.0 * f64::from(n)).take_while(|step| *step < length - 8.0);
-        steps.any(|step| !self.is_free(Area::around(from.along(way, step), 1.0, 1.0)))
+        steps.any(|step| !self.is_free_for_card(Area::around(from.along(way, step), 1.0, 1.0)))
     }
 
     /// The best free area of this size at one of the distances from a node. Among equals, the first distance wins.
@@ -67,7 +74,7 @@ impl Room {
         self.landmarks.iter().filter(|other| **other != own && distance(**other) <= distance(own) + 4.0).count()
     }
 
-    /// The number of arrows and avoided points that an area touches.
+    /// The number of arrows, pieces of a rift and avoided points that an area touches.
     pub fn covered(&self, area: Area) -> usize {
         let crosses = |&&(from, to): &&(Point, Point)| {
             let (upper, lower) = if from.y < to.y { (from, to) } else { (to, from) };
@@ -76,6 +83,7 @@ impl Room {
             upper.y < area.bottom() && area.top < lower.y && a.min(b) < area.right() + 3.0 && area.left - 3.0 < a.max(b)
         };
         self.arrows.iter().filter(crosses).count()
+            + self.cracks.iter().filter(|crack| crack.overlaps(area)).count()
             + self.avoided.iter().filter(|point| area.overlaps(Area::around(**point, 4.0, 4.0))).count()
     }
 }

@@ -6,6 +6,7 @@ use super::canvas;
 use super::lab::{Lab, OpenLab};
 use super::lab_history::HistoryLook;
 use netsplit_base::NodeId;
+use netsplit_drawing::geometry::Point;
 use netsplit_drawing::layout::{Camera, LayoutKind, LogPart, Naming, ViewOptions};
 use netsplit_drawing::palette::Theme;
 use netsplit_drawing::scene::Scene;
@@ -38,6 +39,8 @@ struct PaintOptions {
     focus: Option<String>,
     #[serde(default)]
     islands: Option<Vec<Vec<NodeId>>>,
+    #[serde(default)]
+    cut_line: Option<Vec<f64>>,
     #[serde(default)]
     layout: Option<String>,
     #[serde(default)]
@@ -230,6 +233,10 @@ pub(super) fn view_options(read: Arguments, options: &JsValue, naming: Naming) -
         hover: options.hover,
         focus: options.focus,
         draft: options.islands,
+        cut_line: match options.cut_line.as_deref() {
+            Some(&[x1, y1, x2, y2]) if [x1, y1, x2, y2].iter().all(|it| it.abs() < 100.0) => Some((Point::new(x1, y1), Point::new(x2, y2))),
+            _ => None,
+        },
         layout,
         moved: options.moved,
         chosen: options.chosen,

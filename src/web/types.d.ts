@@ -228,6 +228,8 @@ export interface PaintOptions {
   focus?: string | null;
   /** The sides of a partition that the user is drawing and has not yet applied. */
   islands?: NodeId[][] | null;
+  /** Two points of the line along which a rift should open, as fractions (0 to 1) of width and height. */
+  cut_line?: [x1: number, y1: number, x2: number, y2: number] | null;
   layout?: "ring" | "row" | "two-sites";
   /** Positions of nodes that the user dragged, as fractions (0 to 1) of width and height. */
   moved?: [NodeId, number, number][];

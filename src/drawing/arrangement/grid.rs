@@ -37,6 +37,8 @@ impl SharedStage {
     /// is too small even for that.
     pub fn of(subject: Subject, cluster: Cluster, options: &ViewOptions, top: f64) -> Option<SharedStage> {
         const RING_SHARE: f64 = 0.46;
+        const PLAYGROUND_RING_SHARE: f64 = 0.58;
+        const GRID_WIDTH_MIN: f64 = 440.0;
         const TABLE_WIDTH_MIN: f64 = 360.0;
         const RING_HEIGHT_MIN: f64 = 56.0;
         const ROW_MIN: f64 = 18.0;
@@ -55,8 +57,11 @@ impl SharedStage {
         let foot = if has_two_lines { 2.0 * Self::LINE } else { Self::LINE };
         let stage = Area { left: 0.0, top, width: options.width, height: options.height - top }.inset(3.0);
         if is_beside {
-            let ring_width =
-                if is_table { (stage.width / 2.0).min(stage.width - TABLE_WIDTH_MIN) } else { stage.width * RING_SHARE };
+            let ring_width = match subject {
+                Subject::Table => (stage.width / 2.0).min(stage.width - TABLE_WIDTH_MIN),
+                Subject::Grid => (stage.width - GRID_WIDTH_MIN).clamp(stage.width * RING_SHARE, stage.width * PLAYGROUND_RING_SHARE),
+                _ => stage.width * RING_SHARE,
+            };
             let (ring, rest) = stage.split_left(ring_width.round());
             let shared = SharedStage { ring, grid: rest.split_left(SIDE_GAP).1, is_beside, head, foot };
             return (stage.height >= head + foot + ROW_MIN * rows).then_some(shared);

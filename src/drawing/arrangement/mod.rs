@@ -1,16 +1,20 @@
-//! Divides the stage: a panel for each side of a partition, and in each panel room for servers, clients and their notes.
+//! Divides the stage among servers, clients and their notes. A partition's rift runs between them (`in_place`). If it cannot, each
+//! side moves into a panel of its own.
 //!
 //! The result depends on the cluster's size, the sides and the options only, so nodes stay in place while their data changes.
 
 mod clients;
 mod grid;
+mod in_place;
 mod servers;
 
 pub use grid::SharedStage;
 
 use super::geometry::{Area, Point};
 use super::layout::{LayoutKind, NARROW, Placement, STRIP, ViewOptions};
+use super::rift::Rift;
 use super::selectable::Selectable;
+use in_place::Parting;
 use netsplit_base::NodeId;
 use netsplit_sim::plan::Cluster;
 
@@ -39,7 +43,7 @@ pub enum Subject {
     Links,
 }
 
-/// The area of one side, or of the nodes that are on no side.
+/// The area of one side, or of the nodes that are on no side. Sides whose nodes keep their places share one area.
 pub struct Panel {
     pub area: Area,
     /// The side's number, from 0.
@@ -60,6 +64,7 @@ pub struct Arrangement {
     pub panel_of: Vec<usize>,
     /// The place of the grid, if the subject has one and there is room.
     pub shared: Option<SharedStage>,
+    pub rift: Option<Rift>,
 }
 
 impl Subject {
@@ -69,12 +74,16 @@ impl Subject {
     }
 
     /// The distance between two of its panels on a stage of this width.
-    pub fn gap(self, width: f64) -> f64 {
+    fn gap(self, width: f64) -> f64 {
         if self.has_grid() { grid::SIDE_GAP } else { gap(width) }
     }
 }
 
 impl Panel {
+    pub fn nodes(&self) -> Vec<NodeId> {
+        [&self.servers[..], &self.clients[..]].concat()
+    }
+
     /// Whether the clients form a group unless one of them is selected.
     pub fn has_many_clients(&self) -> bool {
         self.clients.len() > 8
@@ -101,6 +110,43 @@ impl Arrangement {
 
     /// Like [`Arrangement::new`], with room for a subject, and none for the `hidden` nodes.
     pub fn about(
+        subject: Subject,
+        cluster: Cluster,
+        options: &ViewOptions,
+        head: f64,
+        sides: &[Vec<NodeId>],
+        hidden: &[NodeId],
+    ) -> Arrangement {
+        let parting = Parting { subject, cluster, options, sides };
+        let mut arrangement = Arrangement::in_panels(subject, cluster, options, head, &[], hidden);
+        if !sides.is_empty() {
+            arrangement.rift = parting.rift(&mut arrangement);
+            if arrangement.rift.is_some() {
+                arrangement.share_area(cluster, sides, hidden);
+            } else {
+                arrangement = Arrangement::in_panels(subject, cluster, options, head, sides, hidden);
+                arrangement.rift = Rift::between(&arrangement.panels, parting.spots(&arrangement));
+            }
+        }
+        arrangement.apply_camera(options);
+        arrangement
+    }
+
+    /// Gives each side a panel with the area of the undivided cluster.
+    fn share_area(&mut self, cluster: Cluster, sides: &[Vec<NodeId>], hidden: &[NodeId]) {
+        let Some(Panel { area, grouped, .. }) = self.panels.pop() else { return };
+        for (side, nodes) in sides.iter().enumerate() {
+            let shown = nodes.iter().filter(|node| node.index() < cluster.nodes() && !hidden.contains(node));
+            let (clients, servers): (Vec<NodeId>, Vec<NodeId>) = shown.partition(|node| cluster.is_client(**node));
+            for node in servers.iter().chain(&clients) {
+                self.panel_of[node.index()] = side;
+            }
+            self.panels.push(Panel { area, side: Some(side), grouped: grouped && !clients.is_empty(), servers, clients, is_band: false });
+        }
+    }
+
+    /// Places each side in a panel of its own, with the nodes where the user has moved them.
+    pub fn in_panels(
         subject: Subject,
         cluster: Cluster,
         options: &ViewOptions,
@@ -145,13 +191,9 @@ impl Arrangement {
         for (n, places) in places.into_iter().enumerate() {
             put(n, &panels[n].servers, places);
         }
-        Arrangement { placements, notes, panels, panel_of, shared }.viewed(subject, options)
-    }
-
-    fn viewed(mut self, subject: Subject, options: &ViewOptions) -> Arrangement {
-        self.apply_moves(subject, options);
-        self.apply_camera(options);
-        self
+        let mut arrangement = Arrangement { placements, notes, panels, panel_of, shared, rift: None };
+        arrangement.apply_moves(subject, options);
+        arrangement
     }
 
     /// A node that the user moved stays on its side, and off a grid. A group moves with its first member.
@@ -187,8 +229,10 @@ impl Arrangement {
             }
         }
         for Panel { area, .. } in &mut self.panels {
-            let corner = project(area.corner());
-            *area = Area { left: corner.x, top: corner.y, width: area.width * zoom, height: area.height * zoom };
+            *area = area.projected(&project);
+        }
+        if let Some(rift) = &mut self.rift {
+            rift.project(&project);
         }
     }
 }
@@ -209,7 +253,8 @@ fn panels(
     let selected = options.selected.as_deref().and_then(Selectable::parse);
     let panel = |side: Option<usize>, nodes: Vec<NodeId>| {
         let (clients, servers): (Vec<NodeId>, _) = nodes.into_iter().partition(|node| cluster.is_client(*node));
-        let open = options.draft.is_some() || matches!(selected, Some(Selectable::Node(node)) if clients.contains(&node));
+        let is_edited = options.draft.is_some() && options.cut_line.is_none();
+        let open = is_edited || matches!(selected, Some(Selectable::Node(node)) if clients.contains(&node));
         let panel = Panel { area: stage, side, servers, clients, grouped: false, is_band: false };
         Panel { grouped: panel.has_many_clients() && !open, ..panel }
     };

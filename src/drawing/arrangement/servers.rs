@@ -165,7 +165,7 @@ fn fit(pattern: &[Point], area: Area, (radius, notes): (f64, Notes)) -> Option<V
 }
 
 /// The area of a node with its ring and notes.
-fn footprint(placement: Placement, notes: Notes) -> Area {
+pub(super) fn footprint(placement: Placement, notes: Notes) -> Area {
     let node = Area::around(placement.center, placement.reach(), placement.reach());
     let (width, height) = placement.item_size();
     // Remarks and some items are wider than the usual item.

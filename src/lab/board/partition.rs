@@ -6,6 +6,7 @@ use super::Board;
 use super::rows::{ActiveFault, Press};
 use crate::run::controls::is_cut_individually;
 use netsplit_base::{NodeId, sorted};
+use netsplit_drawing::quorum;
 use netsplit_drawing::sides::sides_of;
 use netsplit_json::to_json;
 use netsplit_scenario::lesson::node_named;
@@ -101,14 +102,25 @@ impl<'a> Partition<'a> {
         Press { actions: self.replace(&self.partial_cuts, &[side]), caption: String::new() }
     }
 
-    /// The largest minority of the servers, with the leader if there is one. It gets a client if that leaves one.
+    /// The largest minority of the servers that have switches. They are neighbors in the picture, and the leader is among them. They
+    /// take their companions along, or else one of several clients.
     fn minority(&self) -> Vec<NodeId> {
-        let run = self.board.spec.run;
-        let cluster = run.cluster();
-        let first = node_named("leader", run).filter(|node| !cluster.is_client(*node)).map_or(0, |node| node.0);
-        let size = (cluster.servers.saturating_sub(1) / 2).max(1);
-        let mut side = Vec::from_iter((0..size).map(|n| NodeId((first + n) % cluster.servers.max(1))));
-        if cluster.clients > 1 {
+        let spec = &self.board.spec;
+        let cluster = spec.run.cluster();
+        let mut servers = quorum::voters(spec.run);
+        if servers.len() < 2 {
+            servers = spec.nodes.iter().copied().filter(|node| !cluster.is_client(*node)).collect();
+        }
+        let leader = node_named("leader", spec.run);
+        let size = (servers.len().saturating_sub(1) / 2).max(1);
+        let first = servers.iter().position(|node| Some(*node) == leader).unwrap_or(0).min(servers.len().saturating_sub(size));
+        let mut side = Vec::from_iter(servers.into_iter().skip(first).take(size));
+        for &(node, companion) in &spec.companions {
+            if side.contains(&node) {
+                side.push(companion);
+            }
+        }
+        if spec.companions.is_empty() && cluster.clients > 1 {
             side.push(NodeId(cluster.servers));
         }
         sorted::distinct(side)

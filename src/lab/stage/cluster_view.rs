@@ -183,10 +183,8 @@ impl Stage<'_> {
 /// Puts a strip at the foot of the stage, and draws a picture in the rest.
 fn above_strip(mut strip: Scene, stage: &ViewOptions, draw: impl FnOnce(&ViewOptions) -> Scene) -> Scene {
     let mut above = ViewOptions { height: stage.height - strip.height, ..stage.clone() };
-    // A dragged node's y is a fraction of the whole stage.
-    for (_, _, y) in &mut above.moved {
-        *y *= stage.height / above.height;
-    }
+    let stretch = stage.height / above.height;
+    above.convert_heights(&|y| y * stretch);
     let mut scene = draw(&above);
     strip.lower(above.height);
     scene.height = stage.height;
@@ -204,10 +202,7 @@ fn draw_diagram(draw: fn(&DiagramInput<'_>) -> Scene, input: &DiagramInput<'_>, 
     let ViewOptions { width, camera, .. } = *stage;
     let zoom = camera.zoom();
     let mut options = ViewOptions { width: width * zoom, height: height * zoom, camera: Camera::default(), ..stage.clone() };
-    // A dragged node's y is a fraction of the whole stage, and the diagram needs it as one of its own height.
-    for (_, _, y) in &mut options.moved {
-        *y = 1.0 - (1.0 - *y) * stage.height / height.max(1.0);
-    }
+    options.convert_heights(&|y| 1.0 - (1.0 - y) * stage.height / height.max(1.0));
     let whole = draw(&DiagramInput { view_input: ViewInput { options: &options, ..input.view_input }, ..*input });
     let corner = camera.look(Point::default(), width, height);
     let shapes = whole.shapes.into_iter().map(|shape| shape.moved(corner.x, corner.y)).collect();

@@ -195,8 +195,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.request.propose.title", "{node}: propose {key}"),
     ("paxos.returned.propose", "{value} is chosen"),
     ("paxos.role.acceptor.epoch", "promised {n}"),
-    ("paxos.role.acceptor.side.share", "{n} of {all} {all|acceptor|acceptors}: {verdict}"),
-    ("paxos.role.acceptor.side.share.up", "{n} of {all} {all|acceptor|acceptors} up: {verdict}"),
+    ("paxos.role.acceptor.side.share", "{n} of {all} {all|acceptor|acceptors}"),
+    ("paxos.role.acceptor.side.share.up", "{n} of {all} {all|acceptor|acceptors} up"),
     (
         "paxos.role.proposer.view.cluster",
         "Cluster at {at}: {clients} {clients|proposer|proposers}, {servers} other {servers|node|nodes}; {messages} {messages|message|messages} in flight.",

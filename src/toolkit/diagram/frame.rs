@@ -9,6 +9,7 @@ use netsplit_drawing::actors::{Actors, DIMMED};
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Area;
 use netsplit_drawing::links::{LinkFrame, Route};
+use netsplit_drawing::rift::Rift;
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
 use std::cell::OnceCell;
@@ -25,6 +26,7 @@ pub struct Diagram<'a> {
     /// The brief views of all nodes, by number.
     pub nodes: Vec<NodeView>,
     pub sides: Vec<Vec<NodeId>>,
+    pub rift: Option<Rift>,
     pub(super) messages: Vec<MessageView>,
     pub(super) topology: Topology,
     content: &'a dyn Content,
@@ -56,6 +58,7 @@ impl<'a> Diagram<'a> {
         }
         Diagram {
             input,
+            rift: layout.rift(&input),
             routes: vec![OnceCell::new(); layout.bodies.len().pow(2)],
             layout,
             nodes: run.brief_nodes(),
@@ -93,14 +96,8 @@ impl<'a> Diagram<'a> {
         }
     }
 
-    /// Makes a later callout prefer a place that covers no line and no edge of a side.
+    /// Makes a later callout prefer a place that covers no line.
     pub fn avoid_lines(&self, sheet: &mut Sheet) {
-        for area in self.layout.panels.iter().map(|panel| panel.area) {
-            let far = area.corner().by(area.width, area.height);
-            for corner in [area.corner().by(area.width, 0.0), area.corner().by(0.0, area.height)] {
-                sheet.room.arrows.extend([(area.corner(), corner), (corner, far)]);
-            }
-        }
         for (n, first) in self.layout.bodies.iter().enumerate() {
             for second in &self.layout.bodies[..n] {
                 if self.topology.talks(first.node(), second.node()) && !self.is_cut(first.node(), second.node()) {

@@ -1,13 +1,18 @@
 //! The places of a diagram's nodes, headings and sides.
 
 use super::DiagramInput;
+use crate::ViewInput;
 use netsplit_base::NodeId;
-use netsplit_drawing::arrangement::{Arrangement, Panel};
+use netsplit_drawing::arrangement::{Arrangement, Panel, Subject};
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
 use netsplit_drawing::layout::{Placement, ViewOptions};
+use netsplit_drawing::rift::{Rift, Spot};
 use netsplit_drawing::scene::{Anchor, Shape};
 use netsplit_drawing::sheet::{Sheet, rounded};
+
+/// The distance that a rift keeps from a body, pixels.
+const BODY_MARGIN: f64 = 2.0;
 
 /// Where everything is. A node without a body is not drawn, and neither are its lines and messages.
 #[derive(Default)]
@@ -18,6 +23,8 @@ pub struct Layout {
     pub panels: Vec<Panel>,
     /// Filled shapes that lie on the panels, and beneath all lines.
     pub grounds: Vec<Shape>,
+    /// The room for what stands beside a node. A rift keeps it on that node's side.
+    pub notes: Vec<(NodeId, Area)>,
 }
 
 /// The circle or box of a node, or of several nodes that are drawn as one. Lines end at it, and a click on it selects its first node.
@@ -41,11 +48,46 @@ pub struct Heading {
 impl Layout {
     /// A layout without bodies, and with the panels that a ring would have. Without a partition, one panel has all nodes.
     pub fn side_by_side(input: &DiagramInput<'_>) -> Layout {
-        let panels = Arrangement::new(input.view_input.run.cluster(), input.view_input.options, 0.0, &input.sides()).panels;
+        let ViewInput { run, options, .. } = input.view_input;
+        let panels = Arrangement::in_panels(Subject::Servers, run.cluster(), options, 0.0, &input.sides(), &[]).panels;
         Layout { panels, ..Layout::default() }
     }
 
-    pub(super) fn panel_of(&self, node: NodeId) -> Option<&Panel> {
+    /// Lays out the undivided cluster, and keeps that layout if a rift can part its sides. Otherwise it lays out the sides apart.
+    pub fn parted<T>(input: &DiagramInput<'_>, lay_out: impl Fn(&DiagramInput<'_>) -> (Layout, T)) -> (Layout, T) {
+        let (mut whole, rest) = lay_out(&DiagramInput { sides: &[], ..*input });
+        whole.apply_moves(input.view_input.options);
+        if input.sides.is_empty() || whole.rift(input).is_some() { (whole, rest) } else { lay_out(input) }
+    }
+
+    /// The rift between the panels or, without any, around the bodies.
+    pub(super) fn rift(&self, input: &DiagramInput<'_>) -> Option<Rift> {
+        let sides = input.sides();
+        let side_of = |node: &NodeId| sides.iter().position(|side| side.contains(node));
+        let mut spots = Vec::new();
+        let mut are_all_on_one_side = true;
+        for body in &self.bodies {
+            let side = side_of(&body.node());
+            are_all_on_one_side &= side.is_some() && body.nodes.iter().all(|node| side_of(node) == side);
+            let Some(side) = side else { continue };
+            spots.push(Spot { area: body.area.inset(-BODY_MARGIN), side, is_node: true });
+            spots.extend(body.attachment.map(|area| Spot { area, side, is_node: false }));
+        }
+        for (node, area) in &self.notes {
+            spots.extend(side_of(node).map(|side| Spot { area: *area, side, is_node: false }));
+        }
+        if self.panels.iter().any(|panel| panel.side.is_some()) {
+            return Rift::between(&self.panels, spots);
+        }
+        if !are_all_on_one_side {
+            return None;
+        }
+        let options = input.view_input.options;
+        let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
+        Rift::around(stage.inset(1.0), spots, sides.len(), options)
+    }
+
+    fn panel_of(&self, node: NodeId) -> Option<&Panel> {
         self.panels.iter().find(|panel| panel.servers.contains(&node) || panel.clients.contains(&node))
     }
 

@@ -6,11 +6,9 @@ use netsplit_contract::inspect::LinkView;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Area;
 use netsplit_drawing::labels::Labels;
-use netsplit_drawing::links::{self, LinkFrame};
+use netsplit_drawing::links::{self, LinkFrame, OpenLook};
 use netsplit_drawing::scene::{Dash, Role, Scene};
-use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
-use netsplit_words as words;
 
 /// Of more lines than this, the hairlines are left out.
 pub(super) const HAIRLINES_UP_TO: usize = 90;
@@ -37,8 +35,14 @@ pub(super) fn draw(scene: &mut Scene, sheet: &mut Sheet, diagram: &Diagram<'_>, 
             continue;
         }
         if !line.is_cut {
-            draw_open(scene, diagram, line, if lines.len() > FEW { 0.35 } else { 0.6 });
-        } else if diagram.layout.panels.is_empty() && diagram.are_apart(line.a, line.b) {
+            let look = match line.look {
+                LineLook::Strong(hue, width) => OpenLook::Strong(hue, width),
+                _ => OpenLook::Hairline(if lines.len() > FEW { 0.35 } else { 0.6 }),
+            };
+            links::draw_open(scene, diagram.actors(), diagram, (line.a, line.b), look);
+        } else if let Some(rift) = &diagram.rift {
+            links::draw_stubs(scene, diagram, (line.a, line.b), rift);
+        } else if diagram.are_apart(line.a, line.b) {
             let route = diagram.route(line.a, line.b, 0.0);
             scene.push(route.shape().stroked(Role::Line, 1.0, Dash::Dashed).faded(0.6));
             if sheet.is_free(Area::around(route.at(0.5), 7.0, 7.0)) {
@@ -65,19 +69,6 @@ fn line_between(diagram: &Diagram<'_>, first: &Body, second: &Body, content: &dy
         }
     }
     line
-}
-
-fn draw_open(scene: &mut Scene, diagram: &Diagram<'_>, &Line { a, b, look, .. }: &Line, hairline_strength: f64) {
-    let actors = diagram.actors();
-    let object = Selectable::Link(a, b);
-    let shape = diagram.route(a, b, 0.0).shape();
-    let shape = match look {
-        _ if diagram.is_pointed_at(object) => shape.outlined(Role::Ink, 3.0),
-        LineLook::Strong(hue, width) => shape.outlined(hue, width),
-        _ => shape.outlined(Role::Line, 1.0).faded(hairline_strength),
-    };
-    let label = || words::healthy_link(diagram.lang(), a, b, &actors.names);
-    scene.push(actors.named(shape, object, label).faded(diagram.link_strength(a, b)));
 }
 
 /// Draws the faults that neither the sides nor the system show.

@@ -95,7 +95,7 @@ fn place<'a>(diagram: &'a Diagram<'_>, content: &dyn Content) -> Vec<Placed<'a>>
         let route = diagram.route(message.from, message.to, HALF).shortened(HALF + 2.0);
         let receiver = diagram.nodes.get(message.to.index());
         let length = route.from.distance(route.to);
-        let end = if message.lost { lost_at(diagram, message, route) } else { 1.0 };
+        let end = if message.lost { lost_at(diagram, route) } else { 1.0 };
         let progress = diagram.actors().progress(message, receiver, length, traffic[line].waiting, end);
         let part = if content.is_unsent(message) { UNSENT_PART } else { progress };
         traffic[line].all += 1;
@@ -106,12 +106,9 @@ fn place<'a>(diagram: &'a Diagram<'_>, content: &dyn Content) -> Vec<Placed<'a>>
     all
 }
 
-/// The part of its route at which a lost message ends: where it leaves its side's panel, or else halfway.
-fn lost_at(diagram: &Diagram<'_>, message: &MessageView, route: Route) -> f64 {
-    const SAMPLES: u8 = 50;
-    let Some(panel) = diagram.layout.panel_of(message.from) else { return 0.5 };
-    let mut parts = (0..SAMPLES).map(|n| f64::from(n) / f64::from(SAMPLES));
-    parts.find(|part| !panel.area.overlaps(Area::around(route.at(*part), 4.0, 4.0))).unwrap_or(0.5)
+/// The part of its route at which a lost message ends: at the rift, or else halfway.
+fn lost_at(diagram: &Diagram<'_>, route: Route) -> f64 {
+    diagram.rift.as_ref().and_then(|rift| rift.edge(route)).unwrap_or(0.5)
 }
 
 /// Draws the dotted tail of a delayed message and, with reduced motion, an arrow that shows the direction.

@@ -5,7 +5,8 @@
 //! faulty links, crashes, pauses, skew, selection, moved nodes, messages, evidence and ids. The caller of the hook adds chips and
 //! zoom, so the whole stage of the options is free.
 //!
-//! The sides of a partition are gray panels if the layout has some. Otherwise the nodes stay in place and carry their side's letter.
+//! A partition's rift runs between the bodies where it can ([`Layout::parted`]), and else between the layout's panels. Without either,
+//! the nodes carry their side's letter.
 
 mod bodies;
 pub mod cards;
@@ -23,13 +24,15 @@ pub use layout::{Body, Heading, Layout};
 use super::ViewInput;
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{LinkView, MessageView, ViolationEvidence};
+use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::labels::{Labels, remove_halos};
 use netsplit_drawing::layout::{Naming, ViewOptions};
 use netsplit_drawing::links::Route;
+use netsplit_drawing::quorum::Share;
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_drawing::sheet::Sheet;
-use netsplit_words as words;
+use netsplit_words::{self as words, Lang};
 
 /// Draws a system's own cluster view, usually with [`draw`].
 pub type DrawCluster = fn(&DiagramInput<'_>) -> Scene;
@@ -125,9 +128,9 @@ pub trait Content {
     /// Draws what a message carries, such as a stamp or `x = 6`.
     fn draw_payload(&self, _sheet: &mut Sheet, _message: &MessageView, _area: Area) {}
 
-    /// The words after a side's name, such as `2 of 5 lock nodes`, longest wording first.
-    fn side_notes(&self, _side: &[NodeId]) -> Vec<String> {
-        Vec::new()
+    /// The count of a side, such as `2 of 5 lock nodes`.
+    fn share(&self, lang: Lang, side: &[NodeId]) -> Share {
+        Share::of_nodes(lang, side.len())
     }
 
     /// What a screen reader says about a node after its name, role and status. May be empty.
@@ -148,7 +151,7 @@ pub fn draw(input: &DiagramInput<'_>, layout: Layout, content: &dyn Content) -> 
     for body in &diagram.layout.bodies {
         labels.sheet.reserve(body.area);
     }
-    sides::draw_grounds(&mut scene, &mut labels, diagram, content);
+    sides::draw_rift(&mut scene, &mut labels, diagram, content);
     scene.shapes.extend_from_slice(&diagram.layout.grounds);
     lines::draw(&mut scene, &mut labels.sheet, diagram, content);
     content.draw_beneath(&mut labels.sheet, diagram);
@@ -159,6 +162,9 @@ pub fn draw(input: &DiagramInput<'_>, layout: Layout, content: &dyn Content) -> 
     labels.protect_texts();
     lines::draw_faults(&mut scene, &mut labels, diagram, content);
     messages::draw(&mut scene, &mut labels, diagram, content);
+    if let Some(rift) = &diagram.rift {
+        rift.draw_hint(&mut labels, diagram.actors());
+    }
     scene.shapes.extend(labels.sheet.finish(String::new()).shapes);
     if !diagram.sides.is_empty() || diagram.layout.grounds.iter().any(|ground| ground.fill != Some(Role::Paper)) {
         remove_halos(&mut scene.shapes);

@@ -1,43 +1,28 @@
-//! The sides of a partition in a diagram: panels with a cut between them, or else a letter on each body.
+//! The sides of a partition in a diagram: a rift between them, or else a letter on each body.
 
 use super::{Body, Content, Diagram, bodies};
 use netsplit_drawing::chip::{Chip, Fill};
 use netsplit_drawing::frame::ViewFrame;
-use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::geometry::Point;
 use netsplit_drawing::labels::Labels;
-use netsplit_drawing::scene::{Anchor, Dash, Role, Scene, Shape};
+use netsplit_drawing::scene::{Anchor, Dash, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
-use netsplit_drawing::side_panel;
 use netsplit_words as words;
 
 /// Among more bodies than this, those of the largest side carry a letter only in a draft, and only from this height on.
 const LETTERED_UP_TO: usize = 8;
 const LETTERED_HEIGHT: f64 = 44.0;
 
-pub(super) fn draw_grounds(scene: &mut Scene, labels: &mut Labels, diagram: &Diagram<'_>, content: &dyn Content) {
-    let panels = &diagram.layout.panels;
-    for panel in panels {
-        let Some(side) = panel.side.and_then(|side| diagram.sides.get(side)) else { continue };
-        side_panel::draw(scene, labels, diagram.actors().options, panel, &content.side_notes(side));
-    }
-    for pair in panels.windows(2).filter(|pair| pair.iter().all(|panel| panel.side.is_some())) {
-        scene.shapes.extend(cut_between(pair[0].area, pair[1].area).map(|line| line.stroked(Role::Ink, 2.0, Dash::Dashed)));
+pub(super) fn draw_rift(scene: &mut Scene, labels: &mut Labels, diagram: &Diagram<'_>, content: &dyn Content) {
+    if let Some(rift) = &diagram.rift {
+        let shares = Vec::from_iter(diagram.sides.iter().map(|side| content.share(diagram.lang(), side)));
+        rift.draw(scene, labels, diagram.actors(), &shares);
     }
 }
 
-/// The line in the gap between two neighboring panels.
-fn cut_between(first: Area, second: Area) -> Option<Shape> {
-    if first.top == second.top {
-        let x = first.right().midpoint(second.left);
-        return Some(Shape::line(Point::new(x, first.top), Point::new(x, first.bottom())));
-    }
-    let y = first.bottom().midpoint(second.top);
-    (first.left == second.left).then(|| Shape::line(Point::new(first.left, y), Point::new(first.right(), y)))
-}
-
-/// Without panels, each body carries the letters of its nodes' sides. Those outside the largest side stand out.
+/// Without a rift, each body carries the letters of its nodes' sides. Those outside the largest side stand out.
 pub(super) fn draw_letters(ground: &mut Scene, sheet: &mut Sheet, diagram: &Diagram<'_>) {
-    if !diagram.layout.panels.is_empty() {
+    if diagram.rift.is_some() {
         return;
     }
     let all: Vec<Vec<usize>> = diagram.layout.bodies.iter().map(|body| sides_of(diagram, body)).collect();
@@ -81,10 +66,7 @@ pub(super) fn sentences(diagram: &Diagram<'_>, content: &dyn Content) -> Vec<Str
     let mut sentences = Vec::new();
     for (n, nodes) in diagram.sides.iter().enumerate() {
         let side = words::side(diagram.lang(), n, nodes, &diagram.actors().names);
-        sentences.push(match content.side_notes(nodes).first() {
-            Some(note) => format!("{side} ({note})."),
-            None => format!("{side}."),
-        });
+        sentences.push(content.share(diagram.lang(), nodes).sentence(diagram.lang(), &side));
     }
     sentences
 }

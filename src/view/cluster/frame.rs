@@ -12,6 +12,7 @@ use netsplit_drawing::arrangement::{Arrangement, Notes, Panel, SharedStage, Subj
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point, segment_distance};
 use netsplit_drawing::layout::Placement;
+use netsplit_drawing::rift::Rift;
 use netsplit_drawing::scene::Shape;
 use netsplit_drawing::selectable::Selectable;
 use netsplit_toolkit::attention::Attention;
@@ -32,6 +33,7 @@ pub(super) struct Frame<'a> {
     panel_of: Vec<usize>,
     /// The place of the grid. An enlarged ring has none.
     pub(super) shared: Option<SharedStage>,
+    pub(super) rift: Option<Rift>,
     pub(super) subject: Subject,
     pub(super) is_playing: bool,
     pub(super) is_ending: bool,
@@ -71,7 +73,7 @@ impl<'a> Frame<'a> {
         elections: Vec<Election>,
         arrangement: Arrangement,
     ) -> Frame<'a> {
-        let Arrangement { placements, notes, panels, panel_of, shared } = arrangement;
+        let Arrangement { placements, notes, panels, panel_of, shared, rift } = arrangement;
         let object = |id: &Option<String>| id.as_deref().and_then(Selectable::parse);
         let mut chosen = vec![false; placements.len()];
         for node in &input.options.chosen {
@@ -87,6 +89,7 @@ impl<'a> Frame<'a> {
             panels,
             panel_of,
             shared,
+            rift,
             subject: Subject::Servers,
             is_playing: false,
             is_ending: false,

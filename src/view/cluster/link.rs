@@ -8,12 +8,11 @@ use netsplit_drawing::arrangement::Notes;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::labels::Labels;
-use netsplit_drawing::links::{self, LinkFrame, Route};
-use netsplit_drawing::scene::{Role, Scene, Shape};
+use netsplit_drawing::links::{self, LinkFrame, OpenLook, Route};
+use netsplit_drawing::scene::Scene;
 use netsplit_drawing::selectable::Selectable;
 use netsplit_toolkit::topology::Topology;
 use netsplit_toolkit::topology_of;
-use netsplit_words as words;
 
 /// Healthy links are drawn in clusters of up to this many servers.
 const DRAWN_UP_TO: usize = 9;
@@ -59,7 +58,7 @@ impl Cuts {
     }
 }
 
-/// Whether a faulty link needs no line, because the picture shows the fault already: by the gap between a partition's sides, or
+/// Whether a faulty link needs no line, because the picture shows the fault already: by the rift between a partition's sides, or
 /// by the cross for messages that were lost with their crashed sender.
 fn is_shown_otherwise(frame: &Frame<'_>, link: &LinkView, cuts: &Cuts, sides: &[Vec<NodeId>]) -> bool {
     let side_of = |node: NodeId| sides.iter().position(|side| side.contains(&node));
@@ -67,7 +66,8 @@ fn is_shown_otherwise(frame: &Frame<'_>, link: &LinkView, cuts: &Cuts, sides: &[
     is_between_sides || (!link.cut && logs::is_dead(frame, link.from, link.to))
 }
 
-/// In a small cluster, draws a hairline between any two nodes that talk and can reach each other in some direction.
+/// In a small cluster, draws a hairline between any two nodes that talk and can reach each other in some direction. A rift
+/// leaves only its stubs.
 fn draw_healthy(scene: &mut Scene, frame: &Frame<'_>, topology: &Topology, cuts: &Cuts) {
     const LINKED_CLIENTS_MAX: u16 = 4;
     let cluster = frame.cluster();
@@ -79,8 +79,16 @@ fn draw_healthy(scene: &mut Scene, frame: &Frame<'_>, topology: &Topology, cuts:
     for a in (0..linked).map(NodeId).filter(is_shown) {
         for b in (a.0 + 1..linked).map(NodeId).filter(is_shown) {
             let is_broken = cuts.has_both_ways(a, b) || logs::is_dead(frame, a, b) || logs::is_dead(frame, b, a);
-            if !is_broken && !is_blocked(frame, a, b) && (has_permanent_line(frame, topology, a, b) || has_traffic(frame, a, b)) {
-                scene.push(hairline(frame, a, b));
+            if is_blocked(frame, a, b) {
+                continue;
+            }
+            let is_permanent = has_permanent_line(frame, topology, a, b);
+            if let Some(rift) = frame.rift.as_ref().filter(|_| frame.are_apart(a, b) && cuts.has_both_ways(a, b)) {
+                if is_permanent {
+                    links::draw_stubs(scene, frame, (a, b), rift);
+                }
+            } else if !is_broken && (is_permanent || has_traffic(frame, a, b)) {
+                links::draw_open(scene, frame.actors(), frame, (a, b), OpenLook::Hairline(0.35));
             }
         }
     }
@@ -105,20 +113,6 @@ fn is_blocked(frame: &Frame<'_>, server: NodeId, client: NodeId) -> bool {
 
 fn has_traffic(frame: &Frame<'_>, a: NodeId, b: NodeId) -> bool {
     frame.messages.iter().any(|message| (message.from, message.to) == (a, b) || (message.from, message.to) == (b, a))
-}
-
-/// The selectable line of a healthy link. It is heavy while it is pointed at, and fainter than usual beside logs.
-fn hairline(frame: &Frame<'_>, a: NodeId, b: NodeId) -> Shape {
-    let object = Selectable::Link(a, b);
-    let (from, to) = ends(frame, a, b, 0.0);
-    let line = if frame.points_at(object) {
-        Shape::line(from, to).outlined(Role::Ink, 3.0)
-    } else {
-        let strength = if frame.majorities.is_some() { 0.16 } else { 0.35 };
-        Shape::line(from, to).outlined(Role::Line, 1.0).faded(strength)
-    };
-    let label = || words::healthy_link(frame.options.lang, a, b, &frame.names);
-    frame.actors().named(line, object, label).faded(frame.strength_between(a, b))
 }
 
 /// The two ends of the line between two nodes, just outside each. The line is shifted `lane` pixels to the right, as seen from

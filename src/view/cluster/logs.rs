@@ -1,7 +1,7 @@
 //! The picture of a replicated log: the grid with its tally, the clients' writes, the callout, and lost copies.
 
 use super::frame::Frame;
-use super::{item, link};
+use super::{item, link, sides};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{Fill, NodeView};
 use netsplit_contract::stored::AcknowledgedWrite;
@@ -15,6 +15,7 @@ use netsplit_drawing::layout::Placement;
 use netsplit_drawing::scene::{Anchor, Role, Shape};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_toolkit::replicated::log_grid::live::{self, LiveGrid};
+use netsplit_toolkit::replicated::log_grid::sides::RowGroup;
 use netsplit_toolkit::replicated::log_grid::tally::GridTally;
 use netsplit_toolkit::replicated::majorities::Stage;
 use netsplit_words as words;
@@ -46,15 +47,27 @@ fn callout(frame: &Frame<'_>) -> Option<(NodeId, Callout)> {
 }
 
 /// The grid of all logs, if the picture has one. Its tally tells the `unplaced` callout.
-pub(super) fn grid(frame: &Frame<'_>, sides: &[Vec<NodeId>], unplaced: Option<Callout>) -> Vec<Shape> {
+pub(super) fn grid(frame: &Frame<'_>, unplaced: Option<Callout>) -> Vec<Shape> {
     let (Some(facts), Some(shared)) = (&frame.live_logs, frame.shared) else { return Vec::new() };
     let servers = frame.cluster().servers;
-    let grid = |layout| LiveGrid { actors: frame.actors(), nodes: frame.nodes, sides, facts, layout };
+    let groups = row_groups(frame);
+    let grid = |layout: live::Layout| LiveGrid { actors: frame.actors(), nodes: frame.nodes, facts, layout: layout.grouped(&groups) };
     if let Some(table) = &facts.table {
         let newest = frame.nodes.iter().filter_map(|node| node.log).map(|log| log.last).max().unwrap_or(0);
         return grid(live::Layout::of_table(shared.grid, servers, newest)).table_shapes(table, newest);
     }
     grid(live::Layout::new(shared, servers, frame.options.height)).shapes(tally(frame, unplaced).as_ref())
+}
+
+/// The rows of each side of a partition and of a bridge between them; empty without a partition.
+fn row_groups(frame: &Frame<'_>) -> Vec<RowGroup> {
+    let shares = sides::shares(frame);
+    let mut groups = Vec::new();
+    for panel in frame.panels.iter().filter(|panel| frame.rift.is_some() && !panel.servers.is_empty()) {
+        let has_majority = panel.side.and_then(|side| shares[side].has_majority);
+        groups.push(RowGroup { servers: panel.servers.clone(), side: panel.side, has_majority });
+    }
+    groups
 }
 
 fn tally(frame: &Frame<'_>, callout: Option<Callout>) -> Option<GridTally> {

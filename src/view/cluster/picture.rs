@@ -12,6 +12,7 @@ use netsplit_base::{NodeId, sorted};
 use netsplit_contract::cost::Cost;
 use netsplit_contract::inspect::NodeView;
 use netsplit_drawing::callout::Callout;
+use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::labels::{Labels, remove_halos};
 use netsplit_drawing::layout::{self, Naming, Placement, ViewOptions};
@@ -54,7 +55,7 @@ impl Picture<'_> {
         let summary = if options.naming == Naming::Full { self.summary() } else { String::new() };
         let mut scene = sheet.finish(summary);
         scene.shapes.extend(labels.sheet.finish(String::new()).shapes);
-        scene.shapes.extend(logs::grid(frame, self.sides, unplaced));
+        scene.shapes.extend(logs::grid(frame, unplaced));
         scene.shapes.extend(chips);
         // The paper-colored halos around texts would show on the tinted sides of a partition.
         if frame.panels.len() > 1 {
@@ -145,9 +146,9 @@ impl Picture<'_> {
             Some(facts) => program::losses::draw(sheet, labels, frame, facts),
             None => false,
         };
-        // The line between the sides marks the losses that it finds in the past. It gets an empty past if they are drawn already.
+        // The rift marks the losses that it finds in the past. It gets an empty past if they are drawn already.
         let unmarked = if has_losses { Past::default() } else { past };
-        let has_lost_mark = sides::draw_cut(sheet, labels, frame, unmarked);
+        let has_lost_mark = sides::draw_loss(sheet, labels, frame, unmarked);
         let mut messages = travel::place(frame);
         let tokens = tokens::take(frame, &mut messages);
         tokens::draw_arrows(sheet, &tokens);
@@ -155,6 +156,9 @@ impl Picture<'_> {
         draw_nodes(sheet.scene(), labels, frame, nodes);
         message::draw(sheet, labels, frame, &messages, has_lost_mark);
         tokens::draw(labels, frame, &tokens);
+        if let Some(rift) = &frame.rift {
+            rift.draw_hint(labels, frame.actors());
+        }
     }
 }
 

@@ -7,6 +7,7 @@ use netsplit_contract::inspect::MessageView;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::layout::Placement;
+use netsplit_drawing::links::Route;
 use netsplit_drawing::selectable::Selectable;
 
 /// More messages than this on one way from node to node are a band.
@@ -122,7 +123,7 @@ fn position(frame: &Frame<'_>, message: &MessageView, earlier: &[Placed<'_>], cr
 
     let ahead = earlier.iter().filter(|other| is_same_way(other.message, message));
     let waiting_ahead = ahead.clone().filter(|other| other.message.waiting).count();
-    let final_progress = if message.lost { lost_at(frame, message.from, from, to) } else { 1.0 };
+    let final_progress = if message.lost { lost_at(frame, from, to) } else { 1.0 };
     let receiver = frame.nodes.get(message.to.index());
     let progress = frame.actors().progress(message, receiver, length, waiting_ahead, final_progress);
 
@@ -160,10 +161,8 @@ fn bundle(frame: &Frame<'_>, all: &mut [Placed<'_>]) {
     }
 }
 
-/// The fraction of its way, from 0 to 1, at which a lost message ends: in the gap between two sides if it would cross one, and
-/// otherwise at `LOST_AT`.
-pub(super) fn lost_at(frame: &Frame<'_>, sender: NodeId, from: Point, to: Point) -> f64 {
-    let own = frame.panel(sender).area.inset(-frame.subject.gap(frame.options.width) / 2.0);
-    let edge = own.nearest(to).x;
-    if edge == to.x || from.x == to.x { LOST_AT } else { ((edge - from.x) / (to.x - from.x)).clamp(0.0, 1.0) }
+/// The fraction of its way, from 0 to 1, at which a lost message ends: at the rift if it would cross one, and otherwise at
+/// `LOST_AT`.
+pub(super) fn lost_at(frame: &Frame<'_>, from: Point, to: Point) -> f64 {
+    frame.rift.as_ref().and_then(|rift| rift.edge(Route::straight(from, to))).unwrap_or(LOST_AT)
 }

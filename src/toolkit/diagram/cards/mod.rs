@@ -7,7 +7,7 @@ mod places;
 pub use facts::{CardValue, NodeCard, count};
 
 use super::columns::Grid;
-use super::{Body, Content, Diagram, DiagramInput, LineLook, MessageLook, routes};
+use super::{Body, Content, Diagram, DiagramInput, Layout, LineLook, MessageLook, routes};
 use crate::ViewInput;
 use crate::topology::{Group, Topology};
 use netsplit_base::NodeId;
@@ -17,7 +17,7 @@ use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::layout::LayoutKind;
 use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
-use netsplit_drawing::side_panel;
+use netsplit_drawing::quorum::{self, Quorum, Share};
 use netsplit_words::{self as words, Lang};
 
 /// A column of cards.
@@ -51,7 +51,10 @@ pub fn are_wanted(view_input: &ViewInput<'_>) -> bool {
 
 /// Draws the tiers from left to right.
 pub fn draw(input: &DiagramInput<'_>, tiers: &[Tier], complete: Complete) -> Scene {
-    let Grid { layout, has_rows, .. } = places::grid(input, tiers);
+    let (layout, has_rows) = Layout::parted(input, |input| {
+        let Grid { layout, has_rows, .. } = places::grid(input, tiers);
+        (layout, has_rows)
+    });
     let nodes = input.view_input.run.brief_nodes();
     let mut content = Cards { input: *input, tiers, has_rows, complete, nodes, cards: Vec::new() };
     content.cards = layout.bodies.iter().map(|body| (body.node(), content.gather(body))).collect();
@@ -125,15 +128,12 @@ impl Content for Cards<'_> {
         self.chip(message).draw(sheet, area.middle(), Anchor::Middle);
     }
 
-    fn side_notes(&self, side: &[NodeId]) -> Vec<String> {
-        let ViewInput { run, options, .. } = self.input.view_input;
-        let voters = side_panel::voters(run);
-        if voters.is_empty() {
-            return Vec::new();
-        }
+    fn share(&self, lang: Lang, side: &[NodeId]) -> Share {
+        let run = self.input.view_input.run;
+        let voters = quorum::voters(run);
         let on_sides = self.input.sides().concat();
         let bridge: Vec<NodeId> = voters.iter().copied().filter(|node| !on_sides.contains(node)).collect();
-        side_panel::Quorum { run, nodes: &self.nodes, voters: &voters }.shares(options.lang, side, &bridge)
+        Quorum { run, nodes: &self.nodes, voters: &voters }.share(lang, side, &bridge)
     }
 
     fn describe(&self, node: NodeId) -> String {

@@ -5,6 +5,7 @@
 
 use super::entry::{EntryBox, EntryStyle, command_label};
 use super::extras::Row;
+use super::sides::RowGroup;
 use super::table::Table;
 use super::tally::GridTally;
 use super::{Extras, LogGridInput, Metrics, Window, triangle};
@@ -102,6 +103,10 @@ pub struct Layout {
     pub(super) has_legend: bool,
     /// The height of the lines below the rows.
     pub(super) foot: f64,
+    /// The sides of a partition; empty without one.
+    pub(super) groups: Vec<RowGroup>,
+    /// The distance between two groups.
+    pub(super) gap: f64,
 }
 
 impl Layout {
@@ -127,6 +132,8 @@ impl Layout {
             columns: slots as u64 - 1 - u64::from(has_count),
             has_legend: is_beside,
             foot,
+            groups: Vec::new(),
+            gap: 0.0,
         }
     }
 
@@ -144,7 +151,7 @@ impl Layout {
     }
 
     pub(super) fn row(&self, server: NodeId) -> Area {
-        Area { top: self.body.top + self.row * f64::from(server.0), height: self.row, ..self.body }
+        Area { top: self.body.top + self.row_offset(server), height: self.row, ..self.body }
     }
 
     pub(super) fn column_left(&self, column: u64) -> f64 {
@@ -182,8 +189,6 @@ impl Layout {
 pub struct LiveGrid<'a> {
     pub actors: Actors<'a>,
     pub nodes: &'a [NodeView],
-    /// The sides of the partition; empty without one.
-    pub sides: &'a [Vec<NodeId>],
     pub facts: &'a LiveLogs,
     pub layout: Layout,
 }
@@ -201,6 +206,7 @@ impl LiveGrid<'_> {
     pub fn shapes(&self, tally: Option<&GridTally>) -> Vec<Shape> {
         let layout = &self.layout;
         let mut sheet = Sheet::new(self.actors.options);
+        self.draw_sides(&mut sheet);
         let has_applied = layout.applied_column() > layout.columns || tally.is_none_or(|tally| tally.ticked().is_empty());
         let has_remark = tally.is_some_and(GridTally::has_remark);
         for node in self.nodes.iter().take(self.facts.logs.len()) {
@@ -246,7 +252,7 @@ impl LiveGrid<'_> {
     /// Writes a server's name with its side, and shades the row of a leader.
     pub(super) fn draw_name(&self, sheet: &mut Sheet, node: &NodeView) {
         let row = self.layout.row(node.id);
-        if node.role.fill == Fill::Solid && node.status == NodeStatus::Running {
+        if node.role.fill == Fill::Solid && node.status == NodeStatus::Running && self.layout.groups.is_empty() {
             sheet.push(rounded(row, 8.0).filled(Role::Raised));
         }
         // A stop's frame around the row must stay off the next rows.
@@ -255,7 +261,7 @@ impl LiveGrid<'_> {
         let ink = if self.actors.is_down(node) { Role::Muted } else { Role::Ink };
         let room = self.layout.name_width - 5.0;
         let name = Label::new(self.name(node.id), self.layout.font_size(), ink).bold().within(room);
-        let side = self.sides.iter().position(|side| side.contains(&node.id));
+        let side = self.layout.side_of(node.id);
         let with_side = side.map(|side| name.clone().line(words::side_letter(self.lang(), side), Text::LEAST, Role::Muted));
         let label = fitting(with_side, room, row.height).unwrap_or(name);
         sheet.write(&label, Point::new(row.left + 5.0, row.middle().y), Anchor::Start);

@@ -7,6 +7,7 @@ pub mod entry;
 mod extras;
 pub mod live;
 mod slots;
+pub mod sides;
 pub mod table;
 pub mod tally;
 

@@ -79,7 +79,7 @@ fn draw_way(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, lost: Los
     let object = Selectable::Message(lost.id);
     let (from, to) = link::ends(frame, sender, receiver, 0.0);
     let at = if frame.are_apart(sender, receiver) {
-        from.towards(to, travel::lost_at(frame, sender, from, to))
+        from.towards(to, travel::lost_at(frame, from, to))
     } else {
         free_cross_place(labels, from, to)
     };

@@ -88,7 +88,9 @@ pub(super) fn of(input: &DiagramInput<'_>, mode: Mode) -> (Layout, Vec<Position>
     let height = positions.iter().map(|position| position.height).fold(PLATE_MAX, f64::min);
     for position in &mut positions {
         *position = Position { radius, height, ..*position };
-        layout.bodies.push(Body::circle(position.node, position.center, radius));
+        let body = Body::circle(position.node, position.center, radius);
+        layout.notes.push((position.node, position.plate(&body)));
+        layout.bodies.push(body);
     }
     sorted::sort_by_key(&mut layout.bodies, Body::node);
     (layout, positions)

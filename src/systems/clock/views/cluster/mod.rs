@@ -60,7 +60,7 @@ fn scene(input: &DiagramInput<'_>) -> Scene {
     let view_input = input.view_input;
     let Some(reader) = Reader::of(view_input) else { return Scene::new(view_input.options.width, view_input.options.height, "") };
     let mode = reader.config.mode;
-    let (layout, positions) = layout::of(input, mode);
+    let (layout, positions) = diagram::Layout::parted(input, |input| layout::of(input, mode));
     let picture = Picture {
         view_input,
         is_ring: layout::is_ring(mode),

@@ -75,7 +75,21 @@ pub(super) fn of(input: &DiagramInput<'_>, facts: &Facts) -> (Layout, Sizes) {
         entry_height: (radius * 1.45).max(17.0).min(node_row),
         has_tall_clients: client_row >= TALL_ROW,
     };
+    for body in &layout.bodies {
+        layout.notes.extend(notes_room(body, facts, &sizes).map(|area| (body.node(), area)));
+    }
     (layout, sizes)
+}
+
+/// The room for a lock node's entries, or for the lines above and below a client.
+fn notes_room(body: &Body, facts: &Facts, sizes: &Sizes) -> Option<Area> {
+    const CLIENT_LINE: f64 = 22.0;
+    if facts.node(body.node()).is_some() {
+        let at = Point::new(body.area.right() + sizes.gap, body.area.middle().y);
+        return Some(Anchor::Start.area(at, sizes.entries_width, sizes.entry_height));
+    }
+    let is_tall_client = sizes.has_tall_clients && facts.client(body.node()).is_some();
+    is_tall_client.then(|| Anchor::Middle.area(body.area.middle(), body.area.width, body.area.height + 2.0 * CLIENT_LINE))
 }
 
 /// The end of a line at a body. A box has it on its side, so that the line crosses no text above or below.

@@ -25,6 +25,7 @@ use netsplit_contract::system::CheckedWorld;
 use netsplit_drawing::actors::Actors;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Area;
+use netsplit_drawing::quorum::Share;
 use netsplit_drawing::layout::{LayoutKind, NARROW};
 use netsplit_drawing::links::Route;
 use netsplit_drawing::scene::{Anchor, Role, Scene, Text};
@@ -35,7 +36,7 @@ use netsplit_toolkit::ViewInput;
 use netsplit_toolkit::diagram::DrawCluster;
 use netsplit_toolkit::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
 use netsplit_toolkit::topology::{self, Topology};
-use netsplit_words as words;
+use netsplit_words::{self as words, Lang};
 
 /// The most characters of a write whose message also names the key.
 const WRITE_LETTERS_MAX: usize = 14;
@@ -75,7 +76,7 @@ fn scene(input: &DiagramInput<'_>) -> Scene {
         return Scene::new(view_input.options.width, view_input.options.height, "");
     };
     let facts = gather::facts(&view_input, live);
-    let (layout, sizes) = layout::of(input, &facts);
+    let (layout, sizes) = diagram::Layout::parted(input, |input| layout::of(input, &facts));
     // The keys explain a violation among clients, so its evidence must not dim them.
     let evidence = input.evidence.filter(|evidence| evidence.nodes.iter().any(|node| facts.node(*node).is_some()));
     let is_narrated = view_input.options.callout_elsewhere && !input.view_input.past.attention().is_live;
@@ -256,13 +257,9 @@ impl Content for Picture<'_> {
         Value::new(&text, self.hue(message.from), ValueState::Followed).draw(sheet, area);
     }
 
-    fn side_notes(&self, side: &[NodeId]) -> Vec<String> {
-        let voters = self.facts.voters_reached_from(side);
-        let all = self.facts.nodes.len();
-        let verdict = words::word(self.lang(), if 2 * voters > all { "side.majority" } else { "side.minority" });
-        let key = if self.facts.is_raft { "side.raft" } else { "side" };
-        let long = self.say(key, &[("n", &voters.to_string()), ("all", &all.to_string()), ("verdict", verdict)]);
-        vec![long, verdict.to_owned()]
+    fn share(&self, lang: Lang, side: &[NodeId]) -> Share {
+        let key = if self.facts.is_raft { "lock.cluster.side.raft" } else { "lock.cluster.side" };
+        Share::of_voters(lang, key, self.facts.voters_reached_from(side), self.facts.nodes.len())
     }
 
     fn describe(&self, id: NodeId) -> String {

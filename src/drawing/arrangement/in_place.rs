@@ -1,0 +1,122 @@
+//! Parts the sides of a partition without moving a server. A client that would be on the wrong side moves to its own.
+
+use super::{Arrangement, Notes, Subject, servers};
+use crate::geometry::{Area, Point};
+use crate::layout::{Placement, ViewOptions};
+use crate::rift::{Rift, Spot};
+use netsplit_base::NodeId;
+use netsplit_sim::plan::Cluster;
+
+/// The room for a client's request and its state, pixels.
+const RESULT_WIDTH: f64 = 92.0;
+const RESULT_HEIGHT: f64 = 36.0;
+/// The number of places along each edge of the stage that a client may move to.
+const PLACES_ALONG: u8 = 9;
+
+/// What decides the room that each node takes.
+pub(super) struct Parting<'a> {
+    pub(super) subject: Subject,
+    pub(super) cluster: Cluster,
+    pub(super) options: &'a ViewOptions,
+    pub(super) sides: &'a [Vec<NodeId>],
+}
+
+impl Parting<'_> {
+    /// The rift through the arrangement of an undivided cluster. `None` if servers would have to move, or a node is on no side.
+    pub(super) fn rift(&self, whole: &mut Arrangement) -> Option<Rift> {
+        let [panel] = &whole.panels[..] else { return None };
+        let area = panel.area;
+        let spots = self.spots(whole);
+        if spots.iter().filter(|spot| spot.is_node).count() < panel.servers.len() + panel.clients.len() {
+            return None;
+        }
+        if let Some(rift) = Rift::around(area, spots, self.sides.len(), self.options) {
+            return Some(rift);
+        }
+        if panel.has_many_clients() {
+            return None;
+        }
+        let mut spots = self.spots_of(whole, &|node| !self.cluster.is_client(node));
+        let rift = Rift::around(area, spots.clone(), self.sides.len(), self.options)?;
+        let mut strays = Vec::new();
+        for (side, nodes) in self.sides.iter().enumerate() {
+            for &client in nodes.iter().filter(|node| self.cluster.is_client(**node)) {
+                let room = client_room(whole.placements[client.index()], whole.notes[client.index()]);
+                if rift.holds(side, area.intersection(room).inset(6.0)) {
+                    spots.push(Spot { area: room, side, is_node: false });
+                } else {
+                    strays.push((client, side));
+                }
+            }
+        }
+        for (client, side) in strays {
+            let (placement, notes) = free_place(whole.placements[client.index()], side, &rift, &spots, area)?;
+            whole.placements[client.index()] = placement;
+            whole.notes[client.index()] = notes;
+            spots.push(Spot { area: client_room(placement, notes), side, is_node: false });
+        }
+        Some(rift.with_spots(spots))
+    }
+
+    /// The nodes that are on a side, and the room for their notes.
+    pub(super) fn spots(&self, arrangement: &Arrangement) -> Vec<Spot> {
+        self.spots_of(arrangement, &|_| true)
+    }
+
+    fn spots_of(&self, arrangement: &Arrangement, is_wanted: &dyn Fn(NodeId) -> bool) -> Vec<Spot> {
+        let mut spots = Vec::new();
+        for (side, nodes) in self.sides.iter().enumerate() {
+            for &node in nodes.iter().filter(|node| is_wanted(**node)) {
+                let Some(&placement) = arrangement.placements.get(node.index()).filter(|it| it.radius > 0.0) else { continue };
+                spots.push(Spot { area: Area::around(placement.center, placement.reach(), placement.reach()), side, is_node: true });
+                if let Some(area) = self.notes_room(node, placement, arrangement.notes[node.index()]) {
+                    spots.push(Spot { area, side, is_node: false });
+                }
+            }
+        }
+        spots
+    }
+
+    /// The room for a node together with its notes. `None` if it has none.
+    fn notes_room(&self, node: NodeId, placement: Placement, notes: Notes) -> Option<Area> {
+        if self.cluster.is_client(node) {
+            return (self.cluster.clients <= 8).then(|| client_room(placement, notes));
+        }
+        if self.subject.has_grid() {
+            return Some(placement.with_capsules());
+        }
+        (notes != Notes::Below(0)).then(|| servers::footprint(placement, notes))
+    }
+}
+
+/// The room for a client with its request.
+fn client_room(placement: Placement, notes: Notes) -> Area {
+    let own = Area::around(placement.center, placement.client_half_width() + 2.0, placement.radius + 2.0);
+    if notes == Notes::Right {
+        return Area { width: own.width + RESULT_WIDTH, ..own };
+    }
+    let below = Point::new(placement.center.x, own.bottom() + RESULT_HEIGHT / 2.0);
+    own.union(Area::around(below, RESULT_WIDTH / 2.0, RESULT_HEIGHT / 2.0))
+}
+
+/// The place for a client on its side's ground that is farthest from everything else.
+fn free_place(client: Placement, side: usize, rift: &Rift, taken: &[Spot], stage: Area) -> Option<(Placement, Notes)> {
+    let stage = stage.inset(4.0);
+    let mut best = None;
+    let mut best_distance = 0.0;
+    for notes in [Notes::Right, Notes::Below(0)] {
+        let room = client_room(client, notes);
+        for n in 0..PLACES_ALONG * PLACES_ALONG {
+            let [right, down] = [n % PLACES_ALONG, n / PLACES_ALONG].map(|step| f64::from(step) / f64::from(PLACES_ALONG - 1));
+            let left = stage.left + right * (stage.width - room.width);
+            let top = stage.top + down * (stage.height - room.height);
+            let area = Area { left, top, ..room };
+            let distance = taken.iter().map(|spot| spot.area.distance(area)).fold(f64::MAX, f64::min);
+            if distance > best_distance && rift.holds(side, area) {
+                best = Some((Placement { center: client.center.by(left - room.left, top - room.top), ..client }, notes));
+                best_distance = distance;
+            }
+        }
+    }
+    best
+}

@@ -1,0 +1,100 @@
+//! What the label of a partition's side says: how many nodes it has, and whether they are a majority.
+
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::{NodeStatus, NodeView};
+use netsplit_contract::run::Run;
+use netsplit_words::{self as words, Lang};
+
+/// The count of one side.
+#[derive(Clone, Debug)]
+pub struct Share {
+    /// Such as `2 of 5 servers`.
+    pub count: String,
+    /// Such as `2 of 5`.
+    pub short_count: String,
+    /// `None` if the system needs no majority.
+    pub has_majority: Option<bool>,
+}
+
+impl Share {
+    /// The count of a side in a system that needs no majority.
+    pub fn of_nodes(lang: Lang, nodes: usize) -> Share {
+        let count = words::format(lang, "side.nodes", &[("n", &nodes.to_string())]);
+        Share { short_count: count.clone(), count, has_majority: None }
+    }
+
+    /// The count of a side with `n` of `all` voters. `key` is that of its long wording.
+    pub fn of_voters(lang: Lang, key: &str, n: usize, all: usize) -> Share {
+        let args = [("n", &*n.to_string()), ("all", &*all.to_string())];
+        let [count, short_count] = [key, "side.share.short"].map(|key| words::format(lang, key, &args));
+        Share { count, short_count, has_majority: Some(2 * n > all) }
+    }
+
+    pub(crate) fn verdict(&self, lang: Lang) -> Option<&'static str> {
+        Some(words::word(lang, if self.has_majority? { "side.majority" } else { "side.minority" }))
+    }
+
+    /// The short count with its verdict.
+    pub(crate) fn short(&self, lang: Lang) -> String {
+        self.verdict(lang).map_or(self.short_count.clone(), |verdict| format!("{}: {verdict}", self.short_count))
+    }
+
+    /// The sentence for screen readers about the side that is named so.
+    pub fn sentence(&self, lang: Lang, side: &str) -> String {
+        match self.verdict(lang) {
+            Some(verdict) => format!("{side} ({}: {verdict}).", self.count),
+            None => format!("{side}."),
+        }
+    }
+}
+
+pub fn voters(run: &dyn Run) -> Vec<NodeId> {
+    (0..run.cluster().nodes() as u16).map(NodeId).filter(|node| run.is_voter(*node)).collect()
+}
+
+/// The nodes of which a side needs a majority.
+pub struct Quorum<'a> {
+    pub run: &'a dyn Run,
+    pub nodes: &'a [NodeView],
+    pub voters: &'a [NodeId],
+}
+
+impl Quorum<'_> {
+    /// The count of a side. A bridge counts for both sides.
+    pub fn share(&self, lang: Lang, side: &[NodeId], bridge: &[NodeId]) -> Share {
+        let Quorum { run, nodes, voters } = *self;
+        let mut servers = [side, bridge].concat();
+        servers.retain(|node| !run.cluster().is_client(*node));
+        let members = run.members(&servers);
+        let (voters, old_voters) = members.as_ref().map_or((voters, &[][..]), |members| (&members.voters, &members.old_voters));
+        if voters.len() < 2 && members.is_none() {
+            return Share::of_nodes(lang, side.len());
+        }
+        let down = [NodeStatus::Crashed, NodeStatus::Halted, NodeStatus::Paused];
+        let is_up = |node: &NodeId| nodes.get(node.index()).is_some_and(|node| !down.contains(&node.status));
+        let among = |voters: &[NodeId]| -> Vec<NodeId> {
+            servers.iter().copied().filter(|node| voters.binary_search(node).is_ok()).collect()
+        };
+        let abstains = |node: &NodeId| is_up(node) && run.abstains(*node);
+        let [up, old_up] =
+            [voters, old_voters].map(|voters| among(voters).iter().filter(|node| is_up(node) && !abstains(node)).count());
+        if !old_voters.is_empty() {
+            let [n, all, old, all_old] = [up, voters.len(), old_up, old_voters.len()].map(|count| count.to_string());
+            let count = words::format(lang, "side.share.joint", &[("n", &n), ("all", &all), ("old", &old), ("all_old", &all_old)]);
+            let has_majority = 2 * up > voters.len() && 2 * old_up > old_voters.len();
+            return Share { short_count: count.clone(), count, has_majority: Some(has_majority) };
+        }
+        let long = match (bridge, up == among(voters).len(), members.is_some()) {
+            ([], ..) if among(voters).iter().any(abstains) => "side.share.taking-part",
+            ([], true, false) => "side.share",
+            ([], false, false) => "side.share.up",
+            ([], true, true) => "side.share.voters",
+            ([], false, true) => "side.share.voters.up",
+            _ => "side.share.bridge",
+        };
+        // Voters with a role of their own, such as acceptors, come with their own wording.
+        let first = nodes.iter().find(|node| !run.abstains(node.id));
+        let long = words::own_key(first.map_or("", |node| node.role.key), long);
+        Share::of_voters(lang, &long, up, voters.len())
+    }
+}

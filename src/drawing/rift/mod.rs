@@ -1,0 +1,229 @@
+//! A partition in a cluster picture: a ground for each side, and jagged cracks between them.
+//!
+//! One crack after the other splits a side off the rest, so an earlier ground lies on top of the later ones. [`Rift::around`] leaves
+//! all nodes in their places. Where it finds no way, a layout moves the sides into panels, and [`Rift::between`] parts those.
+
+mod crack;
+mod paint;
+#[cfg(test)]
+mod tests;
+
+pub use paint::{draw_level_crack, tint};
+
+use crate::arrangement::Panel;
+use crate::geometry::{self, Area, Point};
+use crate::layout::ViewOptions;
+use crate::links::Route;
+use crack::{Crack, Line, Task};
+use netsplit_base::sorted;
+
+/// The id of the shape on which a press heals the partition.
+pub const ID: &str = "rift";
+/// A partition with more sides always moves them into panels.
+const SIDES_IN_PLACE_MAX: usize = 4;
+
+/// Something that must stay on its side.
+#[derive(Clone, Copy, Debug)]
+pub struct Spot {
+    pub area: Area,
+    pub side: usize,
+    /// False for what only stands beside a node.
+    pub is_node: bool,
+}
+
+/// The sides of a partition on the stage.
+#[derive(Clone, Debug)]
+pub struct Rift {
+    /// The topmost first.
+    grounds: Vec<Ground>,
+    spots: Vec<Spot>,
+    /// Half the greatest width of a crack, pixels.
+    size: f64,
+}
+
+/// The ground of one side.
+#[derive(Clone, Debug)]
+struct Ground {
+    side: usize,
+    outline: Vec<Point>,
+    /// The crack that splits it off the later grounds. The last one has none.
+    crack: Option<Crack>,
+    /// The area to which it and its crack are cut.
+    frame: Area,
+    /// The area in whose corners its label looks for a place.
+    home: Area,
+}
+
+impl Rift {
+    /// A rift that leaves every spot on its side, of which there are `sides`. It follows the line that the reader drew, if that
+    /// parts them. `None` if the sides are too entangled.
+    pub fn around(area: Area, spots: Vec<Spot>, sides: usize, options: &ViewOptions) -> Option<Rift> {
+        let is_seen = |side: usize| spots.iter().any(|spot| spot.side == side);
+        if !(2..=SIDES_IN_PLACE_MAX).contains(&sides) || !(0..sides).all(is_seen) {
+            return None;
+        }
+        let size = (area.width.min(area.height) / 22.0).clamp(9.0, 20.0);
+        let mut grounds = Vec::new();
+        let mut remaining = spots.clone();
+        for _ in 1..sides {
+            let (side, crack) = next_crack(&remaining, area, size, options.drawn_line())?;
+            remaining.retain(|spot| spot.side != side);
+            grounds.push(Ground::new(side, Some(crack), area, area));
+        }
+        grounds.push(Ground::new(remaining[0].side, None, area, area));
+        Some(Rift { grounds, spots, size })
+    }
+
+    /// The rift between panels that stand in rows. It runs through a bridge's panel. `None` unless two of them are sides.
+    pub fn between(panels: &[Panel], spots: Vec<Spot>) -> Option<Rift> {
+        let sides = Vec::from_iter(panels.iter().filter_map(|panel| Some((panel.side?, panel.area))));
+        let [(_, first), (_, second), ..] = sides[..] else { return None };
+        let whole = sides.iter().map(|(_, area)| *area).fold(first, Area::union);
+        let gap = f64::max(second.left - first.right(), second.top - first.bottom());
+        let size = (gap / 2.0 + 3.0).clamp(6.0, 18.0);
+        let mut grounds = Vec::new();
+        for (n, &(side, area)) in sides.iter().enumerate() {
+            let Some(&(next_side, next)) = sides.get(n + 1) else {
+                grounds.push(Ground::new(side, None, whole, area));
+                break;
+            };
+            let (line, frame) = if next.top == area.top {
+                let x = area.right().midpoint(next.left);
+                (Line::through(Point::new(x, 1.0), Point::new(x, 0.0)), Area { top: area.top, height: area.height, ..whole })
+            } else {
+                let y = area.bottom().midpoint(next.top);
+                (Line::through(Point::new(0.0, y), Point::new(1.0, y)), whole)
+            };
+            let near = Vec::from_iter(spots.iter().copied().filter(|spot| spot.side == side || spot.side == next_side));
+            let crack = Task { side, spots: &near, area: frame, size }.crack_along(line);
+            grounds.push(Ground::new(side, Some(crack), frame, area));
+        }
+        Some(Rift { grounds, spots, size })
+    }
+
+    /// The same rift, whose labels keep off these spots instead.
+    pub(crate) fn with_spots(self, spots: Vec<Spot>) -> Rift {
+        Rift { spots, ..self }
+    }
+
+    /// The side on whose ground a point lies.
+    pub fn side_at(&self, point: Point) -> Option<usize> {
+        self.grounds.iter().find(|ground| geometry::inside(point, &ground.outline)).map(|ground| ground.side)
+    }
+
+    /// Whether an area lies on one side's ground, clear of the cracks.
+    pub fn holds(&self, side: usize, area: Area) -> bool {
+        let is_on_ground = area.corners().into_iter().all(|corner| self.side_at(corner) == Some(side));
+        is_on_ground && !self.cracks().iter().any(|crack| crack.overlaps(area))
+    }
+
+    /// The part of a route, from 0 to 1, after which it reaches the edge of the side on which it starts. `None` if it ends there too.
+    pub fn edge(&self, route: Route) -> Option<f64> {
+        const HALVINGS: usize = 8;
+        let own = self.side_at(route.from);
+        if self.side_at(route.to) == own {
+            return None;
+        }
+        let mut inside = 0.0_f64;
+        let mut outside = 1.0;
+        for _ in 0..HALVINGS {
+            let part = inside.midpoint(outside);
+            if self.side_at(route.at(part)) == own {
+                inside = part;
+            } else {
+                outside = part;
+            }
+        }
+        Some((inside - self.size / route.from.distance(route.to).max(1.0)).max(0.0))
+    }
+
+    /// Moves every point, as a camera does.
+    pub fn project(&mut self, project: &dyn Fn(Point) -> Point) {
+        for ground in &mut self.grounds {
+            ground.frame = ground.frame.projected(project);
+            ground.home = ground.home.projected(project);
+            for point in &mut ground.outline {
+                *point = project(*point);
+            }
+            for corner in ground.crack.iter_mut().flat_map(|crack| &mut crack.corners) {
+                corner.at = project(corner.at);
+            }
+        }
+        for spot in &mut self.spots {
+            spot.area = spot.area.projected(project);
+        }
+    }
+
+    /// Small squares that cover the dark middle of all cracks, where no earlier ground hides them.
+    fn cracks(&self) -> Vec<Area> {
+        let mut areas = Vec::new();
+        for (n, ground) in self.grounds.iter().enumerate() {
+            let Some(crack) = &ground.crack else { continue };
+            for pair in crack.corners.windows(2) {
+                let half = pair[0].half_width * paint::CORE + 2.0;
+                for at in [pair[0].at, pair[0].at.towards(pair[1].at, 0.5)] {
+                    let is_hidden = self.grounds[..n].iter().any(|above| geometry::inside(at, &above.outline));
+                    if ground.frame.nearest(at) == at && !is_hidden {
+                        areas.push(Area::around(at, half, half));
+                    }
+                }
+            }
+        }
+        areas
+    }
+}
+
+/// Finds a side that one crack can split off all others.
+fn next_crack(spots: &[Spot], area: Area, size: f64, drawn: Option<(Point, Point)>) -> Option<(usize, Crack)> {
+    let sides = sorted::distinct(spots.iter().map(|spot| spot.side).collect());
+    for &side in &sides[..if sides.len() == 2 { 1 } else { sides.len() }] {
+        let task = Task { side, spots, area, size };
+        let drawn = drawn.and_then(|(from, to)| task.oriented(from, to));
+        if let Some(line) = drawn.or_else(|| task.best_line()) {
+            return Some((side, task.crack_along(line)));
+        }
+    }
+    None
+}
+
+impl Ground {
+    fn new(side: usize, crack: Option<Crack>, frame: Area, home: Area) -> Ground {
+        let outline = match &crack {
+            Some(crack) => clipped(crack.left(2.0 * (frame.width + frame.height)), frame),
+            None => rounded_outline(frame),
+        };
+        Ground { side, outline, crack, frame, home }
+    }
+}
+
+/// The outline of an area with round corners, clockwise.
+fn rounded_outline(area: Area) -> Vec<Point> {
+    let radius = (area.width.min(area.height) / 8.0).min(14.0);
+    let mut points = Vec::new();
+    for (quarter, center) in (0..).zip(area.inset(radius).corners()) {
+        for step in 0..4 {
+            let turns = (f64::from(quarter + 3) + f64::from(step) / 3.0) / 4.0;
+            points.push(center.along(geometry::direction_at(turns), radius));
+        }
+    }
+    points
+}
+
+/// The part of a polygon that lies in an area with round corners, by the algorithm of Sutherland and Hodgman.
+fn clipped(mut polygon: Vec<Point>, area: Area) -> Vec<Point> {
+    for (start, end) in geometry::edges(&rounded_outline(area)) {
+        let inward = start.direction(end).right();
+        let depth = |point: Point| point.by(-start.x, -start.y).dot(inward);
+        let mut kept = Vec::new();
+        for (from, to) in geometry::edges(&polygon) {
+            if depth(from) >= 0.0 {
+                kept.push(from);
+            }
+            if (depth(from) >= 0.0) != (depth(to) >= 0.0) {
+                kept.push(from.towards(to, depth(from) / (depth(from) - depth(to))));
+            }
+        }
+        polygon = kept;
+    }
+    polygon
+}
