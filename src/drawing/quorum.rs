@@ -80,7 +80,8 @@ impl Quorum<'_> {
             [voters, old_voters].map(|voters| among(voters).iter().filter(|node| is_up(node) && !abstains(node)).count());
         if !old_voters.is_empty() {
             let [n, all, old, all_old] = [up, voters.len(), old_up, old_voters.len()].map(|count| count.to_string());
-            let count = words::format(lang, "side.share.joint", &[("n", &n), ("all", &all), ("old", &old), ("all_old", &all_old)]);
+            let count =
+                words::format(lang, "side.share.joint", &[("n", &n), ("all", &all), ("old", &old), ("all_old", &all_old)]);
             let has_majority = 2 * up > voters.len() && 2 * old_up > old_voters.len();
             return Share { short_count: count.clone(), count, has_majority: Some(has_majority) };
         }

@@ -234,7 +234,9 @@ pub(super) fn view_options(read: Arguments, options: &JsValue, naming: Naming) -
         focus: options.focus,
         draft: options.islands,
         cut_line: match options.cut_line.as_deref() {
-            Some(&[x1, y1, x2, y2]) if [x1, y1, x2, y2].iter().all(|it| it.abs() < 100.0) => Some((Point::new(x1, y1), Point::new(x2, y2))),
+            Some(&[x1, y1, x2, y2]) if [x1, y1, x2, y2].iter().all(|it| it.abs() < 100.0) => {
+                Some((Point::new(x1, y1), Point::new(x2, y2)))
+            }
             _ => None,
         },
         layout,

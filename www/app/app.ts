@@ -68,7 +68,8 @@ export class App {
   readonly frames: Frames = new Frames({
     playing: () => this.run.playing,
     busy: () => this.run.busy,
-    advance: (elapsedMs) => this.presenter.advance(elapsedMs),
+    // No message may cross a line whose sides are already counted.
+    advance: (elapsedMs) => this.presenter.advance(this.look.viewport.aimed ? 0 : elapsedMs),
     changed: (changes) => {
       if (this.lab && changes.some((change) => CHANGES_BRANCHES.includes(change))) forgetBranches(this.lab);
     },

@@ -123,7 +123,8 @@ fn obstacles(scene: &Scene, subject: Area) -> Obstacles {
     }
     let mut major = Vec::new();
     // The grounds and cracks of a partition come first in a scene, and are background.
-    let above_rift = scene.shapes.iter().rposition(|shape| shape.id.as_deref() == Some(crate::rift::ID)).map_or(0, |last| last + 1);
+    let above_rift =
+        scene.shapes.iter().rposition(|shape| shape.id.as_deref() == Some(crate::rift::ID)).map_or(0, |last| last + 1);
     for solid in scene.shapes[above_rift..].iter().filter(|shape| is_solid(shape, subject, scene)) {
         let area = solid.area();
         let is_part_of_message = minor.iter().any(|message| message.contains(area));

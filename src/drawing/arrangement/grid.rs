@@ -59,7 +59,9 @@ impl SharedStage {
         if is_beside {
             let ring_width = match subject {
                 Subject::Table => (stage.width / 2.0).min(stage.width - TABLE_WIDTH_MIN),
-                Subject::Grid => (stage.width - GRID_WIDTH_MIN).clamp(stage.width * RING_SHARE, stage.width * PLAYGROUND_RING_SHARE),
+                Subject::Grid => {
+                    (stage.width - GRID_WIDTH_MIN).clamp(stage.width * RING_SHARE, stage.width * PLAYGROUND_RING_SHARE)
+                }
                 _ => stage.width * RING_SHARE,
             };
             let (ring, rest) = stage.split_left(ring_width.round());

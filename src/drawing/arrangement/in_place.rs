@@ -68,7 +68,11 @@ impl Parting<'_> {
         for (side, nodes) in self.sides.iter().enumerate() {
             for &node in nodes.iter().filter(|node| is_wanted(**node)) {
                 let Some(&placement) = arrangement.placements.get(node.index()).filter(|it| it.radius > 0.0) else { continue };
-                spots.push(Spot { area: Area::around(placement.center, placement.reach(), placement.reach()), side, is_node: true });
+                spots.push(Spot {
+                    area: Area::around(placement.center, placement.reach(), placement.reach()),
+                    side,
+                    is_node: true,
+                });
                 if let Some(area) = self.notes_room(node, placement, arrangement.notes[node.index()]) {
                     spots.push(Spot { area, side, is_node: false });
                 }

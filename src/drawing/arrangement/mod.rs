@@ -141,7 +141,14 @@ impl Arrangement {
             for node in servers.iter().chain(&clients) {
                 self.panel_of[node.index()] = side;
             }
-            self.panels.push(Panel { area, side: Some(side), grouped: grouped && !clients.is_empty(), servers, clients, is_band: false });
+            self.panels.push(Panel {
+                area,
+                side: Some(side),
+                grouped: grouped && !clients.is_empty(),
+                servers,
+                clients,
+                is_band: false,
+            });
         }
     }
 

@@ -21,9 +21,9 @@ const PLACES_ALONG: [f64; 7] = [0.0, 1.0, 0.17, 0.83, 0.33, 0.67, 0.5];
 /// Fills the ground of a side. One with a majority has a hue, and neighbors without one differ in their gray.
 pub fn tint(shape: Shape, side: usize, has_majority: Option<bool>) -> Shape {
     match has_majority {
-        Some(true) => shape.filled(WORKING).faded(0.14),
+        Some(true) => shape.filled(WORKING).faded(0.12),
         None if side % 2 == 1 => shape.filled(Role::Line).faded(0.07),
-        _ => shape.filled(Role::Line).faded(0.15),
+        _ => shape.filled(Role::Line).faded(0.14),
     }
 }
 

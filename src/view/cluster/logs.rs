@@ -51,7 +51,8 @@ pub(super) fn grid(frame: &Frame<'_>, unplaced: Option<Callout>) -> Vec<Shape> {
     let (Some(facts), Some(shared)) = (&frame.live_logs, frame.shared) else { return Vec::new() };
     let servers = frame.cluster().servers;
     let groups = row_groups(frame);
-    let grid = |layout: live::Layout| LiveGrid { actors: frame.actors(), nodes: frame.nodes, facts, layout: layout.grouped(&groups) };
+    let grid =
+        |layout: live::Layout| LiveGrid { actors: frame.actors(), nodes: frame.nodes, facts, layout: layout.grouped(&groups) };
     if let Some(table) = &facts.table {
         let newest = frame.nodes.iter().filter_map(|node| node.log).map(|log| log.last).max().unwrap_or(0);
         return grid(live::Layout::of_table(shared.grid, servers, newest)).table_shapes(table, newest);

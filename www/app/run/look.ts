@@ -97,7 +97,7 @@ export class Look {
   }
 
   paintOptions({ width, height, dpr }: { width: number; height: number; dpr: number }) {
-    const islands = this.cut ? islandsOf(this.cut) : undefined;
+    const islands = this.viewport.aimed ?? (this.cut && islandsOf(this.cut));
     return {
       width,
       height,

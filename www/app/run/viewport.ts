@@ -34,6 +34,10 @@ export class Viewport {
   choices: Map<number, string> = new Map();
   /** Positions of dragged nodes. */
   moved: Map<number, [number, number]> = new Map();
+  /** The line along which the reader last cut the network, in fractions of the stage. */
+  cutLine: [x1: number, y1: number, x2: number, y2: number] | null = null;
+  /** The two sides of the line that the reader is dragging. */
+  aimed: number[][] | null = null;
 
   /** Clears selection, dragged positions and zoom for a new run. */
   reset() {
@@ -45,6 +49,7 @@ export class Viewport {
     this.choosing = false;
     this.sender = null;
     this.moved = new Map();
+    this.cutLine = null;
   }
 
   /** Options for the painter. */
@@ -53,6 +58,7 @@ export class Viewport {
     const moved = [...this.moved].map(([node, [left, top]]) => [node, left, top] as [number, number, number]);
     return {
       ...(moved.length ? { moved } : {}),
+      ...(this.cutLine ? { cut_line: this.cutLine } : {}),
       ...(this.chosen.size ? { chosen: [...this.chosen] } : {}),
       ...(this.choices.size ? { choices: [...this.choices] } : {}),
       ...(zoom > 1 ? { camera: [zoom, x, y] as [number, number, number] } : {}),

@@ -8,6 +8,9 @@ import { cutGroups } from "./cut-groups.ts";
 
 type App = Parts<"run" | "time" | "actions" | "look">;
 
+/** The id of the shape between the sides of a partition. A press on it heals the network. */
+export const RIFT = "rift";
+
 /** Indexed by side. A bridge node belongs to neither A nor B. */
 export const sideNames = () => [t("side A"), t("side B"), t("bridge")];
 /** One line that explains each partition shape. */
@@ -22,8 +25,9 @@ const [A, B, BRIDGE] = [0, 1, 2];
 /** A larger cluster has too many links to list, so a new partition heals them all. */
 const CROWD = 100;
 
-/** Starts with the servers split in two halves and the clients with the larger one. */
+/** Opens the editor and pauses the run. The servers begin split in two halves, and the clients with the larger one. */
 export function startCut(app: App) {
+  app.time.pause();
   preset(app, "islands");
 }
 
@@ -59,31 +63,25 @@ export function switchSide(app: App, nodes: number[]) {
   app.look.setCut({ kind: cut.kind === "isolate" ? "islands" : cut.kind, sides });
 }
 
-/**
- * Starts a partition whose sides are the nodes left and right of a line.
- * @returns false if all nodes are on one side
- */
+/** The partition whose sides are the nodes left and right of a line; null if all nodes are on one side. */
 export function cutAlong(
-  app: App,
   centres: { node: number; x: number; y: number }[],
   a: { x: number; y: number },
   b: { x: number; y: number },
-): boolean {
+): CutMode | null {
   // Side A is the left or the upper one, whichever way the line was drawn.
   const isLevel = Math.abs(b.x - a.x) > 2 * Math.abs(b.y - a.y);
   const way = (isLevel ? b.x > a.x : b.y < a.y) ? -1 : 1;
   const side = (p: { x: number; y: number }) => (way * ((b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x)) > 0 ? A : B);
   const sides = new Map(centres.map((centre) => [centre.node, side(centre)]));
-  if (new Set(sides.values()).size < 2) return false;
-  app.look.setCut({ kind: "islands", sides });
-  return true;
+  return new Set(sides.values()).size < 2 ? null : { kind: "islands", sides };
 }
 
 export function nodesOn({ sides }: CutMode, side: number) {
   return [...sides].filter(([, each]) => each === side).map(([node]) => node);
 }
 
-/** Gives the network the partition that the preview shows. A cut only adds to earlier ones, so those may need a heal first. */
+/** Gives the network this partition. A cut only adds to earlier ones, so those may need a heal first. */
 export async function applyCut(app: App, cut: CutMode) {
   const lab = app.run.need();
   const nodes = app.run.system?.nodes ?? [];

@@ -12,6 +12,7 @@ import { type Item, isOffered, openBar, openMenu } from "../../ui/menu.ts";
 import { actionItem } from "./action-item.ts";
 import { featuresJump, openJump } from "./clock-jump.ts";
 import { commandItems, featuresCommands } from "./commands.ts";
+import { RIFT } from "./cutting.ts";
 import { switchItems } from "./declared-switches.ts";
 import { linkActions, linkOf, toldLink } from "./link-actions.ts";
 import { openRequest, requestLabel } from "./request.ts";
@@ -203,6 +204,7 @@ const inspectItem = (app: App): Item => ({ label: t("Inspect"), run: () => app.l
 export function openActions(app: App, id: string, at: DOMRect) {
   const actions = actionsOf(app, id);
   if (actions) openMenu(actions.title, [...actions.items, inspectItem(app)], at);
+  else if (id === RIFT) app.actions.press("heal");
   else if (isPickable(id)) app.look.pick(id);
   else app.look.openPanel("inspect");
 }

@@ -2,7 +2,7 @@
  * Pointer and keyboard gestures on the stage.
  *
  * A click selects an item, and shows its main faults or else inspects it. A long press or right click lists all actions. Shift or
- * *Select more* adds to the selection. Dragging a node moves it. Dragging from empty space draws a partition line, selects a
+ * *Select more* adds to the selection. Dragging a node moves it. Dragging from empty space splits the network, selects a
  * rectangle with Shift, or pans when zoomed in. Ctrl+wheel and pinching zoom. While editing a partition, a click moves a node to
  * the other side. In a view that compares two items, a click or Enter picks one of them.
  *
@@ -12,11 +12,11 @@
 
 import { isPickable } from "../../app/run/look.ts";
 import { s } from "../../base/dom.ts";
-import { t } from "../../base/language.ts";
-import { cutAlong, switchSide } from "../actions/cutting.ts";
+import { RIFT, switchSide } from "../actions/cutting.ts";
 import { openActions } from "../actions/node-actions.ts";
 import { pickToSend } from "../actions/sending.ts";
 import { Choosing, nodeOf } from "./choosing.ts";
+import { Knife } from "./knife.ts";
 import { Lens } from "./lens.ts";
 import type { Stage } from "./stage.ts";
 import { stageTools } from "./tools.ts";
@@ -31,7 +31,7 @@ type Press = {
 } & Point;
 
 /** Pixels that a pointer must move before it draws a line. */
-const LINE_MIN = 24;
+const LINE_MIN = 32;
 /** Drag threshold in pixels. */
 const DRAG_MIN = 5;
 const DRAG_MIN_TOUCH = 12;
@@ -52,6 +52,7 @@ export class Gestures {
   #band = s("rect", { class: "band" });
   #overlay = s("svg", { class: "overlay", "aria-hidden": "true", hidden: true }, this.#line, this.#band);
   #press: Press | null = null;
+  #knife: Knife | null = null;
   /** Positions of the pressed pointers. */
   #pointers: Map<number, Point> = new Map();
   /** The pending click's target, and whether it was a long press. */
@@ -64,6 +65,7 @@ export class Gestures {
     this.#choosing = new Choosing(stage);
     this.#tools = stageTools(stage, this.#lens, this.#choosing);
     stage.append(this.#overlay, this.#tools);
+    stage.onWindow("keydown", (event) => this.#escape(event), true);
   }
 
   get #app() {
@@ -117,9 +119,15 @@ export class Gestures {
 
   #hover(id: string | null) {
     this.#app.look.hover(id);
-    const clickable = this.#app.look.cut ? nodeOf(id) !== null : isInspected(id) || isPickable(id);
+    const clickable = this.#app.look.cut ? nodeOf(id) !== null : isInspected(id) || isPickable(id) || id === RIFT;
     const movable = this.#stage.zooms && this.#lens.zoom > 1;
-    this.#stage.style.cursor = clickable ? "pointer" : movable ? "grab" : "";
+    const idle = this.#cuts ? "crosshair" : "";
+    this.#stage.style.cursor = clickable ? "pointer" : movable ? "grab" : idle;
+  }
+
+  /** Whether a line through the picture would split the network. */
+  get #cuts() {
+    return this.#stage.view === "cluster" && this.#lens.zoom === 1 && this.#app.run.limits.offers("cut");
   }
 
   #down(event: PointerEvent) {
@@ -141,6 +149,8 @@ export class Gestures {
 
   #longPress() {
     const press = this.#press;
+    // A finger that rests before it moves draws a line in any direction, where a swipe would scroll.
+    if (press?.what === "press" && !press.id && this.#cuts) press.what = "line";
     if (press?.what !== "press" || !press.id || this.#app.look.cut) return;
     press.what = "menu";
     this.#select(press.id);
@@ -206,7 +216,7 @@ export class Gestures {
     if (press.id?.startsWith("message:")) return "press";
     if (press.shift && !press.touch) return "band";
     if (this.#lens.zoom > 1) return "look";
-    return far >= LINE_MIN && this.#app.run.limits.offers("cut") ? "line" : "press";
+    return far >= LINE_MIN && this.#cuts ? "line" : "press";
   }
 
   #drag(press: Press, at: Point) {
@@ -223,7 +233,11 @@ export class Gestures {
   }
 
   #draw(press: Press, at: Point) {
-    this.#overlay.removeAttribute("hidden");
+    if (Math.hypot(at.x - press.x, at.y - press.y) < LINE_MIN && !this.#knife) return;
+    this.#knife ??= new Knife(this.#stage, this.#choosing.centres(), press);
+    this.#app.look.hover(null);
+    // Once the line parts two sides, the picture draws it.
+    this.#overlay.toggleAttribute("hidden", this.#knife.aim(at));
     this.#outline(this.#line, { x1: press.x, y1: press.y, x2: at.x, y2: at.y });
   }
 
@@ -257,6 +271,10 @@ export class Gestures {
   #up(event: PointerEvent) {
     const press = this.#press;
     const at = this.#at(event);
+    if (press?.what === "line" && this.#pointers.size === 1) {
+      this.#knife?.release(at);
+      this.#knife = null;
+    }
     this.#release(event);
     if (!press || this.#pointers.size > 0) return;
     if (press.what === "menu" || press.what === "press") {
@@ -267,7 +285,6 @@ export class Gestures {
     }
     // Some browsers fire no click after a long press.
     if (press.what === "menu") setTimeout(() => this.#clicked?.menu && this.#click(), NO_CLICK_MS);
-    if (press.what === "line") this.#cutAlong(press, at);
     if (press.what === "band") this.#choosing.within(press, at);
     if (!press.touch) this.#hover(this.#hit(at));
   }
@@ -283,6 +300,7 @@ export class Gestures {
       if (node !== null) switchSide(this.#app, this.#choosing.drawnWith(node));
       return;
     }
+    if (click.id === RIFT) return void this.#app.actions.press("heal");
     if (isPickable(click.id)) return this.#app.look.pick(click.id);
     if (node !== null && (click.shift || this.#viewport.choosing)) return this.#choosing.toggle(node);
     if (pickToSend(this.#app, node)) return;
@@ -312,16 +330,23 @@ export class Gestures {
   #release(event: PointerEvent) {
     clearTimeout(this.#long);
     this.#pointers.delete(event.pointerId);
+    this.#endDrag();
+  }
+
+  /** Escape gives up the line that is being drawn. */
+  #escape(event: KeyboardEvent) {
+    if (event.key !== "Escape" || !this.#knife) return;
+    event.stopPropagation();
+    this.#endDrag();
+  }
+
+  #endDrag() {
+    this.#knife?.cancel();
+    this.#knife = null;
     this.#press = null;
     this.#overlay.setAttribute("hidden", "");
     for (const name of ["x1", "y1", "x2", "y2"]) this.#line.setAttribute(name, "0");
     for (const name of ["width", "height"]) this.#band.setAttribute(name, "0");
-  }
-
-  #cutAlong(a: Point, b: Point) {
-    const centres = this.#choosing.centres();
-    if (!cutAlong(this.#app, centres, a, b))
-      this.#app.caption.say(t("All nodes are on one side of the line, so there is no partition."));
   }
 
   #menu(id: string) {

@@ -15,9 +15,9 @@ use netsplit_contract::inspect::{MessageView, NodeView};
 use netsplit_drawing::chip::{Chip, Fill};
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::layout::LayoutKind;
+use netsplit_drawing::quorum::{self, Quorum, Share};
 use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
-use netsplit_drawing::quorum::{self, Quorum, Share};
 use netsplit_words::{self as words, Lang};
 
 /// A column of cards.

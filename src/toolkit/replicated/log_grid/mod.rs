@@ -6,8 +6,8 @@
 pub mod entry;
 mod extras;
 pub mod live;
-mod slots;
 pub mod sides;
+mod slots;
 pub mod table;
 pub mod tally;
 

@@ -62,7 +62,17 @@ impl Layout {
         let column = ((area.width - name_width - count_width) / slots).min(COLUMN_MAX).floor();
         let width = name_width + count_width + column * slots;
         let body = Area { left: area.left, top: area.top + HEAD + spare / 2.0, width, height: row * rows };
-        Layout { body, row, name_width, column, columns, has_legend: spare >= 3.0 * HEAD, foot: 0.0, groups: Vec::new(), gap: 0.0 }
+        Layout {
+            body,
+            row,
+            name_width,
+            column,
+            columns,
+            has_legend: spare >= 3.0 * HEAD,
+            foot: 0.0,
+            groups: Vec::new(),
+            gap: 0.0,
+        }
     }
 
     fn table_column(&self, left: f64) -> Area {
