@@ -20,6 +20,8 @@ pub struct BoardSpec<'a> {
     pub nodes: Vec<NodeId>,
     /// Pairs of a node and another one that is cut off together with it.
     pub companions: Vec<(NodeId, NodeId)>,
+    /// The nodes that *Split the network* parts from the others. Without any, it takes a minority with the leader and a client.
+    pub split_off: Vec<NodeId>,
     pub offers_pause: bool,
     /// The receiver of the write that the main fault holds back while its sender is paused. It leaves when the sender resumes.
     pub storage: Option<NodeId>,
@@ -147,6 +149,7 @@ impl<'a> BoardSpec<'a> {
             disks,
             nodes: (0..run.cluster().nodes() as u16).map(NodeId).collect(),
             companions: Vec::new(),
+            split_off: Vec::new(),
             offers_pause: true,
             storage: None,
             offers_sliders: true,

@@ -16,6 +16,7 @@ mod made_lessons;
 mod pacing;
 mod pictures;
 mod presses;
+mod rift;
 mod random_play;
 mod random_questions;
 pub(crate) mod ring_and_logs;

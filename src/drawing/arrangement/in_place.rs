@@ -30,13 +30,21 @@ impl Parting<'_> {
         if spots.iter().filter(|spot| spot.is_node).count() < panel.servers.len() + panel.clients.len() {
             return None;
         }
-        if let Some(rift) = Rift::around(area, spots, self.sides.len(), self.options) {
+        let servers = self.spots_of(whole, &|node| !self.cluster.is_client(node));
+        // The reader may have drawn the line while an earlier partition had moved a client.
+        let passes_client = servers.iter().any(|spot| spot.side != servers[0].side)
+            && Rift::is_drawn(&servers, self.options) && !Rift::is_drawn(&spots, self.options);
+        if !passes_client && let Some(rift) = Rift::around(area, spots, self.sides.len(), self.options) {
             return Some(rift);
         }
         if panel.has_many_clients() {
             return None;
         }
-        let mut spots = self.spots_of(whole, &|node| !self.cluster.is_client(node));
+        self.move_clients(whole, servers, area)
+    }
+
+    /// The rift around the servers alone. Each client that it leaves on the wrong side moves.
+    fn move_clients(&self, whole: &mut Arrangement, mut spots: Vec<Spot>, area: Area) -> Option<Rift> {
         let rift = Rift::around(area, spots.clone(), self.sides.len(), self.options)?;
         let mut strays = Vec::new();
         for (side, nodes) in self.sides.iter().enumerate() {

@@ -8,6 +8,8 @@ use netsplit_base::sorted;
 const SLOPE: f64 = 1.1;
 /// The least gap through which a crack that nobody drew may pass, pixels.
 const GAP_MIN: f64 = 9.0;
+/// The farthest that such a crack may swing from side to side, as a fraction of the area's shorter edge.
+const DETOUR_MAX: f64 = 0.3;
 /// The number of directions that the search for a line compares, and the number of those that it then tries.
 const DIRECTIONS: u8 = 24;
 const TRIED: usize = 5;
@@ -98,6 +100,7 @@ impl Task<'_> {
             line.origin = line.origin.along(line.way.right(), low.midpoint(high));
             lines.push(((low - high) as i32, line));
         }
+        lines.retain(|(overlap, _)| f64::from(*overlap) <= DETOUR_MAX * self.area.width.min(self.area.height));
         sorted::sort_by_key(&mut lines, |(overlap, _)| *overlap);
         lines.into_iter().take(TRIED).map(|(_, line)| line).find(|line| self.has_room_along(*line))
     }
@@ -141,12 +144,20 @@ impl Task<'_> {
         let mut discs = Vec::new();
         for &Spot { area, side, is_node } in self.spots {
             let radius = (area.width.min(area.height) / 2.0).max(1.0);
+            let mut cover = |center: Point, radius: f64| {
+                discs.push(Disc { at: line.local(center), radius, is_left: side == self.side, is_node });
+            };
+            // A round node has a square area. The corners of a box need discs of their own.
+            if (area.width - area.height).abs() > radius / 2.0 {
+                for center in area.inset(radius / 2.0).corners() {
+                    cover(center, radius / 2.0);
+                }
+            }
             let first = area.corner().by(radius, radius);
             let last = area.corner().by(area.width - radius, area.height - radius);
             let steps = (first.distance(last) / radius).ceil().min(12.0) as u8;
             for n in 0..=steps {
-                let center = first.towards(last, f64::from(n) / f64::from(steps.max(1)));
-                discs.push(Disc { at: line.local(center), radius, is_left: side == self.side, is_node });
+                cover(first.towards(last, f64::from(n) / f64::from(steps.max(1))), radius);
             }
         }
         discs

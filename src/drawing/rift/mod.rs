@@ -8,7 +8,7 @@ mod paint;
 #[cfg(test)]
 mod tests;
 
-pub use paint::{draw_level_crack, tint};
+pub use paint::{draw_island, draw_level_crack, tint};
 
 use crate::arrangement::Panel;
 use crate::geometry::{self, Area, Point};
@@ -99,6 +99,12 @@ impl Rift {
             grounds.push(Ground::new(side, Some(crack), frame, area));
         }
         Some(Rift { grounds, spots, size })
+    }
+
+    /// Whether the line that the reader drew parts the nodes among these spots into their two sides.
+    pub(crate) fn is_drawn(spots: &[Spot], options: &ViewOptions) -> bool {
+        let task = Task { side: 0, spots, area: Area::around(Point::default(), 0.0, 0.0), size: 0.0 };
+        options.drawn_line().is_some_and(|(from, to)| task.oriented(from, to).is_some())
     }
 
     /// The same rift, whose labels keep off these spots instead.

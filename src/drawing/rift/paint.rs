@@ -3,7 +3,7 @@
 use super::crack::{Line, Task};
 use super::{Ground, ID, Rift, clipped};
 use crate::actors::Actors;
-use crate::geometry::{Area, Point};
+use crate::geometry::{Area, Point, direction_at};
 use crate::label::Label;
 use crate::labels::Labels;
 use crate::layout::{Naming, ViewOptions};
@@ -33,6 +33,22 @@ pub fn draw_level_crack(scene: &mut Scene, gap: Area) {
     let crack = Task { side: 0, spots: &[], area: gap, size: gap.height * 0.42 }.crack_along(line);
     let points = crack.corners.iter().map(|corner| corner.at).filter(|at| gap.nearest(*at) == *at);
     scene.push(Shape::polyline(points.collect()).outlined(Role::Ink, (gap.height / 7.0).max(1.5)));
+}
+
+/// Draws a crack all around a node that cannot leave its place, as on a map.
+pub fn draw_island(scene: &mut Scene, actors: Actors<'_>, center: Point, radius: f64) {
+    const CORNERS: u8 = 18;
+    let mut points = Vec::new();
+    for n in 0..CORNERS {
+        let reach = radius + [0.0, 6.0, 1.0, 4.0, -1.0, 7.0][usize::from(n % 6)];
+        points.push(center.along(direction_at(f64::from(n) / f64::from(CORNERS)), reach));
+    }
+    let shore = Shape::polygon(points);
+    if actors.options.draft.is_some() {
+        return scene.push(shore.filled(Role::Raised).stroked(Role::Ink, 2.0, Dash::Dashed));
+    }
+    scene.push(shore.clone().outlined(Role::Paper, 10.0));
+    scene.push(shore.filled(Role::Raised).outlined(Role::Ink, 3.5));
 }
 
 impl Rift {

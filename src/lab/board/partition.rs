@@ -103,9 +103,12 @@ impl<'a> Partition<'a> {
     }
 
     /// The largest minority of the servers that have switches. They are neighbors in the picture, and the leader is among them. They
-    /// take their companions along, or else one of several clients.
+    /// take their companions along, or else one of several clients. A system may name other nodes.
     fn minority(&self) -> Vec<NodeId> {
         let spec = &self.board.spec;
+        if !spec.split_off.is_empty() {
+            return spec.split_off.clone();
+        }
         let cluster = spec.run.cluster();
         let mut servers = quorum::voters(spec.run);
         if servers.len() < 2 {

@@ -3,6 +3,7 @@
 use super::TwoPhaseCommit;
 use super::core::config::COORDINATOR;
 use super::core::message::Message;
+use netsplit_base::NodeId;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_sim::World;
@@ -24,6 +25,8 @@ pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {
         };
     }
     spec.main_fault = Some(fault);
+    // One missing vote is enough to abort every transaction.
+    spec.split_off = vec![NodeId(run.cluster().servers - 1)];
     Some(spec)
 }
 

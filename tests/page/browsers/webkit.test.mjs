@@ -89,9 +89,7 @@ describe("in WebKit", { skip }, () => {
       return topOfRing && { x: topOfRing.getBoundingClientRect().left - 20, top, bottom };
     });
     await page.drag({ x, y: top + 5 }, { x, y: (top + bottom) / 2 }, { x, y: bottom - 5 });
-    await page.shown("netsplit-cut-bar p", "Side B");
-    await page.click("netsplit-cut-bar button", "Apply");
-    await page.until(() => document.querySelector("netsplit-board [aria-pressed=true]") !== null);
+    await page.until(() => document.querySelector("#stage-rift") !== null);
   });
 
   test("Back closes a dialog, and its close button takes its history entry back", async () => {

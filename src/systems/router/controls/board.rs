@@ -25,6 +25,7 @@ pub(crate) fn spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
     // The regions have the order of the diagram.
     let regions = eastward(traffic.regions.iter().map(|region| (region.node, region.place)).collect());
     spec.nodes = regions.iter().map(|(node, _)| *node).collect();
+    spec.split_off.extend(traffic.regions.iter().max_by_key(|region| region.rate.requests).map(|region| region.node));
     // The map has the figures of the last full second.
     spec.lag_us = 2_200_000;
     spec.offers_pause = false;

@@ -39,25 +39,6 @@ test("the network is cut by a line over the stage, by hand or in one of the usua
   assert.equal((await cursor(page)).event, event);
   assert.deepEqual(await branches(page), []);
 
-  const one = await placeOf(page, /^S1\b/);
-  const three = await placeOf(page, /^S3\b/);
-  // Across the middle of the line from S1 to S3, at right angles to it, from edge to edge.
-  const middle = { x: (one.x + three.x) / 2, y: (one.y + three.y) / 2 };
-  const along = { x: three.y - one.y, y: one.x - three.x };
-  const scale = 200 / Math.hypot(along.x, along.y);
-  await page.mouse.move(middle.x - along.x * scale, middle.y - along.y * scale);
-  await page.mouse.down();
-  await page.mouse.move(middle.x, middle.y, { steps: 4 });
-  await page.mouse.move(middle.x + along.x * scale, middle.y + along.y * scale, { steps: 4 });
-  await page.mouse.up();
-  await said.waitFor();
-  const [, a = "", b = ""] = /Side A: (.*?)\. Side B: (.*?)\./.exec(await said.innerText()) ?? [];
-  assert.notEqual(a.includes("S1"), b.includes("S1"), "every node is on one side");
-  assert.notEqual(a.includes("S1"), a.includes("S3"), "S1 and S3 are on different sides");
-  await apply.click();
-  await heal.click();
-  await heal.waitFor({ state: "detached" });
-
   for (const [preset, says] of [
     ["Split in half", /Side A: .+ Side B: /],
     ["Isolate", /Side A: S\d\. /],

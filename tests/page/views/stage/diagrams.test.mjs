@@ -35,17 +35,18 @@ test("a line between two tiers cuts them apart, and a card can be dragged", asyn
   await page.mouse.down();
   await page.mouse.move(x, participant.y + 200, { steps: 3 });
   await page.mouse.up();
-  const editor = page.locator("netsplit-cut-bar");
-  await editor.getByRole("button", { name: /^Participants \(3\)\s*side B/ }).waitFor();
-  await editor.getByRole("button", { name: /^P1/ }).click();
-  await editor.getByRole("button", { name: /^Participants \(3\)\s*both sides/ }).waitFor();
-  await editor.getByRole("button", { name: "Apply" }).click();
   const unreachable = () =>
     page.evaluate(() => {
       const links = document.querySelector("netsplit-lab").app.lab.links();
       return links.filter((link) => link.cut && link.from === 0).map((link) => link.to);
     });
-  assert.deepEqual(await until(page, unreachable, (nodes) => nodes.length > 0), [2, 3]);
+  assert.deepEqual(await until(page, unreachable, (nodes) => nodes.length > 0), [1, 2, 3]);
+
+  await pressAction(page, "Partition…");
+  const editor = page.locator("netsplit-cut-bar");
+  await editor.getByRole("button", { name: /^Participants \(3\)\s*both sides/ }).waitFor();
+  await editor.getByRole("button", { name: /^P1/ }).click();
+  await editor.getByRole("button", { name: /^Participants \(3\)\s*side B/ }).waitFor();
 });
 
 test("the router's checkers change sides and crash as one group", async (t) => {

@@ -67,7 +67,7 @@ test("a band drawn with Shift selects the nodes within; a line without it cuts",
   await page.mouse.down();
   await page.mouse.move(box.x + box.width - 4, box.y + box.height / 2, { steps: 5 });
   await page.mouse.up();
-  await page.locator("netsplit-cut-bar").getByRole("button", { name: "Apply" }).waitFor();
+  await page.locator(".caption-text", { hasText: "You partition the network" }).waitFor();
 });
 
 test("Apply and a reload keep a partition's sides where its preview had them", async (t) => {
@@ -78,10 +78,11 @@ test("Apply and a reload keep a partition's sides where its preview had them", a
     return places.map(({ x }) => Math.round(x / 10));
   };
   const bar = page.locator("netsplit-cut-bar");
+  const undivided = await columns();
   await pressAction(page, "Partition…");
   await bar.getByRole("button", { name: /^S1/ }).click();
   const preview = await columns();
-  assert.ok(preview[1] < preview[0], "side A has S2, and lacks the first node");
+  assert.deepEqual(preview, undivided, "a rift passes S2, so no server moves");
   await bar.getByRole("button", { name: "Apply" }).click();
   assert.deepEqual(await columns(), preview);
   await page.waitForURL(/#v\d/);

@@ -1,5 +1,5 @@
 //! Faulty links: one dashed line for all those between two places. A fault without a line is a mark on its nodes,
-//! and a partition is a patch under those of its smaller sides.
+//! and a partition is a crack around those of its smaller sides.
 
 use super::Frame;
 use super::bands::Band;
@@ -9,6 +9,7 @@ use netsplit_base::NodeId;
 use netsplit_contract::inspect::LinkView;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Point;
+use netsplit_drawing::rift;
 use netsplit_drawing::scene::{Dash, Role, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
@@ -20,9 +21,8 @@ const BOW: f64 = -0.06;
 const CROSSED_LINE_LENGTH_MIN: f64 = 36.0;
 /// The radius of the disc behind a cross.
 const CROSS: f64 = 7.0;
-/// The width of the patch around a separated node.
-const PATCH: f64 = 9.0;
-const PATCH_OPACITY: f64 = 0.3;
+/// The distance from a separated node to the crack around it.
+const ISLAND: f64 = 10.0;
 
 // Further sizes, in pixels.
 const LINE_WIDTH: f64 = 1.5;
@@ -38,13 +38,11 @@ pub(super) struct LinkName {
     pub(super) text: String,
 }
 
-/// Draws a gray patch under each node that a partition separates from the largest side.
+/// Draws a crack around each node that a partition separates from the largest side.
 pub(super) fn draw_sides(sheet: &mut Sheet, frame: &Frame<'_>) {
     for (_, node) in separated_in_view(frame) {
         let spot = frame.spots[node.index()];
-        let patch = Shape::circle(spot.center, spot.radius + PATCH);
-        sheet.push(patch.clone().filled(Role::Line).faded(PATCH_OPACITY));
-        sheet.push(patch.stroked(Role::Ink, LINE_WIDTH, Dash::Dotted));
+        rift::draw_island(sheet.scene(), frame.actors(), spot.center, spot.radius + ISLAND);
     }
 }
 

@@ -1,0 +1,69 @@
+//! A partition in the picture: its rift, its sides, and the places of the nodes.
+
+use super::presses::{open, press};
+use crate::support::legibility::assert_legible;
+use crate::support::scenes::assert_shows;
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::rift;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::Playback;
+use netsplit_words::Lang;
+
+const LAPTOP: (f64, f64) = (1060.0, 434.0);
+const PHONE: (f64, f64) = (360.0, 300.0);
+
+fn picture(lab: &Playback, (width, height): (f64, f64)) -> Scene {
+    lab.scene("cluster", &ViewOptions::sized(width, height)).expect("every system has a cluster view")
+}
+
+fn bounds(scene: &Scene, id: &str) -> (f64, f64, f64, f64) {
+    scene.find(id).unwrap_or_else(|| panic!("the picture lacks {id}")).bounds()
+}
+
+#[test]
+fn a_split_opens_a_rift_and_a_heal_closes_it() {
+    for system in ["raft", "lock", "clock", "store", "rpc", "commit", "bus", "region", "paxos", "pbft", "hotstuff"] {
+        let mut lab = open(&format!("{system}/play"), None, Lang::De);
+        press(&mut lab, "split");
+        assert!(picture(&lab, LAPTOP).find(rift::ID).is_some(), "{system}");
+        for size in [LAPTOP, PHONE] {
+            assert_legible(&picture(&lab, size), system);
+        }
+        press(&mut lab, "heal");
+        assert!(picture(&lab, LAPTOP).find(rift::ID).is_none(), "{system}");
+    }
+}
+
+#[test]
+fn a_split_moves_no_server_of_raft_the_locks_or_the_clocks() {
+    for (id, servers) in [("raft/play", 5), ("lock/play", 5), ("clock/play", 3)] {
+        let mut lab = open(id, None, Lang::En);
+        let whole = picture(&lab, LAPTOP);
+        press(&mut lab, "split");
+        let split = picture(&lab, LAPTOP);
+        for node in (0..servers).map(|n| format!("node:{n}")) {
+            assert_eq!(bounds(&split, &node), bounds(&whole, &node), "{id}: {node}");
+        }
+    }
+}
+
+#[test]
+fn a_split_leaves_the_leader_and_one_client_in_the_minority() {
+    let mut lab = open("raft/play", None, Lang::En);
+    press(&mut lab, "split");
+    let scene = picture(&lab, LAPTOP);
+    assert!(scene.label.contains("S1, S2, client 1 (2 of 5 servers: no majority)."), "{}", scene.label);
+    assert!(scene.label.contains("S3, S4, S5, client 2 (3 of 5 servers: a majority)."), "{}", scene.label);
+    assert_shows(&scene, "3 of 5 servers");
+}
+
+#[test]
+fn the_logs_of_one_side_stand_together() {
+    let mut lab = open("raft/play", None, Lang::En);
+    press(&mut lab, "split S1, S4");
+    let scene = picture(&lab, LAPTOP);
+    let mut servers = [0, 1, 2, 3, 4];
+    servers.sort_by_key(|n| bounds(&scene, &format!("log:{n}")).1 as u32);
+    assert_eq!(servers, [0, 3, 1, 2, 4]);
+    assert!(bounds(&scene, "log:1").1 - bounds(&scene, "log:3").3 >= 10.0, "a crack runs between the sides");
+}
