@@ -109,7 +109,7 @@ for (const [when, send] of [
     await page.locator(".caption-text", { hasText: "Up next: Crash the leader" }).waitFor();
     await stalled.dropped();
     reply.finish();
-    await page.locator(".steps li.done", { hasText: "Crash the leader" }).waitFor();
+    await button(page, "Repair everything").waitFor();
   });
 }
 

@@ -29,6 +29,17 @@ test("Play that is pressed before the lab is there does not pause a run that pla
   await cursorWhere(page, (at) => at.event > event);
 });
 
+for (const name of ["Split the network", "A stale candidate"]) {
+  test(`${name}, pressed before the lab is there, acts once it is`, async (t) => {
+    let deliver = () => {};
+    const { page } = await lab.visit(t, { path: "", started: false, prepare: async (page) => void (deliver = await late(page)) });
+    await page.getByRole("button", { name: "Course" }).waitFor();
+    await page.getByRole("button", { name }).click();
+    deliver();
+    await page.locator("[data-key=quick-repair].primary, .film[aria-current]").first().waitFor();
+  });
+}
+
 for (const when of ["before the lab is there", "while the run plays"]) {
   test(`what is typed right after the click on Course is searched for, ${when}`, async (t) => {
     const early = when === "before the lab is there";

@@ -15,7 +15,7 @@ const button = (page, name) => page.getByRole("button", { name, exact: true });
 const waiting = (page) => page.getByRole("dialog", { name: "Loading the lab" });
 
 /** Opens the first lesson. The test answers the requests for the full module. */
-async function open(t, path = "") {
+async function open(t, path = "#raft/acknowledged-write") {
   const host = await hostByHand(t, lab.url, { only: "raft" });
   const visit = await lab.visit(t, { calm: true, started: false, path: host.url + path, sites: [host.origin] });
   visit.expectComplaint(/request failed|Failed to load/);
@@ -160,5 +160,5 @@ test("an embed fetches the full module only for a host that opens another system
 
 test("an unknown scenario of another system falls back to the opening", async (t) => {
   const { page } = await lab.visit(t, { calm: true, path: "#lock/nothing" });
-  await opens(page, "raft/acknowledged-write");
+  await opens(page, "raft/play");
 });

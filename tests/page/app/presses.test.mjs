@@ -7,7 +7,6 @@ import { caption, pressAction, settled, until, watchFailure } from "../support/r
 
 const lab = laboratory();
 
-const button = (page, name) => page.getByRole("button", { name, exact: true });
 const press = (page, intent) => page.evaluate((it) => void document.querySelector("netsplit-lab").app.actions.press(it), intent);
 
 /** Calls a member of the open Lab. */

@@ -63,6 +63,7 @@ for (const file of (await readdir(WORDS)).flatMap((file) => [file, `../../../src
 
 test("a count that can be one has a singular", async () => {
   const neverOne = [
+    "Real {system} servers run in this tab.",
     "None of the {all} checks failed.",
     "The shortest chain has {messages} {messages|message|messages} and {events} events.",
     "{n} so far, {read} of {all} events",
@@ -81,7 +82,7 @@ test("t is called with a text, not with something computed: otherwise nobody cou
 });
 
 /** Names of keys, of a font and of the laboratory: the same in every language. */
-const NAMES = new Set(["Enter", "Escape", "Home", "End", "Tab", "Space", "Arial", "Netsplit", "English", "Deutsch"]);
+const NAMES = new Set(["Enter", "Escape", "Home", "End", "Tab", "Space", "Arial", "Inter", "Netsplit", "English", "Deutsch"]);
 
 test("what looks like a text of the page goes through t", async () => {
   for (const path of await modules()) {

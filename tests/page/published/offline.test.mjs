@@ -127,7 +127,7 @@ test("after one visit, which downloads each module once, the lab works offline i
   await page.getByRole("searchbox").fill("translating");
   await page.locator("dialog a").first().click();
   await page.getByRole("heading", { level: 1, name: "Translating" }).waitFor();
-  await page.goto(`${site.url}lab/?lang=de`);
+  await page.goto(`${site.url}lab/?lang=de#raft/acknowledged-write`);
   await ready(page);
   await page.getByRole("button", { name: "Kurs" }).waitFor();
   await page.locator("button.primary").click();

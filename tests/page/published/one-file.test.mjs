@@ -42,10 +42,11 @@ async function framed(t, base, src, prepare) {
 }
 
 test("from a disk, the file plays a lesson, shows the course's pictures and speaks German, without a request", async (t) => {
-  const visit = await fromDisk(t, `${FILE}?lang=de`);
+  const visit = await fromDisk(t, `${FILE}?lang=de#raft/acknowledged-write`);
   const { page } = visit;
   await page.locator("button.primary").click();
   await page.locator(".steps li.done").first().waitFor();
+  await page.waitForFunction(() => document.fonts.size > 0);
   await page.getByRole("button", { name: "Kurs" }).click();
   await pictureIn(page, "img.card-picture");
   await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
@@ -74,7 +75,7 @@ test("the file saves slides, which link only to a published lab", async (t) => {
 });
 
 test("the file's links name no folder, and open when they are pasted", async (t) => {
-  const { page } = await fromDisk(t, FILE);
+  const { page } = await fromDisk(t, `${FILE}#raft/acknowledged-write`);
   const press = (name) => page.getByRole("button", { name, exact: true }).click();
   const field = page.getByRole("textbox", { name: "Link", exact: true });
   await page.locator("button.primary").click();
@@ -133,7 +134,7 @@ test("after a trap, the file reopens the run in a fresh instance", async (t) => 
         return instantiate(...args);
       };
     });
-  const { page } = await fromDisk(t, FILE, { prepare });
+  const { page } = await fromDisk(t, `${FILE}#raft/acknowledged-write`, { prepare });
   await page.locator("button.primary").click();
   await page.locator(".steps li.done").first().waitFor();
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.pause());

@@ -12,7 +12,7 @@ const FULL = "netsplit_bg.wasm";
 const LOCK = "modules/lock_bg.wasm";
 
 /** Opens the first lesson, and sends a part of the full module. */
-async function open(t, percent, path = "") {
+async function open(t, percent, path = "#raft/acknowledged-write") {
   const host = await hostByHand(t, lab.url);
   const visit = await lab.visit(t, { calm: true, started: false, path: host.url + path, sites: [host.origin] });
   (await host.next()).begin().finish();
@@ -30,7 +30,7 @@ async function requestFor(host, path) {
 }
 
 test("another system's module goes first and speaks German, and a saved run reopens in its own", async (t) => {
-  const { host, page, full } = await open(t, 10, "?lang=de");
+  const { host, page, full } = await open(t, 10, "?lang=de#raft/acknowledged-write");
   await page.locator("button.primary").click();
   await page.waitForFunction(() => location.hash.startsWith("#v1."));
   await page.getByRole("link", { name: "Sperren" }).click();

@@ -165,7 +165,7 @@ test("each proposer has its own city, Enter proposes it, and a bad word is refus
   await page.getByRole("tab", { name: "Cluster" }).click();
   await page.getByRole("listbox", { name: /^Cluster/ }).focus();
   await page.evaluate(() => document.querySelector("netsplit-lab").app.look.select("node:6"));
-  await page.keyboard.press("Enter");
+  await page.keyboard.press("Shift+F10");
   await page.getByRole("menuitem", { name: "Propose a value…" }).click();
   assert.equal(await value.inputValue(), "Oslo");
 });

@@ -2,6 +2,7 @@
 
 import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
+import { requestFrame } from "../../base/settled.ts";
 
 type App = Parts<"wasm" | "run" | "caption">;
 
@@ -27,12 +28,16 @@ export function pressEarly(app: App) {
     if (document.documentElement.dataset.lab !== "ready") return;
     stop();
     removeEventListener("click", keep, { capture: true });
-    if (!pressed) return;
+    // The prerendered buttons are replaced in this frame.
+    if (pressed) requestFrame(() => pressed && pressAgain(pressed, label));
+  });
+}
+
+function pressAgain(pressed: HTMLElement, label: string) {
     // The button may have been rebuilt. Skip it if its label changed, as Play does on autoplay. The menu of systems only gets its name.
     const { key } = pressed.dataset;
     const now = pressed.isConnected ? pressed : (document.querySelector(`button[data-key="${key}"]`) as HTMLElement | null);
     if (now && (key === "systems" || nameOf(now) === label)) now.click();
-  });
 }
 
 const nameOf = (button: HTMLElement) => button.getAttribute("aria-label") ?? button.innerText;

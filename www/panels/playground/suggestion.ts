@@ -129,7 +129,24 @@ class Suggestions extends Part<
     const all = this.app.run.playground?.demonstrations ?? [];
     this.hidden = all.length === 0 || !this.app.run.limits.isFree;
     const items = all.map((suggestion, n) => this.#item(suggestion, n));
-    render(html`<h3>${t("Watch a famous failure")}</h3><ul>${items}</ul>`, this);
+    render(
+      html`
+        <h3 id="films">${t("Watch a famous failure")}</h3>
+        <div role="toolbar" aria-orientation="vertical" aria-labelledby="films" @keydown=${(event: KeyboardEvent) => this.#key(event)}>
+          <ul>${items}</ul>
+        </div>`,
+      this,
+    );
+  }
+
+  /** The films are one Tab stop. */
+  #key(event: KeyboardEvent) {
+    const buttons = [...this.querySelectorAll<HTMLElement>(".film")];
+    const at = buttons.indexOf(event.target as HTMLElement);
+    const to = { ArrowDown: (at + 1) % buttons.length, ArrowUp: at - 1, Home: 0, End: -1 }[event.key];
+    if (at < 0 || to === undefined) return;
+    buttons.at(to)?.focus();
+    event.preventDefault();
   }
 
   #item(suggestion: Suggestion, index: number) {
@@ -137,7 +154,7 @@ class Suggestions extends Part<
     return html`
       <li>
         <button type="button" class="film" data-key="film-${index}" aria-current=${isChosen ? "true" : nothing}
-          @click=${() => this.#show(suggestion, false)}>${guard([], () => icon("play"))}${suggestion.title}</button>
+          tabindex=${index === Math.max(films.chosen, 0) ? 0 : -1} @click=${() => this.#show(suggestion, false)}>${guard([], () => icon("play"))}${suggestion.title}</button>
         ${isChosen ? this.#account(suggestion) : nothing}
       </li>`;
   }

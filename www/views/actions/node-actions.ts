@@ -181,7 +181,7 @@ export function severalOf({ lab, look: { viewport, selectedNode } }: App): NodeR
   return [...chosen].sort((a, b) => a - b).flatMap((id) => lab?.node(id) ?? []);
 }
 
-/** The name and the actions of a node, message or link. Other items have none. */
+/** The name and the actions of a node, a link or a message in flight. Other items have none. */
 function actionsOf(app: App, id: string): { title: string; items: Item[] } | null {
   const node = id.startsWith("node:") && app.lab?.node(Number(id.slice("node:".length)));
   const nodes = node && app.look.viewport.chosen.has(node.id) ? severalOf(app) : [];
@@ -190,12 +190,7 @@ function actionsOf(app: App, id: string): { title: string; items: Item[] } | nul
   const link = linkOf(id);
   if (link) return { title: toldLink(app, link).name, items: linkActions(app, link) };
   const message = app.lab?.messages().find((row) => `message:${row.id}` === id);
-  if (message) return { title: messageName(app, message), items: messageActions(app, message) };
-  const gone = app.lab?.programMessage(id);
-  const fate = gone && app.lab?.fate(gone.id);
-  if (!gone || !fate) return null;
-  const run = () => void app.time.lookUp(fate.event.n + 1);
-  return { title: gone.type, items: [{ label: t("Go to that event"), icon: "forward", run }] };
+  return message ? { title: messageName(app, message), items: messageActions(app, message) } : null;
 }
 
 const inspectItem = (app: App): Item => ({ label: t("Inspect"), run: () => app.look.openPanel("inspect") });
@@ -203,7 +198,12 @@ const inspectItem = (app: App): Item => ({ label: t("Inspect"), run: () => app.l
 /** Opens the menu of all of an item's actions. The only action of a pickable item is to pick it. */
 export function openActions(app: App, id: string, at: DOMRect) {
   const actions = actionsOf(app, id);
-  if (actions) openMenu(actions.title, [...actions.items, inspectItem(app)], at);
+  const gone = actions ? null : app.lab?.programMessage(id);
+  const fate = gone && app.lab?.fate(gone.id);
+  const inspect = inspectItem(app);
+  if (actions) openMenu(actions.title, [...actions.items, inspect], at);
+  else if (gone && fate)
+    openMenu(gone.type, [{ label: t("Go to that event"), run: () => void app.time.lookUp(fate.event.n + 1) }, inspect], at);
   else if (id === RIFT) app.actions.press("heal");
   else if (isPickable(id)) app.look.pick(id);
   else app.look.openPanel("inspect");

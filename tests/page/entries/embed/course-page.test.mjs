@@ -78,7 +78,7 @@ test("only the chosen actions are offered, and the others are refused", async (t
   const twin = embed.locator("#stage > .twin");
   await twin.press("c");
   await twin.press("ArrowDown");
-  await twin.press("Enter");
+  await twin.press("Shift+F10");
   await embed.getByRole("menu").waitFor();
   assert.deepEqual(await embed.getByRole("menuitem").allInnerTexts(), ["Crash", "Only events on S2", "Select more", "Inspect"]);
   await embed.getByRole("menuitem", { name: "Crash" }).click();

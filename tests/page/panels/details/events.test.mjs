@@ -145,7 +145,7 @@ test("a filter that comes from the stage is there at once, and stays with its sc
   await events.getByRole("button", { name: "Protocol" }).click();
   await page.locator("netsplit-stage [role=listbox]").focus();
   await page.keyboard.press("ArrowDown");
-  await page.keyboard.press("Enter");
+  await page.keyboard.press("Shift+F10");
   await page.getByRole("menuitem", { name: /^Only events on S\d$/ }).click();
   await events.getByRole("status").filter({ hasText: "hidden by the filter" }).waitFor();
   await go(page, "#raft/minority-partition");

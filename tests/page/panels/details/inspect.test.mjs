@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../../support/harness.mjs";
-import { caption, cursor, cursorWhere, drawn, placeOf, selected, still } from "../../support/reading.mjs";
+import { caption, cursor, cursorWhere, drawn, inspectFromBar, placeOf, selected, still } from "../../support/reading.mjs";
 
 const lab = laboratory();
 const calm = { calm: true };
@@ -13,19 +13,19 @@ const inspects = (page, name) => page.locator("netsplit-inspect h3", { hasText: 
 /** @returns how the pointer looks on the stage */
 const pointer = (page) => page.locator("netsplit-stage").evaluate((stage) => getComputedStyle(stage).cursor);
 
-test("a click shows a node in Inspect, and the focus stays; the next click shows another, whatever tab was open", async (t) => {
+test("Inspect opens from the bar, and then follows the selection; a click leaves another tab open", async (t) => {
   const { page } = await lab.visit(t, calm);
   const one = await placeOf(page, /^S1\b/);
   await page.mouse.move(one.x, one.y);
   await drawn(page);
   assert.equal(await page.locator("netsplit-panel").isVisible(), false, "nothing opens by hovering");
   await page.mouse.click(one.x, one.y);
+  await inspectFromBar(page);
   await inspects(page, "S1");
-  assert.equal(await page.locator("netsplit-panel").evaluate((panel) => panel.contains(document.activeElement)), false);
   await page.locator("netsplit-inspect .actions").getByRole("button", { name: "Crash", exact: true }).waitFor();
 
   const { event } = await cursor(page);
-  await page.keyboard.press("ArrowRight");
+  await page.locator(".twin").press("ArrowRight");
   await page.waitForFunction(
     (event) =>
       !document.querySelector("[role=slider], input[type=range]")?.getAttribute("aria-valuetext")?.startsWith(`event ${event} `),
@@ -33,12 +33,16 @@ test("a click shows a node in Inspect, and the focus stays; the next click shows
   );
   await inspects(page, "S1");
 
-  await page.getByRole("tab", { name: "Events", exact: true }).click();
-  await page.locator("netsplit-events li").first().waitFor();
   const two = await still(page, /^S2\b/);
   await page.mouse.click(two.x, two.y);
   await inspects(page, "S2");
+  await page.getByRole("tab", { name: "Events", exact: true }).click();
+  await page.mouse.click(two.x, two.y);
+  await page.getByRole("menu", { name: "S2" }).waitFor();
+  await page.getByRole("tab", { name: "Events", selected: true }).waitFor();
 
+  await page.keyboard.press("Escape");
+  await page.getByRole("menu").waitFor({ state: "hidden" });
   await page.keyboard.press("Escape");
   await page.locator("netsplit-panel").waitFor({ state: "hidden" });
   assert.equal(await selected(page).count(), 1);
@@ -46,23 +50,12 @@ test("a click shows a node in Inspect, and the focus stays; the next click shows
   await selected(page).waitFor({ state: "detached" });
 });
 
-test("two quick clicks open the actions, although the panel moves the node between them", async (t) => {
-  const { page } = await lab.visit(t, { ...calm, clock: true });
-  const { x, y } = await placeOf(page, /^S3\b/);
-  // However long the machine takes, the second click comes after 100 ms.
-  await page.clock.pauseAt(new Date(Date.now() + 3_600_000));
-  await page.mouse.click(x, y);
-  await page.clock.runFor(100);
-  assert.ok(await page.locator("netsplit-panel").isVisible());
-  await page.mouse.click(x, y);
-  await page.getByRole("menu", { name: "S3" }).waitFor();
-});
-
 test("of several nodes Inspect says who they are and how they differ; what is done is done to all, and taken back at once", async (t) => {
   const { page } = await lab.visit(t, calm);
   const inspect = page.locator("netsplit-inspect");
   const one = await placeOf(page, /^S1\b/);
   await page.mouse.click(one.x, one.y);
+  await inspectFromBar(page);
   await inspects(page, "S1");
   await page.keyboard.down("Shift");
   for (const name of [/^S2\b/, /^S4\b/]) {
@@ -101,6 +94,7 @@ test("several nodes that were moved are put back together", async (t) => {
   const { page } = await lab.visit(t, calm);
   const places = [await placeOf(page, /^S1\b/), await placeOf(page, /^S2\b/)];
   await page.mouse.click(places[0]?.x ?? 0, places[0]?.y ?? 0);
+  await inspectFromBar(page);
   await inspects(page, "S1");
   await page.keyboard.down("Shift");
   const second = await still(page, /^S2\b/);
@@ -132,6 +126,7 @@ test("Inspect leads to the events of what is selected alone", async (t) => {
   const { page } = await lab.visit(t, calm);
   const { x, y } = await placeOf(page, /^S3\b/);
   await page.mouse.click(x, y);
+  await inspectFromBar(page);
   await page.locator("netsplit-inspect").getByRole("button", { name: "Only events on S3" }).click();
   const events = page.locator("netsplit-events");
   await events.getByRole("button", { name: "Protocol" }).click();
@@ -149,6 +144,7 @@ test("a click on a message shows it; one on an empty place selects nothing, and 
   assert.equal(await page.locator("netsplit-panel").isVisible(), false);
   const { x, y } = await placeOf(page, /^\w+ from S\d to S\d/);
   await page.mouse.click(x, y);
+  await inspectFromBar(page);
   await page.locator("netsplit-inspect .actions").getByRole("button", { name: "Drop", exact: true }).waitFor();
 });
 
@@ -156,6 +152,7 @@ test("a click on a link shows it, and its actions cut and mend it", async (t) =>
   const { page } = await lab.visit(t, calm);
   const { x, y } = await placeOf(page, /^Link between S3 and S4/);
   await page.mouse.click(x, y);
+  await inspectFromBar(page);
   await inspects(page, "S3 and S4");
   const inspect = page.locator("netsplit-inspect");
   await inspect.getByText("This link is healthy.").waitFor();
@@ -165,6 +162,8 @@ test("a click on a link shows it, and its actions cut and mend it", async (t) =>
   await inspect.getByText("This link is healthy.").waitFor();
   const link = await still(page, /^Link between S3 and S4/);
   await page.mouse.click(link.x, link.y);
+  await page.getByRole("menuitem", { name: "Cut this link" }).waitFor();
+  await page.getByRole("menuitem", { name: "More" }).click();
   await page.getByRole("menu", { name: "S3 and S4" }).getByRole("menuitem", { name: "Cut from S3 to S4" }).waitFor();
 });
 
@@ -187,22 +186,11 @@ test("what a click does something with has the pointer of what can be pressed", 
   assert.equal(await page.locator("netsplit-panel").isVisible(), false, "dragging is not clicking");
 });
 
-test("a tap shows a node in half a sheet, the stage in view; two taps open its actions alone", async (t) => {
-  const { page } = await lab.visit(t, { ...phone, clock: true });
-  const { x, y } = await placeOf(page, /^S2\b/);
-  await page.clock.pauseAt(new Date(Date.now() + 3_600_000));
-  await page.touchscreen.tap(x, y);
-  await page.clock.runFor(100);
-  await page.touchscreen.tap(x, y);
-  await page.clock.runFor(1000);
-  await page.getByRole("menu", { name: "S2" }).waitFor();
-  await page.clock.resume();
-  assert.equal(await page.locator("netsplit-panel").isVisible(), false, "no sheet lies under the menu");
-  await page.keyboard.press("Escape");
-  await page.getByRole("menu").waitFor({ state: "hidden" });
-
+test("a phone inspects a node in half a sheet, the stage in view", async (t) => {
+  const { page } = await lab.visit(t, phone);
   const one = await placeOf(page, /^S1\b/);
   await page.touchscreen.tap(one.x, one.y);
+  await inspectFromBar(page);
   await inspects(page, "S1");
   const node = await still(page, /^S1\b/);
   const sheet = await page.locator("netsplit-panel").boundingBox();
@@ -216,6 +204,7 @@ test("without a pointer: Enter opens the actions, Inspect among them takes the f
   await list.focus();
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Enter");
+  for (const key of ["End", "Enter"]) await page.keyboard.press(key);
   await page.getByRole("menuitem", { name: "Inspect", exact: true }).press("Enter");
   const name = /^\S+?(?=:)/.exec(await selected(page).innerText())?.[0] ?? "?";
   await inspects(page, name);
@@ -240,7 +229,6 @@ test("in an embed, which has no room beside its stage, a click selects, and a se
   await selected(page).filter({ hasText: /^S1\b/ }).waitFor({ state: "attached" });
   await drawn(page);
   assert.equal(await page.locator("netsplit-panel").isVisible(), false);
-  await page.mouse.click(x, y);
   await page.getByRole("menu", { name: "S1" }).waitFor();
 });
 

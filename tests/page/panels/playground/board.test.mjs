@@ -77,7 +77,8 @@ test("one press plays a failure and then its remedy by keyboard, and the reader 
   const { page } = await lab.visit(t, { path: "#lock/play", size: sizes.laptop, calm: true });
   const results = page.locator(".suggestion-text");
   const hurry = () => page.evaluate(() => document.querySelector("netsplit-lab").app.time.setSpeed(20_000));
-  await button(page, "A paused holder").press("Enter");
+  await button(page, "The holder crashes").press("ArrowUp");
+  await page.keyboard.press("Enter");
   await hurry();
   await button(page, "Again with fencing").waitFor();
   assert.match(await results.innerText(), /overwrote the newer value/);

@@ -2,20 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openCrowd } from "../../support/crowd.mjs";
 import { laboratory } from "../../support/harness.mjs";
-import {
-  branches,
-  caption,
-  cursor,
-  cursorWhere,
-  drawn,
-  go,
-  openFaultsTab,
-  opens,
-  placeOf,
-  pressAction,
-  selected,
-  twin,
-} from "../../support/reading.mjs";
+import { branches, caption, cursor, cursorWhere, drawn, go, inspectFromBar, openFaultsTab, opens, placeOf, pressAction, selected, twin } from "../../support/reading.mjs";
 
 const lab = laboratory();
 const calm = { calm: true };
@@ -77,7 +64,7 @@ test("a message in flight is delivered, dropped, duplicated or delayed", async (
   for (const act of ["Deliver now", "Drop", "Duplicate", "Delay by 100 ms"]) {
     await selectMessage(page);
     const { event } = await cursor(page);
-    await page.keyboard.press("Enter");
+    await page.keyboard.press("Shift+F10");
     await page.getByRole("menuitem", { name: act, exact: true }).click();
     await cursorWhere(page, (at) => at.event > event);
   }
@@ -410,6 +397,7 @@ test("a selected message becomes its delivery, and leads to it", async (t) => {
   const { page } = await lab.visit(t, calm);
   const { x, y } = await placeOf(page, /^\w+ from S\d to S\d/);
   await page.mouse.click(x, y);
+  await inspectFromBar(page);
   await selected(page).waitFor();
   const inspect = page.locator("netsplit-inspect");
   const kind = await inspect.locator("h3").innerText();
