@@ -1,21 +1,20 @@
-//! Nodes and messages in a system's own view, with the looks and ids that they have in the cluster view.
+//! Nodes and messages at the cursor: their state, their ids and their highlights. `node` and `message` have their shapes.
 
 use super::chip::Fill;
-use super::geometry::{Area, Point, direction_at};
-use super::glyph::glyph;
-use super::label::{Label, fitting};
+use super::emblem::Emblem;
+use super::geometry::{Area, Point};
+use super::label::Label;
 use super::layout::{Naming, Placement, ViewOptions};
-use super::marks::crash_marks;
+use super::node::{BADGE_TURNS, Contour, Disc, time_ring};
 use super::room::beside;
-use super::scene::{Anchor, Dash, Role, Shape};
+use super::scene::{Dash, Role, Shape};
 use super::selectable::Selectable;
 use super::sheet::{Sheet, rounded};
 use super::sides::sides_of;
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{MessageView, NodeStatus, NodeView};
 use netsplit_contract::run::Run;
-use netsplit_node::Class;
-use netsplit_words::{self as words, Names};
+use netsplit_words::Names;
 
 /// Opacity of everything that is not part of the evidence.
 pub const DIMMED: f64 = 0.35;
@@ -75,15 +74,6 @@ impl Actors<'_> {
     }
 }
 
-/// The look of a node's circle while the node is up.
-pub struct Disc<'a> {
-    pub place: Placement,
-    pub fill: Fill,
-    pub name: &'a str,
-    /// The wordings of the line below the name, longest first.
-    pub remarks: &'a [&'a str],
-}
-
 /// Nodes.
 impl Actors<'_> {
     /// A node that is about to start for the first time counts as running.
@@ -100,24 +90,15 @@ impl Actors<'_> {
 
     /// Draws a node with its rings and its status. `text` is for screen readers. Returns whether a remark had room.
     pub fn draw_node(&self, sheet: &mut Sheet, node: &NodeView, disc: Disc<'_>, text: impl FnOnce() -> String) -> bool {
-        let Placement { center, radius } = disc.place;
-        let fill = if self.is_down(node) { Fill::Dashed(Role::Line) } else { disc.fill };
-        let (circle, line) = (Shape::circle(center, radius).filled(Role::Paper), (radius / 6.0).min(2.0));
-        let (circle, ink) = match fill {
-            Fill::Solid(role) => (circle.filled(role), fill.ink()),
-            Fill::Tinted(role) => (circle.outlined(role, line * 1.6), Role::Ink),
-            Fill::Hollow(role) => (circle.outlined(role, line), Role::Ink),
-            Fill::Hatched => (circle.stroked(Role::Muted, line, Dash::Dotted), Role::Muted),
-            Fill::Dashed(role) => (circle.stroked(role, line, Dash::Dashed), Role::Muted),
-        };
+        let disc = if self.is_down(node) { Disc { fill: Fill::Dashed(Role::Line), ..disc } } else { disc };
         self.draw_rings(sheet, node, disc.place);
-        sheet.push(self.named(circle, Selectable::Node(node.id), text));
-        if let Fill::Tinted(role) = fill {
-            sheet.push(Shape::circle(center, radius).filled(role).faded(0.14));
+        sheet.push(self.named(disc.circle(), Selectable::Node(node.id), text));
+        if let Fill::Tinted(role) = disc.fill {
+            sheet.push(Shape::circle(disc.place.center, disc.place.radius).filled(role).faded(0.14));
         }
         self.draw_status(sheet, node, disc.place);
-        sheet.reserve(Area::around(center, radius, radius));
-        disc.write(sheet, ink)
+        sheet.reserve(disc.place.area());
+        disc.write(sheet, Emblem::of(node))
     }
 
     /// Draws the ring of a node's main timer, and that of the selection.
@@ -125,8 +106,7 @@ impl Actors<'_> {
         let timer = node.timers.iter().find(|timer| timer.main);
         if let Some(timer) = timer.filter(|_| radius >= Placement::NAMED && !self.is_down(node)) {
             let left = (timer.due_us as f64 - self.now_us) / timer.due_us.saturating_sub(timer.set_us).max(1) as f64;
-            let left = if self.options.reduced_motion { (left * 4.0).ceil() / 4.0 } else { left };
-            sheet.push(Shape::arc(center, radius + 5.0, 1.0 - left.clamp(0.004, 0.996), 1.0).outlined(Role::Line, 2.5));
+            sheet.push(time_ring(center, radius + 5.0, left, self.options).outlined(Role::Line, 2.5));
         }
         if let Some((role, width)) = self.node_highlight(node.id) {
             sheet.push(Shape::circle(center, radius + if radius < Placement::NAMED { 4.0 } else { 8.5 }).outlined(role, width));
@@ -134,31 +114,8 @@ impl Actors<'_> {
     }
 
     /// Marks a crashed or a paused node.
-    pub fn draw_status(&self, sheet: &mut Sheet, node: &NodeView, Placement { center, radius }: Placement) {
-        if node.status == NodeStatus::Crashed {
-            sheet.scene().shapes.extend(crash_marks(Placement { center, radius }, 0.0));
-        }
-        if node.status == NodeStatus::Paused {
-            let (at, half) = (center.along(direction_at(0.875), radius + 1.0), (radius * 0.25).min(4.5));
-            sheet.push(Shape::circle(at, half * 2.1).filled(Role::Ink));
-            let bar = |x: f64| (at.by(x * half, -half), at.by(x * half, half));
-            sheet.push(Shape::hatch(vec![bar(-0.6), bar(0.6)]).outlined(Role::Paper, half * 0.65));
-        }
-    }
-}
-
-impl Disc<'_> {
-    /// Writes the name with a remark, or else alone, or else only its number. Returns whether a remark had room.
-    fn write(&self, sheet: &mut Sheet, ink: Role) -> bool {
-        let Placement { center, radius } = self.place;
-        let name = |share: f64| Label::new(self.name, (radius * share).floor(), ink).bold();
-        let remarks = self.remarks.iter().filter(|_| radius >= Placement::TITLED);
-        let titled = remarks.map(|remark| name(0.48).line(*remark, (radius * 0.28).floor().min(14.0), ink));
-        let titled = fitting(titled, 2.0 * radius - 6.0, 2.0 * radius);
-        let plain = [self.name, self.name.trim_start_matches(char::is_alphabetic)].map(|text| Label::new(text, 12.0, ink));
-        let plain = fitting([name(0.62)].into_iter().chain(plain), 2.0 * radius - 2.0, 2.0 * radius).unwrap_or_default();
-        sheet.write(titled.as_ref().unwrap_or(&plain), center.by(0.0, if titled.is_some() { -4.0 } else { 0.0 }), Anchor::Middle);
-        titled.is_some()
+    pub fn draw_status(&self, sheet: &mut Sheet, node: &NodeView, place: Placement) {
+        sheet.scene().shapes.extend(Contour::Circle.status_marks(place.area(), node.status, BADGE_TURNS));
     }
 }
 
@@ -206,34 +163,6 @@ impl Actors<'_> {
 
     pub fn is_vanishing(&self, message: &MessageView) -> bool {
         message.lost && !message.waiting && self.part(message) >= VANISHES
-    }
-
-    pub fn draw_message(&self, sheet: &mut Sheet, message: &MessageView, at: Point, half: f64, hue: Role) {
-        let (kind, object) = (&self.names.messages[usize::from(message.kind)], Selectable::Message(message.id));
-        let strength = if self.is_vanishing(message) { 0.3 } else { 1.0 };
-        if message.copy {
-            sheet.push(glyph(kind.shape, at, half + 3.5).outlined(hue, 1.5).faded(strength));
-        }
-        let shape = glyph(kind.shape, at, half).filled(if kind.class == Class::Reply { Role::Paper } else { hue });
-        let label = || words::message_label(self.options.lang, message, &self.names);
-        sheet.push(self.named(shape.outlined(hue, 2.0).faded(strength), object, label));
-        if let Some(is_yes) = message.answer {
-            let arm = half * 0.42;
-            let marks = [(at.by(-arm, 0.0), at.by(arm, 0.0)), (at.by(0.0, -arm), at.by(0.0, arm))];
-            sheet.push(Shape::hatch(marks[..1 + usize::from(is_yes)].to_vec()).outlined(hue, 1.5).faded(strength));
-        }
-        if message.waiting {
-            let bars = [half + 4.0, half + 8.0].map(|x| (at.by(x, -5.0), at.by(x, 5.0)));
-            sheet.push(Shape::hatch(bars.into()).outlined(Role::Ink, 2.0));
-            sheet.reserve(Area::around(at.by(half + 6.0, 0.0), 3.0, 5.0));
-        }
-        if self.is_vanishing(message) {
-            sheet.cross(at, half);
-        }
-        if let Some((role, width)) = self.highlight(|| object.id()) {
-            sheet.push(Shape::circle(at, half + 7.0).outlined(role, width));
-        }
-        sheet.reserve(Area::around(at, half + 1.0, half + 1.0));
     }
 }
 

@@ -47,6 +47,12 @@ impl Label {
         self
     }
 
+    /// Gives all lines the lighter weight.
+    pub fn plain(mut self) -> Label {
+        self.0.iter_mut().for_each(|line| line.is_bold = false);
+        self
+    }
+
     /// Makes the last line fit a width: in a smaller font and, below the least size, shortened with an ellipsis.
     pub fn within(mut self, width: f64) -> Label {
         let Some(line) = self.0.last_mut().filter(|line| line.width() > width) else { return self };

@@ -198,8 +198,15 @@ impl Placement {
     pub const LETTERED: f64 = 12.0;
     /// From this radius on, role and epoch are written out.
     pub const TITLED: f64 = 30.0;
-    /// From this radius on, a client is wide enough for its name.
+    /// From this radius on, a client has its name below it. A smaller one has only its number.
     pub const WIDE_CLIENT: f64 = 15.0;
+    /// The height of that name.
+    pub const CLIENT_NAME: f64 = 15.0;
+
+    /// The square around the circle.
+    pub fn area(self) -> Area {
+        Area::around(self.center, self.radius, self.radius)
+    }
 
     /// Whether the node has room for larger items and for minor remarks.
     pub fn is_large(self) -> bool {
@@ -227,8 +234,9 @@ impl Placement {
         node.union(Area { left: self.center.x - 2.3 * size, top, width: 4.6 * size, height: 2.0 * self.radius + size + 7.0 })
     }
 
+    /// Half of the width that a client needs with its name.
     pub fn client_half_width(self) -> f64 {
-        if self.radius >= Placement::WIDE_CLIENT { self.radius.max(35.0) } else { self.radius }
+        if self.radius >= Placement::WIDE_CLIENT { self.radius.max(30.0) } else { self.radius }
     }
 
     /// The usual width of a stored item at this node, and the distance between two rows of items.

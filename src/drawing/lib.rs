@@ -10,7 +10,8 @@
 //! | `label`, `text` | Lines of text. To fit, they shrink to 12 px, wrap or take a shorter wording. An ellipsis is the last resort |
 //! | `value`, `chip`, `card` | A stored value as a large box, a box with a word, and a box with a title and lines |
 //! | `figure`, `tally`, `callout` | The decisive number, two quorums as two rows, and a speech bubble. A picture has at most one of each |
-//! | `marks`, `curve`, `actors` | Arrows and signs; nodes, messages in flight and the outline of the selection |
+//! | `node`, `message`, `emblem` | The one painter of nodes, that of messages in flight, and the person, crown, padlock and burst |
+//! | `marks`, `curve`, `actors` | Arrows and signs; the state of nodes and messages at the cursor, and the outline of the selection |
 //! | `labels`, `links`, `rift`, `quorum` | The parts that all cluster views share: their top layer, links, and the sides of a partition with their counts |
 //! | `still` | A finished view as a picture that stands alone: cropped, on white, with its cards and its caption |
 //! | `frame` | `ViewFrame`, which gives a view its words |
@@ -30,10 +31,10 @@ pub mod card;
 pub mod chip;
 mod crowd;
 pub mod curve;
+pub mod emblem;
 pub mod figure;
 pub mod frame;
 pub mod geometry;
-pub mod glyph;
 pub mod illustration;
 pub mod label;
 pub mod labels;
@@ -42,6 +43,8 @@ pub mod layout;
 pub mod legend;
 pub mod links;
 pub mod marks;
+pub mod message;
+pub mod node;
 pub mod palette;
 pub mod quorum;
 pub mod rift;

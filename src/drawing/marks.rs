@@ -1,8 +1,8 @@
 //! Arrows, hatching and signs.
 
-use super::geometry::{Area, Point, direction_at, octagon};
+use super::geometry::{Area, Point, octagon};
 use super::label::Label;
-use super::layout::Placement;
+use super::node::cross;
 use super::scene::{Anchor, Dash, Role, Shape};
 use super::sheet::Sheet;
 
@@ -58,8 +58,7 @@ impl Sheet {
 
     /// Draws a cross in ink and keeps labels off it. Returns its area.
     pub fn cross(&mut self, at: Point, arm: f64) -> Area {
-        let lines = vec![(at.by(-arm, -arm), at.by(arm, arm)), (at.by(-arm, arm), at.by(arm, -arm))];
-        self.push(Shape::hatch(lines).outlined(Role::Ink, (arm * 0.36).max(1.5)));
+        self.push(cross(at, arm).outlined(Role::Ink, (arm * 0.36).max(1.5)));
         let area = Area::around(at, arm, arm);
         self.reserve(area);
         area
@@ -73,9 +72,8 @@ impl Sheet {
 
     /// Draws a filled disc with a tick.
     pub fn tick_disc(&mut self, at: Point, radius: f64, hue: Role) {
-        let tick = [(-0.42, 0.02), (-0.12, 0.32), (0.42, -0.28)].map(|(x, y)| at.by(x * radius, y * radius));
         self.push(Shape::circle(at, radius).filled(hue));
-        self.push(Shape::polyline(tick.into()).outlined(Role::Paper, (radius / 6.0).max(1.5)));
+        self.push(tick(at, radius).outlined(Role::Paper, (radius / 6.0).max(1.5)));
     }
 
     /// Draws the red octagon of a violation.
@@ -85,55 +83,7 @@ impl Sheet {
     }
 }
 
-/// A crashed node's hatching, and the small cross on its edge, which lies `wider` pixels further right. A tiny node is crossed out.
-pub fn crash_marks(Placement { center, radius }: Placement, wider: f64) -> Vec<Shape> {
-    if radius < Placement::LETTERED {
-        return vec![cross(center, radius * 0.86).outlined(Role::Ink, 1.5)];
-    }
-    let (along, across) = (direction_at(0.125), direction_at(0.375));
-    let chord = |n: i32| {
-        let offset = f64::from(n) * radius / 4.0;
-        let (middle, half) = (center.along(across, offset), (radius * radius - offset * offset).sqrt() - 1.0);
-        (middle.along(along, -half), middle.along(along, half))
-    };
-    let (at, size) = (center.by(wider, 0.0).along(along, radius.max(15.0) + 1.0), (radius * 0.27).clamp(6.0, 10.0));
-    let mut shapes = vec![Shape::hatch((-3..=3).map(chord).collect()).outlined(Role::Line, 1.0).faded(0.4)];
-    shapes.extend(crash_badge(at, size));
-    shapes
-}
-
-fn cross(at: Point, arm: f64) -> Shape {
-    Shape::hatch(vec![(at.by(-arm, -arm), at.by(arm, arm)), (at.by(-arm, arm), at.by(arm, -arm))])
-}
-
-/// A dark disc with a cross.
-pub fn crash_badge(at: Point, radius: f64) -> Vec<Shape> {
-    vec![
-        Shape::circle(at, radius).filled(Role::Ink).outlined(Role::Paper, 1.5),
-        cross(at, radius * 0.38).outlined(Role::Paper, 2.0),
-    ]
-}
-
-/// A dark disc with two bars.
-pub fn pause_badge(at: Point, radius: f64) -> Vec<Shape> {
-    let mut shapes = vec![Shape::circle(at, radius).filled(Role::Ink)];
-    draw_pause(&mut shapes, at, (radius - 0.5) / 2.0, Role::Paper);
-    shapes
-}
-
-/// A dial whose hand is ahead of twelve or behind it.
-pub fn skew_badge(at: Point, radius: f64, skew_us: i64) -> Vec<Shape> {
-    let hand = radius - 2.5;
-    vec![
-        Shape::circle(at, radius).filled(Role::Paper).outlined(Role::Ink, 1.5),
-        Shape::line(at, at.by(0.0, -hand)).outlined(Role::Line, 1.5),
-        Shape::line(at, at.along(direction_at(if skew_us > 0 { 0.17 } else { 0.83 }), hand)).outlined(Role::Ink, 2.0),
-    ]
-}
-
-/// Two bars, each as high as twice `half`.
-pub fn draw_pause(shapes: &mut Vec<Shape>, at: Point, half: f64, role: Role) {
-    for side in [-half, half / 3.0] {
-        shapes.push(Shape::rect(at.by(side, -half), half / 1.5, half * 2.0, 0.0).filled(role));
-    }
+/// A tick without an outline, for a disc of this radius.
+pub fn tick(at: Point, radius: f64) -> Shape {
+    Shape::polyline([(-0.42, 0.02), (-0.12, 0.32), (0.42, -0.28)].map(|(x, y)| at.by(x * radius, y * radius)).into())
 }

@@ -82,6 +82,14 @@ impl Sheet {
         self.reserve(label.area(at, anchor));
     }
 
+    /// The same for texts that are placed already.
+    pub(crate) fn write_shapes(&mut self, texts: Vec<Shape>) {
+        for text in texts {
+            self.reserve(text.area());
+            self.texts.push(text);
+        }
+    }
+
     /// Writes a label around a center, with a halo, whether or not the place is free.
     pub fn write_rimmed(&mut self, label: &Label, center: Point) {
         self.texts.extend(label.shapes(center, Anchor::Middle).map(Shape::rimmed));

@@ -22,6 +22,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("legend.lanes.arrow", "A copy, from its sending to its arrival"),
     ("legend.lanes.cross", "A copy or a value is lost or discarded"),
     ("legend.log.bar", "A committed entry, with its command and term"),
+    ("legend.log.pale-bar", "An older entry that every server knows to be committed"),
     ("legend.log.dashed-bar", "An entry that this server does not know to be committed"),
     ("legend.log.tick", "The server's commit index"),
     ("legend.log.line", "Applied to the state machine"),

@@ -54,7 +54,7 @@ fn a_split_leaves_the_leader_and_one_client_in_the_minority() {
     let scene = picture(&lab, LAPTOP);
     assert!(scene.label.contains("S1, S2, client 1 (2 of 5 servers: no majority)."), "{}", scene.label);
     assert!(scene.label.contains("S3, S4, S5, client 2 (3 of 5 servers: a majority)."), "{}", scene.label);
-    assert_shows(&scene, "3 of 5 servers");
+    assert_shows(&scene, &["3 of 5 servers"]);
 }
 
 #[test]

@@ -8,7 +8,7 @@ use crate::layout::{LayoutKind, Placement, ViewOptions};
 /// The width of a client with its last result.
 const WITH_RESULT: f64 = 320.0;
 /// The radius of a client that shows only its number.
-const SMALL: f64 = Placement::WIDE_CLIENT - 1.0;
+pub(super) const SMALL: f64 = Placement::WIDE_CLIENT - 1.0;
 
 /// The clients' places, and the area that is left for servers.
 pub(super) fn place(panel: &Panel, area: Area, options: &ViewOptions) -> (Vec<(Placement, Notes)>, Area) {
@@ -49,7 +49,8 @@ fn grid(count: usize, area: Area) -> (Vec<(Placement, Notes)>, Area) {
 
 fn column(count: usize, area: Area) -> Vec<(Placement, Notes)> {
     let step = (area.height / count as f64).min(150.0);
-    let largest = if area.width >= 76.0 { (step / 5.0).clamp(Placement::WIDE_CLIENT, 22.0) } else { SMALL };
+    let has_name = area.width >= 76.0 && step >= 2.0 * (Placement::WIDE_CLIENT + Placement::CLIENT_NAME) + 15.0;
+    let largest = if has_name { (step / 5.0).clamp(Placement::WIDE_CLIENT, 22.0) } else { SMALL };
     let radius = largest.min(step / 2.0 - 2.0).max(2.0);
     // Raised a little, because the results go below.
     let lift = (step / 2.0 - radius - 4.0).clamp(0.0, if count > 1 { 20.0 } else { 0.0 });
@@ -67,12 +68,15 @@ fn row(panel: &Panel, count: usize, area: Area) -> Vec<(Placement, Notes)> {
     let step = area.width / count as f64;
     // Among many servers, their labels need the room more than a client's whole name does.
     let with_name = if panel.servers.len() <= 5 { 172.0 } else { 200.0 };
-    let largest = if step >= with_name { 22.0 } else { SMALL };
+    let below_name = (area.height - Placement::CLIENT_NAME) / 2.0 - 2.0;
+    let has_name = step >= with_name && below_name >= Placement::WIDE_CLIENT;
+    let largest = if has_name { below_name.min(22.0) } else { SMALL };
+    let y = area.middle().y - if has_name { Placement::CLIENT_NAME / 2.0 } else { 0.0 };
     let radius = (area.height.min(step) / 2.0 - 3.0).clamp(2.0, largest);
     let half = Placement { center: Point::default(), radius }.client_half_width();
     // A column of servers would hide the links of a client below it.
     let spare = if panel.side.is_some() && panel.servers.len() <= 2 { 0.0 } else { step - WITH_RESULT };
     let indent = (spare.max(5.0) + half).min(step / 2.0);
-    let center = |n: usize| Point::new(area.left + step * n as f64 + indent, area.middle().y);
+    let center = |n: usize| Point::new(area.left + step * n as f64 + indent, y);
     (0..count).map(|n| (Placement { center: center(n), radius }, Notes::Right)).collect()
 }

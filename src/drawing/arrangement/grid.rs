@@ -1,5 +1,6 @@
 //! Shares the stage between a ring and a grid of logs, and places the nodes in the ring's part.
 
+use super::clients::SMALL;
 use super::{Notes, Panel, Subject, servers};
 use crate::geometry::{Area, Point, segment_distance};
 use crate::layout::{LayoutKind, Placement, ViewOptions};
@@ -15,6 +16,8 @@ const LOW_BELOW: f64 = 400.0;
 const WIDTH_MIN: f64 = 300.0;
 const SERVERS_MAX: u16 = 9;
 const CLIENTS_MAX: u16 = 3;
+/// The height of a client's request with its state.
+const REQUEST_HEIGHT: f64 = 34.0;
 /// The radii of servers, best first.
 const RADII: [f64; 11] = [54.0, 46.0, 40.0, 35.0, 30.0, 26.0, 22.0, 19.0, 16.0, 12.0, 8.0];
 
@@ -85,13 +88,25 @@ pub(super) fn is_flat(area: Area) -> bool {
     area.height < 200.0 && area.width >= 280.0
 }
 
+/// The radius of a client that has this height for itself and its name. With too little, it shows only its number.
+fn client_radius(height: f64) -> f64 {
+    let radius = ((height - Placement::CLIENT_NAME) / 2.0 - 1.0).floor();
+    if radius >= Placement::WIDE_CLIENT { radius.min(21.0) } else { SMALL }
+}
+
+/// The middle of a client whose circle and name together are centered on a point.
+fn client_around(middle: Point, radius: f64) -> Placement {
+    let lift = if radius >= Placement::WIDE_CLIENT { Placement::CLIENT_NAME / 2.0 } else { 0.0 };
+    Placement { center: middle.by(0.0, -lift), radius }
+}
+
 /// Places the clients in a column at the left of `area`, each above its request. Returns the rest of the area too.
 /// Without clients, the column stays free for a callout.
 pub(super) fn place_clients_left(panel: &Panel, area: Area) -> (Vec<(Placement, Notes)>, Area) {
     const WIDTH: f64 = 84.0;
     let step = area.height / panel.clients.len().max(1) as f64;
-    let radius = if step >= 2.0 * Placement::WIDE_CLIENT { Placement::WIDE_CLIENT } else { step / 2.0 - 1.0 };
-    let center = |n: usize| area.corner().by(WIDTH / 2.0, step * n as f64 + radius);
+    let radius = client_radius(step - REQUEST_HEIGHT).min(step / 2.0 - 1.0);
+    let center = |n: usize| area.corner().by(WIDTH / 2.0, step * n as f64 + radius + 1.0);
     let places = (0..panel.clients.len()).map(|n| (Placement { center: center(n), radius }, Notes::Below(0)));
     (places.collect(), area.split_left(WIDTH).1)
 }
@@ -108,22 +123,23 @@ pub(super) fn place_clients(panel: &Panel, area: Area) -> (Vec<(Placement, Notes
     let is_low = area.height < 250.0;
     let is_beside = step >= if is_low { NUMBER_AND_REQUEST } else { NAME_AND_REQUEST };
     let has_name = step >= if is_beside { NAME_AND_REQUEST } else { NAME };
-    let size = Placement { center: Point::default(), radius: if has_name { Placement::WIDE_CLIENT } else { 13.0 } };
     // In one of many small sides, the servers need the room more than the requests do.
     let height = if area.height < 150.0 {
         32.0
     } else if is_beside {
-        (area.height / 8.0).clamp(36.0, 72.0)
+        (area.height / 7.5).clamp(36.0, 72.0)
     } else {
         72.0
     };
+    let radius = if has_name { client_radius(if is_beside { height } else { height - REQUEST_HEIGHT }) } else { 13.0 };
+    let size = Placement { center: Point::default(), radius };
     let (rest, foot) = area.split_top(area.height - height);
     let mut places = Vec::new();
     for n in 0..panel.clients.len() {
         let corner = foot.corner().by(step * n as f64, 0.0);
         places.push(if is_beside {
             let indent = ((step - NAME_AND_REQUEST) / 4.0).max(2.0) + size.client_half_width();
-            (Placement { center: corner.by(indent, height / 2.0), ..size }, Notes::Right)
+            (client_around(corner.by(indent, height / 2.0), radius), Notes::Right)
         } else {
             (Placement { center: corner.by(step / 2.0, size.radius + 2.0), ..size }, Notes::Below(0))
         });
@@ -144,7 +160,8 @@ pub(super) fn place_only_client(subject: Subject, area: Area) -> (Vec<(Placement
         return (vec![(client, Notes::Below(0))], area.split_left(COLUMN).1);
     }
     let (rest, foot) = area.split_top(area.height - FOOT - below);
-    let client = Placement { center: foot.middle().by(-8.0, -below / 2.0), radius: Placement::WIDE_CLIENT };
+    let radius = client_radius(foot.height);
+    let client = Placement { center: foot.middle().by(-8.0, -below / 2.0), radius };
     (vec![(client, Notes::Right)], rest)
 }
 

@@ -33,7 +33,8 @@ impl Parting<'_> {
         let servers = self.spots_of(whole, &|node| !self.cluster.is_client(node));
         // The reader may have drawn the line while an earlier partition had moved a client.
         let passes_client = servers.iter().any(|spot| spot.side != servers[0].side)
-            && Rift::is_drawn(&servers, self.options) && !Rift::is_drawn(&spots, self.options);
+            && Rift::is_drawn(&servers, self.options)
+            && !Rift::is_drawn(&spots, self.options);
         if !passes_client && let Some(rift) = Rift::around(area, spots, self.sides.len(), self.options) {
             return Some(rift);
         }

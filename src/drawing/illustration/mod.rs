@@ -1,9 +1,11 @@
 //! Draws the illustration on a course card from a line of text, such as `leader 40 50 @20; crash 40 50; ask 120 50`.
 //!
-//! `symbols.txt` defines the symbols in the same notation, which "A lesson's card" in `docs/development/extending.md` describes.
+//! `symbols.txt` defines the symbols other than the emblems in the same notation,
+//! which "A lesson's card" in `docs/development/extending.md` describes.
 
 mod item;
 
+use super::emblem::Emblem;
 use super::geometry::Point;
 use super::scene::{Role, Shape};
 use item::Item;
@@ -55,7 +57,12 @@ impl Pen {
         let each = |shape: &dyn Fn(Point) -> Shape| points.iter().map(|at| shape(*at)).collect();
         let stroked = |shape: Shape, width| shape.stroked(self.color, width, item.dash);
         let painted = |shape| if item.is_hollow { stroked(shape, OUTLINE * self.scale) } else { shape.filled(self.color) };
+        let emblems = |emblem: Emblem| points.iter().flat_map(|at| emblem.shapes(*at, size(13.0), self.color)).collect();
         Some(match (item.name, &points[..]) {
+            ("client", _) => emblems(Emblem::Person),
+            ("crown", _) => emblems(Emblem::Crown),
+            ("lock", _) => emblems(Emblem::Padlock),
+            ("burst", _) => emblems(Emblem::Burst),
             ("disc", _) => each(&|at| painted(Shape::circle(at, size(SYMBOL)))),
             ("text", _) => each(&|at| Shape::text(at, item.text, size(15.0)).bold().filled(self.color)),
             ("box", &[from, to]) => vec![painted(Shape::rect(from, to.x - from.x, to.y - from.y, size(3.0)))],

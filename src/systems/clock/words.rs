@@ -99,7 +99,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("legend.clocks.disc", "An event; L is its Lamport time. Select events to compare them"),
     ("legend.clocks.split-bar", "The server's clock or siblings after the event; its own entry is bold"),
     ("legend.clocks.arrow", "A message; time runs to the right, with long waits shortened"),
-    ("legend.clocks.cross", "A lost message"),
+    ("legend.clocks.burst", "A lost message"),
     ("legend.clocks.band", "The events and messages that A or B has seen"),
     ("legend.clocks.ring", "A message is held back, or its copy is dropped"),
     ("legend.clocks.stripes", "A crash or a pause on a lane, or a partition between lanes"),

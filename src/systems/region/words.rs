@@ -456,7 +456,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("region.view.origin", "from {region} at {time}"),
     // The map
     ("view.world.name", "Map"),
-    ("legend.world.square", "A region; it is hollow while it is crashed or cut off"),
+    ("legend.world.disc", "A region; it is hollow while it is crashed or cut off"),
     ("legend.world.band", "A replication link. Its lag is the age of the oldest write that has not arrived"),
     ("legend.world.dashed-line", "A link that is cut or faulty, or whose region has crashed"),
     ("legend.world.cross", "A crashed region or a cut link"),

@@ -5,7 +5,7 @@ use netsplit_contract::inspect::{NodeStatus, NodeView};
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::layout::{Naming, Placement};
-use netsplit_drawing::marks::{crash_badge, crash_marks, pause_badge, skew_badge};
+use netsplit_drawing::node::{BADGE_TURNS, Contour};
 use netsplit_drawing::scene::{Role, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
@@ -32,7 +32,7 @@ pub(super) fn draw(sheet: &mut Sheet, diagram: &Diagram<'_>, content: &dyn Conte
 
 fn draw_highlight(sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body) {
     let Some((role, width)) = body.nodes.iter().find_map(|node| diagram.actors().node_highlight(*node)) else { return };
-    let has_ring = body.is_round && body.placement().radius >= Placement::NAMED;
+    let has_ring = body.is_round() && body.placement().radius >= Placement::NAMED;
     sheet.push(body.shape(if has_ring { 9.5 } else { 4.5 }).outlined(role, width));
 }
 
@@ -54,34 +54,33 @@ fn name(sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body, content: &dyn Con
 fn draw_status(sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body) {
     let nodes: Vec<&NodeView> = body.nodes.iter().map(|node| &diagram.nodes[node.index()]).collect();
     let has = |status: NodeStatus| nodes.iter().any(|node| node.status == status);
-    let size = (body.placement().radius * 0.45).clamp(6.0, 9.5);
+    let Body { contour, area, .. } = *body;
     if has(NodeStatus::Paused) {
-        draw_badge(sheet, pause_badge(corner(body, -1.0, -1.0), size));
+        draw_marks(sheet, contour.status_marks(area, NodeStatus::Paused, BADGE_TURNS));
     }
-    let right = corner(body, 1.0, -1.0);
     if has(NodeStatus::Halted) {
         sheet.push(body.shape(0.0).outlined(Role::Violated, 4.0));
-        sheet.violation_sign(right);
-    } else if has(NodeStatus::Crashed) && body.is_round {
-        sheet.scene().shapes.extend(crash_marks(body.placement(), 0.0));
+        sheet.violation_sign(contour.badge_center(area, BADGE_TURNS));
     } else if has(NodeStatus::Crashed) {
-        if diagram.is_down(body) {
-            sheet.hatch(body.area.inset(3.0));
+        if !body.is_round() && diagram.is_down(body) {
+            sheet.hatch(area.inset(if contour == Contour::Cylinder { 8.0 } else { 3.0 }));
         }
-        draw_badge(sheet, crash_badge(right, size));
-    } else if let Some(node) = nodes.iter().find(|node| node.wall_skew_us.unsigned_abs() >= 1_000) {
-        draw_badge(sheet, skew_badge(right, size - 1.0, node.wall_skew_us));
+        draw_marks(sheet, contour.status_marks(area, NodeStatus::Crashed, BADGE_TURNS));
+    } else if let Some(skew_us) = nodes.iter().map(|node| node.wall_skew_us).max_by_key(|skew_us| skew_us.unsigned_abs()) {
+        draw_marks(sheet, contour.skew_marks(area, skew_us, BADGE_TURNS));
     }
 }
 
-fn draw_badge(sheet: &mut Sheet, shapes: Vec<Shape>) {
-    sheet.reserve(shapes[0].area());
-    sheet.scene().shapes.extend(shapes);
+fn draw_marks(sheet: &mut Sheet, shapes: Vec<Shape>) {
+    for shape in shapes {
+        sheet.reserve(shape.area());
+        sheet.push(shape);
+    }
 }
 
 /// The place of a badge. `right` and `down` are 1 or -1.
 pub(super) fn corner(body: &Body, right: f64, down: f64) -> Point {
     let Area { width, height, .. } = body.area;
-    let reach = if body.is_round { 0.39 } else { 0.49 };
+    let reach = if body.is_round() { 0.39 } else { 0.49 };
     body.area.middle().by(right * width * reach, down * height * reach)
 }

@@ -7,9 +7,10 @@ use netsplit_drawing::arrangement::{Arrangement, Panel, Subject};
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
 use netsplit_drawing::layout::{Placement, ViewOptions};
+use netsplit_drawing::node::{Contour, inscribed};
 use netsplit_drawing::rift::{Rift, Spot};
 use netsplit_drawing::scene::{Anchor, Shape};
-use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_drawing::sheet::Sheet;
 
 /// The distance that a rift keeps from a body, pixels.
 const BODY_MARGIN: f64 = 2.0;
@@ -33,7 +34,7 @@ pub struct Body {
     /// Never empty.
     pub nodes: Vec<NodeId>,
     pub area: Area,
-    pub is_round: bool,
+    pub contour: Contour,
     /// A box beside it, such as its value, that moves with it. A click on the box selects the body.
     pub attachment: Option<Area>,
 }
@@ -114,11 +115,15 @@ impl Layout {
 
 impl Body {
     pub fn circle(node: NodeId, center: Point, radius: f64) -> Body {
-        Body { nodes: vec![node], area: Area::around(center, radius, radius), is_round: true, attachment: None }
+        Body { nodes: vec![node], area: Area::around(center, radius, radius), contour: Contour::Circle, attachment: None }
     }
 
     pub fn card(nodes: &[NodeId], area: Area) -> Body {
-        Body { nodes: nodes.to_vec(), area, is_round: false, attachment: None }
+        Body { nodes: nodes.to_vec(), area, contour: Contour::Card, attachment: None }
+    }
+
+    pub fn is_round(&self) -> bool {
+        self.contour == Contour::Circle
     }
 
     /// Its first node.
@@ -136,23 +141,19 @@ impl Body {
 
     /// The largest circle in it.
     pub fn placement(&self) -> Placement {
-        Placement { center: self.area.middle(), radius: self.area.width.min(self.area.height) / 2.0 }
+        inscribed(self.area)
     }
 
     /// Its form without fill and outline, larger by `margin` on every side.
     pub fn shape(&self, margin: f64) -> Shape {
-        let Placement { center, radius } = self.placement();
-        if self.is_round {
-            return Shape::circle(center, radius + margin);
-        }
-        rounded(self.area.inset(-margin), (radius * 0.42).min(12.0) + margin)
+        self.contour.shape(self.area, margin)
     }
 
     /// The point at which a line from its middle to `toward` leaves it.
     pub fn edge(&self, toward: Point) -> Point {
         let Placement { center, radius } = self.placement();
         let way = center.direction(toward);
-        if self.is_round {
+        if self.is_round() {
             return center.along(way, radius);
         }
         center.along(way, 0.5 / f64::max(way.x.abs() / self.area.width, way.y.abs() / self.area.height))

@@ -75,11 +75,13 @@ pub enum LineLook {
 pub enum MessageLook {
     /// Steady traffic that the system shows in another way. It still appears while it is held or selected.
     Hidden,
-    /// The usual glyph in this color, labeled with its kind while there are few.
-    Glyph(Role),
-    /// The glyph without a label.
+    /// It names its kind while there are few messages.
+    Named(Role),
+    /// A disc without a label.
     Quiet(Role),
-    /// [`Content::draw_payload`] fills a box of this size. Where the box has no room, the message is a glyph.
+    /// It carries a word or a value.
+    Pill(Role, String),
+    /// [`Content::draw_payload`] fills a box of this size. Where the box has no room, the message is a disc.
     Payload { hue: Role, width: f64, height: f64 },
 }
 
@@ -117,7 +119,7 @@ pub trait Content {
     fn draw_above(&self, _sheet: &mut Sheet, _diagram: &Diagram<'_>) {}
 
     fn message(&self, _message: &MessageView) -> MessageLook {
-        MessageLook::Glyph(Role::Muted)
+        MessageLook::Named(Role::Muted)
     }
 
     /// Whether a message stands at its sender, because the hold on its link stands for the sender's pause.
@@ -125,7 +127,7 @@ pub trait Content {
         false
     }
 
-    /// Draws what a message carries, such as a stamp or `x = 6`.
+    /// Draws what a message carries, such as a stamp.
     fn draw_payload(&self, _sheet: &mut Sheet, _message: &MessageView, _area: Area) {}
 
     /// The count of a side, such as `2 of 5 lock nodes`.

@@ -92,5 +92,5 @@ fn is_clear(route: Route, others: &[&Body]) -> bool {
 
 fn touches(body: &Body, at: Point) -> bool {
     let is_near = body.area.overlaps(Area::around(at, CLEARANCE, CLEARANCE));
-    is_near && (!body.is_round || at.distance(body.area.middle()) < body.placement().radius + CLEARANCE)
+    is_near && (!body.is_round() || at.distance(body.area.middle()) < body.placement().radius + CLEARANCE)
 }

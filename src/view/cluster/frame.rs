@@ -178,7 +178,8 @@ impl<'a> Frame<'a> {
     pub(super) fn area(&self, node: &NodeView) -> Area {
         let placement = self.placements[node.id.index()];
         if node.client {
-            return Area::around(placement.center, placement.client_half_width() + 2.0, placement.radius + 2.0);
+            let person = placement.area().inset(-2.0);
+            return inscription::client_name(self, node, placement).map_or(person, |name| person.union(name.area()));
         }
         let queue = if node.queue.is_some() && placement.radius >= Placement::NAMED { 12.0 } else { 0.0 };
         let reach = if self.is_bare(node) { placement.reach().min(placement.radius + 4.0) } else { placement.reach() };

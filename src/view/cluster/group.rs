@@ -10,9 +10,9 @@ use netsplit_base::NodeId;
 use netsplit_contract::inspect::NodeView;
 use netsplit_drawing::arrangement::Notes;
 use netsplit_drawing::frame::ViewFrame;
-use netsplit_drawing::geometry::Area;
 use netsplit_drawing::labels::Labels;
 use netsplit_drawing::layout::Naming;
+use netsplit_drawing::node::person;
 use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
 use netsplit_drawing::selectable::Selectable;
 
@@ -24,9 +24,9 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, me
     const RISE_BESIDE: f64 = 8.0;
     let members: Vec<_> = members.iter().filter_map(|member| frame.nodes.get(member.index())).collect();
     let Some(first) = members.first() else { return };
-    let area = frame.area(first).inset(2.0);
+    let area = frame.placement(first.id).area();
     let name = frame.numbered("group.clients", members.len() as u64);
-    draw_stack(scene, frame, &members, area, &name);
+    draw_stack(scene, frame, &members, &name);
     for (line, down) in &[(name, 0.0), (role_counts(frame, &members), LINE)] {
         if line.is_empty() {
             continue;
@@ -40,26 +40,27 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, me
     }
 }
 
-/// Draws a group of clients as a stack of three cards. The top one shows their number, and a click on it selects the first
+/// Draws a group of clients as a stack of three circles. The top one shows a person and their number, and a click on it selects the first
 /// member.
-fn draw_stack(scene: &mut Scene, frame: &Frame<'_>, members: &[&NodeView], area: Area, name: &str) {
-    const LOWER_CARD_OFFSETS: [f64; 2] = [6.0, 3.0];
-    let card = Shape::rect(area.corner(), area.width, area.height, area.height / 5.0);
-    // An invisible card keeps each member's id in the picture.
+fn draw_stack(scene: &mut Scene, frame: &Frame<'_>, members: &[&NodeView], name: &str) {
+    const LOWER_OFFSETS: [f64; 2] = [6.0, 3.0];
+    let place = frame.placement(members[0].id);
+    let circle = Shape::circle(place.center, place.radius);
+    // An invisible circle keeps each member's id in the picture.
     if frame.options.naming != Naming::None {
         for member in members {
-            scene.push(frame.actors().named(card.clone(), Selectable::Node(member.id), || node::label(frame, member)));
+            scene.push(frame.actors().named(circle.clone(), Selectable::Node(member.id), || node::label(frame, member)));
         }
     }
-    let card = card.filled(Role::Paper).outlined(Role::Muted, 1.5);
-    for offset in LOWER_CARD_OFFSETS {
-        scene.push(card.clone().moved(offset, -offset));
+    let circle = circle.filled(Role::Paper).outlined(Role::Muted, 1.5);
+    for offset in LOWER_OFFSETS {
+        scene.push(circle.clone().moved(-offset, 0.0));
     }
     let first = Selectable::Node(members[0].id);
-    let top_card = if frame.points_at(first) { card.outlined(Role::Ink, 3.0) } else { card };
-    scene.push(frame.actors().named(top_card, first, || name.to_owned()));
-    let font = (area.height * 0.42).round().max(12.0);
-    scene.push(Shape::text(area.middle(), members.len().to_string(), font).bold());
+    let top = if frame.points_at(first) { circle.outlined(Role::Ink, 3.0) } else { circle };
+    scene.push(frame.actors().named(top, first, || name.to_owned()));
+    scene.shapes.extend(person(place, Role::Ink));
+    scene.shapes.extend(inscription::number_tag(place, members.len()));
 }
 
 /// How many members have each role or are down, in alphabetical order: `crashed: 1, waiting: 7`.

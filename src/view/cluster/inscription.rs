@@ -1,12 +1,15 @@
-//! The text on a node: name, role and epoch, written out if the node is large enough.
+//! What stands on a node: its emblem, and its name, role and epoch, written out if the node is large enough.
 
 use super::frame::Frame;
 use super::node::{hue, is_down, is_filled, role_ink};
 use netsplit_contract::inspect::{Fill, NodeStatus, NodeView};
+use netsplit_drawing::arrangement::Subject;
+use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::labels::two_lines;
 use netsplit_drawing::layout::Placement;
+use netsplit_drawing::node::{crown, padlock_badge, person};
 use netsplit_drawing::scene::{Role, Shape, Text};
 use netsplit_drawing::sheet::rounded;
 use netsplit_words as words;
@@ -23,17 +26,51 @@ const WIDTH_ACROSS_OUTLINE: f64 = 2.1;
 pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
     let inscription = Inscription { frame, node, placement };
     if node.client {
-        inscription.draw_on_client(shapes);
-    } else if frame.has_grid() && placement.radius >= Placement::READ {
-        inscription.draw_beside_grid(shapes);
-    } else if placement.radius >= Placement::TITLED {
-        inscription.draw_on_large_server(shapes);
-    } else {
-        inscription.draw_on_small_server(shapes);
-        if frame.has_grid() {
-            shapes.extend(capsules(frame, node, placement));
-        }
+        return inscription.draw_on_client(shapes);
     }
+    let mut texts = inscription.texts();
+    if Emblem::of(node) == Some(Emblem::Crown) {
+        shapes.extend(crown(&mut texts, placement, role_ink(node)));
+    }
+    for text in texts {
+        let area = text.area();
+        // The node's outline must not run through a long title.
+        if placement.radius >= Placement::TITLED && area.width > placement.radius * WIDTH_INSIDE_NODE {
+            shapes.push(Shape::rect(area.corner(), area.width, area.height, 4.0).filled(Role::Paper));
+        }
+        shapes.push(text);
+    }
+    if frame.has_grid() {
+        shapes.extend(capsules(frame, node, placement));
+    } else if placement.radius >= Placement::TITLED
+        && inscription.shown_epoch().is_some()
+        && let Some(epoch) = words::node_epoch(frame.lang(), frame.names.system, node)
+    {
+        shapes.extend(capsule(placement.center.by(0.0, placement.radius - 1.0), epoch, Text::LEAST, hue(node)));
+    }
+}
+
+/// The name below a client, if it is large enough for one: the first of `client 1` and `c1` that fits.
+pub(super) fn client_name(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Option<Shape> {
+    if placement.radius < Placement::WIDE_CLIENT || frame.group(node.id).is_some() {
+        return None;
+    }
+    let whole = frame.name(node.id);
+    let name = if name_size(&whole, node, placement).is_some() { whole } else { format!("c{}", client_number(frame, node)) };
+    let at = placement.center.by(0.0, placement.radius + Placement::CLIENT_NAME / 2.0 + 1.0);
+    Some(Shape::text(at, name, Text::LEAST).filled(Role::Muted).rimmed())
+}
+
+fn client_number(frame: &Frame<'_>, node: &NodeView) -> u16 {
+    (node.id.0 + 1).saturating_sub(frame.cluster().servers)
+}
+
+/// The number on the edge of a client that is too small for a name.
+pub(super) fn number_tag(Placement { center, radius }: Placement, number: usize) -> [Shape; 2] {
+    let at = center.by(radius * 0.8, radius - 7.0);
+    let text = Shape::text(at, number.to_string(), Text::LEAST).bold();
+    let area = Area::around(at, text.area().width / 2.0 + 2.5, 7.0);
+    [rounded(area, 7.0).filled(Role::Paper).outlined(Role::Ink, 1.0), text]
 }
 
 /// A role or a status, fitted to its node.
@@ -83,14 +120,17 @@ impl Inscription<'_> {
         letter.to_string()
     }
 
-    /// Writes the first name that fits: `client 1`, `c1` or `1`.
+    /// Draws a person with its name or its number, and with a padlock if it holds a lock.
     fn draw_on_client(&self, shapes: &mut Vec<Shape>) {
-        let number = (self.node.id.0 + 1).saturating_sub(self.frame.cluster().servers);
-        for name in &[short_name(self.frame, self.node, self.placement), format!("c{number}"), number.to_string()] {
-            if let Some(size) = name_size(name, self.node, self.placement) {
-                shapes.push(self.line(0.0, name, size).bold());
-                return;
-            }
+        let Inscription { frame, node, placement } = *self;
+        shapes.extend(person(placement, if is_down(node) { Role::Line } else { role_ink(node) }));
+        if let Some(name) = client_name(frame, node, placement) {
+            shapes.push(name);
+        } else if placement.radius >= Placement::LETTERED {
+            shapes.extend(number_tag(placement, client_number(frame, node).into()));
+        }
+        if node.role.name() == "holder" && node.status == NodeStatus::Running && placement.radius >= Placement::LETTERED {
+            shapes.extend(padlock_badge(placement, Role::Ink));
         }
     }
 
@@ -104,29 +144,23 @@ impl Inscription<'_> {
         Title::small(if self.shown_epoch().is_some() && !letter.is_empty() { vec![letter] } else { Vec::new() })
     }
 
-    /// Writes name, role and epoch in full at every size.
-    fn draw_beside_grid(&self, shapes: &mut Vec<Shape>) {
-        if has_title(self.frame, self.node, self.placement) {
-            self.draw_name_and_title(shapes);
-        } else {
-            shapes.push(self.line(0.0, &self.server_name(), (self.placement.radius * 0.55).floor().max(Text::LEAST)).bold());
-        }
-        shapes.extend(capsules(self.frame, self.node, self.placement));
-    }
-
-    /// Writes the name and the title, and puts the epoch in a capsule.
-    fn draw_on_large_server(&self, shapes: &mut Vec<Shape>) {
+    /// The lines on a server. Beside a grid, it has capsules for what has no room inside.
+    fn texts(&self) -> Vec<Shape> {
         let Inscription { frame, node, placement } = *self;
-        self.draw_name_and_title(shapes);
-        if self.shown_epoch().is_some()
-            && let Some(epoch) = words::node_epoch(frame.lang(), frame.names.system, node)
-        {
-            draw_capsule(shapes, epoch, hue(node), placement);
+        let has_capsules = frame.has_grid() && placement.radius >= Placement::READ;
+        if has_capsules && !has_title(frame, node, placement) {
+            vec![self.line(0.0, &self.server_name(), (placement.radius * 0.55).floor().max(Text::LEAST)).bold()]
+        } else if placement.radius >= Placement::TITLED {
+            self.name_and_title()
+        } else if placement.radius >= Placement::LETTERED {
+            self.small_texts()
+        } else {
+            Vec::new()
         }
     }
 
     /// Centers the name above the title.
-    fn draw_name_and_title(&self, shapes: &mut Vec<Shape>) {
+    fn name_and_title(&self) -> Vec<Shape> {
         const LINE_GAP: f64 = 2.0;
         let Inscription { node, placement, .. } = *self;
         let name = self.server_name();
@@ -137,29 +171,21 @@ impl Inscription<'_> {
         let lift = if title.lines.is_empty() { 0.0 } else { 2.0 };
         let top = -height / 2.0 - lift;
 
-        shapes.push(self.line(top + name_height * 0.45, &name, name_height).bold());
+        let mut texts = vec![self.line(top + name_height * 0.45, &name, name_height).bold()];
         for (n, text) in title.lines.iter().enumerate() {
-            let line = self.line(top + name_height + pitch * (n as f64 + 0.55), text, title.size);
-            let area = line.area();
-            // The node's outline must not run through a long title.
-            if area.width > placement.radius * WIDTH_INSIDE_NODE {
-                shapes.push(Shape::rect(area.corner(), area.width, area.height, 4.0).filled(Role::Paper));
-            }
-            shapes.push(line);
+            texts.push(self.line(top + name_height + pitch * (n as f64 + 0.55), text, title.size));
         }
+        texts
     }
 
     /// Centers up to two lines.
-    fn draw_on_small_server(&self, shapes: &mut Vec<Shape>) {
+    fn small_texts(&self) -> Vec<Shape> {
         const HALF_PITCH: f64 = 6.5;
         let [upper, lower] = self.small_lines();
         match [upper.as_str(), lower.trim()] {
-            ["", ""] => {}
-            [only, ""] | ["", only] => shapes.push(self.line(0.0, only, Text::LEAST).bold()),
-            [upper, lower] => {
-                shapes.push(self.line(-HALF_PITCH, upper, Text::LEAST).bold());
-                shapes.push(self.line(HALF_PITCH, lower, Text::LEAST));
-            }
+            ["", ""] => Vec::new(),
+            [only, ""] | ["", only] => vec![self.line(0.0, only, Text::LEAST).bold()],
+            [upper, lower] => vec![self.line(-HALF_PITCH, upper, Text::LEAST).bold(), self.line(HALF_PITCH, lower, Text::LEAST)],
         }
     }
 
@@ -185,9 +211,11 @@ impl Inscription<'_> {
     }
 }
 
-/// Whether a node is a follower beside a grid of logs, and so needs no title. A walkthrough teaches the roles, so it names all.
+/// Whether a server beside a grid of logs needs no title: a follower or, in a playground, a leader with its crown. A walkthrough
+/// teaches the roles, so it names all.
 pub(super) fn is_plain(frame: &Frame<'_>, node: &NodeView) -> bool {
-    frame.majorities.is_some() && frame.table().is_none() && !node.client && node.role.letter == 'F' && !is_down(node)
+    let goes_without_saying = node.role.letter == 'F' || (frame.subject == Subject::Grid && is_filled(node));
+    frame.majorities.is_some() && frame.table().is_none() && !node.client && goes_without_saying && !is_down(node)
 }
 
 /// The capsules of a server beside a grid: its epoch on the lower edge, large while it campaigns, and on the upper edge a role that
@@ -252,7 +280,7 @@ fn short_name(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Strin
 /// The font size at which a name fits on a node, if it is legible.
 fn name_size(name: &str, node: &NodeView, placement: Placement) -> Option<f64> {
     let (size_max, room) = match placement.radius {
-        _ if node.client => (13.0, 2.0 * placement.client_half_width() - 4.0),
+        _ if node.client => (Text::LEAST, 2.0 * placement.client_half_width() + 6.0),
         radius if radius >= Placement::TITLED => ((radius * 0.46).round().max(15.0), 1.65 * radius),
         radius => (12.0, 2.0 * radius - 2.0),
     };
@@ -304,12 +332,6 @@ fn fitted_title(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Opt
     }
     let widest = if is_filled(node) { WIDTH_INSIDE_NODE } else { WIDTH_ACROSS_OUTLINE };
     if fits(&title, widest) { Some(Title::small(vec![title])) } else { None }
-}
-
-/// A text, usually the epoch, in a capsule on the lower edge.
-fn draw_capsule(shapes: &mut Vec<Shape>, text: String, hue: Role, placement: Placement) {
-    let at = placement.center.by(0.0, placement.radius - 1.0);
-    shapes.extend(capsule(at, text, Text::LEAST, hue));
 }
 
 /// A text of this font size with a rounded outline.

@@ -127,17 +127,12 @@ pub(super) fn ends(frame: &Frame<'_>, from: NodeId, to: NodeId, lane: f64) -> (P
 /// The point just outside a node at which a link leaves it in a direction.
 fn exit_point(frame: &Frame<'_>, node: NodeId, direction: Point) -> Point {
     const GAP: f64 = 9.0;
-    const RADII_MAX: f64 = 3.0;
     let placement = frame.placement(node);
-    if !frame.cluster().is_client(node) {
-        return placement.center.along(direction, placement.radius + GAP);
-    }
     // A client's results stand to its right, so a link that leads up and right starts above the client.
-    if direction.x > 0.0 && direction.y < 0.0 && frame.notes[node.index()] == Notes::Right {
+    if frame.cluster().is_client(node) && direction.x > 0.0 && direction.y < 0.0 && frame.notes[node.index()] == Notes::Right {
         return placement.center.by(0.0, -placement.radius - GAP);
     }
-    let to_box_edge = 1.0 / (direction.x.abs() / placement.client_half_width()).max(direction.y.abs() / placement.radius);
-    placement.center.along(direction, to_box_edge.min(RADII_MAX * placement.radius) + GAP)
+    placement.center.along(direction, placement.radius + GAP)
 }
 
 impl LinkFrame for Frame<'_> {

@@ -7,6 +7,7 @@ use netsplit_contract::inspect::{Fill, NodeView};
 use netsplit_contract::stored::AcknowledgedWrite;
 use netsplit_drawing::arrangement::{Notes, Subject};
 use netsplit_drawing::callout::Callout;
+use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
@@ -124,7 +125,7 @@ pub(super) fn draw_at_client(
         let label = Label::new(text, size, hue).bold().line(state, size * SMALL_PRINT, role);
         let (at, anchor) = match frame.notes[node.id.index()] {
             Notes::Below(_) => (Point::new(own.middle().x, own.bottom() + GAP_BELOW + label.height() / 2.0), Anchor::Middle),
-            _ => (Point::new(own.right() + size / 2.0, own.middle().y), Anchor::Start),
+            _ => (Point::new(own.right() + size / 2.0, frame.placement(node.id).center.y), Anchor::Start),
         };
         let shift = panel.pull(label.area(at, anchor));
         let at = at.by(shift.x, shift.y);
@@ -165,24 +166,24 @@ pub(super) fn is_dead(frame: &Frame<'_>, from: NodeId, to: NodeId) -> bool {
     frame.majorities.as_ref().is_some_and(|facts| facts.emptied.contains(&(from, to)))
 }
 
-/// Draws a cross on each link whose messages were lost with their crashed sender, and one label that says how many copies of the
+/// Draws a burst on each link whose messages were lost with their crashed sender, and one label that says how many copies of the
 /// followed write were among them.
 pub(super) fn draw_losses(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>) {
     let Some(facts) = &frame.majorities else { return };
-    let mut crosses = Vec::new();
+    let mut bursts = Vec::new();
     let mut lost_copies = 0;
     for &(sender, receiver) in &facts.emptied {
         let (from, to) = link::ends(frame, sender, receiver, 0.0);
         let Placement { radius, .. } = frame.placements[sender.index()];
-        let cross = sheet.cross(from.along(from.direction(to), radius * 0.4), (radius / 6.0).max(4.0));
-        labels.sheet.reserve(cross);
-        crosses.push(cross);
+        let burst = sheet.emblem(Emblem::Burst, from.along(from.direction(to), radius * 0.4), (radius / 4.5).max(5.0), Role::Ink);
+        labels.sheet.reserve(burst);
+        bursts.push(burst);
         if carried_copy(frame, sender, receiver) {
             lost_copies += 1;
         }
     }
     if lost_copies > 0
-        && let Some(area) = crosses.into_iter().reduce(Area::union)
+        && let Some(area) = bursts.into_iter().reduce(Area::union)
     {
         let right = (Point::new(area.right() + 6.0, area.middle().y), Anchor::Start);
         let left = (Point::new(area.left - 6.0, area.middle().y), Anchor::End);

@@ -5,15 +5,11 @@ use super::{inscription, program, traitor};
 use netsplit_contract::inspect::{Fill, NodeStatus, NodeView};
 use netsplit_contract::run::Run;
 use netsplit_drawing::frame::ViewFrame;
-use netsplit_drawing::geometry::{direction_at, octagon};
 use netsplit_drawing::layout::Placement;
-use netsplit_drawing::marks::{crash_marks, draw_pause, pause_badge, skew_badge};
+use netsplit_drawing::node::{BADGE_TURNS, Contour, level, time_ring};
 use netsplit_drawing::scene::{Dash, Role, Scene, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_words as words;
-
-const ONE_O_CLOCK: f64 = 1.0 / 12.0;
-const ELEVEN_O_CLOCK: f64 = 11.0 / 12.0;
 
 /// Draws a node where it stands.
 pub(super) fn draw(scene: &mut Scene, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
@@ -72,18 +68,22 @@ fn node_shapes(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Vec<
             shape.opacity *= DOWN_STRENGTH;
         }
         // Faint, but nothing shines through it.
-        shapes.insert(first, body(node, placement, placement.radius).filled(Role::Paper));
+        shapes.insert(first, contour(node).shape(placement.area(), 0.0).filled(Role::Paper));
     }
+    // The badges make way for a role.
+    let turns = if named && inscription::has_role_on_top(frame, node, placement) { 1.9 * BADGE_TURNS } else { BADGE_TURNS };
+    let mut marks = contour(node).status_marks(placement.area(), node.status, turns);
+    // The hatching lies beneath the texts.
     if node.status == NodeStatus::Crashed {
-        shapes.extend(crash_marks(placement, if node.client { placement.client_half_width() - placement.radius } else { 0.0 }));
+        shapes.append(&mut marks);
     }
-    if !named && node.status == NodeStatus::Paused {
-        draw_pause(&mut shapes, placement.center, (placement.radius * 0.4).max(2.0), role_ink(node));
-    } else if placement.radius >= Placement::LETTERED {
-        inscription::draw(&mut shapes, frame, node, placement);
-    }
+    inscription::draw(&mut shapes, frame, node, placement);
+    shapes.append(&mut marks);
     if named {
-        draw_badges(&mut shapes, frame, node, placement);
+        draw_queue(&mut shapes, node, placement);
+    }
+    if (named || node.client) && node.status != NodeStatus::Crashed {
+        shapes.extend(contour(node).skew_marks(placement.area(), node.wall_skew_us, turns));
     }
     if placement.radius >= Placement::LETTERED {
         traitor::draw_pill(&mut shapes, frame, node, placement);
@@ -111,19 +111,13 @@ pub(super) fn hue(node: &NodeView) -> Role {
     node.epoch.filter(|&epoch| epoch > 0).map_or(Role::Line, Role::epoch)
 }
 
-/// A node's unstyled outline: an octagon if it has halted, a rounded box for a client, or else its role's diamond or circle. A
-/// `radius` larger than the placement's gives a ring around the node.
-fn body(node: &NodeView, placement: Placement, radius: f64) -> Shape {
-    let center = placement.center;
+fn contour(node: &NodeView) -> Contour {
     if node.status == NodeStatus::Halted {
-        Shape::polygon(octagon(center, radius * 1.04))
-    } else if node.client {
-        let half = placement.client_half_width() + radius - placement.radius;
-        Shape::rect(center.by(-half, -radius), half * 2.0, radius * 2.0, radius * 0.42)
-    } else if node.role.fill == Fill::Diamond {
-        Shape::polygon((0..4).map(|i| center.along(direction_at(f64::from(i) / 4.0), radius + (radius * 0.3).min(9.0))).collect())
+        Contour::Octagon
+    } else if node.role.fill == Fill::Diamond && !node.client {
+        Contour::Diamond
     } else {
-        Shape::circle(center, radius)
+        Contour::Circle
     }
 }
 
@@ -174,7 +168,7 @@ fn draw_body(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, placem
     let dash = outline_dash(frame, node);
     let outline = if halted {
         Role::Violated
-    } else if is_traitor {
+    } else if is_traitor || (node.client && node.epoch.is_none() && !is_down(node)) {
         Role::Ink
     } else if node.epoch.is_none() || node.status == NodeStatus::Crashed || dash == Dash::Dotted {
         Role::Muted
@@ -195,11 +189,11 @@ fn draw_body(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, placem
     } else {
         2.0
     };
-    let body = body(node, placement, placement.radius).filled(fill).stroked(outline, width, dash);
+    let body = contour(node).shape(placement.area(), 0.0).filled(fill).stroked(outline, width, dash);
     shapes.push(frame.actors().named(body, Selectable::Node(node.id), || label(frame, node)));
     if node.role.fill == Fill::Half && !is_down(node) {
-        let part = if node.client { self::body(node, placement, placement.radius) } else { half(placement) };
-        shapes.push(part.filled(outline).faded(if placement.radius >= Placement::LETTERED { 0.2 } else { 1.0 }));
+        let half = level(Placement { radius: placement.radius - 1.0, ..placement }, 0.5);
+        shapes.push(half.filled(outline).faded(if placement.radius >= Placement::LETTERED { 0.2 } else { 1.0 }));
     }
 }
 
@@ -218,71 +212,36 @@ fn outline_dash(frame: &Frame<'_>, node: &NodeView) -> Dash {
     }
 }
 
-/// The lower half of a node's circle, which is shaded to mark a role such as candidate.
-fn half(Placement { center, radius }: Placement) -> Shape {
-    const SEGMENTS: u32 = 24;
-    const THREE_O_CLOCK: f64 = 0.25;
-    let turns = (0..=SEGMENTS).map(|n| THREE_O_CLOCK + 0.5 * f64::from(n) / f64::from(SEGMENTS));
-    Shape::polygon(turns.map(|turns| center.along(direction_at(turns), radius - 1.0)).collect())
-}
-
-/// Steps in which the ring runs out with reduced motion: it hops, as messages do.
-const RING_STEPS: f64 = 4.0;
 /// How far a pulse goes beyond the ring.
 const PULSE: f64 = 9.0;
 
 /// The main timer: a ring that runs out, clockwise from twelve. A new role lets it pulse once.
 fn draw_timer(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
-    const NEARLY_EMPTY: f64 = 0.004;
-    const NEARLY_FULL: f64 = 0.996;
-    // In a walkthrough, a ring always means the election timeout, which a leader does not have.
-    if node.client || (frame.table().is_some() && is_filled(node)) {
-        return;
-    }
-    let Some(timer) = node.timers.iter().find(|timer| timer.main) else { return };
-    let whole = timer.due_us.saturating_sub(timer.set_us).max(1) as f64;
-    let mut left = ((timer.due_us as f64 - frame.now_us) / whole).clamp(0.0, 1.0);
-    if frame.options.reduced_motion {
-        left = (left * RING_STEPS).ceil() / RING_STEPS;
-    }
+    let Some(timer) = node.timers.iter().find(|timer| timer.main && !node.client) else { return };
     let radius = placement.radius + if placement.radius >= Placement::NAMED { 6.0 } else { 3.5 };
     if let Some((_, part)) = frame.pulses.iter().find(|(id, _)| *id == node.id) {
         shapes.push(Shape::circle(placement.center, radius + PULSE * part).outlined(hue(node), 3.0).faded(1.0 - part));
     }
-    if left < NEARLY_EMPTY {
+    // Beside a grid, a ring always means the election timeout, which a leader does not have.
+    if frame.has_grid() && is_filled(node) {
         return;
     }
-    let ring = if left > NEARLY_FULL {
-        Shape::circle(placement.center, radius)
-    } else {
-        Shape::arc(placement.center, radius, 1.0 - left, 1.0)
-    };
-    shapes.push(ring.outlined(Role::Line, if frame.table().is_some() { 4.0 } else { 2.5 }));
+    let left = (timer.due_us as f64 - frame.now_us) / timer.due_us.saturating_sub(timer.set_us).max(1) as f64;
+    if left > 0.0 {
+        let width = if frame.table().is_some() { 4.0 } else { 2.5 };
+        shapes.push(time_ring(placement.center, radius, left, frame.options).outlined(Role::Line, width));
+    }
 }
 
-/// Paused: two bars at eleven o'clock. Slow: a queue at the left. Skewed: a dial at one. Bars and dial make way for a role.
-fn draw_badges(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
-    const BELOW_ROLE: f64 = 0.15;
-    let lowered = if inscription::has_role_on_top(frame, node, placement) { BELOW_ROLE } else { 0.0 };
-    let center = placement.center;
-    let half_width = if node.client { placement.client_half_width() } else { placement.radius };
-    if node.status == NodeStatus::Paused {
-        let at =
-            center.by(placement.radius - half_width, 0.0).along(direction_at(ELEVEN_O_CLOCK - lowered), placement.radius + 2.0);
-        shapes.extend(pause_badge(at, 9.5));
-    }
-    if let Some((waiting, most)) = node.queue {
-        let width = 8.0;
-        let height = placement.radius * 1.3;
-        let at = center.by(-half_width - 20.0, -height / 2.0);
-        let full = height * (waiting.min(most) as f64 / most.max(1) as f64);
-        shapes.push(Shape::rect(at, width, height, 2.0).filled(Role::Raised).outlined(Role::Ink, 1.0));
-        shapes.push(Shape::rect(at.by(0.0, height - full), width, full, 0.0).filled(Role::Ink));
-    }
-    if node.wall_skew_us.unsigned_abs() >= 1_000 && node.status != NodeStatus::Crashed {
-        let at = center.by(half_width - placement.radius, 0.0).along(direction_at(ONE_O_CLOCK + lowered), placement.radius + 2.0);
-        shapes.extend(skew_badge(at, 8.5, node.wall_skew_us));
-    }
+/// Draws the queue of a slow node at its left.
+fn draw_queue(shapes: &mut Vec<Shape>, node: &NodeView, placement: Placement) {
+    const WIDTH: f64 = 8.0;
+    let Some((waiting, most)) = node.queue else { return };
+    let height = placement.radius * 1.3;
+    let at = placement.center.by(-placement.radius - 20.0, -height / 2.0);
+    let full = height * (waiting.min(most) as f64 / most.max(1) as f64);
+    shapes.push(Shape::rect(at, WIDTH, height, 2.0).filled(Role::Raised).outlined(Role::Ink, 1.0));
+    shapes.push(Shape::rect(at.by(0.0, height - full), WIDTH, full, 0.0).filled(Role::Ink));
 }
 
 /// Draws a thick ring around a selected node or a thin one around a hovered node, and an outer ring for the keyboard focus.
@@ -292,7 +251,7 @@ fn draw_highlight_rings(scene: &mut Scene, frame: &Frame<'_>, node: &NodeView, p
     let selected = frame.is_selected(object);
     // Only a large server needs room for its timer ring and badges. Around other nodes, the rings move inward.
     let near = if placement.radius >= Placement::NAMED && !node.client && !frame.is_bare(node) { 0.0 } else { -5.0 };
-    let ring = |distance: f64| body(node, placement, placement.radius + (distance + near));
+    let ring = |distance: f64| contour(node).shape(placement.area(), distance + near);
     if selected {
         scene.push(ring(SELECTION_DISTANCE).outlined(Role::Ink, 3.0));
     } else if frame.is_hovered(object) {

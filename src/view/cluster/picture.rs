@@ -152,9 +152,11 @@ impl Picture<'_> {
         let mut messages = travel::place(frame);
         let tokens = tokens::take(frame, &mut messages);
         tokens::draw_arrows(sheet, &tokens);
-        message::draw_beneath(sheet.scene(), frame, &messages);
+        let first_node = sheet.scene().shapes.len();
         draw_nodes(sheet.scene(), labels, frame, nodes);
-        message::draw(sheet, labels, frame, &messages, has_lost_mark);
+        let trails = message::draw(labels, frame, &messages, has_lost_mark);
+        let above = sheet.scene().shapes.split_off(first_node);
+        sheet.scene().shapes.extend(trails.into_iter().chain(above));
         tokens::draw(labels, frame, &tokens);
         if let Some(rift) = &frame.rift {
             rift.draw_hint(labels, frame.actors());

@@ -5,6 +5,7 @@ use super::{FEW, link, travel};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::Fill;
 use netsplit_drawing::arrangement::Panel;
+use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::labels::Labels;
 use netsplit_drawing::quorum::{self, Quorum, Share};
@@ -27,7 +28,7 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, frame: &Frame<'_>) {
 /// Marks a message that the partition has just stopped, with a dashed line from its sender to the rift. Returns whether the word
 /// "lost" found room.
 pub(super) fn draw_loss(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, past: Past<'_>) -> bool {
-    const ARM: f64 = 7.0;
+    const RADIUS: f64 = 10.0;
     let Some((sender, receiver)) = recent_loss(frame, past) else { return false };
     let (from, to) = link::ends(frame, sender, receiver, 0.0);
     let at = from.towards(to, travel::lost_at(frame, from, to));
@@ -36,8 +37,8 @@ pub(super) fn draw_loss(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_
     {
         sheet.push(Shape::line(from, to).stroked(Role::Line, 1.0, Dash::Dashed));
     }
-    labels.sheet.reserve(sheet.cross(at, ARM));
-    labels.put(&beside(at, ARM + 8.0, 12.0), words::word(frame.options.lang, "message.lost"))
+    labels.sheet.reserve(sheet.emblem(Emblem::Burst, at, RADIUS, Role::Ink));
+    labels.put(&beside(at, RADIUS + 5.0, 12.0), words::word(frame.options.lang, "message.lost"))
 }
 
 /// The sender and the receiver of a message that the partition has just stopped. A leader's is preferred, and then the one with the

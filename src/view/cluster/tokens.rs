@@ -8,12 +8,11 @@ use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
 use netsplit_drawing::labels::Labels;
-use netsplit_drawing::marks::Head;
+use netsplit_drawing::marks::{Head, tick};
 use netsplit_drawing::room::beside;
-use netsplit_drawing::scene::{Anchor, Role, Shape, Text};
+use netsplit_drawing::scene::{Anchor, Role, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
-use netsplit_drawing::value::{Value, ValueState};
 use netsplit_toolkit::replicated::log_grid::table::Token;
 use netsplit_words as words;
 
@@ -74,7 +73,7 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, tokens: &[PlacedToken
     let radius = (frame.options.width / 80.0).clamp(9.0, 13.0);
     let mut captions = Vec::new();
     for placed in tokens {
-        let area = draw_token(labels, placed, radius);
+        let area = draw_token(labels, frame, placed, radius);
         labels.protect(area);
         let sentence = || words::message_label(frame.lang(), placed.message, &frame.names);
         frame.actors().select_box(&mut labels.sheet, area, || Selectable::Message(placed.message.id).id(), sentence);
@@ -106,12 +105,17 @@ fn label_places(frame: &Frame<'_>, placed: &PlacedToken<'_>, radius: f64, label:
 }
 
 /// Draws a token and returns its area. Data that would cover a text shrinks to a dot.
-fn draw_token(labels: &mut Labels, &PlacedToken { token, at, hue, .. }: &PlacedToken<'_>, radius: f64) -> Area {
+fn draw_token(
+    labels: &mut Labels,
+    frame: &Frame<'_>,
+    &PlacedToken { token, message, at, hue, .. }: &PlacedToken<'_>,
+    radius: f64,
+) -> Area {
     if let Token::Data(text) = token {
-        let width = Value::least_width(text) * (radius + 3.0) / Text::LEAST;
-        let area = Area::around(at, width / 2.0, radius + 1.0);
+        let (width, height) = frame.actors().pill_size(text);
+        let area = Anchor::Middle.area(at, width, height);
         if !labels.covers(area) {
-            Value::new(text, hue, ValueState::Context).draw(&mut labels.sheet, area);
+            frame.actors().draw_pill(&mut labels.sheet, message, text, area, hue);
             return area;
         }
     }
@@ -119,14 +123,15 @@ fn draw_token(labels: &mut Labels, &PlacedToken { token, at, hue, .. }: &PlacedT
     let is_clear = !labels.covers(area);
     let sheet = &mut labels.sheet;
     match token {
-        Token::Yes(_) => sheet.tick_disc(at, radius, hue),
-        Token::No(_) => {
-            sheet.push(Shape::circle(at, radius).filled(hue));
-            sheet.push(Shape::line(at.by(-radius * 0.55, 0.0), at.by(radius * 0.55, 0.0)).outlined(Role::Paper, 3.0));
+        Token::Yes(_) | Token::No(_) => {
+            let is_yes = matches!(token, Token::Yes(_));
+            let sign = if is_yes { tick(at, radius) } else { Shape::line(at.by(-radius / 2.0, 0.0), at.by(radius / 2.0, 0.0)) };
+            sheet.push(Shape::circle(at, radius).filled(Role::Paper).outlined(hue, 2.0));
+            sheet.push(sign.outlined(hue, 2.5));
         }
         Token::Question(_) if is_clear => {
-            sheet.push(Shape::circle(at, radius).filled(Role::Paper).outlined(hue, 2.0));
-            sheet.push(Shape::text(at, "?", radius + 3.0).bold().filled(hue));
+            sheet.push(Shape::circle(at, radius).filled(hue));
+            sheet.push(Shape::text(at, "?", radius + 3.0).bold().filled(Role::Paper));
         }
         _ => sheet.push(Shape::circle(at, radius * 0.7).filled(hue)),
     }

@@ -8,12 +8,13 @@ use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::layout::Placement;
 use netsplit_drawing::links::Route;
+use netsplit_drawing::message::RADIUS;
 use netsplit_drawing::selectable::Selectable;
 
 /// More messages than this on one way from node to node are a band.
 pub(super) const BAND_FROM: usize = 6;
 /// Above this many messages, routine ones are drawn as dots.
-const GLYPHS_UP_TO: usize = 150;
+const DISCS_UP_TO: usize = 150;
 /// Above this many messages, all are drawn as dots.
 const DOTS_FROM: usize = 400;
 /// The same between the small servers of a program, none of whose messages count as routine.
@@ -22,9 +23,7 @@ const PROGRAM_DOTS_FROM: usize = 30;
 const APART_UP_TO: usize = 64;
 /// How far to the right of the middle of the link a message travels.
 const LANE: f64 = 9.0;
-/// Half of a glyph's extent.
-pub(super) const HALF: f64 = 7.0;
-/// A lost message gets so far; then it fades, and a cross marks the place.
+/// A lost message gets so far; then a burst marks the place.
 const LOST_AT: f64 = 0.6;
 
 /// A message where it is at the cursor.
@@ -42,7 +41,7 @@ pub(super) struct Placed<'a> {
     pub(super) dot: bool,
 }
 
-/// The position of each shown message in flight, and whether it is drawn as a glyph, as a dot or on a band of many.
+/// The position of each shown message in flight, and whether it is drawn in full, as a dot or on a band of many.
 pub(super) fn place<'a>(frame: &Frame<'a>) -> Vec<Placed<'a>> {
     let messages = frame.input.messages;
     let mut all: Vec<Placed<'a>> = Vec::with_capacity(messages.len());
@@ -94,12 +93,12 @@ fn is_shown(frame: &Frame<'_>, message: &MessageView) -> bool {
     has_both_ends && !is_hidden_routine && !logs::is_dead(frame, message.from, message.to)
 }
 
-/// Whether a message is one of too many for glyphs, in the picture or among the `crowd` on its link. Pointing at it shows its glyph.
+/// Whether a message is one of too many to draw in full, in the picture or among the `crowd` on its link. Pointing at it shows it.
 fn is_dot(frame: &Frame<'_>, message: &MessageView, crowd: usize) -> bool {
     let is_tight = frame.program.is_some() && frame.placements.first().is_some_and(|first| first.radius < Placement::NAMED);
     let dots_from = if is_tight { PROGRAM_DOTS_FROM } else { DOTS_FROM };
     let is_one_of_many = frame.messages.len() > dots_from || crowd > BAND_FROM;
-    let is_background = message.faint && (frame.is_crowd() || frame.messages.len() > GLYPHS_UP_TO);
+    let is_background = message.faint && (frame.is_crowd() || frame.messages.len() > DISCS_UP_TO);
     (is_one_of_many || is_background) && !frame.points_at(Selectable::Message(message.id))
 }
 
@@ -113,7 +112,7 @@ struct Position {
 /// Finds a message's place on its link. It steps aside from the `earlier` ones that it would cover, unless it waits or is in a band.
 fn position(frame: &Frame<'_>, message: &MessageView, earlier: &[Placed<'_>], crowd: usize) -> Position {
     const LANE_SCALE_MIN: f64 = 0.45;
-    const OVERLAP_DISTANCE: f64 = HALF * 1.6;
+    const OVERLAP_DISTANCE: f64 = RADIUS * 1.6;
     const SIDESTEP: f64 = 10.0;
     const SIDESTEPS_MAX: usize = 3;
     let radius = frame.placement(message.from).radius.min(frame.placement(message.to).radius);

@@ -1,12 +1,11 @@
 /**
- * The stage's legend. It lists only the open run's current roles and message types. The lab supplies the entries for all views
+ * The stage's legend. It lists only the open run's current roles and classes of messages. The lab supplies the entries for all views
  * except a cluster view that is a ring.
  */
 
 import type { Parts } from "../../app/app.ts";
 import { h, s } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
-import { list } from "../../base/words.ts";
 import type { Lab, Mark, NodeRow, SystemText, ViewText } from "../../netsplit.js";
 import { symbol } from "../../ui/symbols.ts";
 import { shape, timeMarks } from "../../views/time-bar/track.ts";
@@ -17,9 +16,6 @@ type MessageKind = SystemText["messages"][number];
 
 /** A symbol and its meaning. */
 type Entry = [Element, string];
-
-/** Maximum message types named per shape. */
-const KINDS = 4;
 
 /** The legends of all views, the open one first. An imported trace has only the space-time diagram. */
 export function legend({ lab, look, run, runs: { trace } }: App): HTMLElement[] {
@@ -80,10 +76,8 @@ function rolesOf(servers: NodeRow[]): Entry[] {
 /** @param epoch the system's word for an epoch, such as "term" */
 function nodeMarks(lab: Lab, nodes: NodeRow[], servers: NodeRow[], epoch: string): Entry[] {
   const marks: (Entry | false)[] = [
-    nodes.some(({ client }) => client) && [
-      mark(s("rect", { x: -8, y: -8, width: 16, height: 16, rx: 4 })),
-      lab.term("client") ?? t("A client"),
-    ],
+    nodes.some(({ client }) => client) && [mark(...symbol("person")), lab.term("client") ?? t("A client")],
+    servers.some(({ role }) => /\.(leader|primary|writer)$/.test(role.key)) && [mark(...symbol("crown")), t("The leader")],
     nodes.length - servers.length > 1 && [
       mark(...symbol("stack")),
       lab.term("client-group") ?? t("A group of clients; select it to open it"),
@@ -100,34 +94,17 @@ function nodeMarks(lab: Lab, nodes: NodeRow[], servers: NodeRow[], epoch: string
   return marks.filter((each) => each !== false);
 }
 
-/** The meaning of each message shape. */
-const purposes: () => Record<MessageKind["shape"], string> = () => ({
-  data: t("Data"),
-  control: t("Control"),
-  election: t("Election"),
-});
-
 function messageMarks(kinds: MessageKind[]): Entry[] {
-  const shapes = [...new Set(kinds.map(({ shape }) => shape))];
-  /** Replies are named after their requests. */
-  const named = (shape: MessageKind["shape"]) => {
-    const same = kinds.filter((kind) => kind.shape === shape);
-    const asking = same.filter((kind) => kind.class !== "reply");
-    const names = [...new Set((asking.length > 0 ? asking : same).map(({ name }) => name))];
-    return names.length > KINDS ? `${names.slice(0, KINDS).join(", ")}…` : list(names);
-  };
-  const [first = "data"] = shapes;
   const marks: (Entry | false)[] = [
-    ...shapes.map((shape) => [mark(glyph(shape, "full")), `${purposes()[shape]}: ${named(shape)}`] as Entry),
-    kinds.some((kind) => kind.class !== "reply") && [mark(glyph(first, "full")), t("Filled: a request or one-way message")],
+    kinds.some((kind) => kind.class !== "reply") && [mark(circle(6.5, "full")), t("Filled: a request or one-way message")],
     kinds.some((kind) => kind.class === "reply") && [
-      mark(glyph(first), s("path", { d: "M-3 0H3M0-3V3" })),
+      mark(circle(6.5), s("path", { d: "M-3 0H3M0-3V3" })),
       t("Hollow: a reply; + is yes, - is no"),
     ],
-    [mark(s("path", { class: "strong", d: "M-6-6 6 6M-6 6 6-6" })), t("Lost here")],
+    [mark(...symbol("burst")), t("Lost here")],
     [
       mark(
-        s("g", { transform: "translate(-4 0) scale(0.85)" }, glyph(first, "full")),
+        s("g", { transform: "translate(-4 0) scale(0.85)" }, circle(6.5, "full")),
         s("path", { class: "strong", d: "M6-5V5M10-5V5" }),
       ),
       t("Held or queued"),
@@ -158,9 +135,3 @@ const mark = (...shapes: Element[]) => s("svg", { viewBox: "-12 -12 24 24", "ari
 const circle = (r: number, look?: string) => s("circle", { r, class: look });
 
 const text = (content: string, look?: string) => s("text", { class: look, y: 4 }, content);
-
-/** A message symbol, matching the lab's drawing. */
-function glyph(shape: MessageKind["shape"], look?: string) {
-  if (shape === "data") return s("rect", { class: look, x: -6, y: -6, width: 12, height: 12, rx: 1.5 });
-  return shape === "control" ? circle(6.5, look) : s("path", { class: look, d: "M0-8.5 8.5 0 0 8.5-8.5 0Z" });
-}

@@ -34,10 +34,10 @@ export function pressEarly(app: App) {
 }
 
 function pressAgain(pressed: HTMLElement, label: string) {
-    // The button may have been rebuilt. Skip it if its label changed, as Play does on autoplay. The menu of systems only gets its name.
-    const { key } = pressed.dataset;
-    const now = pressed.isConnected ? pressed : (document.querySelector(`button[data-key="${key}"]`) as HTMLElement | null);
-    if (now && (key === "systems" || nameOf(now) === label)) now.click();
+  // The button may have been rebuilt. Skip it if its label changed, as Play does on autoplay. The menu of systems only gets its name.
+  const { key } = pressed.dataset;
+  const now = pressed.isConnected ? pressed : (document.querySelector(`button[data-key="${key}"]`) as HTMLElement | null);
+  if (now && (key === "systems" || nameOf(now) === label)) now.click();
 }
 
 const nameOf = (button: HTMLElement) => button.getAttribute("aria-label") ?? button.innerText;

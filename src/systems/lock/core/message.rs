@@ -216,7 +216,7 @@ impl netsplit_node::Message for Message {
 
 kind_enum! {
     /// The message kinds that checks and views tell apart.
-    enum Kind of Message { SetReply, Write }
+    enum Kind of Message { Set, SetReply, Raise, Delete, Extend, ExtendReply, Write }
 }
 
 /// A key as a node keeps it.

@@ -6,6 +6,7 @@ use crate::topology::Group;
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{FieldValue, Fill, NodeStatus, NodeView};
 use netsplit_contract::stored::Item;
+use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::scene::Role;
 use netsplit_drawing::text::joined;
 use netsplit_drawing::value::ValueState;
@@ -15,6 +16,7 @@ use netsplit_words as words;
 #[derive(Default)]
 pub struct NodeCard {
     pub(super) name: String,
+    pub(super) emblem: Option<Emblem>,
     pub values: Vec<CardValue>,
     /// The node's status, speed and clock, unless they are as usual.
     pub(super) faults: Vec<Line>,
@@ -27,7 +29,7 @@ pub struct NodeCard {
     pub accent: Option<Role>,
     /// Whether it has a padlock.
     pub is_locked: bool,
-    /// Whether its messages are boxes with their kind, instead of glyphs.
+    /// Whether its messages always carry their kind, even if they are many or routine.
     pub spells_messages: bool,
     /// The node that it sends its requests to. Their line is heavy.
     pub uses: Option<NodeId>,
@@ -77,6 +79,7 @@ impl NodeCard {
     pub(super) fn of_node(view_input: &ViewInput<'_>, node: &NodeView, complete: Complete) -> NodeCard {
         let mut card =
             NodeCard { name: words::node_name(view_input.options.lang, node.id, view_input.names.nodes), ..NodeCard::default() };
+        card.emblem = Emblem::of(node);
         let plain = NodeView { status: view_input.actors().status(node), fields: Vec::new(), votes: Vec::new(), ..node.clone() };
         for remark in words::node_remarks(view_input.options.lang, &plain, &view_input.names) {
             card.faults.push(Line { wordings: vec![remark], role: Role::Ink });
@@ -88,7 +91,7 @@ impl NodeCard {
         // A crashed process does nothing, and only a server's data remains.
         if node.status == NodeStatus::Crashed {
             let values = if node.client { Vec::new() } else { card.values };
-            return NodeCard { name: card.name, faults: card.faults, values, ..NodeCard::default() };
+            return NodeCard { name: card.name, emblem: card.emblem, faults: card.faults, values, ..NodeCard::default() };
         }
         card
     }
@@ -97,6 +100,7 @@ impl NodeCard {
     pub(super) fn of_stack(view_input: &ViewInput<'_>, group: &Group, members: &[&NodeView]) -> NodeCard {
         let lang = view_input.options.lang;
         let mut card = NodeCard { name: format!("{} ({})", words::word(lang, group.key), members.len()), ..NodeCard::default() };
+        card.emblem = members.iter().all(|node| node.client).then_some(Emblem::Person);
         let mut faults = Vec::new();
         let mut roles = Vec::new();
         for node in members {

@@ -12,11 +12,10 @@ use crate::ViewInput;
 use crate::topology::{Group, Topology};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{MessageView, NodeView};
-use netsplit_drawing::chip::{Chip, Fill};
-use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::geometry::Point;
 use netsplit_drawing::layout::LayoutKind;
 use netsplit_drawing::quorum::{self, Quorum, Share};
-use netsplit_drawing::scene::{Anchor, Role, Scene};
+use netsplit_drawing::scene::{Role, Scene};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_words::{self as words, Lang};
 
@@ -87,14 +86,6 @@ impl Cards<'_> {
         self.cards.iter().find(|(first, _)| *first == body.node()).map(|(_, card)| card)
     }
 
-    /// A message's kind in a box, which is solid for a no.
-    fn chip(&self, message: &MessageView) -> Chip {
-        let ViewInput { names, options, .. } = self.input.view_input;
-        let kind = words::message_short(options.lang, &MessageView { epoch: None, ..message.clone() }, &names);
-        let fill = if message.answer == Some(false) { Fill::Solid(hue_of(message)) } else { Fill::Hollow(hue_of(message)) };
-        Chip::new(kind, fill, (options.width / 45.0).clamp(18.0, 28.0))
-    }
-
     fn uses(&self, body: &Body, other: &Body) -> bool {
         self.card(body).and_then(|card| card.uses).is_some_and(|node| other.nodes.contains(&node))
     }
@@ -118,14 +109,10 @@ impl Content for Cards<'_> {
     fn message(&self, message: &MessageView) -> MessageLook {
         let hue = hue_of(message);
         if !self.cards.iter().any(|(node, card)| *node == message.from && card.spells_messages) {
-            return MessageLook::Glyph(hue);
+            return MessageLook::Named(hue);
         }
-        let chip = self.chip(message);
-        MessageLook::Payload { hue, width: chip.width(), height: chip.height }
-    }
-
-    fn draw_payload(&self, sheet: &mut Sheet, message: &MessageView, area: Area) {
-        self.chip(message).draw(sheet, area.middle(), Anchor::Middle);
+        let ViewInput { names, options, .. } = self.input.view_input;
+        MessageLook::Pill(hue, words::message_short(options.lang, &MessageView { epoch: None, ..message.clone() }, &names))
     }
 
     fn share(&self, lang: Lang, side: &[NodeId]) -> Share {

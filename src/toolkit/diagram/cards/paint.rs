@@ -2,10 +2,11 @@
 
 use super::facts::{CardValue, Line, NodeCard};
 use crate::diagram::Body;
+use netsplit_drawing::emblem::{Emblem, NAME_INDENT};
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::{Label, fitting};
 use netsplit_drawing::scene::{Anchor, Role, Text};
-use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_drawing::sheet::Sheet;
 use netsplit_drawing::text::abridged_within;
 use netsplit_drawing::value::{Value, ValueState};
 
@@ -25,7 +26,7 @@ pub(super) fn card(sheet: &mut Sheet, body: &Body, card: &NodeCard, is_down: boo
     sheet.push(ground);
     let margin = if body.area.width > 140.0 { 9.0 } else { 4.0 };
     let area = Area::around(body.area.middle(), body.area.width / 2.0 - margin, body.area.height / 2.0 - 1.0);
-    let name = name(&card.name, area, if is_down { Role::Muted } else { Role::Ink });
+    let name = name(&card.name, area, ink(is_down));
     let is_low = area.height < STACKED_FROM && area.width > 1.8 * area.height;
     let area = if card.is_locked { draw_padlock(sheet, area, is_low) } else { area };
     let beside = area.split_left(name.width() + 2.0 * GAP).1;
@@ -36,17 +37,17 @@ pub(super) fn card(sheet: &mut Sheet, body: &Body, card: &NodeCard, is_down: boo
     }
 }
 
+fn ink(is_down: bool) -> Role {
+    if is_down { Role::Muted } else { Role::Ink }
+}
+
 /// Draws a padlock in the upper right corner, if the card is wide enough. Returns the room that is left for the texts.
 fn draw_padlock(sheet: &mut Sheet, area: Area, is_low: bool) -> Area {
     const WIDTH: f64 = 16.0;
     if area.width < 4.0 * WIDTH {
         return area;
     }
-    let whole = Area { left: area.right() - WIDTH - 2.0, top: area.top + 3.0, width: WIDTH, height: 19.0 };
-    let case = whole.split_top(8.0).1;
-    sheet.push(rounded(Area::around(whole.middle(), 4.5, 8.5), 4.5).outlined(Role::Ink, 2.0));
-    sheet.push(rounded(case, 2.0).filled(Role::Ink));
-    sheet.push(rounded(Area::around(case.middle(), 1.2, 2.5), 1.2).filled(Role::Paper));
+    sheet.emblem(Emblem::Padlock, Point::new(area.right() - WIDTH / 2.0 - 2.0, area.top + 12.0), 9.0, Role::Ink);
     if is_low { area.split_left(area.width - WIDTH - 2.0 * GAP).0 } else { area }
 }
 
@@ -67,8 +68,12 @@ fn name(text: &str, area: Area, role: Role) -> Label {
 fn draw_beside(sheet: &mut Sheet, area: Area, name: Label, card: &NodeCard, is_down: bool) {
     let lines = lines(card, None, area.split_top(name.height().max(VALUE_HEIGHT_MIN) + 1.5 * GAP).1);
     let (row, foot) = area.split_top(area.height - height_of(&lines));
-    sheet.write(&name, Point::new(row.left, row.middle().y), Anchor::Start);
-    let beside = row.split_left(name.width() + 2.0 * GAP).1;
+    let indent = if card.emblem.is_some() { NAME_INDENT } else { 0.0 };
+    let values_beside = |indent: f64| fitting_values(&card.values, row.width - indent - name.width() - 2.0 * GAP);
+    let indent = if values_beside(indent) == values_beside(0.0) { indent } else { 0.0 };
+    let (head, rest) = row.split_left(indent + name.width());
+    sheet.write_name(&name, card.emblem, head, ink(is_down));
+    let beside = rest.split_left(2.0 * GAP).1;
     let height = (row.height - 2.0 * GAP).clamp(VALUE_HEIGHT_MIN, 28.0);
     draw_values(sheet, Anchor::Middle.area(beside.middle(), beside.width, height), &card.values, is_down);
     write_lines(sheet, Area { top: foot.top - 2.0, ..foot }, &lines);
@@ -84,7 +89,7 @@ fn draw_below(sheet: &mut Sheet, area: Area, name: Label, card: &NodeCard, is_do
     // The name stays in place while lines come and go.
     let above = if free < VALUE_HEIGHT_MIN { spare / 2.0 } else { spare.min(free * 0.12) };
     let (head, rest) = area.split_top(above).1.split_top(name.height());
-    sheet.write(&name, head.middle(), Anchor::Middle);
+    sheet.write_name(&name, card.emblem, head, ink(is_down));
     let (row, foot) = rest.split_top(row_height);
     if has_values {
         let height = (row.height * 0.86).max(VALUE_HEIGHT_MIN);

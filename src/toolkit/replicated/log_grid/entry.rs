@@ -1,7 +1,7 @@
-//! An entry of a log. It has this one shape in every picture of a log: solid if committed, dashed until then, and struck through
-//! once it is deleted, with the hue and the number of its epoch.
+//! An entry of a log. It has this one shape in every picture of a log: dashed until it is committed, then solid, and pale once
+//! it is settled everywhere. A deleted one is struck through. It has the hue and the number of its epoch.
 
-use netsplit_contract::inspect::{EntryState, EntryView};
+use netsplit_contract::inspect::{EntryState, EntryView, NodeView};
 use netsplit_drawing::actors::Actors;
 use netsplit_drawing::geometry::Area;
 use netsplit_drawing::label::{Label, fitting};
@@ -11,9 +11,13 @@ use netsplit_words as words;
 
 /// A narrower box shows the epoch instead of a shortened command, pixels.
 const SHORTENED_FROM: f64 = 48.0;
+/// The opacity of a settled entry's hue.
+pub(super) const PALE: f64 = 0.14;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum EntryStyle {
+    /// Committed, and neither new nor different on any server.
+    Settled,
     Committed,
     Uncommitted,
     Deleted,
@@ -31,17 +35,26 @@ pub struct EntryBox<'a> {
     pub is_shaded: bool,
     /// True if a low box may write `T1` for `term 1`.
     pub abbreviates: bool,
+    /// False if a neighbor names the epoch.
+    pub names_epoch: bool,
 }
 
 impl<'a> EntryBox<'a> {
     pub fn new(command: &'a str, epoch: u64, look: EntryStyle) -> EntryBox<'a> {
-        EntryBox { command, note: "", epoch, look, is_shaded: false, abbreviates: true }
+        EntryBox { command, note: "", epoch, look, is_shaded: false, abbreviates: true, names_epoch: true }
     }
 
     /// An entry as its server knows it.
     pub fn of(entry: &'a EntryView) -> EntryBox<'a> {
         let look = if entry.state >= EntryState::Committed { EntryStyle::Committed } else { EntryStyle::Uncommitted };
         EntryBox::new(&entry.label, entry.epoch, look)
+    }
+
+    /// The same, but pale up to the index `settled` unless the logs conflict there.
+    pub fn among(entry: &'a EntryView, settled: u64) -> EntryBox<'a> {
+        let own = EntryBox::of(entry);
+        let is_settled = own.look == EntryStyle::Committed && entry.index <= settled && !entry.conflict;
+        if is_settled { EntryBox { look: EntryStyle::Settled, ..own } } else { own }
     }
 
     /// Draws the entry, and keeps labels off it.
@@ -56,11 +69,11 @@ impl<'a> EntryBox<'a> {
         let hue = Role::epoch(self.epoch);
         let is_solid = self.look == EntryStyle::Committed;
         let ground = rounded(area, corner_radius);
-        let mut shapes = vec![if is_solid {
-            ground.filled(hue).outlined(hue, 1.5)
-        } else {
-            ground.filled(Role::Paper).stroked(hue, 1.5, Dash::Dashed)
-        }];
+        let mut shapes = match self.look {
+            EntryStyle::Settled => vec![ground.clone().filled(Role::Paper), ground.filled(hue).faded(PALE)],
+            EntryStyle::Committed => vec![ground.filled(hue).outlined(hue, 1.5)],
+            EntryStyle::Uncommitted | EntryStyle::Deleted => vec![ground.filled(Role::Paper).stroked(hue, 1.5, Dash::Dashed)],
+        };
         if self.is_shaded {
             shapes.push(rounded(area, corner_radius).filled(Role::Ink).faded(if is_solid { 0.65 } else { 0.14 }));
         }
@@ -76,7 +89,11 @@ impl<'a> EntryBox<'a> {
 
     /// The command above its epoch, or as much of both as fits.
     pub(super) fn label(&self, actors: Actors<'_>, area: Area) -> Label {
-        let ink = if self.look == EntryStyle::Committed { Role::OnEpoch } else { Role::epoch(self.epoch) };
+        let ink = match self.look {
+            EntryStyle::Settled => Role::Muted,
+            EntryStyle::Committed => Role::OnEpoch,
+            EntryStyle::Uncommitted | EntryStyle::Deleted => Role::epoch(self.epoch),
+        };
         if area.height < Text::LEAST {
             return Label::default();
         }
@@ -93,7 +110,13 @@ impl<'a> EntryBox<'a> {
             return fitting(wordings, area.width - 2.0, f64::MAX).unwrap_or(number);
         }
         let size = (area.height * 0.36).min(area.width * 0.28).floor().clamp(Text::LEAST, 24.0);
-        let command = command_label(self.command, size, ink, area.width - 3.0);
+        let mut command = command_label(self.command, size, ink, area.width - 3.0);
+        if self.look == EntryStyle::Settled {
+            command = command.plain();
+        }
+        if !self.names_epoch {
+            return command;
+        }
         let second = if self.note.is_empty() { &epoch } else { self.note };
         let mut wordings = Vec::from([second, &short_epoch].map(|text| command.clone().line(text, (size * 0.7).floor(), ink)));
         if self.note.is_empty() {
@@ -104,6 +127,13 @@ impl<'a> EntryBox<'a> {
         }
         fitting(wordings, area.width - 2.0, area.height.max(Text::LEAST + 3.0)).unwrap_or(command)
     }
+}
+
+/// The last index that every server with a log knows to be committed. The newest commit is still news, so it never counts.
+pub fn settled_index(nodes: &[NodeView]) -> u64 {
+    let commits = nodes.iter().filter_map(|node| node.log).filter(|log| log.last > 0).map(|log| log.committed);
+    let newest = commits.clone().max().unwrap_or(0);
+    commits.min().unwrap_or(0).min(newest.saturating_sub(1))
 }
 
 /// `x = 7` in this font size. It loses its spaces and then its weight before it is shortened to the width.

@@ -3,7 +3,7 @@
 //! Rows and columns have fixed places, through which the entries move to the left. An index at which logs conflict stays in the
 //! first columns, so the entry that a healed partition deletes is in view however long the partition lasted.
 
-use super::entry::{EntryBox, EntryStyle, command_label};
+use super::entry::{EntryBox, EntryStyle, PALE, command_label, settled_index};
 use super::extras::Row;
 use super::sides::RowGroup;
 use super::table::Table;
@@ -13,6 +13,7 @@ use netsplit_base::{EventId, NodeId, sorted};
 use netsplit_contract::inspect::{EntryView, Fill, NodeStatus, NodeView};
 use netsplit_drawing::actors::Actors;
 use netsplit_drawing::arrangement::SharedStage;
+use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::{Label, fitting};
@@ -265,6 +266,10 @@ impl LiveGrid<'_> {
         let with_side = side.map(|side| name.clone().line(words::side_letter(self.lang(), side), Text::LEAST, Role::Muted));
         let label = fitting(with_side, room, row.height).unwrap_or(name);
         sheet.write(&label, Point::new(row.left + 5.0, row.middle().y), Anchor::Start);
+        if Emblem::of(node) == Some(Emblem::Crown) && label.width() + 19.0 <= room {
+            let at = Point::new(row.left + self.layout.name_width - 9.0, row.middle().y);
+            sheet.emblem(Emblem::Crown, at, 7.0, node.epoch.map_or(Role::Ink, Role::epoch));
+        }
     }
 
     fn row_sentence(&self, node: &NodeView) -> String {
@@ -276,11 +281,15 @@ impl LiveGrid<'_> {
     pub(super) fn draw_log(&self, sheet: &mut Sheet, node: &NodeView, log: &LiveLog) {
         self.draw_snapshots(sheet, node, &log.extras);
         let cell = |entry: &EntryView| self.layout.cell(node.id, self.column(entry.index));
-        for entry in &log.entries {
+        let settled = self.settled_index();
+        for (n, entry) in log.entries.iter().enumerate() {
             let is_successor = log.deleted.iter().any(|deleted| deleted.index == entry.index);
             let area = if is_successor { self.shared(cell(entry)).1 } else { cell(entry) };
             let is_shaded = log.extras.shaded.contains(&entry.epoch);
-            EntryBox { is_shaded, abbreviates: self.facts.table.is_none(), ..EntryBox::of(entry) }.draw(sheet, self.actors, area);
+            let is_plain = self.facts.table.is_none() && self.facts.followed.is_none();
+            let names_epoch = !is_plain || n == 0 || log.entries[n - 1].epoch != entry.epoch;
+            let own = EntryBox::among(entry, if is_successor { 0 } else { settled });
+            EntryBox { is_shaded, abbreviates: self.facts.table.is_none(), names_epoch, ..own }.draw(sheet, self.actors, area);
             let id = || format!("entry:{}:{}", node.id.0, entry.index);
             self.actors.select_box(sheet, area, id, || words::entry_label(self.lang(), node.id, entry, &self.actors.names));
         }
@@ -303,6 +312,14 @@ impl LiveGrid<'_> {
                 _ => self.draw_end(sheet, node.id, last),
             }
         }
+    }
+
+    /// The last pale index. A followed write stays solid, and so do all entries of a walkthrough, which teaches what solid means.
+    fn settled_index(&self) -> u64 {
+        if self.facts.table.is_some() {
+            return 0;
+        }
+        settled_index(self.nodes).min(self.facts.followed.map_or(u64::MAX, |index| index.saturating_sub(1)))
     }
 
     /// Divides a cell between a deleted entry and the one that replaces it. A low cell leaves the deleted one room for its epoch.
@@ -407,6 +424,9 @@ impl LiveGrid<'_> {
         let square = || Shape::rect(Point::new(0.0, -6.0), 12.0, 12.0, 2.0);
         let items = [(square().filled(Role::Muted), "committed"), (triangle(Point::new(6.0, 3.0), Role::Ink), "confirmed")];
         let mut at = Point::new(self.layout.body.left + 5.0, self.layout.body.bottom() + 1.5 * LINE + 1.0);
+        // A committed entry is pale or solid.
+        sheet.push(square().filled(Role::Muted).faded(2.0 * PALE).moved(at.x, at.y));
+        at.x += 14.0;
         let has_triangles = self.facts.logs.iter().any(|log| log.confirmed.is_some());
         for (mark, key) in items.into_iter().take(1 + usize::from(has_triangles)) {
             let label = Label::new(self.word(key), Text::LEAST, Role::Muted);

@@ -13,7 +13,7 @@ pub mod tally;
 
 pub use extras::{Configuration, Extras, Installation, Repair};
 
-use self::entry::EntryBox;
+use self::entry::{EntryBox, settled_index};
 use self::extras::Row;
 use super::text::spaced;
 use crate::{Axis, View, ViewInput};
@@ -202,6 +202,7 @@ fn grid(input: &LogGridInput<'_>, kind: Kind, extras_of: ExtrasOf<'_>, served: u
         slots::draw_head(&mut scene, input, &metrics);
     }
     let leader = leader(input.nodes);
+    let settled = settled_index(input.nodes);
     let (mut flights, mut reads, mut has_progress, mut has_applied) = (Vec::new(), Vec::new(), false, true);
     for (i, (node, entries)) in rows.iter().enumerate() {
         let top = metrics.top + metrics.row * i as f64;
@@ -221,7 +222,7 @@ fn grid(input: &LogGridInput<'_>, kind: Kind, extras_of: ExtrasOf<'_>, served: u
         row.draw_snapshot(&mut scene);
         let at = |position: u64| Point::new(metrics.left + (position - input.window.first) as f64 * metrics.column, top);
         for entry in entries.iter().filter(|entry| (input.window.first..=input.window.last).contains(&entry.index)) {
-            draw_entry(&mut scene, &row, entry, at(entry.index));
+            draw_entry(&mut scene, &row, entry, at(entry.index), settled);
         }
         if kind == Kind::Slots {
             slots::draw_row(&mut scene, input, node, entries, &metrics, top);
@@ -320,7 +321,13 @@ fn draw_name(scene: &mut Scene, &Row { input, metrics, node, top, .. }: &Row<'_>
     scene.shapes.extend(label.shapes(Point::new(x, top + metrics.row / 2.0), Anchor::Start));
 }
 
-fn draw_entry(scene: &mut Scene, &Row { input, metrics, node, extras, .. }: &Row<'_>, entry: &EntryView, at: Point) {
+fn draw_entry(
+    scene: &mut Scene,
+    &Row { input, metrics, node, extras, .. }: &Row<'_>,
+    entry: &EntryView,
+    at: Point,
+    settled: u64,
+) {
     let configuration = extras.configurations.iter().find(|configuration| configuration.index == entry.index);
     let strength = if node.status == NodeStatus::Crashed { 0.75 } else { 1.0 };
     let id = format!("entry:{}:{}", node.id.0, entry.index);
@@ -332,7 +339,9 @@ fn draw_entry(scene: &mut Scene, &Row { input, metrics, node, extras, .. }: &Row
         None if entry.label == "-" => (words::word(input.options.lang, "log.live.no-op").to_owned(), "", 5.0),
         None => (spaced(&entry.label), "", 5.0),
     };
-    let cell = EntryBox { command: &command, note, is_shaded: extras.shaded.contains(&entry.epoch), ..EntryBox::of(entry) };
+    // A change of the members is never routine.
+    let own = EntryBox::among(entry, if configuration.is_some() { 0 } else { settled });
+    let cell = EntryBox { command: &command, note, is_shaded: extras.shaded.contains(&entry.epoch), ..own };
     let actors = Actors { names: input.names, now_us: 0.0, options: input.options };
     let area = Area { left: corner.x, top: corner.y, width, height };
     let mut shapes = cell.shapes(area, corner_radius).into_iter();

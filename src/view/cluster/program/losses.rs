@@ -2,6 +2,7 @@
 
 use super::super::frame::Frame;
 use super::super::{link, travel};
+use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
@@ -22,13 +23,13 @@ pub(in crate::cluster) fn draw(sheet: &mut Sheet, labels: &mut Labels, frame: &F
     let mut labeled = None;
     for lost in losses_to_draw(frame, facts) {
         let Some(sent) = facts.sent(lost.id) else { continue };
-        let cross = draw_way(sheet, labels, frame, lost, sent);
+        let burst = draw_way(sheet, labels, frame, lost, sent);
         if labeled.is_none() || frame.is_selected(Selectable::Message(lost.id)) {
-            labeled = Some((lost, sent, cross));
+            labeled = Some((lost, sent, burst));
         }
     }
-    let Some((lost, sent, cross)) = labeled else { return false };
-    draw_label(labels, frame, lost, sent, cross);
+    let Some((lost, sent, burst)) = labeled else { return false };
+    draw_label(labels, frame, lost, sent, burst);
     true
 }
 
@@ -62,8 +63,8 @@ fn is_same_broadcast(facts: &dyn ProgramFacts, one: &Lost, other: &Lost) -> bool
     link.node() == other_link.node() && link.to() != other_link.to() && sent_us(one) == sent_us(other)
 }
 
-/// The place on a lost message's way for the cross that marks the loss: a free one, near the middle if possible. If none is free,
-/// the cross covers whatever is near the middle.
+/// The place on a lost message's way for the burst that marks the loss: a free one, near the middle if possible. If none is free,
+/// the burst covers whatever is near the middle.
 fn free_cross_place(labels: &Labels, from: Point, to: Point) -> Point {
     const PARTS_OF_WAY: [f64; 8] = [0.45, 0.55, 0.7, 0.38, 0.8, 0.3, 0.9, 0.2];
     const REACH: f64 = ARM + 2.0;
@@ -72,7 +73,7 @@ fn free_cross_place(labels: &Labels, from: Point, to: Point) -> Point {
     free.unwrap_or(places[0])
 }
 
-/// Draws the way up to a cross, and returns the place of the cross.
+/// Draws the way up to a burst, and returns the place of the burst.
 fn draw_way(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, lost: Lost, sent: &dyn SentMessage) -> Point {
     let sender = lost.id.place().node();
     let receiver = lost.id.place().to();
@@ -93,14 +94,14 @@ fn draw_way(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_>, lost: Los
     sheet.push(frame.actors().named(Shape::circle(at, 2.0 * ARM), object, text));
     sheet.push(frame.actors().named(Shape::line(from, at.along(way, -gap)).outlined(Role::Epoch(0), 2.5), object, text));
     sheet.push(Shape::line(at, to).stroked(Role::Line, 1.5, Dash::Dotted));
-    let cross = labels.sheet.cross(at, ARM).inset(-ARM);
-    labels.sheet.outline(cross, 2.0 * ARM, frame.actors().highlight(|| object.id()));
-    labels.sheet.reserve(cross);
+    let burst = labels.sheet.emblem(Emblem::Burst, at, 1.5 * ARM, Role::Ink).inset(-ARM / 2.0);
+    labels.sheet.outline(burst, 2.0 * ARM, frame.actors().highlight(|| object.id()));
+    labels.sheet.reserve(burst);
     labels.sheet.room.arrows.push((from, at));
     at
 }
 
-/// Writes the longest wording that has room near a cross.
+/// Writes the longest wording that has room near a burst.
 fn draw_label(labels: &mut Labels, frame: &Frame<'_>, lost: Lost, sent: &dyn SentMessage, at: Point) {
     let when = frame.say("program.lost", &[("at", &frame.time(lost.at_us))]);
     let never = if lost.is_final { frame.word("program.never-again") } else { String::new() };
@@ -119,17 +120,17 @@ fn draw_label(labels: &mut Labels, frame: &Frame<'_>, lost: Lost, sent: &dyn Sen
     }
 }
 
-/// The clearest free area for a label near the cross that marks a lost message, preferably right below it. `None` if no area is
+/// The clearest free area for a label near the burst that marks a lost message, preferably right below it. `None` if no area is
 /// free.
-fn label_place(labels: &Labels, label: &Label, cross: Point) -> Option<Area> {
+fn label_place(labels: &Labels, label: &Label, burst: Point) -> Option<Area> {
     const MARGINS: f64 = 4.0;
     const GAP: f64 = 14.0;
-    // At an offset of 1, the label just clears the cross.
+    // At an offset of 1, the label just clears the burst.
     const ROWS: [f64; 7] = [1.0, 0.0, -1.0, 0.5, -0.5, 1.4, -1.4];
     const COLUMNS: [f64; 9] = [0.0, -0.2, 0.2, -0.4, 0.4, -0.6, 0.6, -1.0, 1.0];
     let width = label.width() + MARGINS;
     let across = width / 2.0 + GAP;
     let down = label.height() / 2.0 + GAP;
-    let centers = ROWS.map(|row| COLUMNS.map(|column| cross.by(column * across, row * down)));
+    let centers = ROWS.map(|row| COLUMNS.map(|column| burst.by(column * across, row * down)));
     labels.sheet.room.clearest((width, label.height()), centers.as_flattened())
 }

@@ -89,7 +89,15 @@ test("only the chosen actions are offered, and the others are refused", async (t
   await page.mouse.down();
   await page.mouse.move(x + width * 0.55, y + height - 3, { steps: 3 });
   await page.mouse.up();
-  assert.equal(await embed.evaluate(() => document.querySelector("netsplit-lab").app.lab.links().some(({ cut }) => cut)), false);
+  assert.equal(
+    await embed.evaluate(() =>
+      document
+        .querySelector("netsplit-lab")
+        .app.lab.links()
+        .some(({ cut }) => cut),
+    ),
+    false,
+  );
 });
 
 test("the author's action before the range cannot be undone, and a misspelled action is reported", async (t) => {

@@ -2,7 +2,21 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openCrowd } from "../../support/crowd.mjs";
 import { laboratory } from "../../support/harness.mjs";
-import { branches, caption, cursor, cursorWhere, drawn, go, inspectFromBar, openFaultsTab, opens, placeOf, pressAction, selected, twin } from "../../support/reading.mjs";
+import {
+  branches,
+  caption,
+  cursor,
+  cursorWhere,
+  drawn,
+  go,
+  inspectFromBar,
+  openFaultsTab,
+  opens,
+  placeOf,
+  pressAction,
+  selected,
+  twin,
+} from "../../support/reading.mjs";
 
 const lab = laboratory();
 const calm = { calm: true };

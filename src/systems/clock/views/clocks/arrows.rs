@@ -4,6 +4,7 @@ use super::Frame;
 use super::diagram::{Diagram, Mark};
 use crate::core::message::Kind;
 use crate::journal::event_log::{Activity, Subject};
+use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point, direction_at};
 use netsplit_drawing::label::Label;
@@ -107,8 +108,8 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) 
                 let end = Point::new(end_x.min(diagram.axis.cursor()), lane_y);
                 sheet.push(Shape::line(from, to.along(to.direction(from), arm + 3.0)).outlined(Role::Ink, width));
                 sheet.push(Shape::line(to, end).stroked(Role::Line, 1.5, Dash::Dotted));
-                let cross = sheet.cross(to, arm);
-                sheet.describe(cross, id, || text("spoken.lost"));
+                let burst = sheet.emblem(Emblem::Burst, to, arm + 2.0, Role::Ink);
+                sheet.describe(burst, id, || text("spoken.lost"));
             }
             (Fate::InFlight, _) => {
                 sheet.arrow(from, to, Role::Ink, width, Head::Filled);

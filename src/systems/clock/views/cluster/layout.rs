@@ -136,7 +136,7 @@ fn place_clients(bodies: &mut Vec<Body>, clients: &[NodeId], area: Area) -> Area
     let step = foot.width / clients.len() as f64;
     for (n, client) in clients.iter().enumerate() {
         let center = Point::new(foot.left + step * (n as f64 + 0.5), foot.middle().y + 1.0);
-        bodies.push(Body::card(&[*client], Anchor::Middle.area(center, (step * 0.8).min(68.0), FOOT - 6.0)));
+        bodies.push(Body::card(&[*client], Anchor::Middle.area(center, (step * 0.8).min(78.0), FOOT - 6.0)));
     }
     rest
 }

@@ -22,6 +22,7 @@ use netsplit_base::{EventId, NodeId};
 use netsplit_contract::inspect::{LinkView, MessageView};
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
@@ -114,7 +115,7 @@ impl Content for Picture<'_> {
     /// A client's lines would cross the ring, so only a faulty one is drawn.
     fn line(&self, a: &Body, b: &Body) -> LineLook {
         let ends = [a.node(), b.node()];
-        let has_client = !(a.is_round && b.is_round);
+        let has_client = !(a.is_round() && b.is_round());
         let is_faulty = self.faulty_links.iter().any(|link| ends.contains(&link.from) && ends.contains(&link.to));
         if self.is_ring && has_client && !is_faulty { LineLook::Own } else { LineLook::Hairline }
     }
@@ -133,14 +134,15 @@ impl Content for Picture<'_> {
             None => (id.0 + 1).to_string(),
         };
         let names = [diagram.name(id), short].map(|name| Label::new(name, (body.area.height * 0.33).floor(), ink).bold());
-        sheet.write(&Label::first_within(names, body.area.width - 2.0), body.area.middle(), Anchor::Middle);
+        let emblem = Emblem::of(&diagram.nodes[id.index()]);
+        sheet.write_name(&Label::first_within(names, body.area.width - 2.0), emblem, body.area.inset(1.0), ink);
         if let Some(position) = position {
             cells::draw_reading(sheet, &self.readings[id.index()], position, position.plate(body));
         }
     }
 
     fn draw_above(&self, sheet: &mut Sheet, diagram: &Diagram<'_>) {
-        for client in diagram.layout.bodies.iter().filter(|body| !body.is_round) {
+        for client in diagram.layout.bodies.iter().filter(|body| !body.is_round()) {
             self.draw_result(sheet, client);
         }
         let Some(Insight { subject, callout }) = &self.insight else { return };
@@ -153,7 +155,7 @@ impl Content for Picture<'_> {
         if message.waiting {
             return MessageLook::Quiet(hue);
         }
-        let Some(stamp) = self.stamp(message) else { return MessageLook::Glyph(hue) };
+        let Some(stamp) = self.stamp(message) else { return MessageLook::Named(hue) };
         let height = if self.view_input.options.width < NARROW || stamp.len() > 5 { 18.0 } else { 27.0 };
         MessageLook::Payload { hue, width: cells::stamp_width(stamp, height), height }
     }

@@ -7,14 +7,15 @@ use crate::core::config::COORDINATOR;
 use crate::core::message::Decision;
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{MessageView, NodeStatus, NodeView};
-use netsplit_drawing::actors::Disc;
-use netsplit_drawing::card::Card;
 use netsplit_drawing::chip::Fill;
 use netsplit_drawing::curve::Curve;
+use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
 use netsplit_drawing::layout::Placement;
+use netsplit_drawing::message::Way;
+use netsplit_drawing::node::Disc;
 use netsplit_drawing::scene::{Anchor, Dash, Role, Shape, Text};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
@@ -102,8 +103,13 @@ fn draw_client(sheet: &mut Sheet, frame: &Frame<'_>, client: NodeId, area: Area)
         Some(Decision::Abort) => frame.text("told-aborted", &[]),
         None => frame.text("not-told", &[]),
     });
-    let card = Card::new(Fill::Hollow(Role::Line), Label::new(frame.name(client), 14.0, Role::Ink).bold());
-    Card { lines: vec![Label::new(&told, Text::LEAST, Role::Ink)], ..card }.draw(sheet, area, Anchor::Middle);
+    let name = Label::new(frame.name(client), 14.0, Role::Ink).bold().within(area.width - 8.0);
+    let state = Label::first_within([Label::new(&told, Text::LEAST, Role::Ink)], area.width - 4.0);
+    let (head, foot) = area.inset(4.0).split_top(area.height - 8.0 - 1.2 * state.height());
+    sheet.panel(area, Fill::Hollow(Role::Line));
+    sheet.reserve(area);
+    sheet.write_name(&name, Some(Emblem::Person), head, Role::Ink);
+    sheet.write(&state, foot.middle().by(0.0, -3.0), Anchor::Middle);
     frame.actors().select_box(sheet, area, || Selectable::Node(client).id(), || format!("{} {told}", frame.name(client)));
 }
 
@@ -112,12 +118,13 @@ pub(super) fn draw_messages(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layou
     let mut captions = Vec::new();
     for message in frame.input.run.brief_messages().iter().take(MESSAGES_MAX) {
         let Some(way) = way(frame, layout, message.from, message.to) else { continue };
-        let at = way.at(actors.way(message).min(if message.lost { CUT_AT } else { 1.0 }));
+        let part = actors.way(message).min(if message.lost { CUT_AT } else { 1.0 });
+        let at = way.at(part);
         let hue = message.epoch.map_or(Role::Muted, Role::epoch);
         if ![message.from, message.to].contains(&COORDINATOR) {
             sheet.push(Shape::polyline(way.points().collect()).outlined(Role::Line, 1.0).faded(0.4));
         }
-        actors.draw_message(sheet, message, at, half, hue);
+        actors.draw_on_way(sheet, message, Way { point: &|part| way.at(part), part }, half, hue);
         let kind = words::message_short(frame.lang(), &MessageView { epoch: None, ..message.clone() }, &actors.names);
         let of_other = message.epoch.filter(|number| Some(*number) != frame.entry.map(|entry| entry.transaction.number.into()));
         captions.push((of_other.map_or(kind.clone(), |number| format!("{kind} T{number}")), hue, at));

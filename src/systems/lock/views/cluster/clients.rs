@@ -1,12 +1,13 @@
-//! A client: what it does, how many nodes back it, and its fencing token. A holder is solid.
+//! A client: what it does, how many nodes back it, and its fencing token. A holder is solid, with a padlock.
 
 use super::Picture;
 use super::facts::{Claim, Client, Stage, Support};
 use netsplit_contract::keys;
-use netsplit_drawing::chip::{Chip, Fill};
+use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
+use netsplit_drawing::node::{padlock_badge, person};
 use netsplit_drawing::scene::{Anchor, Dash, Role};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_drawing::text::joined;
@@ -31,15 +32,21 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, client: &Client, bo
         sheet.push(body.shape(3.5).outlined(Role::Violated, 3.5));
         sheet.violation_sign(Point::new(body.area.left - 7.0, body.area.middle().y));
     }
-    let lines = lines(picture, client, body.area, ink);
-    let lift = if picture.sizes.has_tall_clients { 3.0 } else { 0.0 };
-    let mut at = body.area.middle().by(0.0, -lines.iter().map(Label::height).sum::<f64>() / 2.0 - lift);
-    for line in &lines {
-        sheet.write(line, at.by(0.0, line.height() / 2.0), Anchor::Middle);
-        at.y += line.height();
+    let holds = !client.is_down && claim.is_some_and(Claim::is_held);
+    if let Some(area) = body.attachment {
+        sheet.scene().shapes.extend(person(body.placement(), if ink == Role::Ink { hue } else { ink }));
+        if holds {
+            sheet.scene().shapes.extend(padlock_badge(body.placement(), hue));
+        }
+        return draw_caption(sheet, picture, client, body, area);
     }
-    if let Some(claim) = claim.filter(|_| picture.sizes.has_tall_clients) {
-        draw_backing(sheet, picture, claim, body, hue);
+    let lines = lines(picture, client, body.area, ink);
+    let mut rest = body.area.split_top((body.area.height - lines.iter().map(Label::height).sum::<f64>()) / 2.0).1;
+    let mut emblem = Some(if holds { Emblem::Padlock } else { Emblem::Person });
+    for line in &lines {
+        let (row, below) = rest.split_top(line.height());
+        sheet.write_name(line, emblem.take(), row.inset(4.0), ink);
+        rest = below;
     }
 }
 
@@ -71,37 +78,39 @@ fn lines(picture: &Picture<'_>, client: &Client, area: Area, ink: Role) -> Vec<L
     }
     let names = [name, short_name].map(|text| Label::new(text, (area.height * 0.27).floor(), ink).bold());
     let mut lines = vec![Label::first_within(names, width), line(&activity, (area.height * 0.19).floor())];
-    let has_third_line = area.height >= THREE_LINES && !picture.sizes.has_tall_clients;
+    let has_third_line = area.height >= THREE_LINES;
     if let Some(claim) = main_claim(picture, client).filter(|_| has_third_line) {
-        let [long, short] = support(picture, claim);
-        let token = token(picture, claim);
-        lines.push(line(&[joined([&long, &token], ", "), joined([&short, &token], ", "), token], 12.0));
+        lines.push(line(&backing(picture, claim), 12.0));
     }
     lines
 }
 
-/// Writes the majority above a client, and its token on its lower edge.
-fn draw_backing(sheet: &mut Sheet, picture: &Picture<'_>, claim: &Claim, body: &Body, hue: Role) {
-    let area = body.area;
-    let size = (area.height * 0.22).floor();
-    let texts = support(picture, claim);
-    let wordings = texts.iter().map(|text| Label::new(text, size, hue).bold());
-    let x = area.middle().x;
-    let label = Label::first_within(wordings, area.width + 8.0);
-    let above = Point::new(x, area.top - 15.0);
-    sheet.write(&label, above, Anchor::Middle);
-    if !texts[0].is_empty() {
-        name_detail(
-            sheet,
-            picture.view_input.options,
-            label.area(above, Anchor::Middle),
-            "support",
-            body.node().index(),
-            &texts[0],
-        );
+/// The wordings of a claim's majority and token, longest first.
+fn backing(picture: &Picture<'_>, claim: &Claim) -> [String; 3] {
+    let [long, short] = support(picture, claim);
+    let token = token(picture, claim);
+    [joined([&long, &token], ", "), joined([&short, &token], ", "), token]
+}
+
+/// Writes a round client's name next to it, and further out what it does and what backs it.
+fn draw_caption(sheet: &mut Sheet, picture: &Picture<'_>, client: &Client, body: &Body, area: Area) {
+    let hue = if client.is_down { Role::Muted } else { picture.hue(client.id) };
+    let size = if picture.is_narrow() { 12.0 } else { 13.0 };
+    let claim = main_claim(picture, client);
+    let name = Label::new(picture.title(client.id), size + 2.0, hue).bold().within(area.width);
+    let activity = activity(picture, client).into_iter().map(|text| Label::new(text, size, Role::Ink));
+    let backing = claim.into_iter().flat_map(|claim| backing(picture, claim)).map(|text| Label::new(text, size, hue).bold());
+    let lines = [name, Label::first_within(activity, area.width), Label::first_within(backing, area.width)];
+    let (mut edge, way) = if area.top < body.area.top { (area.bottom(), -1.0) } else { (area.top, 1.0) };
+    let mut last = area;
+    for line in &lines {
+        let middle = Point::new(area.middle().x, edge + way * line.height() / 2.0);
+        sheet.write_rimmed(line, middle);
+        edge += way * line.height();
+        last = line.area(middle, Anchor::Middle);
     }
-    if claim.token.is_some() {
-        Chip::new(token(picture, claim), Fill::Hollow(hue), 20.0).draw(sheet, Point::new(x, area.bottom() + 3.0), Anchor::Middle);
+    if let Some([text, _]) = claim.map(|claim| support(picture, claim)).filter(|[text, _]| !text.is_empty()) {
+        name_detail(sheet, picture.view_input.options, last, "support", client.id.index(), &text);
     }
 }
 

@@ -5,6 +5,7 @@ use netsplit_base::sorted;
 use netsplit_contract::keys;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::layout::{NARROW, ViewOptions};
+use netsplit_drawing::node::Contour;
 use netsplit_drawing::scene::{Anchor, Text};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_toolkit::ViewInput;
@@ -20,8 +21,9 @@ const NODES: usize = 2;
 const ROW_MIN: f64 = 16.0;
 /// The height that headings, margins and the chips of broken rules may take.
 const HEAD: f64 = 72.0;
-/// The height of a row from which a client has its majority above it and its token below it.
+/// The height of a row from which a client is a circle, and the height of the three lines that then stand above or below it.
 const TALL_ROW: f64 = 92.0;
+const CAPTION: f64 = 52.0;
 /// From this width, Raft's servers leave room for a callout beside the clients.
 const ROOMY: f64 = 860.0;
 /// The most locks that are shown side by side.
@@ -36,8 +38,14 @@ pub(super) struct Sizes {
     /// The room for all entries of a lock node.
     pub(super) entries_width: f64,
     pub(super) entry_height: f64,
-    /// Whether there is room above and below each client.
-    pub(super) has_tall_clients: bool,
+}
+
+impl Sizes {
+    /// The room for a lock node's entries.
+    pub(super) fn entries_of(&self, body: &Body) -> Area {
+        let start = Point::new(body.area.right() + self.gap, body.area.middle().y);
+        Anchor::Start.area(start, self.entries_width, self.entry_height)
+    }
 }
 
 /// Whether each node gets a row of its own.
@@ -58,7 +66,8 @@ pub(super) fn of(input: &DiagramInput<'_>, facts: &Facts) -> (Layout, Sizes) {
     let mut layout = grid.layout;
     for cell in &grid.cells {
         let body = match cell.column {
-            STORAGE => Body::card(&[cell.node], storage_area(cell.area, options)),
+            STORAGE => Body { contour: Contour::Cylinder, ..Body::card(&[cell.node], storage_area(cell.area, options)) },
+            CLIENTS if client_row >= TALL_ROW => round_client(facts, cell, client_row),
             CLIENTS => Body::card(&[cell.node], client_area(cell.area, client_row)),
             _ => {
                 let x =
@@ -68,34 +77,18 @@ pub(super) fn of(input: &DiagramInput<'_>, facts: &Facts) -> (Layout, Sizes) {
         };
         layout.bodies.push(body);
     }
-    let sizes = Sizes {
-        keys,
-        gap: widths.gap,
-        entries_width: widths.entries,
-        entry_height: (radius * 1.45).max(17.0).min(node_row),
-        has_tall_clients: client_row >= TALL_ROW,
-    };
-    for body in &layout.bodies {
-        layout.notes.extend(notes_room(body, facts, &sizes).map(|area| (body.node(), area)));
+    let sizes =
+        Sizes { keys, gap: widths.gap, entries_width: widths.entries, entry_height: (radius * 1.45).max(17.0).min(node_row) };
+    for body in layout.bodies.iter().filter(|body| facts.node(body.node()).is_some()) {
+        layout.notes.push((body.node(), sizes.entries_of(body)));
     }
     (layout, sizes)
-}
-
-/// The room for a lock node's entries, or for the lines above and below a client.
-fn notes_room(body: &Body, facts: &Facts, sizes: &Sizes) -> Option<Area> {
-    const CLIENT_LINE: f64 = 22.0;
-    if facts.node(body.node()).is_some() {
-        let at = Point::new(body.area.right() + sizes.gap, body.area.middle().y);
-        return Some(Anchor::Start.area(at, sizes.entries_width, sizes.entry_height));
-    }
-    let is_tall_client = sizes.has_tall_clients && facts.client(body.node()).is_some();
-    is_tall_client.then(|| Anchor::Middle.area(body.area.middle(), body.area.width, body.area.height + 2.0 * CLIENT_LINE))
 }
 
 /// The end of a line at a body. A box has it on its side, so that the line crosses no text above or below.
 pub(super) fn port(body: &Body, other: &Body) -> Point {
     let center = body.area.middle();
-    if body.is_round {
+    if body.is_round() {
         return body.edge(other.area.nearest(center));
     }
     let way = center.direction(other.area.middle());
@@ -202,15 +195,25 @@ fn lowest(cells: &[Cell], column: usize) -> f64 {
 
 fn storage_area(cell: Area, options: &ViewOptions) -> Area {
     let height = (options.width * 0.2).clamp(84.0, 124.0).min(cell.height - 6.0);
-    let width = (cell.width - 6.0).min(cell.width * 0.5 + 48.0).min(170.0);
+    let width = (cell.width - 6.0).min(cell.width * 0.4 + 48.0).min(150.0);
     Anchor::Middle.area(cell.middle(), width, height)
+}
+
+/// A circle with its caption. Lines lead toward the middle of the stage, so the first of several clients has its caption above.
+fn round_client(facts: &Facts, cell: &Cell, row: f64) -> Body {
+    const GAP: f64 = 6.0;
+    let radius = ((row - CAPTION - GAP) / 2.0 - 2.0).min(cell.area.width * 0.06 + 12.0).min(34.0);
+    let is_above = facts.clients.len() > 1 && facts.clients[0].id == cell.node;
+    let way = if is_above { -1.0 } else { 1.0 };
+    let spare = (row - CAPTION - GAP) / 2.0 - radius;
+    let center = cell.area.middle().by(0.0, -way * ((CAPTION + GAP) / 2.0 - spare).max(0.0));
+    let middle = center.by(0.0, way * (radius + GAP + CAPTION / 2.0));
+    let caption = Anchor::Middle.area(middle, (cell.area.width - 4.0).min(190.0), CAPTION);
+    Body { attachment: Some(caption), ..Body::circle(cell.node, center, radius) }
 }
 
 fn client_area(cell: Area, row: f64) -> Area {
     let width = (cell.width * 0.38 + 40.0).min(170.0).min(cell.width - 12.0);
-    if row >= TALL_ROW {
-        return Anchor::Middle.area(cell.middle().by(0.0, 4.0), width, (row - 40.0).min(width * 0.25 + 36.0));
-    }
     Anchor::Middle.area(cell.middle(), width, (row * 0.92).min(62.0))
 }
 

@@ -24,12 +24,12 @@ use netsplit_contract::shared_fault::is_faulty;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_drawing::actors::Actors;
 use netsplit_drawing::frame::ViewFrame;
-use netsplit_drawing::geometry::Area;
 use netsplit_drawing::layout::{LayoutKind, NARROW};
 use netsplit_drawing::links::Route;
 use netsplit_drawing::quorum::Share;
 use netsplit_drawing::scene::{Anchor, Role, Scene, Text};
 use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::text::joined;
 use netsplit_drawing::value::{Value, ValueState};
 use netsplit_node::Class;
 use netsplit_toolkit::ViewInput;
@@ -145,14 +145,14 @@ impl Picture<'_> {
         is_held && to == self.facts.storage && self.view_input.run.status(from) == Some(NodeStatus::Paused)
     }
 
-    /// A held message is only a glyph on its link, so a write's value stands beside it.
+    /// A held message is only a disc on its link, so a write's value stands beside it.
     fn draw_held_write(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, link: &LinkView) {
         let (Some(client), Some(storage)) = (diagram.body(link.from), diagram.body(link.to)) else { return };
         let Some((id, _)) = self.facts.writes_in_flight.iter().find(|(_, write)| write.token.client == link.from) else { return };
         let value = self.write_text(*id).unwrap_or_default();
         let route = diagram.route_between(client, storage);
         let outward = if route.at(0.5).y < storage.area.middle().y { -1.0 } else { 1.0 };
-        let (width, height) = self.write_size(&value);
+        let (width, height) = self.actors().pill_size(&value);
         let mut places =
             vec![(value.clone(), Anchor::Middle.area(route.at(0.5).by(0.0, outward * (height / 2.0 + 16.0)), width, height))];
         if self.is_held_by_pause(link.from, link.to) {
@@ -166,18 +166,21 @@ impl Picture<'_> {
         }
     }
 
-    /// The width and the height of a write's value.
-    fn write_size(&self, text: &str) -> (f64, f64) {
-        let height = if self.is_narrow() { 18.0 } else { 26.0 };
-        (Text::width_of(text, height * 0.7) + 8.0, height)
-    }
-
-    /// The word on a Redlock node's reply to a request for the lock. In a narrow picture, its sign has to do.
-    fn vote_text(&self, message: &MessageView) -> Option<String> {
-        if self.is_narrow() || !matches!(Kind::of(message.kind), Some(Kind::SetReply)) {
-            return None;
-        }
-        Some(words::word(self.lang(), if message.answer? { "yes" } else { "no" }).to_owned())
+    /// The plain words on a message between a client and a Redlock node or the storage.
+    fn pill_text(&self, message: &MessageView) -> Option<String> {
+        Some(match Kind::of(message.kind)? {
+            Kind::Set => self.word("pill.set"),
+            Kind::Raise => self.word("pill.raise"),
+            Kind::Extend => self.word("pill.extend"),
+            Kind::Delete => self.word("pill.delete"),
+            Kind::SetReply | Kind::ExtendReply => words::word(self.lang(), if message.answer? { "yes" } else { "no" }).to_owned(),
+            Kind::Write => {
+                let (_, write) = self.facts.writes_in_flight.iter().find(|(id, _)| *id == message.id)?;
+                let has_token = write.fence > 0 && !self.is_narrow();
+                let token = if has_token { self.numbered("token", write.fence) } else { String::new() };
+                joined([self.write_text(message.id)?, token], ", ")
+            }
+        })
     }
 
     /// The text on a message that writes to the storage.
@@ -197,7 +200,7 @@ impl Content for Picture<'_> {
         }
         let mut grants = node.entries.iter().filter(|entry| entry.client == other && entry.is_relied_on);
         if node.decides() && grants.any(|entry| self.sizes.keys.contains(&entry.key)) {
-            return LineLook::Strong(self.hue(other), if self.is_narrow() { 2.0 } else { 3.0 });
+            return LineLook::Strong(self.hue(other), if self.is_narrow() { 1.5 } else { 2.0 });
         }
         if self.is_unused(other, node.id) {
             return LineLook::Own;
@@ -206,7 +209,7 @@ impl Content for Picture<'_> {
     }
 
     fn route(&self, _: &Diagram<'_>, from: &Body, to: &Body) -> Option<Route> {
-        if from.is_round && to.is_round {
+        if from.is_round() && to.is_round() {
             return Some(Route::straight(from.edge(to.area.middle()), to.edge(from.area.middle())));
         }
         self.facts.client(from.node().max(to.node()))?;
@@ -236,25 +239,16 @@ impl Content for Picture<'_> {
         }
         let Some(client) = self.facts.client(message.from.max(message.to)) else { return MessageLook::Quiet(Role::Muted) };
         let hue = self.hue(client.id);
-        if let Some(text) = self.write_text(message.id).or_else(|| self.vote_text(message)) {
-            let (width, height) = self.write_size(&text);
-            return MessageLook::Payload { hue, width, height };
+        if let Some(text) = self.pill_text(message) {
+            return MessageLook::Pill(hue, text);
         }
         // A reply's sign says enough, and so does a text beside the picture.
         let is_reply = self.view_input.names.messages[usize::from(message.kind)].class == Class::Reply;
-        if is_reply || self.is_narrow() || self.is_narrated { MessageLook::Quiet(hue) } else { MessageLook::Glyph(hue) }
+        if is_reply || self.is_narrow() || self.is_narrated { MessageLook::Quiet(hue) } else { MessageLook::Named(hue) }
     }
 
     fn is_unsent(&self, message: &MessageView) -> bool {
         self.is_held_by_pause(message.from, message.to)
-    }
-
-    fn draw_payload(&self, sheet: &mut Sheet, message: &MessageView, area: Area) {
-        if let Some(vote) = self.vote_text(message) {
-            return Value::new(&vote, self.hue(message.to), ValueState::Context).draw(sheet, area);
-        }
-        let text = self.write_text(message.id).unwrap_or_default();
-        Value::new(&text, self.hue(message.from), ValueState::Followed).draw(sheet, area);
     }
 
     fn share(&self, lang: Lang, side: &[NodeId]) -> Share {

@@ -1,15 +1,17 @@
-//! A lock node with the time left as a ring, and beside it whose key it has or, on Raft, its queue.
+//! A lock node, and beside it whose key it has or, on Raft, its queue. The time left is a bar or, with less room, a ring.
 
 use super::Picture;
 use super::facts::{Duty, Entry, Node};
 use netsplit_contract::keys;
 use netsplit_drawing::chip::Fill;
+use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::{Label, fitting};
 use netsplit_drawing::layout::Placement;
-use netsplit_drawing::scene::{Anchor, Role, Shape, Text};
-use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::node::{self, Disc, time_ring};
+use netsplit_drawing::scene::{Anchor, Role, Text};
+use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_drawing::value::{Value, ValueState};
 use netsplit_toolkit::diagram::{Body, name_detail};
 use netsplit_words as words;
@@ -20,15 +22,16 @@ const GAP: f64 = 4.0;
 const BOX_MIN: f64 = 25.0;
 /// The width of a time without words.
 const TIME: f64 = 48.0;
-/// The steps in which a ring runs out with reduced motion.
-const RING_STEPS: f64 = 4.0;
+/// The least width and height of a key with a padlock and a bar.
+const BAR_ROOM: (f64, f64) = (170.0, 22.0);
 
 pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, body: &Body) {
-    draw_ring(sheet, picture, node, body.placement());
+    if !has_bars(picture) {
+        draw_ring(sheet, picture, node, body.placement());
+    }
     draw_disc(sheet, picture, node, body);
     let sizes = &picture.sizes;
-    let start = Point::new(body.area.right() + sizes.gap, body.area.middle().y);
-    let mut rest = Anchor::Start.area(start, sizes.entries_width, sizes.entry_height);
+    let mut rest = sizes.entries_of(body);
     match node.duty {
         Duty::Down => {}
         Duty::Abstaining => _ = write(sheet, &[picture.word("abstains"), picture.word("abstains.short")], rest),
@@ -61,48 +64,73 @@ pub(super) fn describe(picture: &Picture<'_>, node: &Node) -> String {
 
 /// The leader is ink, because a hue means a client here.
 fn draw_disc(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, body: &Body) {
-    let Placement { center, radius } = body.placement();
-    let (disc, ink) = match node.duty {
-        Duty::Leader => (body.shape(0.0).filled(Role::Ink), Role::Paper),
-        Duty::Down | Duty::Abstaining => (body.shape(0.0).outlined(Role::Line, 1.5), Role::Muted),
-        Duty::Independent | Duty::Follower => (body.shape(0.0).outlined(Role::Ink, 1.5), Role::Ink),
+    let fill = match node.duty {
+        Duty::Leader => Fill::Solid(Role::Ink),
+        Duty::Down | Duty::Abstaining => Fill::Dashed(Role::Line),
+        Duty::Independent | Duty::Follower => Fill::Hollow(Role::Ink),
     };
-    sheet.push(disc);
-    let name = |text: String| Label::new(text, (radius * 0.58).floor(), ink).bold();
-    let mut wordings = vec![name(picture.name(node.id)), name(format!("S{}", node.id.0 + 1)), name((node.id.0 + 1).to_string())];
-    if node.duty == Duty::Leader && radius >= 25.0 {
-        wordings.insert(0, name(picture.name(node.id)).line(picture.word("leader"), 12.0, ink));
-    }
-    sheet.write(&Label::first_within(wordings, 2.0 * radius - 2.0), center, Anchor::Middle);
+    let place = body.placement();
+    let own = picture.name(node.id);
+    let fits = Text::width_of(&own, Text::LEAST) <= 2.0 * place.radius - 2.0;
+    let name = if fits { own } else { format!("S{}", node.id.0 + 1) };
+    Disc { place, fill, name: &name, remarks: &[] }.draw(sheet, (node.duty == Duty::Leader).then_some(Emblem::Crown));
+}
+
+/// Whether the nodes have a single key each, and room to show it with a padlock and a bar.
+fn has_bars(picture: &Picture<'_>) -> bool {
+    let sizes = &picture.sizes;
+    !picture.facts.is_raft && sizes.keys.len() <= 1 && sizes.entries_width >= BAR_ROOM.0 && sizes.entry_height >= BAR_ROOM.1
+}
+
+/// Draws a padlock, and its client's name above the time that is left. Returns their area. A key that gives no lock is pale.
+fn draw_key(sheet: &mut Sheet, picture: &Picture<'_>, entry: &Entry, area: Area) -> Area {
+    const PADLOCK: f64 = 10.0;
+    const BAR: f64 = 6.0;
+    let hue = picture.hue(entry.client);
+    let own = area.split_left((area.width - TIME).min(area.width * 0.6).min(190.0)).0;
+    let middle = Point::new(own.left + PADLOCK, own.middle().y);
+    let bar = Anchor::Start.area(middle.by(PADLOCK + 8.0, 8.0), own.width - 2.0 * (PADLOCK + GAP) - GAP, BAR);
+    let left = node::time_left(entry.left_us.unwrap_or(0) as f64 / picture.facts.ttl_us as f64, picture.view_input.options);
+    sheet.push(rounded(bar, BAR).filled(Role::Line).faded(0.2));
+    sheet.faded(if entry.is_relied_on { 1.0 } else { 0.45 }, &mut |sheet| {
+        sheet.emblem(Emblem::Padlock, middle, PADLOCK, hue);
+        sheet.push(rounded(bar.split_left(bar.width * left).0, BAR).filled(hue));
+    });
+    let name = Label::new(picture.title(entry.client), 13.0, hue).bold().within(bar.width);
+    sheet.write(&name, bar.corner().by(0.0, -9.0), Anchor::Start);
+    sheet.reserve(own);
+    own
 }
 
 /// The ring shows the lease of the first lock that the node has granted.
 fn draw_ring(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, Placement { center, radius }: Placement) {
     let grant = node.entries.iter().find(|entry| entry.is_granted && picture.sizes.keys.contains(&entry.key));
     let Some(&Entry { client, left_us: Some(left_us @ 1..), .. }) = grant else { return };
-    let mut left = left_us as f64 / picture.facts.ttl_us as f64;
-    if picture.view_input.options.reduced_motion {
-        left = (left * RING_STEPS).ceil() / RING_STEPS;
-    }
-    sheet
-        .push(Shape::arc(center, radius * 1.2, 1.0 - left.clamp(0.004, 0.996), 1.0).outlined(picture.hue(client), radius * 0.14));
+    let left = left_us as f64 / picture.facts.ttl_us as f64;
+    sheet.push(time_ring(center, radius * 1.2, left, picture.view_input.options).outlined(picture.hue(client), radius * 0.14));
 }
 
 /// Draws the first entry of a lock, the queue behind it, and the time left.
 fn draw_lock(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, key: u32, area: Area) {
     let entries: Vec<&Entry> = node.entries.iter().filter(|entry| entry.key == key).collect();
-    let rest = area.split_left(first_box(picture, Some(key), area).width + GAP).1;
     let Some(first) = entries.first().filter(|entry| entry.is_granted) else {
         draw_vacancy(sheet, picture, node, Some(key), area);
-        draw_queue(sheet, picture, node, &entries, rest);
+        draw_queue(sheet, picture, node, &entries, area.split_left(first_box(picture, Some(key), area).width + GAP).1);
         return;
     };
     let texts = picture.titles(first.client).map(|name| prefix(picture, Some(key)) + &name);
-    draw_box(sheet, &texts, picture.hue(first.client), look(picture, node, first), first_box(picture, Some(key), area));
+    let place = if has_bars(picture) {
+        draw_key(sheet, picture, first, area)
+    } else {
+        let place = first_box(picture, Some(key), area);
+        draw_box(sheet, &texts, picture.hue(first.client), look(picture, node, first), place);
+        place
+    };
+    let rest = area.split_left(place.width + GAP).1;
     let rest = draw_queue(sheet, picture, node, &entries[1..], rest);
     let times = time_left(picture, first);
     let options = picture.view_input.options;
-    name_detail(sheet, options, first_box(picture, Some(key), area), "grant", node.id.index(), &texts[0]);
+    name_detail(sheet, options, place, "grant", node.id.index(), &texts[0]);
     if let Some(place) = write(sheet, &times, rest) {
         name_detail(sheet, options, place, "time-left", node.id.index(), &times[0]);
     }
@@ -130,7 +158,15 @@ fn draw_vacancy(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, key: Opti
         sheet.span(place, Fill::Hatched, &[&format!("{prefix}{}", picture.word("delay")), &prefix]);
         return;
     }
-    Value::new(&(prefix + &picture.word("free")), Role::Line, ValueState::Missing).draw(sheet, place);
+    if has_bars(picture) {
+        sheet.write(
+            &Label::new(picture.word("free"), 14.0, Role::Muted),
+            Point::new(place.left + 2.0, place.middle().y),
+            Anchor::Start,
+        );
+    } else {
+        Value::new(&(prefix + &picture.word("free")), Role::Line, ValueState::Missing).draw(sheet, place);
+    }
     name_detail(sheet, picture.view_input.options, place, "free", node.id.index(), &picture.word("free"));
 }
 

@@ -1,4 +1,4 @@
-//! The storage: each value in its writer's hue, and the highest fencing token that it has seen.
+//! The storage, a cylinder: each value in its writer's hue, and the highest fencing token that it has seen.
 
 use super::Picture;
 use super::facts::StoredValue;
@@ -6,6 +6,7 @@ use netsplit_contract::keys;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Area;
 use netsplit_drawing::label::Label;
+use netsplit_drawing::node::{lid, lid_edge};
 use netsplit_drawing::scene::{Anchor, Role};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_drawing::value::{Value, ValueState};
@@ -18,11 +19,13 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'
     let is_down = diagram.is_down(body);
     let ink = if is_down { Role::Muted } else { Role::Ink };
     sheet.push(body.shape(0.0).outlined(ink, 1.5));
+    sheet.push(lid_edge(body.area).outlined(ink, 1.5));
+    let head = lid(body.area);
     let inner = body.area.inset((body.placement().radius * 0.3 - 7.0).max(3.0));
-    let (head, rest) = inner.split_top((inner.height * 0.26).max(16.0));
+    let rest = Area { top: head.bottom() + 4.0, height: body.area.height - head.height * 1.25 - 5.0, ..inner };
     let names = [picture.title(body.node()), picture.word("storage.short")];
-    let names = names.map(|name| Label::new(name, (head.height * 0.62).floor(), ink).bold());
-    sheet.write(&Label::first_within(names, inner.width), head.middle().by(0.0, -1.0), Anchor::Middle);
+    let names = names.map(|name| Label::new(name, (head.height * 0.54).floor(), ink).bold());
+    sheet.write(&Label::first_within(names, inner.width), head.middle(), Anchor::Middle);
     if is_down {
         return;
     }
@@ -34,7 +37,7 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'
         draw_rows(sheet, picture, &values, rest);
         return;
     }
-    let (place, foot) = rest.split_top(rest.height - head.height);
+    let (place, foot) = rest.split_top(rest.height - (rest.height * 0.32).max(16.0));
     match values.first() {
         Some(value) => draw_value(sheet, picture, value, place, foot),
         None => Value::new(&picture.word("empty"), Role::Line, ValueState::Missing).draw(sheet, place),

@@ -7,6 +7,7 @@ use netsplit_contract::inspect::{FieldValue, MessageView};
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::layout::Placement;
+use netsplit_drawing::message::Way;
 use netsplit_drawing::scene::{Role, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
@@ -39,7 +40,10 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
         } else {
             wanted
         };
-        frame.actors().draw_message(sheet, message, at, half, hue(message.epoch.unwrap_or(0)));
+        // The trail stays parallel to the link, even if the message has stepped aside.
+        let start = at.by(from.x - to.x, from.y - to.y);
+        let way = Way { point: &|part| start.towards(at, part), part: 1.0 };
+        frame.actors().draw_on_way(sheet, message, way, half, hue(message.epoch.unwrap_or(0)));
         placed.push((message, at));
     }
     // The outermost messages have the most room beside them.

@@ -10,6 +10,7 @@ use crate::views::frame::{Frame, hue_of, name_of};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::OperationView;
 use netsplit_drawing::chip::{Chip, Fill, LETTERED};
+use netsplit_drawing::emblem::{Emblem, NAME_INDENT};
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::{Label, fitting};
@@ -87,6 +88,9 @@ fn draw_content(
     let labels = timed.chain(two_lines).chain(one_line.chain([name.clone()]).map(|text| Label::new(text, 12.0, role)));
     if let Some(label) = fitting(labels, right - left, tile.height) {
         sheet.write(&label, Point::new(right, y), Anchor::End);
+        if right - left - label.width() >= NAME_INDENT {
+            sheet.emblem(Emblem::Person, Point::new(right - label.width() - NAME_INDENT / 2.0, y), 6.0, Role::Muted);
+        }
     }
 }
 

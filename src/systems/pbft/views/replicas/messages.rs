@@ -10,6 +10,7 @@ use netsplit_base::NodeId;
 use netsplit_drawing::actors::Caption;
 use netsplit_drawing::curve::Curve;
 use netsplit_drawing::geometry::Point;
+use netsplit_drawing::message::Way;
 use netsplit_drawing::scene::{Role, Shape};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_words::render;
@@ -29,12 +30,11 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layo
     let mut captions = Vec::new();
     for message in frame.run.messages() {
         let request = kernel.find(message.id).and_then(|slot| frame.world.payload(slot)).and_then(request);
-        let at = place(frame, story, layout, (message.from, message.to), frame.actors.way(&message));
-        // A message passes around a replica that is in its way.
-        let disc = frame.config.group.ids().map(|node| layout.disc(node)).find(|it| it.center.distance(at) < it.radius + half);
-        let at = disc.map_or(at, |disc| disc.center.along(disc.center.direction(at), disc.radius + half));
+        let point = |part| around_replicas(frame, layout, place(frame, story, layout, (message.from, message.to), part), half);
+        let part = frame.actors.way(&message);
+        let at = point(part);
         let hue = request.map_or(Role::Muted, hue_of);
-        frame.actors.draw_message(sheet, &message, at, half, hue);
+        frame.actors.draw_on_way(sheet, &message, Way { point: &point, part }, half, hue);
         let is_answer = message.to == story.speaker && layout.row(message.from).is_some();
         let kind = render::message_kind(frame.options.lang, &frame.actors.names, message.kind.into());
         let name = format!("{}{kind}", if is_answer { "← " } else { "" });
@@ -66,6 +66,12 @@ fn request(message: &Message) -> Option<Digest> {
         Message::Checkpoint(_) | Message::ViewChange(_) | Message::NewView(_) | Message::State(..) => None,
         _ => message.statement().map(|statement| statement.digest),
     }
+}
+
+/// A message of this radius passes around a replica that is in its way.
+fn around_replicas(frame: &Frame<'_>, layout: &Layout, at: Point, radius: f64) -> Point {
+    let disc = frame.config.group.ids().map(|node| layout.disc(node)).find(|it| it.center.distance(at) < it.radius + radius);
+    disc.map_or(at, |disc| disc.center.along(disc.center.direction(at), disc.radius + radius))
 }
 
 /// The point at a part of the way between two nodes.

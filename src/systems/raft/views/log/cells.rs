@@ -13,7 +13,7 @@ use netsplit_drawing::marks::Head;
 use netsplit_drawing::scene::{Anchor, Role, Shape};
 use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_drawing::value::{Value, ValueState};
-use netsplit_toolkit::replicated::log_grid::entry::{EntryBox, EntryStyle};
+use netsplit_toolkit::replicated::log_grid::entry::{EntryBox, EntryStyle, settled_index};
 use netsplit_words as words;
 
 impl Frame<'_> {
@@ -61,9 +61,11 @@ impl Frame<'_> {
     fn draw_entry(&self, sheet: &mut Sheet, server: &Server, n: usize) {
         let (record, node) = (&self.facts.records[n], server.id());
         let area = self.layout.entry(&self.facts, n, node);
+        let is_settled = || record.index <= settled_index(&self.nodes) && self.facts.servers.iter().all(|it| has(it, record));
         let look = match record.commit {
             _ if !has(server, record) => EntryStyle::Deleted,
             None => EntryStyle::Uncommitted,
+            Some(_) if is_settled() => EntryStyle::Settled,
             Some(_) => EntryStyle::Committed,
         };
         let text = command_text(&record.entry, self.lang());

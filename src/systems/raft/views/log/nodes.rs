@@ -5,14 +5,16 @@ use crate::core::{Message, Role as ServerRole};
 use crate::show;
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{self, MessageView, NodeStatus, NodeView};
-use netsplit_drawing::actors::Disc;
 use netsplit_drawing::chip::Fill;
 use netsplit_drawing::curve::Curve;
+use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::{Label, fitting};
 use netsplit_drawing::layout::Placement;
 use netsplit_drawing::marks::Head;
+use netsplit_drawing::message::Way;
+use netsplit_drawing::node::Disc;
 use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::{Sheet, rounded};
@@ -156,7 +158,8 @@ impl Frame<'_> {
         sheet.push(self.actors().named(shape, Selectable::Node(node.id), || self.description(node)));
         let side = self.side_of(node.id).filter(|_| !self.bands_hold_clients()).map(|side| words::side_letter(self.lang(), side));
         let label = Label::new(self.name(node.id), 13.0, Role::Ink).within(area.width - 6.0);
-        sheet.write(&label.line(side.unwrap_or_default(), 12.0, Role::Muted), area.middle(), Anchor::Middle);
+        let label = label.line(side.unwrap_or_default(), 12.0, Role::Muted);
+        sheet.write_name(&label, Some(Emblem::Person), area.inset(2.0), Role::Ink);
         sheet.reserve(area);
     }
 }
@@ -203,15 +206,16 @@ impl Frame<'_> {
         let mut captions = Vec::new();
         for message in self.input.run.messages().into_iter().take(MESSAGES_MAX) {
             let Some(route) = self.route(message.from, message.to) else { continue };
-            let (at, hue) =
-                (route.at(self.way(&message, route)), message.epoch.map_or(Role::Ink, |term| Role::epoch(term.max(1))));
+            let part = self.way(&message, route);
+            let at = route.at(part);
+            let hue = message.epoch.map_or(Role::Ink, |term| Role::epoch(term.max(1)));
             let payload = if message.faint { None } else { self.payload(&message) };
             if message.faint || payload.is_some_and(show::is_lone_no_op) {
                 self.draw_routine(sheet, &message, at, hue);
                 continue;
             }
             sheet.push(Shape::polyline(route.points().collect()).outlined(hue, 1.0).faded(0.35));
-            self.actors().draw_message(sheet, &message, at, 6.0, hue);
+            self.actors().draw_on_way(sheet, &message, Way { point: &|part| route.at(part), part }, 6.0, hue);
             captions.extend(payload.and_then(show::caption).map(|text| (spaced(&text), hue, at)));
         }
         sheet.label_messages(&captions, 6.0);
@@ -228,7 +232,7 @@ impl Frame<'_> {
         let label = || words::message_label(self.lang(), message, &self.input.names);
         sheet.push(self.actors().named(Shape::circle(at, 3.0).filled(hue).faded(0.4), Selectable::Message(message.id), label));
         if self.actors().is_vanishing(message) {
-            sheet.cross(at, 3.5);
+            sheet.emblem(Emblem::Burst, at, 6.0, hue);
         }
     }
 

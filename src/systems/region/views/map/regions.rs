@@ -1,4 +1,4 @@
-//! The regions as squares, each with its name and its state in words.
+//! The regions as circles, each with its name and its state in words.
 
 use super::{DATA, FEW, Frame, Stage};
 use netsplit_base::{NodeId, sorted};
@@ -12,7 +12,7 @@ use netsplit_drawing::scene::{Anchor, Role};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
 use netsplit_drawing::text::joined;
-use netsplit_router::views::map::nodes::{draw_highlight, draw_status, square};
+use netsplit_router::views::map::nodes::{circle, draw_highlight, draw_status};
 use netsplit_words::{self as words, render};
 
 pub(super) fn is_troubled(frame: &Frame<'_>, region: u8) -> bool {
@@ -67,10 +67,10 @@ pub(super) fn label(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage, sides: 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage, sides: &[Vec<NodeId>]) {
     for (region, &spot) in (0..).zip(&stage.spots) {
         let node = frame.config.node(region);
-        draw_highlight(sheet, frame.actors(), node, spot, &|spot| square(spot, 5.0));
-        sheet.push(square(Placement { radius: spot.radius + 2.0, ..spot }, 5.0).filled(Role::Paper));
+        draw_highlight(sheet, frame.actors(), node, spot, &circle);
+        sheet.push(circle(Placement { radius: spot.radius + 2.0, ..spot }).filled(Role::Paper));
         let is_well = frame.works(region) && !frame.is_cut_off(region);
-        sheet.push(if is_well { square(spot, 4.0).filled(DATA) } else { square(spot, 4.0).outlined(Role::Ink, 2.0) });
+        sheet.push(if is_well { circle(spot).filled(DATA) } else { circle(spot).outlined(Role::Ink, 2.0) });
         draw_status(sheet, frame.status(region), spot);
         let text = || joined([frame.name(node)].into_iter().chain(state(frame, sides, region)), ", ");
         sheet.describe(Area::around(spot.center, spot.radius, spot.radius), || Selectable::Node(node).id(), text);

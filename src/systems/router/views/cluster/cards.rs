@@ -5,6 +5,7 @@ use super::texts::Line;
 use crate::conditions;
 use crate::traffic::RegionTraffic;
 use crate::views::map::TRAFFIC;
+use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
@@ -42,7 +43,12 @@ pub(super) fn draw_users(sheet: &mut Sheet, picture: &Picture<'_>, body: &Body) 
     let font = font_in(picture, area);
     let name = picture.users_title(&body.nodes, area.width);
     let name = if area.width < BOLD_WIDTH { name.plain(font, area.width) } else { name.bold(font, area.width) };
-    write_lines(sheet, area, &[name, picture.users_state(&body.nodes).plain(font - 2.0, area.width)]);
+    let lines = [name, picture.users_state(&body.nodes).plain(font - 2.0, area.width)];
+    write_lines(sheet, area, &lines);
+    let radius = (area.height * 0.3).min(9.0);
+    if lines.iter().all(|line| line.width() + 2.0 * radius + 4.0 <= area.width) {
+        sheet.emblem(Emblem::Person, Point::new(area.right() - radius, area.middle().y), radius, Role::Ink);
+    }
 }
 
 pub(super) fn draw_dns(sheet: &mut Sheet, picture: &Picture<'_>, body: &Body) {

@@ -152,7 +152,7 @@ impl Content for Picture<'_> {
     fn message(&self, message: &MessageView) -> MessageLook {
         match Kind::of(message.kind) {
             Some(Kind::Pay | Kind::Paid | Kind::Charge | Kind::Charged | Kind::Change | Kind::Changed) => {
-                MessageLook::Glyph(Role::Ink)
+                MessageLook::Named(Role::Ink)
             }
             _ if self.is_fast => MessageLook::Hidden,
             // With so many regions that they share rows, these messages would bury the thin traffic bands.

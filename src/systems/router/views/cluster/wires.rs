@@ -15,7 +15,7 @@ use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
 use netsplit_toolkit::diagram::{Body, Diagram};
 
-/// The least x of a message's route, so that its glyph stays on the stage.
+/// The least x of a message's route, so that it stays on the stage.
 const ROUTE_X_MIN: f64 = 16.0;
 
 /// A line that stands for all links between two groups.

@@ -2,7 +2,7 @@
 
 use super::{Frame, hue};
 use crate::views::map::atlas::Atlas;
-use crate::views::map::nodes::{draw_highlight, draw_status, square};
+use crate::views::map::nodes::{circle, draw_highlight, draw_status};
 use crate::views::map::says;
 use crate::views::map::way::curve;
 use crate::views::signs::draw_result;
@@ -26,7 +26,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, homes: &[Option<u8>]) {
             let route = curve(spot.center, atlas.place(traffic.regions[usize::from(region)].place), 0.12);
             sheet.push(Shape::polyline(route).outlined(hue(home.unwrap_or(region)), 1.5));
         }
-        let (status, circle) = (input.status(users.node), |spot: Placement| Shape::circle(spot.center, spot.radius));
+        let status = input.status(users.node);
         draw_highlight(sheet, input.actors(), users.node, spot, &circle);
         let dot = circle(spot).filled(home.map_or(Role::Ink, hue));
         sheet.push(input.actors().named(dot, Selectable::Node(users.node), || says::users(input, users, status)));
@@ -34,7 +34,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, homes: &[Option<u8>]) {
     }
     for (at, region) in (0..).zip(&traffic.regions) {
         let center = atlas.place(region.place);
-        let body = square(Placement { center, radius }, 1.5).filled(hue(at));
+        let body = Shape::circle(center, radius * 1.15).filled(hue(at));
         sheet.push(
             input.actors().named(body, Selectable::Node(region.node), || says::region(input, region, input.status(region.node))),
         );

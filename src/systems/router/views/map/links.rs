@@ -42,7 +42,7 @@ pub(super) struct LinkName {
 pub(super) fn draw_sides(sheet: &mut Sheet, frame: &Frame<'_>) {
     for (_, node) in separated_in_view(frame) {
         let spot = frame.spots[node.index()];
-        rift::draw_island(sheet.scene(), frame.actors(), spot.center, spot.radius + ISLAND);
+        rift::draw_island(sheet.scene(), frame.input.actors(), spot.center, spot.radius + ISLAND);
     }
 }
 

@@ -8,25 +8,26 @@ use netsplit_drawing::actors::Actors;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Area;
 use netsplit_drawing::layout::Placement;
+use netsplit_drawing::node::{BADGE_TURNS, Contour, level, person};
 use netsplit_drawing::scene::{Dash, Role, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
 
-pub fn square(Placement { center, radius }: Placement, corners: f64) -> Shape {
-    Shape::rect(center.by(-radius, -radius), radius * 2.0, radius * 2.0, corners)
+pub fn circle(spot: Placement) -> Shape {
+    Shape::circle(spot.center, spot.radius)
 }
 
 /// A region: a vessel that is as full as its load is of its capacity. Its rim is dashed if DNS does not answer with it.
 pub(super) fn draw_region(sheet: &mut Sheet, frame: &Frame<'_>, region: &RegionTraffic) {
     let (spot, runs) = (frame.spots[region.node.index()], frame.runs(region.node));
-    draw_highlight(sheet, frame.input.actors(), region.node, spot, &|spot| square(spot, 5.0));
+    draw_highlight(sheet, frame.input.actors(), region.node, spot, &circle);
     sheet.room.landmarks.push(spot.center);
     let is_named = region.is_healthy && !region.is_drained;
     let rim = if runs { TRAFFIC } else { Role::Ink };
     // A rim of paper keeps it apart from the bands.
-    sheet.push(square(Placement { radius: spot.radius + 2.0, ..spot }, 5.0).filled(Role::Paper));
+    sheet.push(circle(Placement { radius: spot.radius + 2.0, ..spot }).filled(Role::Paper));
     let (width, dash) = if is_named { (2.0, Dash::Solid) } else { (1.5, Dash::Dashed) };
-    let body = square(spot, 3.0).filled(Role::Paper).stroked(rim, width, dash);
+    let body = circle(spot).filled(Role::Paper).stroked(rim, width, dash);
     sheet.push(
         frame
             .input
@@ -35,17 +36,14 @@ pub(super) fn draw_region(sheet: &mut Sheet, frame: &Frame<'_>, region: &RegionT
     );
     let load = f64::from(region.rate.requests) / f64::from(region.capacity.max(1));
     if runs && load > 0.0 {
-        let (side, height) = (2.0 * spot.radius - 4.0, (2.0 * spot.radius - 4.0) * load.min(1.0));
-        let at = spot.center.by(-side / 2.0, side / 2.0 - height);
-        sheet.push(Shape::rect(at, side, height, 0.0).filled(TRAFFIC));
+        sheet.push(level(Placement { radius: spot.radius - 2.0, ..spot }, load.min(1.0)).filled(TRAFFIC));
     }
     draw_status(sheet, frame.status(region.node), spot);
 }
 
-/// Users: a circle.
+/// Users: a person.
 pub(super) fn draw_users(sheet: &mut Sheet, frame: &Frame<'_>, users: &UsersTraffic) {
     let spot = frame.spots[users.node.index()];
-    let circle = |Placement { center, radius }: Placement| Shape::circle(center, radius);
     draw_highlight(sheet, frame.input.actors(), users.node, spot, &circle);
     let body = circle(spot).filled(Role::Paper).outlined(Role::Ink, 1.5);
     sheet.push(
@@ -54,17 +52,16 @@ pub(super) fn draw_users(sheet: &mut Sheet, frame: &Frame<'_>, users: &UsersTraf
             .actors()
             .named(body, Selectable::Node(users.node), || says::users(frame.input, users, frame.status(users.node))),
     );
+    sheet.scene().shapes.extend(person(spot, Role::Ink));
     draw_status(sheet, frame.status(users.node), spot);
 }
 
-/// Crosses out a node that is down, and draws two bars on a paused one.
-pub fn draw_status(sheet: &mut Sheet, status: NodeStatus, Placement { center, radius }: Placement) {
-    let half = radius * 0.55;
-    let bar = |side: f64| (center.by(side * half, -half), center.by(side * half, half));
-    match status {
-        NodeStatus::Running => {}
-        NodeStatus::Paused => sheet.push(Shape::hatch(vec![bar(-0.5), bar(0.5)]).outlined(Role::Ink, 2.0)),
-        NodeStatus::Crashed | NodeStatus::Halted | NodeStatus::NotStarted => _ = sheet.cross(center, half),
+/// Marks a node that is paused, or down for any reason.
+pub fn draw_status(sheet: &mut Sheet, status: NodeStatus, spot: Placement) {
+    let status = if matches!(status, NodeStatus::Halted | NodeStatus::NotStarted) { NodeStatus::Crashed } else { status };
+    for mark in Contour::Circle.status_marks(spot.area(), status, BADGE_TURNS) {
+        sheet.reserve(mark.area());
+        sheet.push(mark);
     }
 }
 

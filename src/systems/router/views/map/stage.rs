@@ -62,8 +62,8 @@ impl Stage {
     /// footer below it, and all others are outside the picture.
     pub(super) fn spots(&self, input: &MapInput<'_>, foot: &Foot) -> Vec<Placement> {
         // The radius of users, as a share of a region's.
-        const SINGLE_USER_SHARE: f64 = 0.35;
-        const GROUP_SHARE: f64 = 0.5;
+        const SINGLE_USER_SHARE: f64 = 0.45;
+        const GROUP_SHARE: f64 = 0.62;
 
         let traffic = input.traffic;
         let radius = self.region_radius();
@@ -86,10 +86,10 @@ impl Stage {
 
     /// The radius of a region's disc, which grows with the map.
     fn region_radius(&self) -> f64 {
-        const RADII_PER_WIDTH: f64 = 75.0;
+        const RADII_PER_WIDTH: f64 = 64.0;
         const RADII_PER_HEIGHT: f64 = 24.0;
         const RADIUS_MIN: f64 = 6.5;
-        const RADIUS_MAX: f64 = 12.0;
+        const RADIUS_MAX: f64 = 17.0;
 
         (self.area.width / RADII_PER_WIDTH).min(self.area.height / RADII_PER_HEIGHT).clamp(RADIUS_MIN, RADIUS_MAX)
     }

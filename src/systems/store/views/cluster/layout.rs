@@ -160,7 +160,7 @@ impl Layout {
                 (group.area.width / group.clients.len().max(1) as f64).min(if is_beside { 440.0 } else { pitch.max(240.0) });
             for (n, node) in group.clients.iter().enumerate() {
                 let middle = Point::new(along(n, group.clients.len(), cell), top + value + arrows + client / 2.0);
-                let half = (cell / 2.0 - 3.0).min(30.0 + 8.0 * scale.min(1.0));
+                let half = (cell / 2.0 - 3.0).min(35.0 + 5.0 * scale.min(1.0));
                 (boxes[node.index()], outcomes[node.index()]) = if is_beside {
                     beside(middle, (half, client / 2.0), cell, input.options.width)
                 } else {
@@ -212,7 +212,7 @@ impl Layout {
 
     /// Links between replicas arch above the row. A client's links end at the lower edge of a value.
     pub(super) fn route(&self, from: &Body, to: &Body) -> Route {
-        if !from.is_round || !to.is_round {
+        if !from.is_round() || !to.is_round() {
             return Route::straight(request_port(from), request_port(to));
         }
         let [from, to] = [from, to].map(|body| Point::new(body.area.middle().x, body.area.top - 4.0));

@@ -21,7 +21,7 @@ use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Area;
 use netsplit_drawing::layout::LayoutKind;
 use netsplit_drawing::links::Route;
-use netsplit_drawing::scene::{Anchor, Role, Scene};
+use netsplit_drawing::scene::{Role, Scene};
 use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_toolkit::ViewInput;
 use netsplit_toolkit::diagram::DrawCluster;
@@ -120,19 +120,8 @@ impl Content for Picture<'_> {
     }
 
     fn message(&self, message: &MessageView) -> MessageLook {
-        if self.layout.has_payloads
-            && let Some(card) = payload::card(self.frame, message)
-        {
-            let (width, height) = card.size();
-            return MessageLook::Payload { hue: card.fill.ink(), width: width - 4.0, height };
-        }
-        MessageLook::Glyph(Role::Muted)
-    }
-
-    fn draw_payload(&self, sheet: &mut Sheet, message: &MessageView, area: Area) {
-        if let Some(card) = payload::card(self.frame, message) {
-            card.draw(sheet, area, Anchor::Middle);
-        }
+        let pill = if self.layout.has_payloads { payload::pill(self.frame, message) } else { None };
+        pill.unwrap_or(MessageLook::Named(Role::Muted))
     }
 
     fn describe(&self, node: NodeId) -> String {

@@ -5,6 +5,7 @@ use crate::views::frame::{Frame, Shown};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{FieldValue, NodeView};
 use netsplit_contract::keys;
+use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::{Label, fitting};
@@ -25,17 +26,17 @@ const REMARK_BESIDE_FROM: f64 = 120.0;
 /// Draws a replica's circle or a client's box, with its name.
 pub(super) fn draw_body(sheet: &mut Sheet, frame: &Frame<'_>, body: &Body, is_down: bool) {
     let (role, dash) = if is_down { (Role::Muted, Dash::Dashed) } else { (Role::Ink, Dash::Solid) };
-    sheet.push(body.shape(0.0).filled(Role::Paper).stroked(role, if body.is_round { 2.0 } else { 1.5 }, dash));
+    sheet.push(body.shape(0.0).filled(Role::Paper).stroked(role, if body.is_round() { 2.0 } else { 1.5 }, dash));
     let name = frame.name(body.node());
     let number = body.node().0 + 1;
-    let label = if body.is_round {
+    let label = if body.is_round() {
         let whole = Label::new(name, 12.0, role);
         Label::first_within([whole.clone().bold(), whole, Label::new(number.to_string(), 12.0, role)], body.area.width - 2.0)
     } else {
         let names = [name, format!("c{}", number - frame.config().replicas)];
-        Label::first_within(names.map(|name| Label::new(name, 14.0, role)), body.area.width - 6.0)
+        Label::first_within(names.map(|name| Label::new(name, 12.0, role)), body.area.width - 6.0)
     };
-    sheet.write(&label, body.area.middle(), Anchor::Middle);
+    sheet.write_name(&label, (!body.is_round()).then_some(Emblem::Person), body.area.inset(2.0), role);
 }
 
 pub(super) fn draw_copy(sheet: &mut Sheet, frame: &Frame<'_>, node: &NodeView, area: Area) {

@@ -1,4 +1,4 @@
-//! A message of the CP store as a box with its value and version.
+//! A message of the CP store as a pill with its value and version.
 
 use crate::core::cp::Body;
 use crate::journal::copies::Content;
@@ -6,42 +6,27 @@ use crate::views::frame::Frame;
 use netsplit_contract::inspect::MessageView;
 use netsplit_contract::keys;
 use netsplit_contract::run::Run;
-use netsplit_drawing::card::Card;
-use netsplit_drawing::chip::Fill;
 use netsplit_drawing::frame::ViewFrame;
-use netsplit_drawing::label::Label;
 use netsplit_drawing::links::LinkFrame;
 use netsplit_drawing::marks::Head;
 use netsplit_drawing::scene::Role;
 use netsplit_drawing::sheet::Sheet;
-use netsplit_toolkit::diagram::Diagram;
+use netsplit_toolkit::diagram::{Diagram, MessageLook};
 use netsplit_words as words;
 
-/// The stage's width from which a value and its version share a line, and from which they are large, pixels.
-const ONE_LINE_FROM: f64 = 600.0;
-const LARGE_FROM: f64 = 900.0;
-
 /// `None` for a message of the AP store. A write needs only the versions of the copies, so their values are left out.
-pub(super) fn card(frame: &Frame<'_>, message: &MessageView) -> Option<Card> {
+pub(super) fn pill(frame: &Frame<'_>, message: &MessageView) -> Option<MessageLook> {
     let sent = frame.run.checks().journal.sent(message.id)?;
     let Content::Phase(op, body) = sent.content else { return None };
     let is_write = frame.requests.iter().any(|request| request.operation.op == op && !request.is_read());
-    let width = frame.input.options.width;
-    let size = if width < LARGE_FROM { 12.0 } else { 16.0 };
-    let boxed = |text: String, hue: Role| Card::new(Fill::Hollow(hue), Label::new(text, size, hue));
     Some(match body {
-        Body::Query if is_write => boxed(frame.word("which-version"), Role::Ink),
-        Body::Query => boxed(format!("{} = ?", keys::name(sent.key)), Role::Ink),
-        Body::UpdateOk => boxed(words::word(frame.lang(), "store.message.UpdateOk").to_owned(), Role::Ink),
-        Body::QueryOk(copy) if is_write => boxed(frame.version(copy), frame.carried(sent.key, copy).hue),
+        Body::Query if is_write => MessageLook::Pill(Role::Ink, frame.word("which-version")),
+        Body::Query => MessageLook::Pill(Role::Ink, format!("{} = ?", keys::name(sent.key))),
+        Body::UpdateOk => MessageLook::Pill(Role::Ink, words::word(frame.lang(), "store.message.UpdateOk").to_owned()),
+        Body::QueryOk(copy) if is_write => MessageLook::Pill(frame.carried(sent.key, copy).hue, frame.version(copy)),
         Body::QueryOk(copy) | Body::Update(copy) => {
             let value = frame.carried(sent.key, copy);
-            let version = frame.version(copy);
-            if width < ONE_LINE_FROM {
-                Card { lines: vec![Label::new(version, size, value.hue)], ..boxed(value.text, value.hue) }
-            } else {
-                boxed(format!("{}, {version}", value.text), value.hue)
-            }
+            MessageLook::Pill(value.hue, format!("{}, {}", value.text, frame.version(copy)))
         }
     })
 }
