@@ -279,6 +279,7 @@ impl Run for Pair {
         last_write(id: NodeId) -> Option<Vec<NodeId>>;
         stored(id: NodeId) -> Stored;
         is_voter(id: NodeId) -> bool;
+        quorum_size() -> Option<usize>;
         abstains(id: NodeId) -> bool;
         members(among: &[NodeId]) -> Option<super::members::Members>;
         is_chain() -> bool;

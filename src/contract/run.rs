@@ -261,6 +261,10 @@ pub trait Run {
     fn is_voter(&self, _id: NodeId) -> bool {
         false
     }
+    /// See [`System::quorum_size`](super::system::System::quorum_size).
+    fn quorum_size(&self) -> Option<usize> {
+        None
+    }
     /// See [`System::abstains`](super::system::System::abstains).
     fn abstains(&self, _id: NodeId) -> bool {
         false

@@ -1,10 +1,10 @@
-//! Links in every cluster picture: their routes, their lines, their stubs at a rift, and their faults as dashes, bars and words.
+//! Links in every cluster picture: their routes, their lines, their stubs at a rift, and their faults as dashes, cracks and words.
 
 use super::actors::Actors;
 use super::geometry::Point;
 use super::labels::Labels;
 use super::layout::NARROW;
-use super::rift::Rift;
+use super::rift::{self, Rift};
 use super::scene::{Anchor, Dash, Role, Scene, Shape};
 use super::selectable::Selectable;
 use netsplit_base::NodeId;
@@ -15,6 +15,8 @@ use netsplit_words as words;
 const WORDS_UP_TO: usize = 4;
 /// Faults of the two directions are drawn this far from the middle of the link, each to the right of its way.
 const LANE: f64 = 4.0;
+/// The part of its route at which a lost message ends if no rift stops it, and at which a cut link has its crack.
+pub const LOST_AT: f64 = 0.5;
 /// The length of what a rift leaves of a link, pixels.
 const STUB: f64 = 28.0;
 
@@ -184,19 +186,20 @@ fn corner_places(width: f64, height: f64) -> Vec<(Point, Anchor)> {
     rows.iter().flat_map(|&y| [(Point::new(width - 12.0, y), Anchor::End), (Point::new(12.0, y), Anchor::Start)]).collect()
 }
 
-/// A dashed line; with a bar on the blocked side if nothing passes.
+/// A dashed line. If nothing passes, it leads from the sender only as far as a crack, so that a one-way cut shows its direction.
 fn draw_fault(scene: &mut Scene, actors: Actors<'_>, frame: &dyn LinkFrame, link: &LinkView, pointed: bool) {
     let strength = frame.link_strength(link.from, link.to);
-    let route = frame.route(link.from, link.to, LANE);
+    let whole = frame.route(link.from, link.to, LANE);
+    let route = if link.cut { whole.until(LOST_AT) } else { whole };
     let (role, width) = if pointed { (Role::Ink, 3.0) } else { (Role::Muted, 1.5) };
     let label = || words::link_label(actors.options.lang, link, &actors.names);
     let line = route.shape().stroked(role, width, Dash::Dashed);
     scene.push(actors.named(line, Selectable::Link(link.from, link.to), label).faded(strength));
     if link.cut {
-        // The bar is drawn just in front of the unreachable node.
         let way = route.at(0.9).direction(route.to);
-        let at = route.to.along(way, -6.0);
-        scene.push(Shape::line(at.along(way.right(), -9.0), at.along(way.right(), 9.0)).outlined(Role::Ink, 3.0).faded(strength));
+        let head = [-4.5, 4.5].map(|across| (route.to.along(way, -14.0).along(way.right(), across), route.to.along(way, -6.0)));
+        scene.push(Shape::hatch(head.into()).outlined(role, width).faded(strength));
+        rift::draw_break(scene, route.to, way, strength);
     }
 }
 

@@ -5,6 +5,9 @@ use netsplit_contract::inspect::{NodeStatus, NodeView};
 use netsplit_contract::run::Run;
 use netsplit_words::{self as words, Lang};
 
+const MAJORITY: [&str; 2] = ["side.minority", "side.majority"];
+const QUORUM: [&str; 2] = ["side.no-quorum", "side.quorum"];
+
 /// The count of one side.
 #[derive(Clone, Debug)]
 pub struct Share {
@@ -12,26 +15,28 @@ pub struct Share {
     pub count: String,
     /// Such as `2 of 5`.
     pub short_count: String,
-    /// `None` if the system needs no majority.
+    /// Whether it has a majority, or the system's other quorum. `None` if the system needs none.
     pub has_majority: Option<bool>,
+    /// The keys of the verdicts without it and with it.
+    verdicts: [&'static str; 2],
 }
 
 impl Share {
     /// The count of a side in a system that needs no majority.
     pub fn of_nodes(lang: Lang, nodes: usize) -> Share {
         let count = words::format(lang, "side.nodes", &[("n", &nodes.to_string())]);
-        Share { short_count: count.clone(), count, has_majority: None }
+        Share { short_count: count.clone(), count, has_majority: None, verdicts: MAJORITY }
     }
 
     /// The count of a side with `n` of `all` voters. `key` is that of its long wording.
     pub fn of_voters(lang: Lang, key: &str, n: usize, all: usize) -> Share {
         let args = [("n", &*n.to_string()), ("all", &*all.to_string())];
         let [count, short_count] = [key, "side.share.short"].map(|key| words::format(lang, key, &args));
-        Share { count, short_count, has_majority: Some(2 * n > all) }
+        Share { count, short_count, has_majority: Some(2 * n > all), verdicts: MAJORITY }
     }
 
     pub(crate) fn verdict(&self, lang: Lang) -> Option<&'static str> {
-        Some(words::word(lang, if self.has_majority? { "side.majority" } else { "side.minority" }))
+        Some(words::word(lang, self.verdicts[usize::from(self.has_majority?)]))
     }
 
     /// The short count with its verdict.
@@ -67,11 +72,17 @@ impl Quorum<'_> {
         servers.retain(|node| !run.cluster().is_client(*node));
         let members = run.members(&servers);
         let (voters, old_voters) = members.as_ref().map_or((voters, &[][..]), |members| (&members.voters, &members.old_voters));
+        let down = [NodeStatus::Crashed, NodeStatus::Halted, NodeStatus::Paused];
+        let is_up = |node: &NodeId| nodes.get(node.index()).is_some_and(|node| !down.contains(&node.status));
+        if let Some(needed) = run.quorum_size() {
+            let up = servers.iter().filter(|node| is_up(node)).count();
+            let key = if up == servers.len() { "side.share.replicas" } else { "side.share.taking-part" };
+            let share = Share::of_voters(lang, key, up, run.cluster().servers.into());
+            return Share { has_majority: Some(up >= needed), verdicts: QUORUM, ..share };
+        }
         if voters.len() < 2 && members.is_none() {
             return Share::of_nodes(lang, side.len());
         }
-        let down = [NodeStatus::Crashed, NodeStatus::Halted, NodeStatus::Paused];
-        let is_up = |node: &NodeId| nodes.get(node.index()).is_some_and(|node| !down.contains(&node.status));
         let among = |voters: &[NodeId]| -> Vec<NodeId> {
             servers.iter().copied().filter(|node| voters.binary_search(node).is_ok()).collect()
         };
@@ -83,7 +94,7 @@ impl Quorum<'_> {
             let count =
                 words::format(lang, "side.share.joint", &[("n", &n), ("all", &all), ("old", &old), ("all_old", &all_old)]);
             let has_majority = 2 * up > voters.len() && 2 * old_up > old_voters.len();
-            return Share { short_count: count.clone(), count, has_majority: Some(has_majority) };
+            return Share { short_count: count.clone(), count, has_majority: Some(has_majority), verdicts: MAJORITY };
         }
         let long = match (bridge, up == among(voters).len(), members.is_some()) {
             ([], ..) if among(voters).iter().any(abstains) => "side.share.taking-part",

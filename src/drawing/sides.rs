@@ -33,6 +33,18 @@ pub fn sides_of(nodes: usize, cut: &[(NodeId, NodeId)], cuts: &[Cut]) -> Vec<Vec
     bridged.unwrap_or_default()
 }
 
+/// The nodes that a partition cuts off from its largest side, as (side index, node). In a tie, the first side counts as largest.
+pub fn separated_nodes(sides: &[Vec<NodeId>]) -> Vec<(usize, NodeId)> {
+    let largest = (0..sides.len()).rev().max_by_key(|side| sides[*side].len());
+    let mut separated = Vec::new();
+    for (side, nodes) in sides.iter().enumerate() {
+        if Some(side) != largest {
+            separated.extend(nodes.iter().map(|node| (side, *node)));
+        }
+    }
+    separated
+}
+
 /// The connected components, where a link counts if at least one direction is open. Node sets are bitsets, to stay fast for a
 /// thousand nodes.
 fn components(nodes: usize, cut: &[(NodeId, NodeId)]) -> Vec<Vec<NodeId>> {

@@ -552,6 +552,10 @@ impl<S: System> Run for CheckedWorld<S> {
         id.index() < self.world.hosts().len() && S::is_voter(&self.world, id)
     }
 
+    fn quorum_size(&self) -> Option<usize> {
+        S::quorum_size(&self.world)
+    }
+
     fn abstains(&self, id: NodeId) -> bool {
         id.index() < self.world.hosts().len() && S::abstains(&self.world, id)
     }

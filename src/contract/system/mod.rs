@@ -168,6 +168,11 @@ pub trait System: Deployment + 'static {
         false
     }
 
+    /// The number of servers that a side of a partition needs, in a system whose quorums are not majorities.
+    fn quorum_size(_: &World<Self>) -> Option<usize> {
+        None
+    }
+
     /// Whether a voter runs without taking part, as after the loss of its disk. Its side of a partition cannot count on it.
     fn abstains(_: &World<Self>, _node: NodeId) -> bool {
         false

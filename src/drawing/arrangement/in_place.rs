@@ -10,6 +10,8 @@ use netsplit_sim::plan::Cluster;
 /// The room for a client's request and its state, pixels.
 const RESULT_WIDTH: f64 = 92.0;
 const RESULT_HEIGHT: f64 = 36.0;
+/// The room for a client is generous, so its edge may touch something else, pixels.
+const OVERLAP: f64 = 6.0;
 /// The number of places along each edge of the stage that a client may move to.
 const PLACES_ALONG: u8 = 9;
 
@@ -51,7 +53,7 @@ impl Parting<'_> {
         for (side, nodes) in self.sides.iter().enumerate() {
             for &client in nodes.iter().filter(|node| self.cluster.is_client(**node)) {
                 let room = client_room(whole.placements[client.index()], whole.notes[client.index()]);
-                if rift.holds(side, area.intersection(room).inset(6.0)) {
+                if rift.holds(side, area.intersection(room).inset(OVERLAP)) {
                     spots.push(Spot { area: room, side, is_node: false });
                 } else {
                     strays.push((client, side));
@@ -112,11 +114,13 @@ fn client_room(placement: Placement, notes: Notes) -> Area {
     own.union(Area::around(below, RESULT_WIDTH / 2.0, RESULT_HEIGHT / 2.0))
 }
 
-/// The place for a client on its side's ground that is farthest from everything else.
+/// The place for a client on its side's ground that is farthest from everything else. It stays out of the servers' ring if it can,
+/// because their messages fly there.
 fn free_place(client: Placement, side: usize, rift: &Rift, taken: &[Spot], stage: Area) -> Option<(Placement, Notes)> {
-    let stage = stage.inset(4.0);
+    const ENOUGH: f64 = 24.0;
+    let stage = stage.inset(2.0);
     let mut best = None;
-    let mut best_distance = 0.0;
+    let mut best_score = 0.0;
     for notes in [Notes::Right, Notes::Below(0)] {
         let room = client_room(client, notes);
         for n in 0..PLACES_ALONG * PLACES_ALONG {
@@ -124,10 +128,12 @@ fn free_place(client: Placement, side: usize, rift: &Rift, taken: &[Spot], stage
             let left = stage.left + right * (stage.width - room.width);
             let top = stage.top + down * (stage.height - room.height);
             let area = Area { left, top, ..room };
-            let distance = taken.iter().map(|spot| spot.area.distance(area)).fold(f64::MAX, f64::min);
-            if distance > best_distance && rift.holds(side, area) {
+            let distance = taken.iter().map(|spot| spot.area.distance(area.inset(OVERLAP))).fold(f64::MAX, f64::min);
+            let from_middle = (right - 0.5).abs() + (down - 0.5).abs();
+            let score = distance.min(ENOUGH) + 4.0 * ENOUGH * from_middle;
+            if distance > 0.0 && score > best_score && rift.holds(side, area.inset(OVERLAP)) {
                 best = Some((Placement { center: client.center.by(left - room.left, top - room.top), ..client }, notes));
-                best_distance = distance;
+                best_score = score;
             }
         }
     }

@@ -8,7 +8,7 @@ mod paint;
 #[cfg(test)]
 mod tests;
 
-pub use paint::{draw_island, draw_level_crack, tint};
+pub use paint::{draw_break, draw_island, draw_level_crack, tint};
 
 use crate::arrangement::Panel;
 use crate::geometry::{self, Area, Point};

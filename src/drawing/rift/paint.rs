@@ -35,20 +35,32 @@ pub fn draw_level_crack(scene: &mut Scene, gap: Area) {
     scene.push(Shape::polyline(points.collect()).outlined(Role::Ink, (gap.height / 7.0).max(1.5)));
 }
 
-/// Draws a crack all around a node that cannot leave its place, as on a map.
-pub fn draw_island(scene: &mut Scene, actors: Actors<'_>, center: Point, radius: f64) {
-    const CORNERS: u8 = 18;
+/// Draws a crack all around a node that cannot leave its place, as on a map or in a table. A square area stands for a circle.
+pub fn draw_island(scene: &mut Scene, actors: Actors<'_>, area: Area) {
+    const REACHES: [f64; 6] = [0.0, 5.0, 1.0, 4.0, -1.0, 6.0];
+    let corners = REACHES.len() * ((area.width + area.height) / 42.0).clamp(3.0, 10.0) as usize;
     let mut points = Vec::new();
-    for n in 0..CORNERS {
-        let reach = radius + [0.0, 6.0, 1.0, 4.0, -1.0, 7.0][usize::from(n % 6)];
-        points.push(center.along(direction_at(f64::from(n) / f64::from(CORNERS)), reach));
+    for n in 0..corners {
+        let way = direction_at(n as f64 / corners as f64);
+        let is_round = (area.width - area.height).abs() < 1.0;
+        let stretch = if is_round { 1.0 } else { 1.0 / way.x.abs().max(way.y.abs()) };
+        let edge = area.middle().by(way.x * stretch * area.width / 2.0, way.y * stretch * area.height / 2.0);
+        points.push(edge.along(way, REACHES[n % REACHES.len()]));
     }
-    let shore = Shape::polygon(points);
+    let shore = Shape::polygon(points).filled(Role::Raised);
     if actors.options.draft.is_some() {
-        return scene.push(shore.filled(Role::Raised).stroked(Role::Ink, 2.0, Dash::Dashed));
+        return scene.push(shore.stroked(Role::Ink, 2.0, Dash::Dashed));
     }
-    scene.push(shore.clone().outlined(Role::Paper, 10.0));
-    scene.push(shore.filled(Role::Raised).outlined(Role::Ink, 3.5));
+    let shore = shore.outlined(Role::Ink, if is_pointed_at(actors) { 5.0 } else { 3.5 });
+    let is_named = actors.options.naming != Naming::None;
+    scene.push(if is_named { shore.named(ID, words::word(actors.options.lang, "side.rift")) } else { shore });
+}
+
+/// Draws a short crack across a way that is cut.
+pub fn draw_break(scene: &mut Scene, at: Point, way: Point, strength: f64) {
+    const OUTLINE: [(f64, f64); 6] = [(2.0, -15.0), (0.0, -5.0), (5.0, 4.0), (-2.0, 15.0), (0.0, 5.0), (-5.0, -4.0)];
+    let corners = OUTLINE.map(|(along, across)| at.along(way, along).along(way.right(), across));
+    scene.push(Shape::polygon(corners.into()).filled(Role::Ink).outlined(Role::Ink, 1.0).faded(strength));
 }
 
 impl Rift {

@@ -145,6 +145,10 @@ impl ProtocolAdapter for Replica {
         Ok(Config { group: deployment::group(plan, shared)?, rules: Rules::named(&plan.mutants), views_per_leader })
     }
 
+    fn quorum_size(config: &Config) -> usize {
+        config.quorum()
+    }
+
     fn display(&self, detail: Detail) -> NodeDisplay {
         let mut fields = Vec::new();
         if detail == Detail::Whole {

@@ -153,6 +153,10 @@ impl ProtocolAdapter for Replica {
         Ok(Config { group, rules, checkpoint_period, in_flight, follows_up: !plan.predates(3) })
     }
 
+    fn quorum_size(config: &Config) -> usize {
+        config.quorum()
+    }
+
     fn display(&self, detail: Detail) -> NodeDisplay {
         let role = match (self.is_changing, self.is_primary()) {
             (true, _) => CHANGING,

@@ -5,7 +5,7 @@ use netsplit_contract::inspect::MessageView;
 use netsplit_drawing::actors::DIMMED;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::labels::Labels;
-use netsplit_drawing::links::{LinkFrame, Route};
+use netsplit_drawing::links::{LOST_AT, LinkFrame, Route};
 use netsplit_drawing::message::{Cargo, Flight, Painter, RADIUS, WRITTEN_UP_TO};
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_drawing::selectable::Selectable;
@@ -102,5 +102,5 @@ fn place<'a>(diagram: &'a Diagram<'_>, content: &dyn Content) -> Vec<Placed<'a>>
 
 /// The part of its route at which a lost message ends: at the rift, or else halfway.
 fn lost_at(diagram: &Diagram<'_>, route: Route) -> f64 {
-    diagram.rift.as_ref().and_then(|rift| rift.edge(route)).unwrap_or(0.5)
+    diagram.rift.as_ref().and_then(|rift| rift.edge(route)).unwrap_or(LOST_AT)
 }

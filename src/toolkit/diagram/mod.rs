@@ -32,7 +32,7 @@ use netsplit_drawing::links::Route;
 use netsplit_drawing::quorum::Share;
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_drawing::sheet::Sheet;
-use netsplit_words::{self as words, Lang};
+use netsplit_words as words;
 
 /// Draws a system's own cluster view, usually with [`draw`].
 pub type DrawCluster = fn(&DiagramInput<'_>) -> Scene;
@@ -131,8 +131,8 @@ pub trait Content {
     fn draw_payload(&self, _sheet: &mut Sheet, _message: &MessageView, _area: Area) {}
 
     /// The count of a side, such as `2 of 5 lock nodes`.
-    fn share(&self, lang: Lang, side: &[NodeId]) -> Share {
-        Share::of_nodes(lang, side.len())
+    fn share(&self, diagram: &Diagram<'_>, side: &[NodeId]) -> Share {
+        sides::share(diagram, side)
     }
 
     /// What a screen reader says about a node after its name, role and status. May be empty.

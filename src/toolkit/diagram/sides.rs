@@ -1,11 +1,14 @@
 //! The sides of a partition in a diagram: a rift between them, or else a letter on each body.
 
 use super::{Body, Content, Diagram, bodies};
+use netsplit_base::NodeId;
 use netsplit_drawing::chip::{Chip, Fill};
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::labels::Labels;
-use netsplit_drawing::scene::{Anchor, Dash, Role, Scene};
+use netsplit_drawing::quorum::{self, Quorum, Share};
+use netsplit_drawing::rift;
+use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_words as words;
 
@@ -15,12 +18,21 @@ const LETTERED_HEIGHT: f64 = 44.0;
 
 pub(super) fn draw_rift(scene: &mut Scene, labels: &mut Labels, diagram: &Diagram<'_>, content: &dyn Content) {
     if let Some(rift) = &diagram.rift {
-        let shares = Vec::from_iter(diagram.sides.iter().map(|side| content.share(diagram.lang(), side)));
+        let shares = Vec::from_iter(diagram.sides.iter().map(|side| content.share(diagram, side)));
         rift.draw(scene, labels, diagram.actors(), &shares);
     }
 }
 
-/// Without a rift, each body carries the letters of its nodes' sides. Those outside the largest side stand out.
+/// The count of a side's voters. A bridge counts for both sides.
+pub(super) fn share(diagram: &Diagram<'_>, side: &[NodeId]) -> Share {
+    let run = diagram.input.view_input.run;
+    let voters = quorum::voters(run);
+    let on_sides = diagram.sides.concat();
+    let bridge = Vec::from_iter(voters.iter().copied().filter(|node| !on_sides.contains(node)));
+    Quorum { run, nodes: &diagram.nodes, voters: &voters }.share(diagram.lang(), side, &bridge)
+}
+
+/// Without a rift, each body carries the letters of its nodes' sides. Those outside the largest side get a crack around them.
 pub(super) fn draw_letters(ground: &mut Scene, sheet: &mut Sheet, diagram: &Diagram<'_>) {
     if diagram.rift.is_some() {
         return;
@@ -37,7 +49,7 @@ pub(super) fn draw_letters(ground: &mut Scene, sheet: &mut Sheet, diagram: &Diag
         };
         let is_cut_off = sides[..] != [largest];
         if is_cut_off {
-            ground.push(body.shape(3.5).stroked(Role::Ink, 1.5, Dash::Dashed));
+            rift::draw_island(ground, diagram.actors(), body.area.inset(-2.0));
         }
         let has_room = diagram.actors().options.draft.is_some() && body.area.height >= LETTERED_HEIGHT;
         if !is_cut_off && all.len() > LETTERED_UP_TO && !has_room {
@@ -66,7 +78,7 @@ pub(super) fn sentences(diagram: &Diagram<'_>, content: &dyn Content) -> Vec<Str
     let mut sentences = Vec::new();
     for (n, nodes) in diagram.sides.iter().enumerate() {
         let side = words::side(diagram.lang(), n, nodes, &diagram.actors().names);
-        sentences.push(content.share(diagram.lang(), nodes).sentence(diagram.lang(), &side));
+        sentences.push(content.share(diagram, nodes).sentence(diagram.lang(), &side));
     }
     sentences
 }

@@ -1,4 +1,4 @@
-//! Links: hairlines where they are healthy, dashes, bars and words where they are not.
+//! Links: hairlines where they are healthy, dashes, cracks and words where they are not.
 
 use super::frame::Frame;
 use super::logs;

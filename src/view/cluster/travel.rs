@@ -7,7 +7,7 @@ use netsplit_contract::inspect::MessageView;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::layout::Placement;
-use netsplit_drawing::links::Route;
+use netsplit_drawing::links::{LOST_AT, Route};
 use netsplit_drawing::message::RADIUS;
 use netsplit_drawing::selectable::Selectable;
 
@@ -23,8 +23,6 @@ const PROGRAM_DOTS_FROM: usize = 30;
 const APART_UP_TO: usize = 64;
 /// How far to the right of the middle of the link a message travels.
 const LANE: f64 = 9.0;
-/// A lost message gets so far; then a burst marks the place.
-const LOST_AT: f64 = 0.6;
 
 /// A message where it is at the cursor.
 #[derive(Clone, Copy)]

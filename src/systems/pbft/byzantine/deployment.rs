@@ -35,6 +35,8 @@ pub trait ProtocolAdapter: Protocol {
 
     fn info() -> &'static SystemInfo;
     fn config(plan: &Plan) -> Result<Self::Config, OpenError>;
+    /// The number of replicas that a quorum has under the rules in force.
+    fn quorum_size(config: &Self::Config) -> usize;
     fn display(&self, detail: Detail) -> NodeDisplay;
     /// The message's main signed statement.
     fn statement(message: &Self::Message) -> Option<Statement>;
@@ -143,6 +145,10 @@ impl<P: ProtocolAdapter> System for Replicas<P> {
 
     fn limit(&self, _: &str, tolerance: &mut Tolerance) {
         tolerance::limit(P::group(&self.config), tolerance);
+    }
+
+    fn quorum_size(world: &World<Self>) -> Option<usize> {
+        Some(P::quorum_size(&world.deployment().config))
     }
 
     fn promised_models(&self) -> Option<&'static [Model]> {

@@ -14,7 +14,6 @@ use netsplit_base::NodeId;
 use netsplit_contract::inspect::{MessageView, NodeView};
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::layout::LayoutKind;
-use netsplit_drawing::quorum::{self, Quorum, Share};
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_words::{self as words, Lang};
@@ -113,14 +112,6 @@ impl Content for Cards<'_> {
         }
         let ViewInput { names, options, .. } = self.input.view_input;
         MessageLook::Pill(hue, words::message_short(options.lang, &MessageView { epoch: None, ..message.clone() }, &names))
-    }
-
-    fn share(&self, lang: Lang, side: &[NodeId]) -> Share {
-        let run = self.input.view_input.run;
-        let voters = quorum::voters(run);
-        let on_sides = self.input.sides().concat();
-        let bridge: Vec<NodeId> = voters.iter().copied().filter(|node| !on_sides.contains(node)).collect();
-        Quorum { run, nodes: &self.nodes, voters: &voters }.share(lang, side, &bridge)
     }
 
     fn describe(&self, node: NodeId) -> String {

@@ -103,6 +103,7 @@ fn a_finding_replays_from_a_link_and_from_a_scenario_file() {
         player.fingerprint()
     };
     let link = Link {
+        moves: Vec::new(),
         scenario: None,
         plan: finding.plan.clone(),
         branch: None,

@@ -14,6 +14,7 @@ use netsplit_drawing::chip::{Chip, Fill};
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::marks::Head;
+use netsplit_drawing::rift;
 use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_words as words;
@@ -229,8 +230,8 @@ fn draw_wire(canvas: &mut Canvas<'_>, layout: &Layout, Wire { path, usage, link,
     }
     canvas.sheet.push(Shape::polyline(line).stroked(usage.color(), width, dash));
     if is_cut {
-        let at = if path.len() > 3 { path[1].towards(path[2], 0.2) } else { along(path, 0.45) };
-        canvas.sheet.cross(at, if layout.is_wide { 7.0 } else { 5.0 });
+        let point = |shift: f64| if path.len() > 3 { path[1].towards(path[2], 0.2 + shift) } else { along(path, 0.45 + shift) };
+        rift::draw_break(canvas.sheet.scene(), point(0.0), point(0.0).direction(point(0.01)), 1.0);
     }
 }
 

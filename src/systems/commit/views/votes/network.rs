@@ -16,14 +16,16 @@ use netsplit_drawing::label::Label;
 use netsplit_drawing::layout::Placement;
 use netsplit_drawing::message::Way;
 use netsplit_drawing::node::Disc;
+use netsplit_drawing::rift;
 use netsplit_drawing::scene::{Anchor, Dash, Role, Shape, Text};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::sides::separated_nodes;
 use netsplit_words as words;
 
 /// The most messages that are drawn.
 const MESSAGES_MAX: usize = 200;
-/// The part of a cut link at which its cross stands. No lost message passes it.
+/// The part of a cut link at which its crack stands. No lost message passes it.
 const CUT_AT: f64 = 0.5;
 
 /// The way from one node to another: straight, or between participants a bow above their row.
@@ -44,7 +46,7 @@ fn way(frame: &Frame<'_>, layout: &Layout, from: NodeId, to: NodeId) -> Option<C
     Some(Curve::around(edge(a, b), a.towards(b, 0.5).by(0.0, -lift), edge(b, a)))
 }
 
-/// The coordinator's links, and the cut links between neighboring participants.
+/// The coordinator's links, the cut links between neighboring participants, and a crack around each separated server.
 pub(super) fn draw_links(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
     let links = &frame.world.kernel().links;
     let is_cut = |(a, b): (NodeId, NodeId)| links.is_cut((a, b)) || links.is_cut((b, a));
@@ -55,7 +57,13 @@ pub(super) fn draw_links(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) 
         let dash = if is_cut((a, b)) { Dash::Dashed } else { Dash::Solid };
         sheet.push(Shape::polyline(way.points().collect()).stroked(Role::Line, 1.0, dash));
         if is_cut((a, b)) {
-            sheet.cross(way.at(CUT_AT), 6.0);
+            rift::draw_break(sheet.scene(), way.at(CUT_AT), way.at(CUT_AT - 0.05).direction(way.at(CUT_AT)), 1.0);
+        }
+    }
+    for (_, node) in separated_nodes(&frame.actors().sides(frame.input.run)) {
+        if !frame.world.plan().cluster.is_client(node) {
+            let reach = layout.radius + 5.0;
+            rift::draw_island(sheet.scene(), frame.actors(), Area::around(layout.center(node), reach, reach));
         }
     }
     let center = layout.center(COORDINATOR);

@@ -62,11 +62,11 @@ pub(super) fn of(input: &DiagramInput<'_>, facts: &Facts) -> (Layout, Sizes) {
     let grid = columns::upright_grid(input, &tiers(&input.view_input, facts, &widths, &keys));
     let client_row = lowest(&grid.cells, CLIENTS);
     let node_row = lowest(&grid.cells, NODES);
-    let radius = (node_row * 0.36).max(9.5).min(node_row / 2.0).min(widths.radius);
+    let radius = (node_row * 0.31).max(9.5).min(node_row / 2.0).min(widths.radius);
     let mut layout = grid.layout;
     for cell in &grid.cells {
         let body = match cell.column {
-            STORAGE => Body { contour: Contour::Cylinder, ..Body::card(&[cell.node], storage_area(cell.area, options)) },
+            STORAGE => Body { contour: Contour::Cylinder, ..Body::card(&[cell.node], storage_area(cell.area, options, facts)) },
             CLIENTS if client_row >= TALL_ROW => round_client(facts, cell, client_row),
             CLIENTS => Body::card(&[cell.node], client_area(cell.area, client_row)),
             _ => {
@@ -193,10 +193,12 @@ fn lowest(cells: &[Cell], column: usize) -> f64 {
     cells.iter().filter(|cell| cell.column == column).map(|cell| cell.area.height).fold(f64::MAX, f64::min)
 }
 
-fn storage_area(cell: Area, options: &ViewOptions) -> Area {
+/// Between two clients it stands nearer to the second, which leaves a straight way for a rift between them.
+fn storage_area(cell: Area, options: &ViewOptions, facts: &Facts) -> Area {
     let height = (options.width * 0.2).clamp(84.0, 124.0).min(cell.height - 6.0);
     let width = (cell.width - 6.0).min(cell.width * 0.4 + 48.0).min(150.0);
-    Anchor::Middle.area(cell.middle(), width, height)
+    let lower = if facts.clients.len() == 2 { ((cell.height - height) / 2.0 - 24.0).clamp(0.0, height * 0.45) } else { 0.0 };
+    Anchor::Middle.area(cell.middle().by(0.0, lower), width, height)
 }
 
 /// A circle with its caption. Lines lead toward the middle of the stage, so the first of several clients has its caption above.

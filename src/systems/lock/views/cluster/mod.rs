@@ -36,7 +36,7 @@ use netsplit_toolkit::ViewInput;
 use netsplit_toolkit::diagram::DrawCluster;
 use netsplit_toolkit::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
 use netsplit_toolkit::topology::{self, Topology};
-use netsplit_words::{self as words, Lang};
+use netsplit_words as words;
 
 /// The most characters of a write whose message also names the key.
 const WRITE_LETTERS_MAX: usize = 14;
@@ -251,9 +251,9 @@ impl Content for Picture<'_> {
         self.is_held_by_pause(message.from, message.to)
     }
 
-    fn share(&self, lang: Lang, side: &[NodeId]) -> Share {
+    fn share(&self, diagram: &Diagram<'_>, side: &[NodeId]) -> Share {
         let key = if self.facts.is_raft { "lock.cluster.side.raft" } else { "lock.cluster.side" };
-        Share::of_voters(lang, key, self.facts.voters_reached_from(side), self.facts.nodes.len())
+        Share::of_voters(diagram.lang(), key, self.facts.voters_reached_from(side), self.facts.nodes.len())
     }
 
     fn describe(&self, id: NodeId) -> String {

@@ -12,8 +12,10 @@ use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
 use netsplit_drawing::layout::Placement;
 use netsplit_drawing::node::Disc;
+use netsplit_drawing::rift;
 use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
 use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::sides::separated_nodes;
 use netsplit_words as words;
 
 /// The least radius at which the speaker has a pill, pixels.
@@ -179,7 +181,7 @@ fn describe(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     format!("{label}. {number}: {}. {}", state(frame, standing), votes::describe(frame, standing))
 }
 
-/// The area around each drawn node of a partition, with the node's side, so that the sides can be tinted and labeled.
+/// The area around each drawn node of a partition, with the node's side, so that the sides can be labeled.
 fn side_patches(frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) -> Vec<SidePatch> {
     let mut patches = Vec::new();
     for (side, nodes) in story.sides.iter().enumerate() {
@@ -204,9 +206,12 @@ fn area_around(frame: &Frame<'_>, layout: &Layout, node: NodeId) -> Option<Area>
     Some(Area::around(center, half, half))
 }
 
+/// Draws a crack around each node outside the largest side.
 pub(super) fn draw_sides(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
-    for SidePatch { side, area } in side_patches(frame, story, layout) {
-        sheet.tint_side(area, side);
+    for (_, node) in separated_nodes(&story.sides) {
+        if let Some(area) = area_around(frame, layout, node) {
+            rift::draw_island(sheet.scene(), frame.actors, area);
+        }
     }
 }
 

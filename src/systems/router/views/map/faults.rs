@@ -3,6 +3,7 @@
 use super::MapInput;
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::LinkView;
+use netsplit_drawing::sides::separated_nodes;
 use netsplit_drawing::sides::sides_of_links;
 
 /// The most lines that are drawn. More would hide the map.
@@ -124,16 +125,4 @@ fn blind_checkers(input: &MapInput<'_>) -> Vec<NodeId> {
         }
     }
     blind
-}
-
-/// The nodes that a partition cuts off from its largest side, as (side index, node). In a tie, the first side counts as largest.
-pub(super) fn separated_nodes(sides: &[Vec<NodeId>]) -> Vec<(usize, NodeId)> {
-    let largest = (0..sides.len()).rev().max_by_key(|side| sides[*side].len());
-    let mut separated = Vec::new();
-    for (side, nodes) in sides.iter().enumerate() {
-        if Some(side) != largest {
-            separated.extend(nodes.iter().map(|node| (side, *node)));
-        }
-    }
-    separated
 }

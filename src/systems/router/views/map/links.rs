@@ -3,16 +3,17 @@
 
 use super::Frame;
 use super::bands::Band;
-use super::faults::{FaultLine, LINES_UP_TO, separated_nodes};
+use super::faults::{FaultLine, LINES_UP_TO};
 use super::way::{End, Way};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::LinkView;
 use netsplit_drawing::frame::ViewFrame;
-use netsplit_drawing::geometry::Point;
+use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::rift;
 use netsplit_drawing::scene::{Dash, Role, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::sides::separated_nodes;
 use netsplit_words as words;
 
 /// The bow of a line, which sets it apart from a band between the same places.
@@ -42,7 +43,8 @@ pub(super) struct LinkName {
 pub(super) fn draw_sides(sheet: &mut Sheet, frame: &Frame<'_>) {
     for (_, node) in separated_in_view(frame) {
         let spot = frame.spots[node.index()];
-        rift::draw_island(sheet.scene(), frame.input.actors(), spot.center, spot.radius + ISLAND);
+        let reach = spot.radius + ISLAND;
+        rift::draw_island(sheet.scene(), frame.input.actors(), Area::around(spot.center, reach, reach));
     }
 }
 
