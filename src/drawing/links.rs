@@ -1,7 +1,7 @@
 //! Links in every cluster picture: their routes, their lines, their stubs at a rift, and their faults as dashes, cracks and words.
 
 use super::actors::Actors;
-use super::geometry::Point;
+use super::geometry::{Area, Point};
 use super::labels::Labels;
 use super::layout::NARROW;
 use super::rift::{self, Rift};
@@ -125,6 +125,9 @@ pub fn draw_faults(
         let pointed = frame.is_pointed_at(object);
         if all_drawn || pointed {
             draw_fault(scene, actors, frame, link, pointed);
+            if link.cut {
+                labels.sheet.room.cracks.push(Area::around(frame.route(link.from, link.to, LANE).at(LOST_AT), 9.0, 9.0));
+            }
         }
         // Thousands of links may share a fault, so its label is built only once.
         match remarks.iter_mut().find(|(_, links)| same_fault(links[0], link)) {

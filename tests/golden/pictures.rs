@@ -431,6 +431,17 @@ fn a_new_role_pulses_once() {
     golden("cluster-pulse", &moment.picture(&ViewOptions::sized(720.0, 520.0)), Theme::Light);
 }
 
+/// The index of the topmost tint of a side beneath the middle of a box.
+fn ground_at(scene: &Scene, (left, top, right, bottom): (f64, f64, f64, f64)) -> Option<usize> {
+    let mut grounds = Scene::new(scene.width, scene.height, "");
+    for (n, shape) in scene.shapes.iter().enumerate() {
+        if shape.fill == Some(Role::Line) && matches!(shape.form, Form::Polygon { .. }) && shape.opacity < 0.2 {
+            grounds.push(shape.clone().named(n.to_string(), ""));
+        }
+    }
+    grounds.hit(left.midpoint(right), top.midpoint(bottom))?.parse().ok()
+}
+
 /// Names of sides stand on their own ground, and neither on a node nor on each other.
 #[test]
 fn each_side_has_its_label_on_it() {
@@ -457,13 +468,9 @@ fn each_side_has_its_label_on_it() {
                 assert!(name.0 >= 0.0 && name.2 <= width, "{what}: {name:?}");
                 assert!(names[..n].iter().all(|(_, other)| apart(*name, *other)), "{what}: {names:?}");
                 assert!(nodes.iter().all(|node| apart(*name, *node)), "{what}: {name:?}");
-                let tints = scene
-                    .shapes
-                    .iter()
-                    .filter(|shape| shape.fill == Some(Role::Raised) && matches!(shape.form, Form::Rect { .. }));
-                let ground = tints.map(Shape::bounds).find(|ground| !apart(*ground, *name)).expect("it is on a gray panel");
+                let own = ground_at(&scene, *name).expect("it is on a side's ground");
                 for (node, area) in (0..).zip(&nodes) {
-                    assert_eq!(!apart(ground, *area), split.contains(&node) == *first, "{what}: node {node}");
+                    assert_eq!(ground_at(&scene, *area) == Some(own), split.contains(&node) == *first, "{what}: node {node}");
                 }
             }
         }

@@ -62,7 +62,9 @@ fn a_leader_without_a_majority_keeps_its_write_pending() {
     let scene = cluster(&run, &desktop());
     golden("stage-partition", &scene, Theme::Light);
     golden("stage-partition-360", &cluster(&run, &ViewOptions::sized(360.0, 280.0)), Theme::Dark);
-    for text in ["Leader", "2 confirmed, 3 needed", "2 of 5 servers: no majority", "3 of 5 servers: a majority"] {
+    for text in
+        ["Leader", "2 confirmed, 3 needed", "2 of 5 servers", "Side A, no majority", "3 of 5 servers", "Side B, a majority"]
+    {
         assert_shows(&scene, text);
     }
     assert_says(&scene, "node:0", "stores x = 3, y = 1 and x = 5 (pending)");
@@ -116,11 +118,13 @@ fn on_a_phone_every_server_shows_a_write_or_its_gap_and_the_leader_is_named() {
 #[test]
 fn a_majority_counts_a_bridge_but_no_crashed_server() {
     let crashed = run(PARTITION, 700, &[minority(), Action::Crash(NodeId(4))]);
-    assert_shows(&cluster(&crashed, &desktop()), "2 of 5 servers up: no majority");
+    assert_shows(&cluster(&crashed, &desktop()), "2 of 5 servers up");
+    assert_shows(&cluster(&crashed, &desktop()), "Side B, no majority");
     let bridge = Cut::Bridge { bridge: NodeId(2), left: [0, 1, 5].map(NodeId).into(), right: [3, 4, 6].map(NodeId).into() };
     let scene = cluster(&run(PARTITION, 700, &[Action::Cut(bridge)]), &desktop());
     golden("stage-bridge", &scene, Theme::Light);
-    assert_shows(&scene, "3 of 5: a majority");
+    assert_shows(&scene, "3 of 5 with the bridge");
+    assert_shows(&scene, "Side B, a majority");
     assert!(scene.label.contains("with the bridge: a majority"), "{}", scene.label);
 }
 

@@ -55,9 +55,12 @@ fn clients_beside(scene: &Scene, node: NodeId) -> Vec<&str> {
 fn assert_client_agrees(scene: &Scene, client: &NodeView, running: &[NodeView]) -> bool {
     let holds = field(client, "lock.field.believes") == Some(&FieldValue::Bool(true));
     let (left, top, right, bottom) = edges(scene, client.id);
-    assert_eq!(texts_within(scene, (left, top, right, bottom)).contains(&"holds the lock"), holds, "{client:?}");
+    // A round client has its texts above or below it.
+    let caption = if right - left > bottom - top + 1.0 { 0.0 } else { 60.0 };
+    let own = texts_within(scene, (left - caption, top - caption, right + caption, bottom + caption));
+    assert_eq!(own.contains(&"holds the lock"), holds, "{client:?}");
     let Some(FieldValue::Int(token)) = field(client, "lock.field.own-fence").filter(|_| holds) else { return false };
-    let shown = texts_within(scene, (left, top - 20.0, right, bottom + 12.0)).join("|");
+    let shown = own.join("|");
     let spoken = label_of(scene, &format!("node:{}", client.id.0));
     let mut facts = vec![format!("token {token}")];
     if running.iter().any(|node| field(node, "lock.field.keys").is_some()) {
@@ -95,14 +98,14 @@ fn a_lease_runs_out_while_no_event_happens() {
     let mut lab = lab_at(from_toml(include_str!("../../src/systems/lock/free-play.toml")).plan, 1_000_000);
     lab.act_all(vec![Action::Pause(NodeId(6)), Action::Pause(NodeId(7))]).expect("both clients run");
     wait(&mut lab, 2_000_000);
-    assert_shows(&picture(&lab), &["7.5 s left", "5 of 5 keys", "holds the lock"]);
+    assert_shows(&picture(&lab), &["7.5 s left", "5 of 5 keys, token 1", "holds the lock"]);
     wait(&mut lab, 8_000_000);
-    assert_shows(&picture(&lab), &["free", "0 of 5 keys", "The lease has expired."]);
+    assert_shows(&picture(&lab), &["free", "0 of 5 keys, token 1", "The lease has expired."]);
 }
 
 #[test]
 fn the_callout_tells_of_two_holders_and_of_a_lost_value() {
-    assert_shows(&picture(&ending("lock/clock-jump")), &["x has 2 holders.", "2 of 5 keys", "3 of 5 keys"]);
+    assert_shows(&picture(&ending("lock/clock-jump")), &["x has 2 holders.", "2 of 5 keys, token 1", "3 of 5 keys, token 2"]);
     assert!(picture(&ending("lock/pause-unfenced")).label.contains("The newer value 34 is lost."));
     assert!(picture(&ending("lock/raft-semaphore")).find("callout").is_none());
 }

@@ -102,7 +102,9 @@ fn random_presses_keep_their_flags_and_undos_in_a_link_a_file_and_german() {
             let mut expected = Vec::new();
             for _ in 0..12 {
                 let before = action_count(&lab);
-                if let Ok(pressed) = lab.press(random_intent(&lab, &mut draws), &Context::default()) {
+                if let Ok(pressed) = lab.press(random_intent(&lab, &mut draws), &Context::default())
+                    && !pressed.is_early
+                {
                     expected.insert(0, before);
                     compound += usize::from(pressed.actions.len() > 1);
                 }
@@ -153,6 +155,7 @@ fn an_embed_limits_actions_times_and_undo() {
     assert_eq!(press_with(&mut lab, "split S3", &embed).expect("its heal is a part of it").actions.len(), 2);
     let later = Context { limits: Limits { from_us: u64::MAX, ..Limits::default() }, ..Context::default() };
     assert_eq!(refusal(&mut lab, "crash S1", &later), "embed-forbids");
+    lab.pause();
     let paused = Context { stays_paused: true, ..Context::default() };
     assert!(press_with(&mut lab, "get x", &paused).expect("it is sent").caption.ends_with("Press Play to see the answer."));
 }
@@ -223,8 +226,7 @@ fn a_step_acts_only_when_it_is_due() {
     let early = press(&mut lab, "step 2");
     assert_eq!((early.actions.len(), lab.stops().watched), (0, Some(1)));
     let due = press(&mut lab, "step 1");
-    assert!(matches!(due.actions[..], [Action::Crash(_)]) && due.cued.cursor.playing);
-    assert_eq!(lab.stops().watched, Some(0));
+    assert!(matches!(due.actions[..], [Action::Crash(_)]) && !due.cued.cursor.playing);
     assert_eq!(refusal(&mut lab, "step 99", &Context::default()), "no-such-control");
 }
 

@@ -124,6 +124,7 @@ fn assert_row_is_true(lab: &Playback, scene: &Scene, server: &NodeView) {
     let log = server.log.expect("a server has a log");
     let has_end = scene.find(&format!("entry:{}:{}", server.id.0, log.last)).is_some();
     assert!(has_end || written_on(scene, &format!("log:{}", server.id.0)).contains(&format!("endsatentry{}", log.last)));
+    let mut previous_term = None;
     for entry in lab.run().session().run().log(server.id, 1, log.last) {
         let id = format!("entry:{}:{}", server.id.0, entry.index);
         let Some(cell) = scene.find(&id) else { continue };
@@ -132,9 +133,14 @@ fn assert_row_is_true(lab: &Playback, scene: &Scene, server: &NodeView) {
         let text = written_on(scene, &id);
         let is_short = [command, &format!("{command}T{}", entry.epoch)].contains(&&*text);
         let is_one_line = text == format!("{command},term{}", entry.epoch);
-        assert!(text == format!("{command}term{}", entry.epoch) || (shares_cell && (is_short || is_one_line)), "{id}: {text}");
-        let is_solid = scene.shapes.iter().any(|it| it.bounds() == cell.bounds() && it.fill == Some(Role::epoch(entry.epoch)));
-        assert_eq!(is_solid, entry.state >= EntryState::Committed, "{id}");
+        // Only the first of several entries of one term names it.
+        let follows_same_term = previous_term.replace(entry.epoch) == Some(entry.epoch) && text == command;
+        assert!(
+            follows_same_term || text == format!("{command}term{}", entry.epoch) || (shares_cell && (is_short || is_one_line)),
+            "{id}: {text}"
+        );
+        let is_filled = scene.shapes.iter().any(|it| it.bounds() == cell.bounds() && it.fill == Some(Role::epoch(entry.epoch)));
+        assert_eq!(is_filled, entry.state >= EntryState::Committed, "{id}");
     }
     let store = &server.fields.iter().find(|field| field.key == "raft.field.store").expect("a server has a store").value;
     let id = format!("applied:{}", server.id.0);
@@ -153,7 +159,8 @@ fn each_row_stays_in_place_and_shows_what_its_server_knows() {
             let scene = picture(lab, LAPTOP);
             for server in servers(lab) {
                 let id = format!("log:{}", server.id.0);
-                assert_eq!(scene.find(&id).expect(&id).bounds(), first.find(&id).expect(&id).bounds(), "{moment}");
+                let is_in_place = scene.find(&id).expect(&id).bounds() == first.find(&id).expect(&id).bounds();
+                assert!(is_in_place || scene.find("rift").is_some(), "{moment}: only a partition moves a row");
                 assert_row_is_true(lab, &scene, &server);
             }
         });

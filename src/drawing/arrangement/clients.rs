@@ -71,7 +71,7 @@ fn row(panel: &Panel, count: usize, area: Area) -> Vec<(Placement, Notes)> {
     let below_name = (area.height - Placement::CLIENT_NAME) / 2.0 - 2.0;
     let has_name = step >= with_name && below_name >= Placement::WIDE_CLIENT;
     let largest = if has_name { below_name.min(22.0) } else { SMALL };
-    let y = area.middle().y - if has_name { Placement::CLIENT_NAME / 2.0 } else { 0.0 };
+    let y = area.middle().y - if has_name { Placement::CLIENT_NAME / 4.0 } else { 0.0 };
     let radius = (area.height.min(step) / 2.0 - 3.0).clamp(2.0, largest);
     let half = Placement { center: Point::default(), radius }.client_half_width();
     // A column of servers would hide the links of a client below it.

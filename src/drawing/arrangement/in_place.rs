@@ -3,7 +3,7 @@
 use super::{Arrangement, Notes, Subject, servers};
 use crate::geometry::{Area, Point};
 use crate::layout::{Placement, ViewOptions};
-use crate::rift::{Rift, Spot};
+use crate::rift::{Obstacle, Rift};
 use netsplit_base::NodeId;
 use netsplit_sim::plan::Cluster;
 
@@ -28,16 +28,16 @@ impl Parting<'_> {
     pub(super) fn rift(&self, whole: &mut Arrangement) -> Option<Rift> {
         let [panel] = &whole.panels[..] else { return None };
         let area = panel.area;
-        let spots = self.spots(whole);
-        if spots.iter().filter(|spot| spot.is_node).count() < panel.servers.len() + panel.clients.len() {
+        let obstacles = self.obstacles(whole);
+        if obstacles.iter().filter(|obstacle| obstacle.is_node).count() < panel.servers.len() + panel.clients.len() {
             return None;
         }
-        let servers = self.spots_of(whole, &|node| !self.cluster.is_client(node));
+        let servers = self.obstacles_of(whole, &|node| !self.cluster.is_client(node));
         // The reader may have drawn the line while an earlier partition had moved a client.
-        let passes_client = servers.iter().any(|spot| spot.side != servers[0].side)
+        let passes_client = servers.iter().any(|obstacle| obstacle.side != servers[0].side)
             && Rift::is_drawn(&servers, self.options)
-            && !Rift::is_drawn(&spots, self.options);
-        if !passes_client && let Some(rift) = Rift::around(area, spots, self.sides.len(), self.options) {
+            && !Rift::is_drawn(&obstacles, self.options);
+        if !passes_client && let Some(rift) = Rift::around(area, obstacles, self.sides.len(), self.options) {
             return Some(rift);
         }
         if panel.has_many_clients() {
@@ -47,49 +47,49 @@ impl Parting<'_> {
     }
 
     /// The rift around the servers alone. Each client that it leaves on the wrong side moves.
-    fn move_clients(&self, whole: &mut Arrangement, mut spots: Vec<Spot>, area: Area) -> Option<Rift> {
-        let rift = Rift::around(area, spots.clone(), self.sides.len(), self.options)?;
+    fn move_clients(&self, whole: &mut Arrangement, mut obstacles: Vec<Obstacle>, area: Area) -> Option<Rift> {
+        let rift = Rift::around(area, obstacles.clone(), self.sides.len(), self.options)?;
         let mut strays = Vec::new();
         for (side, nodes) in self.sides.iter().enumerate() {
             for &client in nodes.iter().filter(|node| self.cluster.is_client(**node)) {
                 let room = client_room(whole.placements[client.index()], whole.notes[client.index()]);
                 if rift.holds(side, area.intersection(room).inset(OVERLAP)) {
-                    spots.push(Spot { area: room, side, is_node: false });
+                    obstacles.push(Obstacle { area: room, side, is_node: false });
                 } else {
                     strays.push((client, side));
                 }
             }
         }
         for (client, side) in strays {
-            let (placement, notes) = free_place(whole.placements[client.index()], side, &rift, &spots, area)?;
+            let (placement, notes) = free_place(whole.placements[client.index()], side, &rift, &obstacles, area)?;
             whole.placements[client.index()] = placement;
             whole.notes[client.index()] = notes;
-            spots.push(Spot { area: client_room(placement, notes), side, is_node: false });
+            obstacles.push(Obstacle { area: client_room(placement, notes), side, is_node: false });
         }
-        Some(rift.with_spots(spots))
+        Some(rift.with_obstacles(obstacles))
     }
 
     /// The nodes that are on a side, and the room for their notes.
-    pub(super) fn spots(&self, arrangement: &Arrangement) -> Vec<Spot> {
-        self.spots_of(arrangement, &|_| true)
+    pub(super) fn obstacles(&self, arrangement: &Arrangement) -> Vec<Obstacle> {
+        self.obstacles_of(arrangement, &|_| true)
     }
 
-    fn spots_of(&self, arrangement: &Arrangement, is_wanted: &dyn Fn(NodeId) -> bool) -> Vec<Spot> {
-        let mut spots = Vec::new();
+    fn obstacles_of(&self, arrangement: &Arrangement, is_wanted: &dyn Fn(NodeId) -> bool) -> Vec<Obstacle> {
+        let mut obstacles = Vec::new();
         for (side, nodes) in self.sides.iter().enumerate() {
             for &node in nodes.iter().filter(|node| is_wanted(**node)) {
                 let Some(&placement) = arrangement.placements.get(node.index()).filter(|it| it.radius > 0.0) else { continue };
-                spots.push(Spot {
+                obstacles.push(Obstacle {
                     area: Area::around(placement.center, placement.reach(), placement.reach()),
                     side,
                     is_node: true,
                 });
                 if let Some(area) = self.notes_room(node, placement, arrangement.notes[node.index()]) {
-                    spots.push(Spot { area, side, is_node: false });
+                    obstacles.push(Obstacle { area, side, is_node: false });
                 }
             }
         }
-        spots
+        obstacles
     }
 
     /// The room for a node together with its notes. `None` if it has none.
@@ -116,7 +116,7 @@ fn client_room(placement: Placement, notes: Notes) -> Area {
 
 /// The place for a client on its side's ground that is farthest from everything else. It stays out of the servers' ring if it can,
 /// because their messages fly there.
-fn free_place(client: Placement, side: usize, rift: &Rift, taken: &[Spot], stage: Area) -> Option<(Placement, Notes)> {
+fn free_place(client: Placement, side: usize, rift: &Rift, taken: &[Obstacle], stage: Area) -> Option<(Placement, Notes)> {
     const ENOUGH: f64 = 24.0;
     let stage = stage.inset(2.0);
     let mut best = None;
@@ -128,7 +128,7 @@ fn free_place(client: Placement, side: usize, rift: &Rift, taken: &[Spot], stage
             let left = stage.left + right * (stage.width - room.width);
             let top = stage.top + down * (stage.height - room.height);
             let area = Area { left, top, ..room };
-            let distance = taken.iter().map(|spot| spot.area.distance(area.inset(OVERLAP))).fold(f64::MAX, f64::min);
+            let distance = taken.iter().map(|obstacle| obstacle.area.distance(area.inset(OVERLAP))).fold(f64::MAX, f64::min);
             let from_middle = (right - 0.5).abs() + (down - 0.5).abs();
             let score = distance.min(ENOUGH) + 4.0 * ENOUGH * from_middle;
             if distance > 0.0 && score > best_score && rift.holds(side, area.inset(OVERLAP)) {

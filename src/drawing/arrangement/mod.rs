@@ -125,7 +125,7 @@ impl Arrangement {
                 arrangement.share_area(cluster, sides, hidden);
             } else {
                 arrangement = Arrangement::in_panels(subject, cluster, options, head, sides, hidden);
-                arrangement.rift = Rift::between(&arrangement.panels, parting.spots(&arrangement));
+                arrangement.rift = Rift::between(&arrangement.panels, parting.obstacles(&arrangement));
             }
         }
         arrangement.apply_camera(options);

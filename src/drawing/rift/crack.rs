@@ -1,6 +1,6 @@
 //! The course of one crack: a jagged line that follows a straight one, and bends around whatever must stay on either side of it.
 
-use super::Spot;
+use super::Obstacle;
 use crate::geometry::{Area, Point, direction_at};
 use netsplit_base::sorted;
 
@@ -47,13 +47,13 @@ pub(super) struct Task<'a> {
     /// The side that it splits off.
     pub(super) side: usize,
     /// What stands on that side, and on those that later cracks split off.
-    pub(super) spots: &'a [Spot],
+    pub(super) obstacles: &'a [Obstacle],
     pub(super) area: Area,
     /// Half its greatest width, pixels.
     pub(super) size: f64,
 }
 
-/// A part of a spot, in coordinates along a line and to its right.
+/// A part of an obstacle, in coordinates along a line and to its right.
 struct Disc {
     at: Point,
     radius: f64,
@@ -87,8 +87,8 @@ impl Task<'_> {
     }
 
     fn is_parted_by(&self, line: Line) -> bool {
-        let mut nodes = self.spots.iter().filter(|spot| spot.is_node);
-        nodes.all(|spot| (line.local(spot.area.middle()).y < 0.0) == (spot.side == self.side))
+        let mut nodes = self.obstacles.iter().filter(|obstacle| obstacle.is_node);
+        nodes.all(|obstacle| (line.local(obstacle.area.middle()).y < 0.0) == (obstacle.side == self.side))
     }
 
     /// The line with the most room along which a crack touches nothing. `None` if there is none.
@@ -139,10 +139,10 @@ impl Task<'_> {
         (-1..=((last - first) / step) as i32 + 2).map(|n| first + step * f64::from(n)).collect()
     }
 
-    /// Covers each spot with a row of discs.
+    /// Covers each obstacle with a row of discs.
     fn discs(&self, line: Line) -> Vec<Disc> {
         let mut discs = Vec::new();
-        for &Spot { area, side, is_node } in self.spots {
+        for &Obstacle { area, side, is_node } in self.obstacles {
             let radius = (area.width.min(area.height) / 2.0).max(1.0);
             let mut cover = |center: Point, radius: f64| {
                 discs.push(Disc { at: line.local(center), radius, is_left: side == self.side, is_node });

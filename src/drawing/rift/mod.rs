@@ -24,7 +24,7 @@ const SIDES_IN_PLACE_MAX: usize = 4;
 
 /// Something that must stay on its side.
 #[derive(Clone, Copy, Debug)]
-pub struct Spot {
+pub struct Obstacle {
     pub area: Area,
     pub side: usize,
     /// False for what only stands beside a node.
@@ -36,7 +36,7 @@ pub struct Spot {
 pub struct Rift {
     /// The topmost first.
     grounds: Vec<Ground>,
-    spots: Vec<Spot>,
+    obstacles: Vec<Obstacle>,
     /// Half the greatest width of a crack, pixels.
     size: f64,
 }
@@ -55,27 +55,27 @@ struct Ground {
 }
 
 impl Rift {
-    /// A rift that leaves every spot on its side, of which there are `sides`. It follows the line that the reader drew, if that
+    /// A rift that leaves every obstacle on its side, of which there are `sides`. It follows the line that the reader drew, if that
     /// parts them. `None` if the sides are too entangled.
-    pub fn around(area: Area, spots: Vec<Spot>, sides: usize, options: &ViewOptions) -> Option<Rift> {
-        let is_seen = |side: usize| spots.iter().any(|spot| spot.side == side);
+    pub fn around(area: Area, obstacles: Vec<Obstacle>, sides: usize, options: &ViewOptions) -> Option<Rift> {
+        let is_seen = |side: usize| obstacles.iter().any(|obstacle| obstacle.side == side);
         if !(2..=SIDES_IN_PLACE_MAX).contains(&sides) || !(0..sides).all(is_seen) {
             return None;
         }
         let size = (area.width.min(area.height) / 22.0).clamp(9.0, 20.0);
         let mut grounds = Vec::new();
-        let mut remaining = spots.clone();
+        let mut remaining = obstacles.clone();
         for _ in 1..sides {
             let (side, crack) = next_crack(&remaining, area, size, options.drawn_line())?;
-            remaining.retain(|spot| spot.side != side);
+            remaining.retain(|obstacle| obstacle.side != side);
             grounds.push(Ground::new(side, Some(crack), area, area));
         }
         grounds.push(Ground::new(remaining[0].side, None, area, area));
-        Some(Rift { grounds, spots, size })
+        Some(Rift { grounds, obstacles, size })
     }
 
     /// The rift between panels that stand in rows. It runs through a bridge's panel. `None` unless two of them are sides.
-    pub fn between(panels: &[Panel], spots: Vec<Spot>) -> Option<Rift> {
+    pub fn between(panels: &[Panel], obstacles: Vec<Obstacle>) -> Option<Rift> {
         let sides = Vec::from_iter(panels.iter().filter_map(|panel| Some((panel.side?, panel.area))));
         let [(_, first), (_, second), ..] = sides[..] else { return None };
         let whole = sides.iter().map(|(_, area)| *area).fold(first, Area::union);
@@ -94,22 +94,23 @@ impl Rift {
                 let y = area.bottom().midpoint(next.top);
                 (Line::through(Point::new(0.0, y), Point::new(1.0, y)), whole)
             };
-            let near = Vec::from_iter(spots.iter().copied().filter(|spot| spot.side == side || spot.side == next_side));
-            let crack = Task { side, spots: &near, area: frame, size }.crack_along(line);
+            let near =
+                Vec::from_iter(obstacles.iter().copied().filter(|obstacle| obstacle.side == side || obstacle.side == next_side));
+            let crack = Task { side, obstacles: &near, area: frame, size }.crack_along(line);
             grounds.push(Ground::new(side, Some(crack), frame, area));
         }
-        Some(Rift { grounds, spots, size })
+        Some(Rift { grounds, obstacles, size })
     }
 
-    /// Whether the line that the reader drew parts the nodes among these spots into their two sides.
-    pub(crate) fn is_drawn(spots: &[Spot], options: &ViewOptions) -> bool {
-        let task = Task { side: 0, spots, area: Area::around(Point::default(), 0.0, 0.0), size: 0.0 };
+    /// Whether the line that the reader drew parts the nodes among these obstacles into their two sides.
+    pub(crate) fn is_drawn(obstacles: &[Obstacle], options: &ViewOptions) -> bool {
+        let task = Task { side: 0, obstacles, area: Area::around(Point::default(), 0.0, 0.0), size: 0.0 };
         options.drawn_line().is_some_and(|(from, to)| task.oriented(from, to).is_some())
     }
 
-    /// The same rift, whose labels keep off these spots instead.
-    pub(crate) fn with_spots(self, spots: Vec<Spot>) -> Rift {
-        Rift { spots, ..self }
+    /// The same rift, whose labels keep off these obstacles instead.
+    pub(crate) fn with_obstacles(self, obstacles: Vec<Obstacle>) -> Rift {
+        Rift { obstacles, ..self }
     }
 
     /// The side on whose ground a point lies.
@@ -155,8 +156,8 @@ impl Rift {
                 corner.at = project(corner.at);
             }
         }
-        for spot in &mut self.spots {
-            spot.area = spot.area.projected(project);
+        for obstacle in &mut self.obstacles {
+            obstacle.area = obstacle.area.projected(project);
         }
     }
 
@@ -180,10 +181,10 @@ impl Rift {
 }
 
 /// Finds a side that one crack can split off all others.
-fn next_crack(spots: &[Spot], area: Area, size: f64, drawn: Option<(Point, Point)>) -> Option<(usize, Crack)> {
-    let sides = sorted::distinct(spots.iter().map(|spot| spot.side).collect());
+fn next_crack(obstacles: &[Obstacle], area: Area, size: f64, drawn: Option<(Point, Point)>) -> Option<(usize, Crack)> {
+    let sides = sorted::distinct(obstacles.iter().map(|obstacle| obstacle.side).collect());
     for &side in &sides[..if sides.len() == 2 { 1 } else { sides.len() }] {
-        let task = Task { side, spots, area, size };
+        let task = Task { side, obstacles, area, size };
         let drawn = drawn.and_then(|(from, to)| task.oriented(from, to));
         if let Some(line) = drawn.or_else(|| task.best_line()) {
             return Some((side, task.crack_along(line)));

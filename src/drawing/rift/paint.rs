@@ -3,7 +3,7 @@
 use super::crack::{Line, Task};
 use super::{Ground, ID, Rift, clipped};
 use crate::actors::Actors;
-use crate::geometry::{Area, Point, direction_at};
+use crate::geometry::{Area, Point, direction_at, edges};
 use crate::label::Label;
 use crate::labels::Labels;
 use crate::layout::{Naming, ViewOptions};
@@ -18,6 +18,9 @@ const WORKING: Role = Role::Epoch(1);
 /// The places that a label tries, as fractions of its side's home: the corners, the edges, and then the inside.
 const PLACES_ALONG: [f64; 7] = [0.0, 1.0, 0.17, 0.83, 0.33, 0.67, 0.5];
 
+/// The number of wordings of a label that have its count.
+const COUNTED: usize = 3;
+
 /// Fills the ground of a side. One with a majority has a hue, and neighbors without one differ in their gray.
 pub fn tint(shape: Shape, side: usize, has_majority: Option<bool>) -> Shape {
     match has_majority {
@@ -30,7 +33,7 @@ pub fn tint(shape: Shape, side: usize, has_majority: Option<bool>) -> Shape {
 /// Draws a thin crack from left to right through a gap between two groups of rows.
 pub fn draw_level_crack(scene: &mut Scene, gap: Area) {
     let line = Line::through(gap.middle(), gap.middle().by(1.0, 0.0));
-    let crack = Task { side: 0, spots: &[], area: gap, size: gap.height * 0.42 }.crack_along(line);
+    let crack = Task { side: 0, obstacles: &[], area: gap, size: gap.height * 0.42 }.crack_along(line);
     let points = crack.corners.iter().map(|corner| corner.at).filter(|at| gap.nearest(*at) == *at);
     scene.push(Shape::polyline(points.collect()).outlined(Role::Ink, (gap.height / 7.0).max(1.5)));
 }
@@ -38,22 +41,34 @@ pub fn draw_level_crack(scene: &mut Scene, gap: Area) {
 /// Draws a crack all around a node that cannot leave its place, as on a map or in a table. A square area stands for a circle.
 pub fn draw_island(scene: &mut Scene, actors: Actors<'_>, area: Area) {
     const REACHES: [f64; 6] = [0.0, 5.0, 1.0, 4.0, -1.0, 6.0];
-    let corners = REACHES.len() * ((area.width + area.height) / 42.0).clamp(3.0, 10.0) as usize;
-    let mut points = Vec::new();
-    for n in 0..corners {
-        let way = direction_at(n as f64 / corners as f64);
-        let is_round = (area.width - area.height).abs() < 1.0;
-        let stretch = if is_round { 1.0 } else { 1.0 / way.x.abs().max(way.y.abs()) };
-        let edge = area.middle().by(way.x * stretch * area.width / 2.0, way.y * stretch * area.height / 2.0);
-        points.push(edge.along(way, REACHES[n % REACHES.len()]));
+    let mut points = outline(area);
+    for (point, reach) in points.iter_mut().zip(REACHES.into_iter().cycle()) {
+        *point = point.along(area.inset(area.width.min(area.height) / 2.0).nearest(*point).direction(*point), reach);
     }
     let shore = Shape::polygon(points).filled(Role::Raised);
     if actors.options.draft.is_some() {
         return scene.push(shore.stroked(Role::Ink, 2.0, Dash::Dashed));
     }
     let shore = shore.outlined(Role::Ink, if is_pointed_at(actors) { 5.0 } else { 3.5 });
-    let is_named = actors.options.naming != Naming::None;
-    scene.push(if is_named { shore.named(ID, words::word(actors.options.lang, "side.rift")) } else { shore });
+    scene.push(named(shore, actors.options));
+}
+
+/// Evenly spaced points on the edge of an area, or of its circle if it is a square.
+fn outline(area: Area) -> Vec<Point> {
+    const STEP: f64 = 13.0;
+    let mut points = Vec::new();
+    if (area.width - area.height).abs() < 1.0 {
+        let count = 6 * (area.width / 21.0).clamp(3.0, 10.0) as u8;
+        for n in 0..count {
+            points.push(area.middle().along(direction_at(f64::from(n) / f64::from(count)), area.width / 2.0));
+        }
+        return points;
+    }
+    for (from, to) in edges(&area.corners()) {
+        let count = (from.distance(to) / STEP).clamp(1.0, 60.0) as u8;
+        points.extend((0..count).map(|n| from.towards(to, f64::from(n) / f64::from(count))));
+    }
+    points
 }
 
 /// Draws a short crack across a way that is cut.
@@ -66,7 +81,7 @@ pub fn draw_break(scene: &mut Scene, at: Point, way: Point, strength: f64) {
 impl Rift {
     /// Draws the rift beneath all else, and keeps labels off its cracks. `shares` has one for each side.
     pub fn draw(&self, scene: &mut Scene, labels: &mut Labels, actors: Actors<'_>, shares: &[Share]) {
-        for ground in self.grounds.iter().rev() {
+        for ground in self.grounds.iter().rev().filter(|ground| !ground.outline.is_empty()) {
             let shape = Shape::polygon(ground.outline.clone());
             scene.push(shape.clone().filled(Role::Paper));
             scene.push(tint(shape, ground.side, shares[ground.side].has_majority));
@@ -91,21 +106,28 @@ impl Rift {
         let home = stage.intersection(ground.home);
         let margin = (home.width.min(home.height) / 30.0).clamp(3.0, 14.0);
         let home = home.inset(margin);
-        for label in wordings(options, ground.side, share, home) {
-            if let Some((at, anchor)) = self.place_for(labels, &label, ground.side, home) {
+        let wordings = wordings(options, ground.side, share, home);
+        // A label that says no more than the side's name is worse than one among the nodes.
+        let at_edge = wordings.iter().take(COUNTED).map(|label| (label, true));
+        for (label, is_at_edge) in at_edge.chain(wordings.iter().map(|label| (label, false))) {
+            if let Some((at, anchor)) = self.place_for(labels, label, ground.side, home, is_at_edge) {
                 labels.put_within(stage, label.shapes(at, anchor).collect());
                 return;
             }
         }
     }
 
-    fn place_for(&self, labels: &Labels, label: &Label, side: usize, home: Area) -> Option<(Point, Anchor)> {
+    fn place_for(&self, labels: &Labels, label: &Label, side: usize, home: Area, is_at_edge: bool) -> Option<(Point, Anchor)> {
         for down in PLACES_ALONG {
             for right in PLACES_ALONG {
+                if is_at_edge && down.fract() > 0.0 && right.fract() > 0.0 {
+                    continue;
+                }
                 let left = home.left + right * (home.width - label.width());
                 let top = home.top + down * (home.height - label.height());
                 let area = Area { left, top, width: label.width(), height: label.height() };
-                let is_clear = labels.sheet.is_free(area.inset(-2.0)) && !self.spots.iter().any(|spot| spot.area.overlaps(area));
+                let is_clear =
+                    labels.sheet.is_free(area.inset(-2.0)) && !self.obstacles.iter().any(|obstacle| obstacle.area.overlaps(area));
                 if is_clear && area.corners().into_iter().all(|corner| self.side_at(corner) == Some(side)) {
                     let (x, anchor) = if right > 0.5 { (area.right(), Anchor::End) } else { (left, Anchor::Start) };
                     return Some((Point::new(x, area.middle().y), anchor));
@@ -121,7 +143,10 @@ fn draw_crack(scene: &mut Scene, actors: Actors<'_>, ground: &Ground) {
     let Some(crack) = &ground.crack else { return };
     if actors.options.draft.is_some() {
         let points = crack.corners.iter().map(|corner| corner.at).filter(|at| ground.frame.nearest(*at) == *at);
-        scene.push(Shape::polyline(points.collect()).stroked(Role::Ink, 2.5, Dash::Dashed));
+        let points = Vec::from_iter(points);
+        if points.len() > 1 {
+            scene.push(Shape::polyline(points).stroked(Role::Ink, 2.5, Dash::Dashed));
+        }
         return;
     }
     let core = if is_pointed_at(actors) { 1.5 * CORE } else { CORE };
@@ -129,10 +154,16 @@ fn draw_crack(scene: &mut Scene, actors: Actors<'_>, ground: &Ground) {
     if dark.is_empty() {
         return;
     }
-    scene.push(Shape::polygon(gap.clone()).filled(Role::Paper));
+    scene.push(named(Shape::polygon(gap).filled(Role::Paper), actors.options));
     scene.push(Shape::polygon(dark).filled(Role::Ink));
-    if actors.options.naming != Naming::None {
-        scene.push(Shape::polygon(gap).named(ID, words::word(actors.options.lang, "side.rift")));
+}
+
+/// Makes a shape one on which a press heals the partition, if the options ask for ids.
+fn named(shape: Shape, options: &ViewOptions) -> Shape {
+    match options.naming {
+        Naming::Full => shape.named(ID, words::word(options.lang, "side.rift")),
+        Naming::Ids => shape.named(ID, ""),
+        Naming::None => shape,
     }
 }
 

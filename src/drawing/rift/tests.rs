@@ -4,13 +4,13 @@ use crate::geometry::direction_at;
 const STAGE: Area = Area { left: 0.0, top: 0.0, width: 600.0, height: 440.0 };
 
 /// A ring of nodes, clockwise from the top, each on the given side.
-fn ring(sides: &[usize]) -> Vec<Spot> {
-    let mut spots = Vec::new();
+fn ring(sides: &[usize]) -> Vec<Obstacle> {
+    let mut obstacles = Vec::new();
     for (n, &side) in sides.iter().enumerate() {
         let center = STAGE.middle().along(direction_at(n as f64 / sides.len() as f64), 160.0);
-        spots.push(Spot { area: Area::around(center, 36.0, 36.0), side, is_node: true });
+        obstacles.push(Obstacle { area: Area::around(center, 36.0, 36.0), side, is_node: true });
     }
-    spots
+    obstacles
 }
 
 fn rift(sides: &[usize], cut_line: Option<(Point, Point)>) -> Option<Rift> {
@@ -24,8 +24,8 @@ fn neighbors_on_a_ring_stay_on_their_own_ground() {
         for _ in 0..sides.len() {
             sides.rotate_left(1);
             let rift = rift(&sides, None).unwrap_or_else(|| panic!("no rift for {sides:?}"));
-            for spot in ring(&sides) {
-                assert!(rift.holds(spot.side, spot.area.inset(11.0)), "{sides:?}: {spot:?}");
+            for obstacle in ring(&sides) {
+                assert!(rift.holds(obstacle.side, obstacle.area.inset(11.0)), "{sides:?}: {obstacle:?}");
             }
         }
     }
@@ -51,7 +51,7 @@ fn the_rift_opens_along_the_drawn_line_in_either_direction() {
 fn a_message_ends_before_the_crack_and_on_its_own_side() {
     let sides = [0, 0, 1, 1, 1];
     let rift = rift(&sides, None).expect("a line parts them");
-    let centers = Vec::from_iter(ring(&sides).iter().map(|spot| spot.area.middle()));
+    let centers = Vec::from_iter(ring(&sides).iter().map(|obstacle| obstacle.area.middle()));
     assert_eq!(rift.edge(Route::straight(centers[0], centers[1])), None);
     let across = Route::straight(centers[0], centers[3]);
     let end = across.at(rift.edge(across).expect("it crosses the rift"));

@@ -8,7 +8,7 @@ use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
 use netsplit_drawing::layout::{Placement, ViewOptions};
 use netsplit_drawing::node::{Contour, inscribed};
-use netsplit_drawing::rift::{Rift, Spot};
+use netsplit_drawing::rift::{Obstacle, Rift};
 use netsplit_drawing::scene::{Anchor, Shape};
 use netsplit_drawing::sheet::Sheet;
 
@@ -26,6 +26,8 @@ pub struct Layout {
     pub grounds: Vec<Shape>,
     /// The room for what stands beside a node. A rift keeps it on that node's side.
     pub notes: Vec<(NodeId, Area)>,
+    /// True if the room between the bodies is too full for a rift.
+    pub is_dense: bool,
 }
 
 /// The circle or box of a node, or of several nodes that are drawn as one. Lines end at it, and a click on it selects its first node.
@@ -65,27 +67,27 @@ impl Layout {
     pub(super) fn rift(&self, input: &DiagramInput<'_>) -> Option<Rift> {
         let sides = input.sides();
         let side_of = |node: &NodeId| sides.iter().position(|side| side.contains(node));
-        let mut spots = Vec::new();
+        let mut obstacles = Vec::new();
         let mut are_all_on_one_side = true;
         for body in &self.bodies {
             let side = side_of(&body.node());
             are_all_on_one_side &= side.is_some() && body.nodes.iter().all(|node| side_of(node) == side);
             let Some(side) = side else { continue };
-            spots.push(Spot { area: body.area.inset(-BODY_MARGIN), side, is_node: true });
-            spots.extend(body.attachment.map(|area| Spot { area, side, is_node: false }));
+            obstacles.push(Obstacle { area: body.area.inset(-BODY_MARGIN), side, is_node: true });
+            obstacles.extend(body.attachment.map(|area| Obstacle { area, side, is_node: false }));
         }
         for (node, area) in &self.notes {
-            spots.extend(side_of(node).map(|side| Spot { area: *area, side, is_node: false }));
+            obstacles.extend(side_of(node).map(|side| Obstacle { area: *area, side, is_node: false }));
         }
         if self.panels.iter().any(|panel| panel.side.is_some()) {
-            return Rift::between(&self.panels, spots);
+            return Rift::between(&self.panels, obstacles);
         }
-        if !are_all_on_one_side {
+        if self.is_dense || !are_all_on_one_side {
             return None;
         }
         let options = input.view_input.options;
         let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
-        Rift::around(stage.inset(1.0), spots, sides.len(), options)
+        Rift::around(stage.inset(1.0), obstacles, sides.len(), options)
     }
 
     fn panel_of(&self, node: NodeId) -> Option<&Panel> {

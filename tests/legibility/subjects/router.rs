@@ -187,9 +187,7 @@ fn a_partition_marks_its_small_side_and_crosses_the_routes_between_the_sides() {
     let cut = r#"{ cut = { islands = [["Ireland", "users in Paris"]] } }"#;
     let (lab, traffic) = lab(4, 12, "ttl_us = 60_000_000", &[cut, CRASH]);
     let scene = legible(&lab, "map", "partition").swap_remove(0);
-    let is_patch =
-        |shape: &&Shape| matches!(shape.form, Form::Circle { .. }) && shape.stroke.is_some_and(|it| it.dash == Dash::Dotted);
-    assert_eq!(scene.shapes.iter().filter(is_patch).count(), 2);
+    assert_eq!(scene.shapes.iter().filter(|shape| shape.id.as_deref() == Some("rift")).count(), 2);
     let cut_off = traffic.users.iter().skip(1).filter(|users| users.flows.iter().any(|(region, _)| *region == 1)).count();
     assert!(cut_off > 1 && shows(&scene, "crashed", true));
     assert_eq!(crosses(&scene).len(), cut_off);

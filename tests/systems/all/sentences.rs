@@ -142,8 +142,9 @@ fn a_side_does_not_count_a_server_that_runs_without_taking_part() {
         // In this layout the stores have the shared view, too.
         let options = ViewOptions { layout: netsplit_drawing::layout::LayoutKind::TwoSites, ..ViewOptions::sized(1140.0, 600.0) };
         let scene = lab.scene("cluster", &options).expect("every system has this view");
-        let shares: Vec<&str> = texts(&scene).into_iter().filter(|text| text.ends_with("majority")).collect();
-        assert_eq!(shares, ["1 of 3 taking part: no majority", &format!("{other_side}: no majority")], "{system}");
+        let shares: Vec<&str> =
+            texts(&scene).into_iter().filter(|text| text.ends_with("majority") || text.starts_with("1 of 3")).collect();
+        assert_eq!(shares, ["1 of 3 taking part", "Side A, no majority", other_side, "Side B, no majority"], "{system}");
     }
 }
 

@@ -1,4 +1,4 @@
-/** Cuts the network along a dragged line. While the pointer moves, the picture shows both sides and the run stands still. */
+/** Cuts the network along a dragged line. While the pointer moves, the picture shows both sides and the run is paused. */
 
 import { t } from "../../base/language.ts";
 import { applyCut, cutAlong, nodesOn } from "../actions/cutting.ts";

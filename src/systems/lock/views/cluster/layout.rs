@@ -193,11 +193,13 @@ fn lowest(cells: &[Cell], column: usize) -> f64 {
     cells.iter().filter(|cell| cell.column == column).map(|cell| cell.area.height).fold(f64::MAX, f64::min)
 }
 
-/// Between two clients it stands nearer to the second, which leaves a straight way for a rift between them.
+/// Between two clients it stands nearer to the second, which leaves a straight way for a rift between them. A walkthrough needs
+/// the room below it.
 fn storage_area(cell: Area, options: &ViewOptions, facts: &Facts) -> Area {
     let height = (options.width * 0.2).clamp(84.0, 124.0).min(cell.height - 6.0);
     let width = (cell.width - 6.0).min(cell.width * 0.4 + 48.0).min(150.0);
-    let lower = if facts.clients.len() == 2 { ((cell.height - height) / 2.0 - 24.0).clamp(0.0, height * 0.45) } else { 0.0 };
+    let is_lower = facts.clients.len() == 2 && !options.callout_elsewhere;
+    let lower = if is_lower { ((cell.height - height) / 2.0 - 24.0).clamp(0.0, height * 0.45) } else { 0.0 };
     Anchor::Middle.area(cell.middle().by(0.0, lower), width, height)
 }
 

@@ -97,7 +97,7 @@ impl Grid {
                 bodies.push(Body::card(&[*node], Area { left: row.left + pitch * column as f64, width, ..row }));
             }
         }
-        Layout { bodies, ..Layout::default() }
+        Layout { bodies, is_dense: true, ..Layout::default() }
     }
 
     /// The payment service stands below the line from the checkers to DNS.
