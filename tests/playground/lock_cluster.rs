@@ -52,12 +52,13 @@ fn clients_beside(scene: &Scene, node: NodeId) -> Vec<&str> {
 }
 
 /// Returns whether the client holds the lock.
-fn assert_client_agrees(scene: &Scene, client: &NodeView, running: &[NodeView]) -> bool {
+fn assert_client_agrees(scene: &Scene, client: &NodeView, is_first: bool, running: &[NodeView]) -> bool {
     let holds = field(client, "lock.field.believes") == Some(&FieldValue::Bool(true));
     let (left, top, right, bottom) = edges(scene, client.id);
-    // A round client has its texts above or below it.
+    // The first of the round clients has its texts above it, and the others have them below.
     let caption = if right - left > bottom - top + 1.0 { 0.0 } else { 60.0 };
-    let own = texts_within(scene, (left - caption, top - caption, right + caption, bottom + caption));
+    let (above, below) = if is_first { (caption, 0.0) } else { (0.0, caption) };
+    let own = texts_within(scene, (left - caption, top - above, right + caption, bottom + below));
     assert_eq!(own.contains(&"holds the lock"), holds, "{client:?}");
     let Some(FieldValue::Int(token)) = field(client, "lock.field.own-fence").filter(|_| holds) else { return false };
     let shown = own.join("|");
@@ -81,7 +82,7 @@ fn keys_queues_holders_and_values_agree_with_the_run() {
             running.retain(|node| node.status != NodeStatus::Crashed);
             for node in &running {
                 if node.client {
-                    holders += u32::from(assert_client_agrees(&scene, node, &running));
+                    holders += u32::from(assert_client_agrees(&scene, node, node.id.0 == plan.cluster.servers, &running));
                 } else if node.id.0 + 1 < plan.cluster.servers {
                     assert_eq!(clients_beside(&scene, node.id), clients_in_state(node), "{node:?}");
                 } else if let Some(FieldValue::Int(value)) = field(node, "lock.field.value") {

@@ -3,6 +3,7 @@
 use crate::support::cases::case_count;
 use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence};
+use netsplit_lab::cue::Cue;
 use netsplit_lab::playback::Playback;
 use netsplit_lab::press::{Context, Intent, Limits, Pressed};
 use netsplit_scenario::{free_play, library};
@@ -155,7 +156,7 @@ fn an_embed_limits_actions_times_and_undo() {
     assert_eq!(press_with(&mut lab, "split S3", &embed).expect("its heal is a part of it").actions.len(), 2);
     let later = Context { limits: Limits { from_us: u64::MAX, ..Limits::default() }, ..Context::default() };
     assert_eq!(refusal(&mut lab, "crash S1", &later), "embed-forbids");
-    lab.pause();
+    lab.cue(Cue::Pause, &Context::default());
     let paused = Context { stays_paused: true, ..Context::default() };
     assert!(press_with(&mut lab, "get x", &paused).expect("it is sent").caption.ends_with("Press Play to see the answer."));
 }

@@ -83,8 +83,10 @@ impl Rift {
         let size = (gap / 2.0 + 3.0).clamp(6.0, 18.0);
         let mut grounds = Vec::new();
         for (n, &(side, area)) in sides.iter().enumerate() {
+            // The room between a band's nodes belongs to its arrows and notes, so its label stays at its head.
+            let home = if panels[0].is_band { area.split_top((area.height * 0.13).clamp(22.0, 60.0)).0 } else { area };
             let Some(&(next_side, next)) = sides.get(n + 1) else {
-                grounds.push(Ground::new(side, None, whole, area));
+                grounds.push(Ground::new(side, None, whole, home));
                 break;
             };
             let (line, frame) = if next.top == area.top {
@@ -97,7 +99,7 @@ impl Rift {
             let near =
                 Vec::from_iter(obstacles.iter().copied().filter(|obstacle| obstacle.side == side || obstacle.side == next_side));
             let crack = Task { side, obstacles: &near, area: frame, size }.crack_along(line);
-            grounds.push(Ground::new(side, Some(crack), frame, area));
+            grounds.push(Ground::new(side, Some(crack), frame, home));
         }
         Some(Rift { grounds, obstacles, size })
     }

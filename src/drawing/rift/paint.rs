@@ -105,7 +105,8 @@ impl Rift {
         let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
         let home = stage.intersection(ground.home);
         let margin = (home.width.min(home.height) / 30.0).clamp(3.0, 14.0);
-        let home = home.inset(margin);
+        let indent = (home.width / 40.0).clamp(margin, 14.0);
+        let home = Area { left: home.left + indent, width: home.width - 2.0 * indent, ..home.inset(margin) };
         let wordings = wordings(options, ground.side, share, home);
         // A label that says no more than the side's name is worse than one among the nodes.
         let at_edge = wordings.iter().take(COUNTED).map(|label| (label, true));
@@ -118,6 +119,9 @@ impl Rift {
     }
 
     fn place_for(&self, labels: &Labels, label: &Label, side: usize, home: Area, is_at_edge: bool) -> Option<(Point, Anchor)> {
+        if label.height() > home.height + 1.0 {
+            return None;
+        }
         for down in PLACES_ALONG {
             for right in PLACES_ALONG {
                 if is_at_edge && down.fract() > 0.0 && right.fract() > 0.0 {

@@ -67,7 +67,7 @@ fn client_number(frame: &Frame<'_>, node: &NodeView) -> u16 {
 
 /// The number on the edge of a client that is too small for a name.
 pub(super) fn number_tag(Placement { center, radius }: Placement, number: usize) -> [Shape; 2] {
-    let at = center.by(radius * 0.8, radius - 7.0);
+    let at = center.by(radius - 5.5, radius - 6.0);
     let text = Shape::text(at, number.to_string(), Text::LEAST).bold();
     let area = Area::around(at, text.area().width / 2.0 + 2.5, 7.0);
     [rounded(area, 7.0).filled(Role::Paper).outlined(Role::Ink, 1.0), text]

@@ -6,7 +6,7 @@ use crate::support::lab::session_of;
 use crate::support::legibility::text_faults;
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::layout::ViewOptions;
-use netsplit_drawing::scene::{Dash, Form, Role, Scene, Shape};
+use netsplit_drawing::scene::{Form, Role, Scene, Shape};
 use netsplit_lab::playback::Playback;
 use netsplit_router::traffic::{Traffic, traffic_of};
 use netsplit_scenario::file;

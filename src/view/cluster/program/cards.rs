@@ -164,7 +164,7 @@ fn places<'a>(labels: &Labels, frame: &Frame<'_>, cards: &'a [Card<'a>], form: F
                 continue;
             }
             let is_apart = placed.iter().all(|(_, other)| !other.inset(-CARD_GAP).overlaps(area));
-            if is_apart && around.is_clearly_nearest(frame, area) && labels.sheet.is_free(area) {
+            if is_apart && around.is_clearly_nearest(frame, area) && labels.sheet.room.is_free_for_card(area) {
                 placed.push((card, area));
                 break;
             }

@@ -195,11 +195,6 @@ impl Layout {
             let at = group.area.corner().by(10.0, 11.0 + 6.0 * self.scale);
             shared.headings.push(Heading { label, at, anchor: Anchor::Start });
         }
-        for (node, body) in (0..).map(NodeId).zip(&shared.bodies) {
-            // The room above a replica is for the name of its key's homes.
-            let above = Area::around(body.area.middle(), self.area(node).width / 2.0, self.radius + 16.0);
-            shared.notes.push((node, if body.is_round() { above } else { self.outcomes[node.index()] }));
-        }
         shared.apply_moves(input.options);
         shared
     }
