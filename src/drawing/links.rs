@@ -7,7 +7,7 @@ use super::layout::NARROW;
 use super::rift::{self, Rift};
 use super::scene::{Anchor, Dash, Role, Scene, Shape};
 use super::selectable::Selectable;
-use netsplit_base::NodeId;
+use netsplit_base::{NodeId, sorted};
 use netsplit_contract::inspect::LinkView;
 use netsplit_words as words;
 
@@ -170,9 +170,27 @@ pub fn draw_faults(
             }
         }
         if !few {
-            labels.put(&corners, &words::links_summary(lang, fault, links.len()));
+            let is_named = one_way_words(actors, links).is_some_and(|text| labels.put(&corners, &text));
+            if !is_named {
+                labels.put(&corners, &words::links_summary(lang, fault, links.len()));
+            }
         }
     }
+}
+
+/// The label of cut links that lead from all of some nodes to all of some others: `Cut one way: S1 to S2 and S3`.
+fn one_way_words(actors: Actors<'_>, links: &[&LinkView]) -> Option<String> {
+    let lang = actors.options.lang;
+    let senders = sorted::distinct(links.iter().map(|link| link.from.index()).collect());
+    let receivers = sorted::distinct(links.iter().map(|link| link.to.index()).collect());
+    if !links[0].cut || senders.len() * receivers.len() != links.len() {
+        return None;
+    }
+    let [from, to] = [senders, receivers].map(|nodes| {
+        let nodes = Vec::from_iter(nodes.into_iter().map(|node| NodeId(node as u16)));
+        words::render::nodes(lang, &nodes, actors.names.nodes)
+    });
+    Some(words::format(lang, "links.one-way", &[("from", &from), ("to", &to)]))
 }
 
 /// The one label of both directions: `Cut, S4 and client 1`.
@@ -200,8 +218,9 @@ fn draw_fault(scene: &mut Scene, actors: Actors<'_>, frame: &dyn LinkFrame, link
     scene.push(actors.named(line, Selectable::Link(link.from, link.to), label).faded(strength));
     if link.cut {
         let way = route.at(0.9).direction(route.to);
-        let head = [-4.5, 4.5].map(|across| (route.to.along(way, -14.0).along(way.right(), across), route.to.along(way, -6.0)));
-        scene.push(Shape::hatch(head.into()).outlined(role, width).faded(strength));
+        let head = [(-18.0, -6.0), (-5.0, 0.0), (-18.0, 6.0)]
+            .map(|(along, across)| route.to.along(way, along).along(way.right(), across));
+        scene.push(Shape::polygon(head.into()).filled(role).faded(strength));
         rift::draw_break(scene, route.to, way, strength);
     }
 }

@@ -355,6 +355,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("link.delay.fixed", "{min} delay"),
     ("link.summary", "{n} {n|link|links}: {fault}"),
     ("links.one", "{from} to {to}"),
+    ("links.one-way", "Cut one way: {from} to {to}"),
     ("links.both", "{from} and {to}"),
     ("links.many", "{n} {n|link|links}"),
     ("links.all", "all links"),

@@ -39,6 +39,9 @@ export function itemButton(item: Item): HTMLElement {
   return made;
 }
 
+/** How much worse it is for a bar to hide its own subject than anything else. */
+const OWN_WEIGHT = 1000;
+
 /** Puts an open popover below a rectangle, or else above it. */
 export function placePopover(popover: HTMLElement, at: DOMRect) {
   const { width, height } = popover.getBoundingClientRect();
@@ -48,14 +51,38 @@ export function placePopover(popover: HTMLElement, at: DOMRect) {
   popover.style.left = `${Math.max(GAP, Math.min(at.left, innerWidth - width - GAP))}px`;
 }
 
-/** Centers an open bar above a rectangle, or else below it, and keeps it over the picture. */
-function placeBar(bar: HTMLElement, at: DOMRect, picture: DOMRect) {
+/** The bounds of a picture, and of the things in it that a bar should leave in sight. */
+export type Picture = { bounds: DOMRect; things: DOMRect[] };
+
+/** Puts an open bar on that side of a rectangle where it hides least of a picture, and keeps it over the picture. */
+function placeBar(bar: HTMLElement, at: DOMRect, { bounds, things }: Picture) {
   const { width, height } = bar.getBoundingClientRect();
-  const above = at.top - 2 * GAP - height;
-  const top = above >= Math.max(0, picture.top) ? above : at.bottom + 2 * GAP;
-  const centered = Math.max(picture.left + GAP, at.left + (at.width - width) / 2);
-  bar.style.top = `${Math.min(top, innerHeight - height - GAP)}px`;
-  bar.style.left = `${Math.max(GAP, Math.min(centered, picture.right - width - GAP))}px`;
+  const centered = at.left + (at.width - width) / 2;
+  const level = at.top + (at.height - height) / 2;
+  const corners: [number, number][] = [
+    [centered, at.top - 2 * GAP - height],
+    [centered, at.bottom + 2 * GAP],
+    [at.right + 2 * GAP, level],
+    [at.left - 2 * GAP - width, level],
+  ];
+  let least = Infinity;
+  for (const [x, y] of corners) {
+    const left = Math.max(GAP, Math.min(Math.max(x, bounds.left + GAP), bounds.right - width - GAP));
+    const top = Math.min(Math.max(y, bounds.top, 0), innerHeight - height - GAP);
+    const place = new DOMRect(left, top, width, height);
+    let hidden = OWN_WEIGHT * overlap(place, at);
+    for (const thing of things) hidden += overlap(place, thing);
+    if (hidden >= least) continue;
+    least = hidden;
+    Object.assign(bar.style, { left: `${left}px`, top: `${top}px` });
+  }
+}
+
+/** The area that two rectangles share. One without a width counts as a pixel wide. */
+function overlap(a: DOMRect, b: DOMRect) {
+  const width = Math.min(a.right, b.right) - Math.max(a.left, b.left) + 1;
+  const height = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
+  return Math.max(0, width) * Math.max(0, height);
 }
 
 class Menu extends HTMLElement {
@@ -82,7 +109,7 @@ class Menu extends HTMLElement {
   }
 
   /** Shows the items that have an icon in a row, and a button that lists the others. The focus stays where it is. */
-  openBar(title: string, items: Item[], at: DOMRect, picture: DOMRect) {
+  openBar(title: string, items: Item[], at: DOMRect, picture: Picture) {
     const buttons: HTMLElement[] = [];
     for (const item of items) {
       if (!item.icon) continue;
@@ -159,7 +186,7 @@ export function openMenu(title: string, items: Item[], at: Element | DOMRect) {
 }
 
 /** Opens a small bar beside a thing in a picture, and returns the bar's first button. */
-export function openBar(title: string, items: Item[], at: DOMRect, picture: DOMRect) {
+export function openBar(title: string, items: Item[], at: DOMRect, picture: Picture) {
   theMenu().openBar(title, items.filter(isOffered), at, picture);
   return theMenu().querySelector("button");
 }

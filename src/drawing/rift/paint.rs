@@ -18,12 +18,12 @@ const WORKING: Role = Role::Epoch(1);
 /// The places that a label tries, as fractions of its side's home: the corners, the edges, and then the inside.
 const PLACES_ALONG: [f64; 7] = [0.0, 1.0, 0.17, 0.83, 0.33, 0.67, 0.5];
 
-/// The number of wordings of a label that have its count.
-const COUNTED: usize = 3;
-
-/// Fills the ground of a side. One with a majority has a hue, and neighbors without one differ in their gray.
-pub fn tint(shape: Shape, side: usize, has_majority: Option<bool>) -> Shape {
+/// Fills the ground of a side. One with a majority has a hue, or is blank where hues are off. Neighbors differ in their gray
+/// if the system needs no majority.
+pub fn tint(shape: Shape, side: usize, has_majority: Option<bool>, options: &ViewOptions) -> Shape {
     match has_majority {
+        Some(true) if options.hueless => shape.filled(Role::Paper),
+        _ if options.hueless => shape.filled(Role::Ink).faded(0.08),
         Some(true) => shape.filled(WORKING).faded(0.12),
         None if side % 2 == 1 => shape.filled(Role::Line).faded(0.07),
         _ => shape.filled(Role::Line).faded(0.14),
@@ -84,7 +84,7 @@ impl Rift {
         for ground in self.grounds.iter().rev().filter(|ground| !ground.outline.is_empty()) {
             let shape = Shape::polygon(ground.outline.clone());
             scene.push(shape.clone().filled(Role::Paper));
-            scene.push(tint(shape, ground.side, shares[ground.side].has_majority));
+            scene.push(tint(shape, ground.side, shares[ground.side].has_majority, actors.options));
             draw_crack(scene, actors, ground);
         }
         labels.sheet.room.cracks.extend(self.cracks());
@@ -109,7 +109,7 @@ impl Rift {
         let home = Area { left: home.left + indent, width: home.width - 2.0 * indent, ..home.inset(margin) };
         let wordings = wordings(options, ground.side, share, home);
         // A label that says no more than the side's name is worse than one among the nodes.
-        let at_edge = wordings.iter().take(COUNTED).map(|label| (label, true));
+        let at_edge = wordings[..wordings.len() - 1].iter().map(|label| (label, true));
         for (label, is_at_edge) in at_edge.chain(wordings.iter().map(|label| (label, false))) {
             if let Some((at, anchor)) = self.place_for(labels, label, ground.side, home, is_at_edge) {
                 labels.put_within(stage, label.shapes(at, anchor).collect());
@@ -187,7 +187,9 @@ fn wordings(options: &ViewOptions, side: usize, share: &Share, home: Area) -> Ve
         labels.push(Label::new(count, size, ink).bold().line(&verdict, (size - 2.0).max(12.0), Role::Muted));
     }
     labels.push(Label::new(named(&share.short(options.lang)), 12.0, ink));
-    labels.push(Label::new(&verdict, 12.0, ink));
+    let counted = Label::new(named(&share.short_count), 12.0, ink);
+    labels.extend(share.verdict(options.lang).map(|verdict| counted.clone().bold().line(verdict, 12.0, Role::Muted)));
+    labels.push(counted);
     labels.push(Label::new(&name, 12.0, ink).bold());
     labels
 }

@@ -908,7 +908,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("lock.meaning.abstains", "{who} {many|does|do} not vote. A forgotten key could be granted twice."),
     // What clients get
     ("lock.service.one", "{client} is locked out"),
-    ("lock.service.no-answer", "{client} lacks an answer"),
+    ("lock.service.no-answer", "{client} gets too few answers"),
     ("lock.service.no-storage", "No holder can write"),
     ("lock.service.outage.no-storage", "no writes"),
     ("lock.service.slow", "Too few nodes can answer {client} within its timeout of {time}."),

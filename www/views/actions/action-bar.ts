@@ -40,15 +40,13 @@ const URGENT = "[data-key=heal], [data-key=restart], [data-key=proof], [data-key
 const BASIC = `[data-key=crash], [data-key=cut], .first-board, ${URGENT}`;
 /** The buttons that a playground has in view. All others are under More at any width. */
 const PLAYED =
-  "[data-key^=quick-]:not([data-key=quick-over], [data-key=quick-demonstration]), .featured, [data-key=send], [data-key=jump], [data-key=traitor], [data-key=proof], [data-key=by-hand]";
-/** Those that it also has in view, on the page and in an embed. */
-const PLAYED_ON_PAGE = "[data-key=split]";
-const PLAYED_IN_EMBED = "[data-key=cut], [data-key=quick-demonstration]";
+  "[data-key^=quick-]:not([data-key=quick-over], [data-key=quick-demonstration]), [data-key=split], .featured, [data-key=send], [data-key=jump], [data-key=traitor], [data-key=proof], [data-key=by-hand]";
+/** An embed has no list of films, so it also has a button for one. */
+const PLAYED_IN_EMBED = `${PLAYED}, [data-key=quick-demonstration]`;
 /** The quick buttons, in the order in which they go under More. */
 const QUICK_ORDER = ["quick-demonstration", "quick-over", "quick-request", "quick-fault", "quick-trial", "quick-repair"];
-/** Where the partition stands in that order, on the page and in an embed. */
-const PAGE_ORDER = QUICK_ORDER.flatMap((key) => (key === "quick-request" ? [key, "split"] : key));
-const EMBED_ORDER = QUICK_ORDER.flatMap((key) => (key === "quick-request" ? ["cut", key] : key));
+/** The same, with the split. */
+const ORDER = QUICK_ORDER.flatMap((key) => (key === "quick-request" ? [key, "split"] : key));
 /** More senders than this are picked only in the picture. */
 const SENDERS_MAX = 6;
 
@@ -56,8 +54,7 @@ const SENDERS_MAX = 6;
 function rank(button: HTMLElement) {
   const key = button.dataset.key ?? "";
   if (key === "faults") return -1;
-  const order = button.closest("[data-embed] [data-playground]") ? EMBED_ORDER : PAGE_ORDER;
-  if (order.includes(key)) return 2 + order.indexOf(key);
+  if (ORDER.includes(key)) return 2 + ORDER.indexOf(key);
   return Number(button.matches(URGENT));
 }
 
@@ -171,7 +168,7 @@ class Actions extends Part<
           this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
         proof !== "" && this.#button("proof", proof, () => showProof(this.app)),
         this.#more,
-        hasQuickButtons && isCluster && !this.#isLimited && this.#hint,
+        hasQuickButtons && isCluster && this.app.run.limits.offersAll && this.#hint,
         quick.filter(({ id }) => id === "repair").map((each) => this.#quick(each)),
       ],
     );
@@ -226,7 +223,7 @@ class Actions extends Part<
   }
 
   #isAlwaysFolded(button: HTMLButtonElement) {
-    const played = `${PLAYED}, ${this.closest("[data-embed]") ? PLAYED_IN_EMBED : PLAYED_ON_PAGE}`;
+    const played = this.closest("[data-embed]") ? PLAYED_IN_EMBED : PLAYED;
     if (this.app.run.traits.hasQuickButtons) return !button.matches(played) || isIdleRepair(button);
     return this.#isBasic && !button.matches(isFirstLesson(this.app) ? URGENT : BASIC);
   }

@@ -6,6 +6,7 @@ import { t } from "../../base/language.ts";
 import type { Action, Lab, Link, LinkRow } from "../../netsplit.js";
 import { cutGroups } from "./cut-groups.ts";
 
+type Point = { x: number; y: number };
 type App = Parts<"run" | "time" | "actions" | "look">;
 
 /** The id of the shape between the sides of a partition. A press on it heals the network. */
@@ -64,17 +65,22 @@ export function switchSide(app: App, nodes: number[]) {
 }
 
 /** The partition whose sides are the nodes left and right of a line; null if all nodes are on one side. */
-export function cutAlong(
-  centres: { node: number; x: number; y: number }[],
-  a: { x: number; y: number },
-  b: { x: number; y: number },
-): CutMode | null {
+export function cutAlong(centres: ({ node: number } & Point)[], a: Point, b: Point): CutMode | null {
   // Side A is the left or the upper one, whichever way the line was drawn.
   const isLevel = Math.abs(b.x - a.x) > 2 * Math.abs(b.y - a.y);
   const way = (isLevel ? b.x > a.x : b.y < a.y) ? -1 : 1;
-  const side = (p: { x: number; y: number }) => (way * ((b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x)) > 0 ? A : B);
-  const sides = new Map(centres.map((centre) => [centre.node, side(centre)]));
-  return new Set(sides.values()).size < 2 ? null : { kind: "islands", sides };
+  const side = (p: Point) => (way * turn(a, b, p) > 0 ? A : B);
+  const first = centres.filter((centre) => side(centre) === A);
+  const second = centres.filter((centre) => side(centre) === B);
+  // The line goes on beyond its ends, but the drawn part must pass between two nodes.
+  const passesBetween = (p: Point, q: Point) => turn(p, q, a) * turn(p, q, b) <= 0;
+  if (!first.some((p) => second.some((q) => passesBetween(p, q)))) return null;
+  return { kind: "islands", sides: new Map(centres.map((centre) => [centre.node, side(centre)])) };
+}
+
+/** Positive if `p` lies to the right of the way from `a` to `b`, and negative to its left. */
+function turn(a: Point, b: Point, p: Point) {
+  return (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x);
 }
 
 export function nodesOn({ sides }: CutMode, side: number) {

@@ -8,7 +8,7 @@ import { t } from "../../base/language.ts";
 import { duration } from "../../base/words.ts";
 import type { Action, MessageRow, NodeRow } from "../../netsplit.js";
 import type { IconName } from "../../ui/icons.ts";
-import { type Item, isOffered, openBar, openMenu } from "../../ui/menu.ts";
+import { type Item, isOffered, openBar, openMenu, type Picture } from "../../ui/menu.ts";
 import { actionItem } from "./action-item.ts";
 import { featuresJump, openJump } from "./clock-jump.ts";
 import { commandItems, featuresCommands } from "./commands.ts";
@@ -213,7 +213,7 @@ export function openActions(app: App, id: string, at: DOMRect) {
  * Opens the small bar with the main faults of a node, message or link.
  * @returns the bar's first button, or null for any other item
  */
-export function openFaults(app: App, id: string, at: DOMRect, picture: DOMRect) {
+export function openFaults(app: App, id: string, at: DOMRect, picture: Picture) {
   const actions = actionsOf(app, id);
   if (!actions) return null;
   const items = id.startsWith("message:") && app.run.playing ? holdingPlayback(app, actions.items) : actions.items;

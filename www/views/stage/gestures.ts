@@ -213,7 +213,6 @@ export class Gestures {
     if (scrolls) return "look";
     if (view !== "cluster") return zooms && this.#lens.zoom > 1 ? "look" : "press";
     if (nodeOf(press.id) !== null) return cut ? "press" : "move";
-    if (press.id?.startsWith("message:")) return "press";
     if (press.shift && !press.touch) return "band";
     if (this.#lens.zoom > 1) return "look";
     return far >= LINE_MIN && this.#cuts ? "line" : "press";

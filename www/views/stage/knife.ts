@@ -39,7 +39,7 @@ export class Knife {
     const cut = cutAlong(this.centres, this.from, to);
     this.aim(to);
     this.#viewport.aimed = null;
-    if (!cut) app.caption.say(t("All nodes are on one side of the line, so there is no partition."));
+    if (!cut) app.caption.say(t("To split the network, drag the line between its nodes."));
     else if (app.look.cut) app.look.setCut(cut);
     else void applyCut(app, cut);
   }

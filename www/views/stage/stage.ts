@@ -273,14 +273,19 @@ export class Stage extends Part<
    * @param at where it was clicked; by default its bounds
    */
   showFaults(id: string, at = this.placeOf(id)) {
-    return openFaults(this.app, id, at, this.getBoundingClientRect());
+    const nodes = this.targets().filter((target) => target.id.startsWith("node:"));
+    const things = nodes.map((target) => this.#onPage(target));
+    return openFaults(this.app, id, at, { bounds: this.getBoundingClientRect(), things });
   }
 
   /** An item's bounds on the page. */
   placeOf(id: string): DOMRect {
-    const box = this.getBoundingClientRect();
     const target = this.targets().find((each) => each.id === id);
-    if (!target) return box;
+    return target ? this.#onPage(target) : this.getBoundingClientRect();
+  }
+
+  #onPage(target: { x: number; y: number; width: number; height: number }) {
+    const box = this.getBoundingClientRect();
     const { zoom } = this.app.settings;
     return new DOMRect(box.x + target.x * zoom, box.y + target.y * zoom, target.width * zoom, target.height * zoom);
   }

@@ -55,7 +55,7 @@ impl LiveGrid<'_> {
         for (n, group) in layout.groups.iter().enumerate() {
             let area = Area { height: layout.row * group.servers.len() as f64, ..layout.row(group.servers[0]) };
             if let Some(side) = group.side {
-                sheet.push(rift::tint(rounded(area, 10.0), side, group.has_majority));
+                sheet.push(rift::tint(rounded(area, 10.0), side, group.has_majority, self.actors.options));
             }
             // A bridge's row stands between two sides, and is cut off from neither.
             let is_below_side = n > 0 && group.side.is_some() && layout.groups[n - 1].side.is_some();

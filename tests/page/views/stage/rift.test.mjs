@@ -68,7 +68,7 @@ test("a dragged line cuts on release and moves no server, and a click on the rif
   await cutsOff(page, []);
 });
 
-test("the run stands still while a line is held, and Escape gives the line up", async (t) => {
+test("the run is paused while a line is held, and Escape gives the line up", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.laptop });
   const frames = () => page.evaluate(() => new Promise((done) => setTimeout(() => requestAnimationFrame(done), 300)));
   await holdLine(page);
@@ -111,4 +111,15 @@ test("a finger cuts sideways, and a swipe up does not", async (t) => {
   const { from, to } = await lineBelowFirst(page);
   await swipe({ x: Math.min(to.x, 350), y: to.y }, from);
   await cutsOff(page, [1, 2, 3, 4]);
+});
+
+test("a line that passes between no two nodes cuts nothing", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.laptop, calm: true });
+  const { to } = await lineBelowFirst(page);
+  await page.mouse.move(to.x + 500, to.y);
+  await page.mouse.down();
+  await page.mouse.move(to.x + 400, to.y, { steps: 4 });
+  await page.mouse.up();
+  await page.locator(".caption-text", { hasText: "drag the line between its nodes" }).waitFor();
+  await cutsOff(page, []);
 });
