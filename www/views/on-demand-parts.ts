@@ -1,6 +1,8 @@
 /** The bundle that `on-demand.ts` loads. Nothing else may import these modules, or the page would wait for them. */
 
 import "../ui/hint.ts";
+import "./actions/cut-bar.ts";
+import "./stage/turn.ts";
 import "./time-bar/branch-tree.ts";
 
 export { openPatternEditor } from "./actions/pattern-editor.ts";

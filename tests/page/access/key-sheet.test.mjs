@@ -155,7 +155,7 @@ test("Help explains letters, ring, values and messages first, as the open run ha
     "F: follower",
     "Number and color: its term",
     "Ring: time left on its timer",
-    "Control: Heartbeat, ReadHeartbeat and ReadIndex",
+    "Filled: a request or one-way message",
     "Crashed",
   ])
     assert.ok(raft.includes(said), `${said}: ${raft.join(", ")}`);

@@ -132,7 +132,7 @@ test("a browser that refuses the wasm says why, and tries again on request", asy
   const prepare = (page) => page.addInitScript(refuseOnce);
   const visit = await lab.visit(t, {
     calm: true,
-    path: "?tab=events&filter=S3#raft/acknowledged-write",
+    path: "?tab=events&filter=S3",
     started: false,
     prepare,
   });

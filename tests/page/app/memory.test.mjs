@@ -34,11 +34,11 @@ test("a lesson's before-and-after card outlasts a reload and a change of languag
   await page.locator("button.fix").click();
   await hurry(page);
   await playToEnding(page);
-  await story.getByText("First run", { exact: true }).waitFor();
+  await story.locator(".before-now", { hasText: "First run" }).waitFor();
   await reload(visit);
-  await story.getByText("First run", { exact: true }).waitFor();
+  await story.locator(".before-now", { hasText: "First run" }).waitFor();
   await speakGerman(page);
-  await story.getByText("Erster Lauf", { exact: true }).waitFor();
+  await story.locator(".before-now", { hasText: "Erster Lauf" }).waitFor();
 });
 
 test("a change of language keeps an exercise's results", async (t) => {
@@ -54,7 +54,14 @@ test("a change of language keeps an exercise's results", async (t) => {
   assert.notEqual(await failed.first().innerText(), english);
 });
 
-test("hints outlast a change of language, and a shown solution earns nothing after a switch moves and returns", async (t) => {
+test("open hints outlast a change of language", async (t) => {
+  const { page } = await lab.visit(t, { path: "#store/challenge-quorums", calm: true, size: sizes.wide });
+  await page.locator(".hints summary").first().click();
+  await speakGerman(page);
+  assert.equal(await page.locator(".hints details[open]").count(), 1);
+});
+
+test("a shown solution earns nothing after a switch moves and returns", async (t) => {
   const { page } = await lab.visit(t, { path: "#store/challenge-quorums", calm: true, size: sizes.wide });
   await page.locator(".hints").waitFor();
   for (const hint of await page.locator(".hints summary").elementHandles()) await hint.click();
@@ -62,7 +69,7 @@ test("hints outlast a change of language, and a shown solution earns nothing aft
   await hurry(page);
   await page.getByText("It does not count as yours").waitFor();
   for (const w of ["3", "2"]) {
-    await page.getByRole("group", { name: "A write waits for (W)" }).getByText(w, { exact: true }).click();
+    await page.getByRole("radiogroup", { name: "A write waits for (W)" }).getByText(w, { exact: true }).click();
     await settled(page);
     if (await button(page, "Run and check").isVisible()) await button(page, "Run and check").click();
     await hurry(page);
@@ -70,15 +77,13 @@ test("hints outlast a change of language, and a shown solution earns nothing aft
   }
   await page.getByText("It does not count as yours").waitFor();
   assert.deepEqual(await finished(page), []);
-  await speakGerman(page);
-  assert.ok((await page.locator(".hints details[open]").count()) > 0);
 });
 
 test("Help on a list of lessons has the terms of that list's system", async (t) => {
   const { page } = await lab.visit(t, { path: "#lock/lessons", calm: true });
   await settled(page);
   await pressInHeader(page, "Help");
-  const terms = (await page.getByRole("dialog").locator("h3 + dl").last().locator("dt").allInnerTexts()).join();
+  const terms = (await page.getByRole("dialog").locator("dl.glossary").first().locator("dt").allInnerTexts()).join();
   assert.match(terms, /fencing token/i);
 });
 

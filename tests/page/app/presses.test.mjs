@@ -57,7 +57,7 @@ for (const path of ["#raft/play", "#raft/leader-crash"])
     test(`Crash the leader crosses into wasm once in ${path}${calm ? " with reduced motion" : ""}`, async (t) => {
       const { page } = await lab.visit(t, { path, calm });
       await countCallsOfClick(page);
-      await button(page, "Crash the leader").click();
+      await page.getByRole("button", { name: "Crash the leader" }).first().click();
       assert.deepEqual(await page.evaluate(() => Reflect.get(window, "calls")), ["press"]);
       assert.equal((await read(page, "nodeCounts")).down, 1);
     });

@@ -88,7 +88,7 @@ for (const locale of ["en-US", "de-DE"]) {
 }
 
 test("a caption of many lines grows over the stage: the actions stay where they are, above the time", async (t) => {
-  const { page } = await lab.visit(t, { path: "#raft/acknowledged-write", size: sizes.phone, touch: true, calm: true });
+  const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.phone, touch: true, calm: true });
   const before = await Promise.all(["netsplit-stage", "netsplit-actions"].map((selector) => box(page, selector)));
   const text =
     "Election Safety is violated at 3.210 s: S1 and S4 both lead term 2, and whoever asks one of them does not hear of the other.".repeat(

@@ -16,7 +16,7 @@ test("surplus actions go under More until there is room again", async (t) => {
   const more = page.getByRole("button", { name: "More", exact: true });
   await settled(page);
   const before = await box(page, "#stage");
-  const split = page.getByRole("button", { name: "Force a split vote" });
+  const split = page.getByRole("button", { name: "Write", exact: true });
   assert.ok(await split.isHidden());
   await more.press("Enter");
   await page.getByRole("menuitem", { name: "Servers…" }).press("Enter");

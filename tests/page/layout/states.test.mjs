@@ -63,7 +63,7 @@ test("whatever can be pressed looks so, also in a theme that was chosen against 
         (each) =>
           each.checkVisibility({ visibilityProperty: true }) &&
           each.textContent?.trim() !== "" &&
-          !each.closest("nav, [role=tablist], [role=toolbar]"),
+          !each.closest("nav, netsplit-views, [role=tablist], [role=toolbar]"),
       )
       .filter((each) => {
         const { borderTopColor, textDecorationLine } = getComputedStyle(each);

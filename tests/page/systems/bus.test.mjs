@@ -86,7 +86,14 @@ test("free play takes an order, and has the same toolbar in its views", async (t
   for (const view of ["Cluster", "Ledger", "Lanes", "Flow"]) {
     await page.getByRole("tab", { name: view, exact: true }).click();
     await page.getByRole("tab", { name: view, selected: true }).waitFor();
-    assert.deepEqual(await toolbar(page), ["Crash a consumer", "Order", "Edit a rule…", "Send a poison message", "More"]);
+    assert.deepEqual(await toolbar(page), [
+      "Crash a consumer",
+      "Split the network",
+      "Order",
+      "Edit a rule…",
+      "Send a poison message",
+      "More",
+    ]);
   }
   await seek(page, 1);
   assert.equal(await valueAt(page, "Shipping", "effects"), "1");
@@ -236,10 +243,10 @@ test("a node offers its own commands and settings, and another saga starts a run
   await button(page, "Use it anyway").click();
   await page.locator("netsplit-stage [role=listbox]").focus();
   await page.evaluate(() => document.querySelector("netsplit-lab").app.look.select("node:6"));
-  await page.keyboard.press("Enter");
+  await page.keyboard.press("Shift+F10");
   await item(page, "Make Billing fail once").click();
   await says(page, "You make Billing fail once");
-  await page.keyboard.press("Enter");
+  await page.keyboard.press("Shift+F10");
   await item(page, "Inspect").click();
   await button(page, "Change the settings of Billing").click();
   await page.getByLabel("Inbox").selectOption("off");

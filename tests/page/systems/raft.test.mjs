@@ -40,7 +40,7 @@ async function openMenuOf(page, { id }) {
   await page.locator("netsplit-stage [role=listbox]").focus();
   await page.evaluate((id) => document.querySelector("netsplit-lab").app.look.select(`node:${id}`), id);
   await drawn(page);
-  await page.keyboard.press("Enter");
+  await page.keyboard.press("Shift+F10");
 }
 
 test("two clicks add a server to a cluster without a spare, and a link reopens the run", async (t) => {

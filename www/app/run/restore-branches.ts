@@ -35,9 +35,11 @@ export async function restoreBranches(core: Basics, run: OpenRun, caption: Capti
     if (grown && own !== undefined) await goTo(grown.lab, own, cursor.event, cursor.at_us);
     const isUnchanged = isOpen() && stateOf(lab) === before;
     if (grown && own !== undefined && isUnchanged) {
+      const shown = caption.current;
       takeOver(run, grown, branches, storedId);
-      caption.tell("skip-violations");
-      caption.show(caption.current);
+      // The new Lab must know that all up to its cursor has been told.
+      caption.tell("story");
+      caption.show(shown);
     } else grown?.lab.free();
     if (!isUnchanged) continue;
     const lost = [...branches].filter(([id]) => id !== current && (own === undefined || !grown?.ids.has(id)));

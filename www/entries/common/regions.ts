@@ -9,6 +9,7 @@ import { followProgram } from "../../course/code-editor/load.ts";
 import { followWalkthrough } from "../../course/walkthrough/load.ts";
 import { followPlayground } from "../../panels/playground/load.ts";
 import { preparePrint } from "../../share/print.ts";
+import { viewParts } from "../../views/on-demand.ts";
 import { prepareLongRuns } from "../../views/time-bar/zoom.ts";
 import { followComparisons } from "../../views/two-branches/load.ts";
 import { listenToKeys } from "./keys.ts";
@@ -20,17 +21,15 @@ import "../../views/two-runs/titles.ts";
 import "../../views/stage/stage.ts";
 import "../../views/two-runs/results.ts";
 import "../../views/actions/action-bar.ts";
-import "../../views/actions/cut-bar.ts";
 import "../../panels/explorer/strip.ts";
 import "../../views/caption/caption.ts";
-import "../../views/stage/turn.ts";
 import "../../views/time-bar/bar.ts";
 import "../../panels/details/panel.ts";
 import "./failure.ts";
 
 export function connectRegions(root: LabRoot) {
-  // Canvases are painted again, and rows are fitted again.
-  void loadTypeface(fetchFile).then((isLoaded) => isLoaded && root.app.changed("settings"));
+  followTypeface(root.app);
+  followTraitors(root.app);
   listenToKeys(root.app);
   followComparisons(root.app);
   followProgram(root);
@@ -38,4 +37,21 @@ export function connectRegions(root: LabRoot) {
   followWalkthrough(root);
   prepareLongRuns(root.app);
   preparePrint(root.app);
+}
+
+/** Asks for the typeface once a run has opened, so that it takes no bandwidth from the lab. */
+function followTypeface(app: LabRoot["app"]) {
+  const stop = app.on(["open"], async () => {
+    if (!app.lab) return;
+    stop();
+    // Canvases are painted again, and rows are fitted again.
+    if (await loadTypeface(fetchFile)) app.changed("settings");
+  });
+}
+
+/** Loads the form of a traitor's turn as soon as a run has a traitor. */
+function followTraitors(app: LabRoot["app"]) {
+  app.on(["open", "branches", "turn"], () => {
+    if (!app.run.failure && app.lab?.lies()) void viewParts.load();
+  });
 }

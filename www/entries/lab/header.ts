@@ -1,7 +1,7 @@
 /** `<netsplit-header>`: the systems, the title of the open run, and the Course, Share, Display and Help buttons. */
 
 import { html, nothing, render } from "lit-html";
-import { isCatalogue } from "../../app/address/address.ts";
+import { HOME, isCatalogue } from "../../app/address/address.ts";
 import { Part } from "../../app/elements/part.ts";
 import { placeInWords } from "../../app/progress/path.ts";
 import { t } from "../../base/language.ts";
@@ -84,7 +84,7 @@ class Header extends Part<
     if (listedSystem(this.app)) return null;
     if (trace) return crumbOf(t("Your files"), trace.name);
     // A newcomer on the opening page has not entered a track yet.
-    if (!scenario || document.documentElement.hasAttribute("data-opening")) return null;
+    if (!scenario || (scenario.id === HOME && document.documentElement.hasAttribute("data-opening"))) return null;
     if (tabOfRun(this.app) === "play") return crumbOf(t("Playground"), shownSystem(this.app)?.name ?? scenario.system_name);
     return crumbOf(placeInWords(this.app) ?? this.#kind ?? scenario.system_name, scenario.title);
   }

@@ -4,6 +4,7 @@ import type { Parts } from "../../app/app.ts";
 import type { CutKind, CutMode } from "../../app/run/look.ts";
 import { t } from "../../base/language.ts";
 import type { Action, Lab, Link, LinkRow } from "../../netsplit.js";
+import { viewParts } from "../on-demand.ts";
 import { cutGroups } from "./cut-groups.ts";
 
 type Point = { x: number; y: number };
@@ -29,7 +30,7 @@ const CROWD = 100;
 /** Opens the editor and pauses the run. The servers begin split in two halves, and the clients with the larger one. */
 export function startCut(app: App) {
   app.time.pause();
-  preset(app, "islands");
+  void viewParts.use(() => preset(app, "islands"));
 }
 
 /** Assigns the default sides for this partition shape. */

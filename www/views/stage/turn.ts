@@ -36,6 +36,7 @@ class TurnForm extends Part<"settings" | "run" | "caption" | "time" | "actions" 
     this.hidden = true;
     this.on(["open", "moment", "look", "mode", "settings", "caption"], () => this.#draw());
     this.on(["turn"], () => this.#focus());
+    this.#draw();
   }
 
   #draw() {

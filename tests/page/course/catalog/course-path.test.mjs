@@ -79,10 +79,9 @@ test("a lesson's address enters its track; Next and See also skip what is finish
   assert.deepEqual(await finished(page), [CHARGE, lessons[2]].sort());
 });
 
-test("the opening leads on to Raft's walkthrough, also in a tab that was on the former tour", async (t) => {
+test("the first lesson leads on to Raft's walkthrough, also in a tab that was on the former tour", async (t) => {
   const prepare = (page) => page.addInitScript(() => sessionStorage.setItem("netsplit.path.raft/acknowledged-write", "tour"));
   const { page } = await lab.visit(t, { path: "#raft/acknowledged-write", prepare });
-  await page.getByText("Netsplit is a lab for breaking distributed systems.").waitFor();
   await playToNext(page);
   assert.match(await place(page), /^Consensus with Raft, lesson 2 of/);
   assert.equal(await target(main(page)), (await course(page)).walkthroughs[0]);

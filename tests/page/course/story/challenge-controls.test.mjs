@@ -149,7 +149,7 @@ test("menus, keys and tabs follow the rules, and Undo brings back an action that
   const { x, y } = await placeOf(page, /^S3/);
   await page.mouse.click(x, y, { button: "right" });
   const items = await page.getByRole("menuitem").allInnerTexts();
-  assert.deepEqual(items, ["Isolate", "Make a clock jump…", "Only events on S3", "Select more", "Inspect"]);
+  assert.deepEqual(items, ["Cut off", "Isolate", "Make a clock jump…", "Only events on S3", "Select more", "Inspect"]);
   await page.getByRole("menuitem", { name: "Make a clock jump…" }).click();
   await visit.assertAccessible();
   await press(page, "Jump");

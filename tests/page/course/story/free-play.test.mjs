@@ -94,6 +94,7 @@ test("the clocks' free play takes taps without a client, also on a server that i
   await tap("S2");
   await page.keyboard.press("Escape");
   await tap("S1", "S1");
+  await page.getByRole("menuitem", { name: "More", exact: true }).click();
   await page.getByRole("menuitem", { name: "Add a local event" }).click();
   await settled(page);
   await placeOf(page, /S1 at .*: performs a local event \(3, 2, 3\)/);
@@ -118,7 +119,7 @@ test("in the clocks' free play, touch and the keyboard also reach a server's fau
   await settled(page);
   const { x, y } = await placeOf(page, /^S3[,:]/);
   for (const _ of [1, 2]) await page.touchscreen.tap(x, y);
-  await page.getByRole("menuitem", { name: "Isolate" }).tap();
+  await page.getByRole("menuitem", { name: "Cut off" }).tap();
   await placeOf(page, /^S3 cut off/);
   await page.locator("#stage > .twin").focus();
   for (const key of ["Enter", "Enter"]) await page.keyboard.press(key);

@@ -81,7 +81,7 @@ test("a repair and a violation show before the ending, and free play shows every
   await page.locator(".chip.violated").waitFor();
 
   await follow(page, null, () => go(page, "#raft"));
-  assert.deepEqual((await toolbar(page)).slice(0, 4), ["Crash the leader", "Write", "Force a split vote", "Partition…"]);
+  assert.deepEqual((await toolbar(page)).slice(0, 4), ["Crash the leader", "Split the network", "Write", "More"]);
   assert.ok(await page.locator(".chip").isVisible());
 });
 

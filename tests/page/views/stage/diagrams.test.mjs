@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../../support/harness.mjs";
-import { boxOf, placeOf, pressAction, twin, until } from "../../support/reading.mjs";
+import { boxOf, placeOf, pressAction, twin, unfoldBoard, until } from "../../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -52,6 +52,7 @@ test("a line between two tiers cuts them apart, and a card can be dragged", asyn
 test("the router's checkers change sides and crash as one group", async (t) => {
   const page = await openDiagram(t, "router");
   await page.setViewportSize({ width: 1280, height: 650 });
+  await unfoldBoard(page);
   assert.match(await page.locator(".play-controls").innerText(), /Oregon.*Virginia.*Ireland.*Tokyo/s, "the diagram's order");
   await pressAction(page, "Partition…");
   const editor = page.locator("netsplit-cut-bar");

@@ -1,12 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../../support/harness.mjs";
-import { cursor, placeOf, until } from "../../support/reading.mjs";
+import { placeOf, until } from "../../support/reading.mjs";
 
 const lab = laboratory();
 const SERVERS = ["S1", "S2", "S3", "S4", "S5"];
 
 /** @typedef {import("playwright-core").Page} Page */
+
+/** @param {Page} page */
+const cursor = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.cursor());
 
 /** @param {Page} page */
 const placesOf = (page) => Promise.all(SERVERS.map((name) => placeOf(page, new RegExp(`^${name}\\b`))));
@@ -72,7 +75,8 @@ test("the run is paused while a line is held, and Escape gives the line up", asy
   const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.laptop });
   const frames = () => page.evaluate(() => new Promise((done) => setTimeout(() => requestAnimationFrame(done), 300)));
   await holdLine(page);
-  const { at_us } = await cursor(page);
+  const { at_us, playing } = await cursor(page);
+  assert.ok(playing);
   await frames();
   assert.equal((await cursor(page)).at_us, at_us);
   await page.keyboard.press("Escape");

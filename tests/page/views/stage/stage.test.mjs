@@ -158,10 +158,12 @@ test("on a touch screen: a long press opens the actions, Select more adds, a fin
   }
   await page.getByRole("button", { name: "Clear" }).tap();
 
-  await send("touchStart", [at]);
-  for (let step = 1; step <= 5; step++) await send("touchMove", [{ x: at.x - 6 * step, y: at.y + 8 * step }]);
+  // The taps may have scrolled the page.
+  const from = await middle(page, "S2");
+  await send("touchStart", [from]);
+  for (let step = 1; step <= 5; step++) await send("touchMove", [{ x: from.x - 6 * step, y: from.y + 8 * step }]);
   await send("touchEnd", []);
-  await becomes(page, () => near(page, "S2", { x: at.x - 30, y: at.y + 40 }), true);
+  await becomes(page, () => near(page, "S2", { x: from.x - 30, y: from.y + 40 }), true);
 });
 
 test("Ctrl and the wheel come closer; then the picture moves under the hand", async (t) => {
