@@ -104,8 +104,6 @@ test("on a phone, the sidebar and the outline open from the header", async (t) =
   await page.getByRole("button", { name: "Contents" }).click();
   await page.getByRole("navigation", { name: "Contents" }).getByRole("link", { name: "Raft", exact: true }).click();
   await page.waitForURL("**/raft.html");
-  // The typeface changes the lines above the heading.
-  await page.waitForFunction(() => document.fonts.size > 0);
   await page.getByRole("button", { name: "On this page" }).click();
   const outline = page.locator("#manual-outline");
   await outline.getByRole("link", { name: "What the model leaves out" }).click();

@@ -23,7 +23,10 @@ function markSection(outline: HTMLElement) {
 
 function isReached(link: HTMLAnchorElement) {
   const heading = document.getElementById(link.hash.slice(1));
-  return heading !== null && heading.getBoundingClientRect().top <= READING_LINE_PX;
+  if (!heading) return false;
+  // A link to one of the last sections cannot bring its heading to the top.
+  const isAtEnd = scrollY + innerHeight >= document.documentElement.scrollHeight - 1;
+  return heading.getBoundingClientRect().top <= READING_LINE_PX || (isAtEnd && link.hash === location.hash);
 }
 
 /** Scrolls a list to its current link. `scrollIntoView` would also move the place from which Tab starts. */
