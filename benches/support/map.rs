@@ -17,7 +17,7 @@ use std::cell::OnceCell;
 const FRAMES: u64 = 500;
 
 thread_local! {
-    /// 21 regions with some ten bands from each of 21 places, after 20 virtual seconds.
+    /// 21 regions with some ten streams from each of 21 places, after 20 virtual seconds.
     static RUN: OnceCell<Box<dyn Run>> = const { OnceCell::new() };
 }
 

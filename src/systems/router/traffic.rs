@@ -91,6 +91,11 @@ impl RegionTraffic {
     pub(super) fn is_overloaded(&self) -> bool {
         self.runs && self.rate.requests > self.capacity
     }
+
+    /// Requests to it fail, or will once its queue is full.
+    pub(super) fn is_harmful(&self) -> bool {
+        self.rate.errors > 0 || self.is_overloaded()
+    }
 }
 
 /// A health checker.

@@ -178,7 +178,7 @@ fn the_cross_of_a_cut_lies_on_its_own_route_and_on_no_other() {
     for scene in legible(&lab, "map", "cut") {
         let mumbai = scene.targets().into_iter().find(|target| target.label.contains("from users in Mumbai to Ireland"));
         let crossed = Vec::from_iter(crosses(&scene).into_iter().map(|at| links_at(&scene, at)));
-        assert_eq!(crossed, [mumbai.expect("a band").id], "{} wide", scene.width);
+        assert_eq!(crossed, [mumbai.expect("a stream").id], "{} wide", scene.width);
     }
 }
 

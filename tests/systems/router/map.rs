@@ -1,13 +1,15 @@
 //! The router's map and its plots: everything on the map can be pointed at and has a sentence, and nothing that is written covers anything else.
 
 use crate::support::legibility::assert_legible;
+use crate::support::scenes::texts;
 use netsplit_base::NodeId;
 use netsplit_base::time::SECOND;
 use netsplit_contract::run::Run;
+use netsplit_drawing::geometry::Point;
 use netsplit_drawing::layout::{Camera, Naming, ViewOptions};
 use netsplit_drawing::palette::Theme;
-use netsplit_drawing::scene::{Form, Scene, Shape};
-use netsplit_drawing::svg::{to_inline_svg, to_svg};
+use netsplit_drawing::scene::{Form, Role, Scene, Shape};
+use netsplit_drawing::svg::to_svg;
 use netsplit_sim::plan::{Action, Cluster, Cut, Plan, PlannedAction, Setting};
 use netsplit_sim::trace::NoTrace;
 use netsplit_toolkit::past::Past;
@@ -34,9 +36,13 @@ fn map(run: &dyn Run, options: &ViewOptions) -> Scene {
 }
 
 fn draw(view: &str, run: &dyn Run, options: &ViewOptions) -> Scene {
+    draw_at(view, run, run.now_us(), options)
+}
+
+fn draw_at(view: &str, run: &dyn Run, now_us: u64, options: &ViewOptions) -> Scene {
     let views = entry("router").expect("it is there").pictures.views;
     let view = views.iter().find(|own| own.id == view).expect("there is such a view");
-    (view.draw)(&ViewInput { run, names: Names::of(run), now_us: run.now_us() as f64, options, past: Past::default() })
+    (view.draw)(&ViewInput { run, names: Names::of(run), now_us: now_us as f64, options, past: Past::default() })
 }
 
 #[test]
@@ -95,7 +101,7 @@ fn a_hovered_node_has_its_card_on_a_phone_too() {
         let options = ViewOptions { focus: Some(format!("node:{node}")), ..ViewOptions::sized(360.0, 280.0) };
         let (plain, focused) = (map(&*run, &ViewOptions::sized(360.0, 280.0)), map(&*run, &options));
         let name = run.naming().name(NodeId(node as u16));
-        let says = |scene: &Scene| to_inline_svg(scene).matches(&format!(">{name}</text>")).count();
+        let says = |scene: &Scene| texts(scene).into_iter().filter(|text| *text == name).count();
         assert_eq!(says(&focused), 1, "{name}");
         assert!(says(&plain) <= 1);
     }
@@ -173,6 +179,58 @@ fn each_of_four_regions_has_a_card_on_a_phone() {
             assert!(scene.shapes.iter().any(|shape| matches!(&shape.form, Form::Text(text) if text.content == name)), "{name}");
         }
     }
+}
+
+/// The centers of the flowing dots of one color.
+fn dots(scene: &Scene, role: Role) -> Vec<Point> {
+    let mut centers = Vec::new();
+    for shape in scene.shapes.iter().filter(|shape| shape.fill == Some(role)) {
+        if let Form::Dots { at, .. } = &shape.form {
+            centers.extend(at);
+        }
+    }
+    centers
+}
+
+#[test]
+fn dots_flow_toward_their_region_between_events_unless_motion_is_reduced() {
+    let run = run(1, 1, 0, &[]);
+    let first_dot = |ahead_us: u64, reduced_motion: bool| {
+        let options = ViewOptions { reduced_motion, ..ViewOptions::sized(1140.0, 600.0) };
+        let scene = draw_at("map", &*run, 20 * SECOND + ahead_us, &options);
+        let region = scene.find("node:2").expect("a region").area().middle();
+        dots(&scene, Role::Epoch(0))[0].distance(region)
+    };
+    assert!(first_dot(200_000, false) < first_dot(0, false) - 0.5);
+    assert_eq!(first_dot(200_000, true), first_dot(0, true));
+}
+
+#[test]
+fn the_dots_of_failing_requests_are_red() {
+    let options = ViewOptions::sized(1140.0, 600.0);
+    let counts = |done: &[Action]| {
+        let scene = map(&*run(1, 1, 0, done), &options);
+        [Role::Epoch(0), Role::Violated].map(|role| dots(&scene, role).len())
+    };
+    assert!(matches!(counts(&[]), [1.., 0]));
+    assert!(matches!(counts(&[Action::Crash(NodeId(2))]), [0, 1..]));
+}
+
+#[test]
+fn dns_shows_a_dropped_region_and_its_users_how_long_they_keep_it() {
+    let mut run = run(4, 12, 0, &[Action::Crash(NodeId(2))]);
+    let options = ViewOptions::sized(1140.0, 600.0);
+    let is_cached = |text: &&str| text.starts_with("cached for ");
+    let unnoticed = map(&*run, &options);
+    assert!(!texts(&unnoticed).contains(&"dropped") && !texts(&unnoticed).iter().any(is_cached));
+    while run.next_due_us().is_some_and(|due| due <= 120 * SECOND) {
+        run.step(&mut NoTrace);
+    }
+    let noticed = map(&*run, &options);
+    assert!(texts(&noticed).contains(&"dropped") && texts(&noticed).iter().any(is_cached), "{:?}", texts(&noticed));
+    let label = noticed.find("node:0").and_then(|shape| shape.label.as_deref()).unwrap_or_default();
+    assert!(label.ends_with("It answers with Ireland, Tokyo, Oregon."), "{label}");
+    assert!(texts(&map(&*run, &ViewOptions::sized(360.0, 400.0))).contains(&"3 of 4 regions"));
 }
 
 /// The lines that are drawn for links, each with its id.

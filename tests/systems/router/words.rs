@@ -277,7 +277,7 @@ fn the_headline_names_what_matters_most() {
     let one_checker = Action::Cut(Cut::Links(vec![(NodeId(12), NodeId(3))]));
     for (settings, fault, wanted) in [
         (&[][..], None, "Requests per second: 1200. No request fails."),
-        (&[("capacity", 500)], None, "Ireland fails requests."),
+        (&[("capacity", 500)], None, "Load: 120 %. Ireland is overloaded. Capacity: 500 /s."),
         (&[("deep_check", 0)], Some(order("fail", "Tokyo", &[100])), "Tokyo fails requests. 16 of 16 vote healthy."),
         (&fast, Some(one_checker), "15/16. DNS keeps Ireland. The region itself works."),
         (&fast, Some(Action::Crash(VIRGINIA)), "Users have left Virginia. Planned worst case: 20 s."),

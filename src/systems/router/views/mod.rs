@@ -1,5 +1,6 @@
 //! The router's own views: the cluster, the world map, the regions' load, one region's health check, and traffic over time.
 
+mod answers;
 pub(super) mod cluster;
 pub(super) mod health;
 mod homes;

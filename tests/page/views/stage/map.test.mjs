@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../../support/harness.mjs";
-import { caption, placeOf, pressAction, twin, until } from "../../support/reading.mjs";
+import { caption, drawn, placeOf, pressAction, twin, until } from "../../support/reading.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -42,6 +42,31 @@ test("switches break regions, links and checkers by keyboard on a phone", async 
   await mapSays(page, /us-west-2.*It is drained/);
   await mapSays(page, /eu-west-1.*13 of 16 checkers/);
   await mapSays(page, /us-east-1.* 0 of 16 checkers/);
+});
+
+test("the map moves between two events, and is still while paused", async (t) => {
+  const { page } = await lab.visit(t, { path: "#router/play" });
+  await mapSays(page, /us-east-1/);
+  const look = () =>
+    page.evaluate(() => {
+      const { app } = /** @type {any} */ (document.querySelector("netsplit-lab"));
+      const canvas = /** @type {HTMLCanvasElement} */ (document.querySelector("netsplit-stage canvas"));
+      return { event: app.lab.cursor().event, picture: canvas.toDataURL() };
+    });
+  // At this speed, minutes pass between two events.
+  await page.evaluate(() => /** @type {any} */ (document.querySelector("netsplit-lab")).app.lab.setSpeed(0.01));
+  let earlier = await look();
+  for (let frames = 0; frames < 3; frames++) {
+    const { picture } = earlier;
+    const later = await until(page, look, (now) => now.picture !== picture);
+    if (frames > 0) assert.equal(later.event, earlier.event);
+    earlier = later;
+  }
+  await page.getByRole("button", { name: "Pause", exact: true }).click();
+  await drawn(page);
+  const paused = await look();
+  await drawn(page);
+  assert.ok((await look()).picture === paused.picture);
 });
 
 test("a region is added on the map and removed in the list", async (t) => {

@@ -1,9 +1,9 @@
 //! The state of checks, DNS and caches at the cursor. Nothing here reads the run's history.
 
-use crate::core::config::{Config, REGIONS_MAX, Regions};
-use crate::core::policy;
+use crate::core::config::{Config, Regions};
 use crate::core::role::Role;
 use crate::traffic::{Rate, Traffic, UsersTraffic};
+use crate::views::answers::Answers;
 use crate::{Router, service};
 use netsplit_base::NodeId;
 use netsplit_base::time::SECOND;
@@ -23,8 +23,7 @@ pub(super) struct Facts<'a> {
     pub(super) votes: Vec<Vec<Vote>>,
     world: &'a World<Router>,
     hears_checkers: bool,
-    /// See [`Demand::old_answer_s`], for each node of users.
-    old_answers_s: Vec<Option<u64>>,
+    answers: Answers,
     /// Sorted.
     cut_links: Vec<(NodeId, NodeId)>,
 }
@@ -90,18 +89,13 @@ impl<'a> Facts<'a> {
         let Role::Dns(dns) = world.core(Config::DNS) else { return None };
         let probe = Probe::new(run, live, now_us);
         let traffic = service::traffic(&probe)?;
-        let answers: Vec<Regions> = (0..REGIONS_MAX).map(|place| policy::candidates(config, &dns.records(), place)).collect();
-        let mut old_answers_s = Vec::new();
-        for users in &traffic.users {
-            let current = answers[usize::from(users.place)];
-            old_answers_s.push(if probe.runs(users.node) { old_answer_s(world, users.node, current) } else { None });
-        }
+        let answers = Answers::of(run, now_us)?;
         Some(Facts {
             config,
-            offered: Regions(answers.iter().fold(0, |all, answer| all | answer.0)),
+            offered: answers.offered,
             votes: (0..traffic.regions.len()).map(|region| votes_on(world, &traffic, region)).collect(),
             hears_checkers: (0..traffic.checkers.len()).any(|checker| dns.counted_report(checker).is_some()),
-            old_answers_s,
+            answers,
             world,
             cut_links: run.cut_links(),
             probe,
@@ -143,7 +137,7 @@ impl<'a> Facts<'a> {
             let users = &self.traffic.users[at];
             demand.rate = demand.rate.and(users.rate());
             demand.unresolved = demand.unresolved.saturating_add(users.unresolved);
-            demand.old_answer_s = demand.old_answer_s.max(self.old_answers_s[at]);
+            demand.old_answer_s = demand.old_answer_s.max(self.answers.outdated_for_s(at));
         }
         demand
     }
@@ -233,18 +227,4 @@ fn votes_on(world: &World<Router>, traffic: &Traffic, region: usize) -> Vec<Vote
         });
     }
     votes
-}
-
-/// `current` has the regions that DNS may name to these users now.
-fn old_answer_s(world: &World<Router>, node: NodeId, current: Regions) -> Option<u64> {
-    let Role::Users(users) = world.core(node) else { return None };
-    let now_us = world.local_time(node).monotonic_us;
-    let mut left_us = 0;
-    for resolver in users.resolvers() {
-        let cached = resolver.cached();
-        if !cached.without(current).is_empty() || cached.is_empty() != current.is_empty() {
-            left_us = left_us.max(resolver.known_until_us().unwrap_or(0).saturating_sub(now_us));
-        }
-    }
-    (left_us > 0).then(|| left_us.div_ceil(SECOND))
 }

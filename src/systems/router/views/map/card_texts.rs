@@ -38,33 +38,54 @@ pub(super) fn pointed_card(frame: &Frame<'_>, node: NodeId) -> Card {
     }
 }
 
-/// A region's name with its request rate, and details below. If it does not run, the card is inverted and gives its status.
+/// A region's name with its request rate, and details below. If it does not run, the card gives its status.
 pub(super) fn region_card(frame: &Frame<'_>, region: &RegionTraffic, font_size: f64) -> Card {
     let input = frame.input;
     let runs = frame.runs(region.node);
-    let fill = if runs { Fill::Hollow(rim_color(frame, region)) } else { Fill::Solid(Role::Ink) };
-    let ink = if runs { Role::Ink } else { Role::Paper };
-    let title = Label::new(input.name(region.node), font_size, ink);
+    let fill = Fill::Hollow(rim_color(frame, region));
+    let title = Label::new(input.name(region.node), font_size, Role::Ink);
     let value = if runs {
-        Label::new(counted(frame, "rate", region.rate.requests), font_size, TRAFFIC)
+        Label::new(
+            counted(frame, "rate", region.rate.requests),
+            font_size,
+            if region.is_harmful() { Role::Violated } else { TRAFFIC },
+        )
     } else {
-        Label::new(words::status(input.lang(), frame.status(region.node)), font_size, ink)
+        Label::new(words::status(input.lang(), frame.status(region.node)), font_size, Role::Ink)
     };
 
     let line_size = (font_size - LINES_FONT_STEP).max(Text::LEAST);
     let mut lines = Vec::new();
     for route in frame.headline.routes.iter().filter(|route| route.region == region.node) {
-        lines.push(Label::new(route.text(input), line_size, ink).bold());
+        lines.push(Label::new(route.text(input), line_size, Role::Ink).bold());
     }
     for line in region_lines(frame, region) {
-        lines.push(Label::new(line, line_size, ink));
+        lines.push(Label::new(line, line_size, Role::Ink));
     }
     Card { fill, title: title.bold(), value: value.bold(), lines }
 }
 
-/// The color of a running region's card border. Trouble stands out most, then the region that the headline is about.
+/// The wordings for a region without trouble, longest first: its name and its load, which need no card.
+pub(super) fn region_labels(frame: &Frame<'_>, region: &RegionTraffic, font_size: f64) -> Vec<Label> {
+    let name = Label::new(frame.input.name(region.node), font_size, Role::Ink).bold();
+    let load = counted(frame, "load", region.load_percent());
+    let mut labels = Vec::new();
+    if frame.stage.is_large() {
+        let rate = counted(frame, "rate", region.rate.requests);
+        labels.push(name.clone().line(format!("{rate}, {load}"), Text::LEAST, Role::Muted));
+    }
+    if frame.input.traffic.regions.len() <= FEW_REGIONS {
+        labels.push(name.clone().line(load, Text::LEAST, Role::Muted));
+    }
+    labels.push(name);
+    labels
+}
+
+/// The color of a region's card border. Harm to users stands out most, then other trouble, then the region that the headline is about.
 fn rim_color(frame: &Frame<'_>, region: &RegionTraffic) -> Role {
-    if frame.is_troubled(region) {
+    if region.is_harmful() {
+        Role::Violated
+    } else if frame.is_troubled(region) {
         Role::Ink
     } else if frame.is_subject(region) {
         TRAFFIC
@@ -97,7 +118,7 @@ fn region_lines(frame: &Frame<'_>, region: &RegionTraffic) -> Vec<String> {
     {
         lines.push(counted(frame, "was", before));
     }
-    if region.runs && requests > 0 && (shows_all || region.is_overloaded()) {
+    if region.runs && requests > 0 && (shows_all || region.is_overloaded() || frame.is_subject(region)) {
         lines.push(counted(frame, "percent", region.load_percent()));
     }
     if has_room || is_pointed {

@@ -1,9 +1,9 @@
-//! Labels next to nodes: a card per region, the names of users, and details on hover. The subject chooses its place first.
+//! Labels next to nodes: a card or a label per region, the names of users, and details on hover. The subject chooses its place first.
 
 use super::Frame;
-use super::bands::Band;
-use super::card_texts::{FEW_REGIONS, pointed_card, region_card, users_card};
+use super::card_texts::{FEW_REGIONS, pointed_card, region_card, region_labels, users_card};
 use super::links::LinkName;
+use super::streams::Stream;
 use crate::failover::CHECKS_HUE;
 use crate::traffic::{RegionTraffic, UsersTraffic, place_name};
 use netsplit_base::{NodeId, sorted};
@@ -30,8 +30,9 @@ const UNRESOLVED_CARDS_MAX: usize = 4;
 const TIGHT_GAP: f64 = 6.0;
 /// The distances from its node that a card tries, in this order.
 const GAPS: [f64; 6] = [USUAL_GAP, TIGHT_GAP, 24.0, 36.0, 50.0, 70.0];
-/// The distances that a name tries.
+/// The distances that the name of users tries, and that of a region.
 const NAME_GAPS: [f64; 3] = [3.0, 7.0, 11.0];
+const REGION_GAPS: [f64; 5] = [4.0, 8.0, 12.0, 18.0, 24.0];
 /// The room that stays free around a card or a route.
 const MARGIN: f64 = 3.0;
 /// The room that a link's name leaves for the cross on its line.
@@ -39,7 +40,7 @@ const CROSS_RADIUS: f64 = 7.0;
 const LARGE_CARD_FONT: f64 = 14.0;
 const LARGE_NAME_FONT: f64 = 13.0;
 /// The subject's font is this much larger than that of other regions.
-const SUBJECT_FONT_STEP: f64 = 5.0;
+const SUBJECT_FONT_STEP: f64 = 2.0;
 /// The font size of the blank line that makes room for the votes.
 const VOTES_LINE_FONT: f64 = 15.0;
 
@@ -47,16 +48,16 @@ const VOTES_LINE_FONT: f64 = 15.0;
 type Connector = (Point, Point);
 
 /// Draws the map's cards and names for which there is room, the most important first, and the lines from cards to their nodes.
-/// `routes` are the emphasized bands, which only the card of a node that is pointed at may cover.
-pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, routes: &[Band], link_names: Vec<LinkName>) {
+/// `routes` are the emphasized streams, which only the card of a node that is pointed at may cover. The lines are inserted
+/// among the shapes at the index `beneath_cards`.
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, routes: &[Stream], link_names: Vec<LinkName>, beneath_cards: usize) {
     let traffic = frame.input.traffic;
-    let beneath_cards = sheet.scene().shapes.len();
     let mut connectors = Vec::new();
     // A region's card names its place.
     let mut named_places: Vec<u8> = traffic.regions.iter().map(|region| region.place).collect();
 
     draw_pointed_cards(sheet, frame, &mut connectors);
-    for point in routes.iter().flat_map(|band| band.way.points()) {
+    for point in routes.iter().flat_map(|stream| stream.way.points()) {
         sheet.reserve(Area::around(point, MARGIN, MARGIN));
     }
     // A few names may take their places before the cards. More could leave no room for the most important card.
@@ -64,11 +65,20 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, routes: &[Band], link_n
         name_users_on_routes(sheet, frame, routes, &mut named_places);
     }
     for region in regions_by_importance(frame) {
-        connectors.extend(draw_region_card(sheet, frame, region));
+        if needs_card(frame, region) {
+            connectors.extend(draw_region_card(sheet, frame, region));
+        } else {
+            write_first_near(
+                sheet,
+                &region_labels(frame, region, region_font(frame)),
+                frame.spots[region.node.index()],
+                &REGION_GAPS,
+            );
+        }
     }
     for name in link_names {
         let label = Label::new(name.text, Text::LEAST, Role::Ink).bold();
-        write_near(sheet, &label, Placement { center: name.near, radius: CROSS_RADIUS });
+        write_first_near(sheet, &[label], Placement { center: name.near, radius: CROSS_RADIUS }, &NAME_GAPS);
     }
     draw_unresolved_cards(sheet, frame, &mut connectors);
 
@@ -85,9 +95,8 @@ fn draw_pointed_cards(sheet: &mut Sheet, frame: &Frame<'_>, connectors: &mut Vec
         if !frame.points_at(Selectable::Node(node)) {
             continue;
         }
-        // A node without a place on the map stands in the strip below it, and so is always visible.
-        let is_in_foot = !frame.input.is_on_map(node);
-        if is_in_foot || frame.sees(node) {
+        // A node without a place on the map is not moved by the camera, and so is always visible.
+        if !frame.input.is_on_map(node) || frame.sees(node) {
             let card = pointed_card(frame, node);
             let spot = frame.spots[node.index()];
             let area = sheet.room.near(spot, card.size(), &GAPS).unwrap_or_else(|| forced_area(frame, &card, spot));
@@ -111,6 +120,16 @@ fn lacks_card(frame: &Frame<'_>, node: NodeId) -> bool {
     frame.sees(node) && !frame.points_at(Selectable::Node(node))
 }
 
+/// Whether there is more to say about a region than its load.
+fn needs_card(frame: &Frame<'_>, region: &RegionTraffic) -> bool {
+    let is_compared = frame.headline.routes.iter().any(|route| route.region == region.node);
+    frame.is_subject(region) || frame.is_troubled(region) || is_compared || region.expected_ppm.is_some()
+}
+
+fn region_font(frame: &Frame<'_>) -> f64 {
+    if frame.stage.is_large() { LARGE_CARD_FONT } else { Text::LEAST }
+}
+
 /// The visible regions that still need a card, in the order in which they may claim room: the one that the headline is about,
 /// then those in trouble, then the busiest.
 fn regions_by_importance<'a>(frame: &Frame<'a>) -> Vec<&'a RegionTraffic> {
@@ -121,7 +140,7 @@ fn regions_by_importance<'a>(frame: &Frame<'a>) -> Vec<&'a RegionTraffic> {
     regions
 }
 
-/// Draws a card for users without an address, because they have no band that could show their errors.
+/// Draws a card for users without an address, because they have no stream that could show their errors.
 fn draw_unresolved_cards(sheet: &mut Sheet, frame: &Frame<'_>, connectors: &mut Vec<Connector>) {
     // There is no room for the cards of all users, and some of them would make the others look unaffected.
     let all = &frame.input.traffic.users;
@@ -178,7 +197,7 @@ fn draw_region_card(sheet: &mut Sheet, frame: &Frame<'_>, region: &RegionTraffic
 /// The forms of a region's card to try until one fits, from the fullest to the bare name. For the region that the headline is
 /// about, the first form has a larger font unless the stage is narrow.
 fn card_forms(frame: &Frame<'_>, region: &RegionTraffic) -> impl Iterator<Item = Card> + use<> {
-    let font_size = if frame.stage.is_large() { LARGE_CARD_FONT } else { Text::LEAST };
+    let font_size = region_font(frame);
     let is_enlarged = frame.is_subject(region) && !frame.stage.is_narrow();
     let mut fullest = region_card(frame, region, if is_enlarged { font_size + SUBJECT_FONT_STEP } else { font_size });
     if has_vote_dots(frame, region) {
@@ -216,12 +235,20 @@ fn draw_votes(sheet: &mut Sheet, region: &RegionTraffic, card: Area) {
     }
 }
 
-/// Names the places of the users on these routes, in bold.
-fn name_users_on_routes(sheet: &mut Sheet, frame: &Frame<'_>, routes: &[Band], named_places: &mut Vec<u8>) {
-    for users in &frame.input.traffic.users {
-        if routes.iter().any(|band| band.users == users.node) {
-            name_place(sheet, frame, users, &place_label(frame, users, Role::Ink).bold(), named_places);
+/// Names the places of the users on these routes, in bold. An outdated answer is written below the name.
+fn name_users_on_routes(sheet: &mut Sheet, frame: &Frame<'_>, routes: &[Stream], named_places: &mut Vec<u8>) {
+    for (index, users) in frame.input.traffic.users.iter().enumerate() {
+        if !routes.iter().any(|stream| stream.users == users.node) {
+            continue;
         }
+        let role = if users.rate().errors > 0 { Role::Violated } else { Role::Ink };
+        let name = place_label(frame, users, role).bold();
+        let mut labels = Vec::new();
+        if let Some(seconds) = frame.answers.outdated_for_s(index) {
+            labels.push(name.clone().line(frame.input.numbered("cached", seconds), Text::LEAST, role));
+        }
+        labels.push(name);
+        name_place(sheet, frame, users, &labels, named_places);
     }
 }
 
@@ -233,7 +260,7 @@ fn name_other_users(sheet: &mut Sheet, frame: &Frame<'_>, named_places: &mut Vec
         return;
     }
     for users in groups {
-        name_place(sheet, frame, users, &place_label(frame, users, Role::Muted), named_places);
+        name_place(sheet, frame, users, &[place_label(frame, users, Role::Muted)], named_places);
     }
 }
 
@@ -243,17 +270,21 @@ fn place_label(frame: &Frame<'_>, users: &UsersTraffic, color: Role) -> Label {
 }
 
 /// Writes the label of a place beside visible users, if it has room. Each place is named only once.
-fn name_place(sheet: &mut Sheet, frame: &Frame<'_>, users: &UsersTraffic, label: &Label, named_places: &mut Vec<u8>) {
+fn name_place(sheet: &mut Sheet, frame: &Frame<'_>, users: &UsersTraffic, labels: &[Label], named_places: &mut Vec<u8>) {
     if !frame.sees(users.node) || named_places.contains(&users.place) {
         return;
     }
-    if write_near(sheet, label, frame.spots[users.node.index()]).is_some() {
+    if write_first_near(sheet, labels, frame.spots[users.node.index()], &NAME_GAPS) {
         named_places.push(users.place);
     }
 }
 
-/// Writes a label at the best free place around a spot. Returns its area, or `None` if there is no room.
-fn write_near(sheet: &mut Sheet, label: &Label, spot: Placement) -> Option<Area> {
-    let area = sheet.room.near(spot, (label.width() + 1.0, label.height() + 1.0), &NAME_GAPS)?;
-    sheet.label(label, &[(area.middle(), Anchor::Middle)])
+/// Writes the first label that has room, at the best free place around a spot. Returns whether one had.
+fn write_first_near(sheet: &mut Sheet, labels: &[Label], spot: Placement, gaps: &[f64]) -> bool {
+    for label in labels {
+        if let Some(area) = sheet.room.near(spot, (label.width() + 1.0, label.height() + 1.0), gaps) {
+            return sheet.label(label, &[(area.middle(), Anchor::Middle)]).is_some();
+        }
+    }
+    false
 }

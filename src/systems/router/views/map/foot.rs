@@ -1,4 +1,4 @@
-//! The foot of the map: the DNS service with its policy, the payment service, the health checkers, and the sources.
+//! The foot of the map: the payment service, the health checkers, and the sources.
 
 use super::nodes::{draw_highlight, draw_status};
 use super::{Frame, MapInput, land, says};
@@ -33,19 +33,16 @@ fn is_brief(options: &ViewOptions) -> bool {
 }
 
 impl Foot {
-    /// A name that does not fit appears when its mark is pointed at.
-    pub(super) fn new(input: &MapInput<'_>) -> Foot {
+    /// A name that does not fit appears when its mark is pointed at. The first `indent` pixels are taken.
+    pub(super) fn new(input: &MapInput<'_>, indent: f64) -> Foot {
         let (&ViewOptions { width, height, .. }, traffic) = (input.options, input.traffic);
-        let (mut foot, mut at) = (Foot::default(), Point::new(10.0, height - HEIGHT / 2.0));
+        let (mut foot, mut at) = (Foot::default(), Point::new(indent + 10.0, height - HEIGHT / 2.0));
         let (count, is_brief) = (traffic.checkers.len(), is_brief(input.options));
         let sources = input.say("source", &[("coasts", land::SOURCE), ("latencies", SOURCE)]);
         let sources = if is_brief { format!("{}; {SOURCE}", land::SOURCE) } else { sources };
         let end = (width - 4.0 - Text::width_of(&sources, Text::LEAST)).max(60.0);
         foot.write(Point::new(end, at.y), sources, width);
         let right = end - 20.0 - count as f64 * 4.0;
-        foot.marks.push((traffic.dns, Placement { center: at, radius: RADIUS }));
-        let dns = if is_brief { input.name(traffic.dns) } else { says::service_in_short(input, traffic.dns) };
-        at.x = foot.write(at.by(9.0, 0.0), dns, right) + if is_brief { 7.0 } else { 24.0 };
         foot.marks.push((traffic.payments, Placement { center: at, radius: RADIUS }));
         if !is_brief {
             at.x = foot.write(at.by(9.0, 0.0), input.word("payments"), right) + 12.0;
@@ -72,7 +69,7 @@ impl Foot {
 
     pub(super) fn draw(self, sheet: &mut Sheet, frame: &Frame<'_>) {
         let area = Area { top: frame.stage.area.bottom(), height: HEIGHT, ..frame.stage.area };
-        // The bands of a zoomed map reach down to here.
+        // The streams of a zoomed map reach down to here.
         sheet.push(rounded(area, 0.0).filled(Role::Paper));
         sheet.reserve(area);
         self.texts.iter().for_each(|(label, at)| sheet.write(label, *at, Anchor::Start));
@@ -80,7 +77,7 @@ impl Foot {
     }
 }
 
-/// Draws a service as a diamond, and a checker as a dot that is filled while it runs. A slash marks a
+/// Draws the payment service as a diamond, and a checker as a dot that is filled while it runs. A slash marks a
 /// faulty link that has no line on the map.
 fn draw_mark(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId, hides_checkers: bool) {
     let (input, spot, status) = (frame.input, frame.spots[node.index()], frame.status(node));

@@ -24,8 +24,8 @@ use netsplit_drawing::scene::{Anchor, Role};
 use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_words::{self as words, render};
 
-/// The least time that a failover's whole bar stands for, seconds. So a faster failover has a shorter bar.
-const FAILOVER_BAR_S: u64 = 165;
+/// The time for which a playground keeps a finished failover as its headline.
+const FAILOVER_SHOWN_US: u64 = 60 * SECOND;
 
 /// A figure and its bar.
 #[derive(Default)]
@@ -33,8 +33,6 @@ pub(super) struct Headline {
     figure: Figure,
     /// At most two parts.
     parts: Vec<Part>,
-    /// The amount that fills the bar, unless the parts need more.
-    whole: u64,
     /// The region that the figure is about.
     pub(super) subject: Option<NodeId>,
     /// The routes that one group of users has taken.
@@ -56,19 +54,21 @@ impl Headline {
         Headline { subject: Some(region), ..Headline::default() }
     }
 
-    /// The first headline that applies. Without the run there is none about payments or latency.
-    pub(super) fn of(input: &MapInput<'_>, run: Option<&dyn Run>) -> Headline {
-        let votes_needed = run.and_then(|run| votes_needed(run, input.traffic.regions.first()?.voters as u32));
+    /// The first headline that applies.
+    pub(super) fn of(input: &MapInput<'_>, run: &dyn Run) -> Headline {
+        let votes_needed = input.traffic.regions.first().and_then(|region| votes_needed(run, region.voters as u32));
         let writer = Writer { input, votes_needed };
-        let headline = (run.and_then(|run| writer.double_charge(run)))
-            .or_else(|| writer.losses(run?))
+        let headline = writer
+            .double_charge(run)
+            .or_else(|| writer.losses(run))
+            .or_else(|| writer.load_after_failover(run))
             .or_else(|| writer.failover())
             .or_else(|| writer.failures())
             .or_else(|| writer.open_dns())
             .or_else(|| writer.votes())
-            .or_else(|| writer.slowness(run?))
+            .or_else(|| writer.slowness(run))
             .or_else(|| writer.share())
-            .or_else(|| writer.latency(run?))
+            .or_else(|| writer.latency(run))
             .unwrap_or_else(|| writer.traffic());
         Headline { votes_needed, ..headline }
     }
@@ -101,7 +101,7 @@ impl Headline {
         let (above, bar) = area.split_top(20.0);
         sheet.reserve(area);
         sheet.push(rounded(bar, 0.0).filled(Role::Paper).outlined(Role::Line, 1.0));
-        let whole = self.whole.max(self.parts.iter().map(|part| part.amount).sum()).max(1);
+        let whole = self.parts.iter().map(|part| part.amount).sum::<u64>().max(1);
         let (mut left, mut room) = (bar.left, bar.width - 8.0);
         for (part, (x, anchor)) in self.parts.iter().zip([(bar.left, Anchor::Start), (bar.right(), Anchor::End)]) {
             let width = bar.width * part.amount as f64 / whole as f64;
@@ -172,6 +172,27 @@ impl Writer<'_> {
         })
     }
 
+    /// In a playground, the load of the fullest region, some time after a failover has ended without errors.
+    fn load_after_failover(&self, run: &dyn Run) -> Option<Headline> {
+        let traffic = self.input.traffic;
+        let failover = traffic.failover.filter(|failover| failover.is_over)?;
+        let ended_us = traffic.regions.iter().find(|region| region.node == failover.region)?.trouble.last_request_us?;
+        let is_recent = (self.input.now_us as u64).saturating_sub(ended_us) < FAILOVER_SHOWN_US;
+        let has_errors = traffic.users.iter().any(|users| users.rate().errors > 0);
+        if is_recent || has_errors || !CheckedWorld::<Router>::of(run)?.world().plan().is_playground() {
+            return None;
+        }
+        let fullest = traffic.regions.iter().max_by_key(|region| region.load_percent())?;
+        Some(Headline { figure: self.load(fullest), ..Headline::about(fullest.node) })
+    }
+
+    /// A region's requests as a share of its capacity.
+    fn load(&self, region: &RegionTraffic) -> Figure {
+        let finding = self.about(if region.is_overloaded() { "overloaded" } else { "within-capacity" }, region);
+        let capacity = self.say("capacity", &[("n", &self.count(region.capacity))]);
+        self.figure("load", format!("{} %", self.count(region.load_percent())), finding, capacity)
+    }
+
     /// The latest failover, unless it is over and requests fail for another reason.
     fn failover(&self) -> Option<Headline> {
         let failover = self.input.traffic.failover?;
@@ -189,7 +210,6 @@ impl Writer<'_> {
         Some(Headline {
             figure: self.figure(title, format!("{} s", self.count(failover.elapsed.total_s())), finding, limit),
             parts: vec![checks, caches],
-            whole: failover.limit.total_s().max(FAILOVER_BAR_S),
             ..Headline::about(failover.region)
         })
     }
@@ -208,6 +228,9 @@ impl Writer<'_> {
                 (self.word("unresolved"), none_healthy.unwrap_or_default())
             }
             Some(finding) => (finding, String::new()),
+            None if worst.is_overloaded() && worst.rate.errors > 0 && worst.fails_percent == 0 => {
+                return Some(Headline { subject: Some(worst.node), figure: self.load(worst), ..self.traffic() });
+            }
             None => (self.about("errors-in", worst), says::votes(self.input, worst, self.votes_needed)),
         };
         let subject = (worst.rate.errors > 0).then_some(worst.node);
@@ -306,7 +329,10 @@ impl Writer<'_> {
         let served = self.part("served", all.requests.saturating_sub(all.errors), TRAFFIC);
         Headline {
             figure: self.figure("requests", self.count(all.requests), self.word("no-failures"), String::new()),
-            parts: [served].into_iter().chain((all.errors > 0).then(|| self.part("failing", all.errors, Role::Ink))).collect(),
+            parts: [served]
+                .into_iter()
+                .chain((all.errors > 0).then(|| self.part("failing", all.errors, Role::Violated)))
+                .collect(),
             ..Headline::default()
         }
     }

@@ -2,8 +2,8 @@
 //! and a partition is a crack around those of its smaller sides.
 
 use super::Frame;
-use super::bands::Band;
 use super::faults::{FaultLine, LINES_UP_TO};
+use super::streams::Stream;
 use super::way::{End, Way};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::LinkView;
@@ -16,7 +16,7 @@ use netsplit_drawing::sheet::Sheet;
 use netsplit_drawing::sides::separated_nodes;
 use netsplit_words as words;
 
-/// The bow of a line, which sets it apart from a band between the same places.
+/// The bow of a line, which sets it apart from a stream between the same places.
 const BOW: f64 = -0.06;
 /// Shorter lines have no room for a cross.
 const CROSSED_LINE_LENGTH_MIN: f64 = 36.0;
@@ -44,7 +44,9 @@ pub(super) fn draw_sides(sheet: &mut Sheet, frame: &Frame<'_>) {
     for (_, node) in separated_in_view(frame) {
         let spot = frame.spots[node.index()];
         let reach = spot.radius + ISLAND;
-        rift::draw_island(sheet.scene(), frame.input.actors(), Area::around(spot.center, reach, reach));
+        let is_dns = node == frame.input.traffic.dns;
+        let island = if is_dns { frame.stage.dns.area.inset(-ISLAND) } else { Area::around(spot.center, reach, reach) };
+        rift::draw_island(sheet.scene(), frame.input.actors(), island);
     }
 }
 
@@ -53,25 +55,25 @@ pub(super) fn draw_sides(sheet: &mut Sheet, frame: &Frame<'_>) {
 fn separated_in_view(frame: &Frame<'_>) -> Vec<(usize, NodeId)> {
     let sides = frame.input.options.draft.as_ref().unwrap_or(&frame.faults.sides);
     let mut nodes = separated_nodes(sides);
-    nodes.retain(|(_, node)| frame.input.is_on_map(*node) && frame.sees(*node));
+    nodes.retain(|(_, node)| frame.sees(*node));
     nodes
 }
 
-/// Draws the lines of faulty links, and a cross on each line or traffic band that is cut. Returns the labels that remain to be
+/// Draws the lines of faulty links, and a cross on each line or traffic stream that is cut. Returns the labels that remain to be
 /// placed: the names of health checkers that have a line, and of a partition's smaller sides.
-pub(super) fn draw_lines(sheet: &mut Sheet, frame: &Frame<'_>, bands: &[Band]) -> Vec<LinkName> {
+pub(super) fn draw_lines(sheet: &mut Sheet, frame: &Frame<'_>, streams: &[Stream]) -> Vec<LinkName> {
     let input = frame.input;
     let mut names = Vec::new();
     let mut crosses = Vec::new();
     for &FaultLine { link, .. } in &frame.faults.lines {
-        // The cross on the band shows this cut.
-        if link.cut && bands.iter().any(|band| joins(band, link.from, link.to)) {
+        // The cross on the stream shows this cut.
+        if link.cut && streams.iter().any(|stream| joins(stream, link.from, link.to)) {
             continue;
         }
         let from = line_end(frame, link.from);
         let to = line_end(frame, link.to);
         let way = draw_line(sheet, frame, link, from, to);
-        let near = clearest_point(frame, &way, bands, None);
+        let near = clearest_point(frame, &way, streams, None);
         if link.cut && from.0.distance(to.0) > CROSSED_LINE_LENGTH_MIN {
             crosses.push(near);
         }
@@ -79,8 +81,8 @@ pub(super) fn draw_lines(sheet: &mut Sheet, frame: &Frame<'_>, bands: &[Band]) -
             names.push(LinkName { near, text: input.name(checker.node) });
         }
     }
-    for band in bands.iter().filter(|band| input.is_cut(band.users, band.region)).take(LINES_UP_TO) {
-        crosses.push(clearest_point(frame, &band.way, bands, Some(band)));
+    for stream in streams.iter().filter(|stream| input.is_cut(stream.users, stream.region)).take(LINES_UP_TO) {
+        crosses.push(clearest_point(frame, &stream.way, streams, Some(stream)));
     }
     for center in crosses {
         sheet.push(Shape::circle(center, CROSS).filled(Role::Paper));
@@ -90,9 +92,9 @@ pub(super) fn draw_lines(sheet: &mut Sheet, frame: &Frame<'_>, bands: &[Band]) -
     names
 }
 
-/// Whether a band runs between two nodes, in either direction.
-fn joins(band: &Band, a: NodeId, b: NodeId) -> bool {
-    (band.users == a && band.region == b) || (band.users == b && band.region == a)
+/// Whether a stream runs between two nodes, in either direction.
+fn joins(stream: &Stream, a: NodeId, b: NodeId) -> bool {
+    (stream.users == a && stream.region == b) || (stream.users == b && stream.region == a)
 }
 
 /// The point and the place at which a line to a node ends. For a node that is drawn in the footer below the map, the line leads
@@ -132,36 +134,36 @@ fn add_side_names(names: &mut Vec<LinkName>, frame: &Frame<'_>) {
 }
 
 /// The place for a cross on a way: the visible point with the most clearance, and of those the nearest to its middle.
-/// `own` is the band that the way belongs to, if any.
-fn clearest_point(frame: &Frame<'_>, way: &Way, bands: &[Band], own: Option<&Band>) -> Point {
+/// `own` is the stream that the way belongs to, if any.
+fn clearest_point(frame: &Frame<'_>, way: &Way, streams: &[Stream], own: Option<&Stream>) -> Point {
     let middle = way.middle();
     let visible = way.points().filter(|point| frame.stage.sees(*point));
     let best = visible.max_by_key(|point| {
-        let clear_pixels = clearance(frame, *point, bands, own) as i32;
+        let clear_pixels = clearance(frame, *point, streams, own) as i32;
         let pixels_from_middle = point.distance(middle) as i32;
         (clear_pixels, -pixels_from_middle)
     });
     best.unwrap_or(middle)
 }
 
-/// The room for a cross at a point: the distance to the nearest node or traffic band other than `own`. It is capped at the
-/// cross's width, so that all points with enough room tie. With many groups of users, only highlighted bands count.
-fn clearance(frame: &Frame<'_>, point: Point, bands: &[Band], own: Option<&Band>) -> f64 {
+/// The room for a cross at a point: the distance to the nearest node or traffic stream other than `own`. It is capped at the
+/// cross's width, so that all points with enough room tie. With many groups of users, only highlighted streams count.
+fn clearance(frame: &Frame<'_>, point: Point, streams: &[Stream], own: Option<&Stream>) -> f64 {
     let has_few_users = frame.input.traffic.users.len() <= LINES_UP_TO;
     let mut clearance = 2.0 * CROSS;
     for spot in &frame.spots {
         clearance = clearance.min(point.distance(spot.center) - spot.radius);
     }
-    for band in bands.iter().filter(|band| band.matters || has_few_users) {
-        let is_own = own.is_some_and(|own| joins(band, own.users, own.region));
+    for stream in streams.iter().filter(|stream| stream.matters || has_few_users) {
+        let is_own = own.is_some_and(|own| joins(stream, own.users, own.region));
         if !is_own {
-            clearance = clearance.min(band.way.distance(point));
+            clearance = clearance.min(stream.way.distance(point));
         }
     }
     clearance
 }
 
-/// Draws a small cross at the upper right of each region and group of users that has a fault without a line.
+/// Draws a small cross at the upper right of each node on the map that has a fault without a line.
 pub(super) fn draw_marks(sheet: &mut Sheet, frame: &Frame<'_>) {
     for (spot, mark) in frame.spots.iter().zip(&frame.faults.marks) {
         if let Some(link) = mark

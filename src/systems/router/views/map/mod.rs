@@ -1,13 +1,14 @@
-//! The map: regions with their load, users, and the traffic between them as bands whose width is the rate. A corner shows one
-//! large figure. The foot has the nodes that are drawn at no place: the DNS service, the payment service and the health checkers.
+//! The map: regions with their load, users with their cached answers, DNS, and the requests as flowing dots. A corner shows one
+//! large figure. The foot has the other nodes that are drawn at no place: the payment service and the health checkers.
 //!
-//! Drawn from below: land, bands, faulty links, nodes, figure and foot, cards. A card looks for a free place and says less where there
+//! Drawn from below: land, streams, faulty links, nodes, figure, foot, DNS, cards. A card looks for a free place and says less where there
 //! is little room; the card of a node that is pointed at is always there.
 
 pub mod atlas;
-mod bands;
 mod card_texts;
 mod cards;
+mod dns;
+mod dots;
 mod faults;
 mod foot;
 mod headline;
@@ -17,8 +18,10 @@ pub mod nodes;
 mod routes;
 pub(super) mod says;
 mod stage;
+mod streams;
 pub mod way;
 
+use super::answers::Answers;
 use crate::conditions;
 use crate::traffic::{Rate, RegionTraffic, Traffic};
 use crate::{Router, service};
@@ -45,7 +48,7 @@ use stage::Stage;
 pub(crate) const VIEW: View = View {
     id: "map",
     axis: Axis::Stage,
-    draw: |view_input| with_input(view_input, |input| Some(scene(input, Some(view_input.run)))),
+    draw: |view_input| with_input(view_input, |input| Some(scene(input, view_input.run, view_input.past.attention().speed))),
 };
 
 /// The color of traffic.
@@ -104,7 +107,7 @@ impl MapInput<'_> {
         self.traffic.regions.iter().position(|region| Selectable::Node(region.node) == selected).map(|at| at as u8)
     }
 
-    /// Whether a node stands in the world, and not in the foot.
+    /// Whether a node stands at a place in the world.
     fn is_on_map(&self, node: NodeId) -> bool {
         let Traffic { regions, users, .. } = self.traffic;
         regions.iter().any(|region| region.node == node) || users.iter().any(|users| users.node == node)
@@ -136,6 +139,7 @@ struct Frame<'a> {
     places: Vec<Option<u8>>,
     faults: Faults<'a>,
     headline: Headline,
+    answers: Answers,
     /// The requests per second of each region before the subject's trouble began; may be empty.
     before: Vec<Rate>,
     /// The selection, the keyboard's focus and the thing under the pointer.
@@ -179,14 +183,11 @@ fn sum(rates: impl IntoIterator<Item = Rate>) -> Rate {
     rates.into_iter().fold(Rate::default(), Rate::and)
 }
 
-/// Draws the map. Ids: `node:0`; `link:2:30` for traffic and for what is wrong with a link.
-pub fn map_scene(input: &MapInput<'_>) -> Scene {
-    scene(input, None)
-}
-
-fn scene(input: &MapInput<'_>, run: Option<&dyn Run>) -> Scene {
+/// Draws the map. Ids: `node:0`; `link:2:30` for traffic and for what is wrong with a link. `speed` is that of playback.
+fn scene(input: &MapInput<'_>, run: &dyn Run, speed: f64) -> Scene {
     let (options, traffic) = (input.options, input.traffic);
-    let (stage, foot) = (Stage::new(input), Foot::new(input));
+    let stage = Stage::new(input);
+    let foot = Foot::new(input, stage.dns.width_in_foot());
     let (headline, places) = (Headline::of(input, run), input.places());
     let frame = Frame {
         input,
@@ -194,27 +195,30 @@ fn scene(input: &MapInput<'_>, run: Option<&dyn Run>) -> Scene {
         stage,
         faults: Faults::new(input, &places),
         places,
-        before: run.and_then(|run| headline.rates_before(input, run)).unwrap_or_default(),
+        before: headline.rates_before(input, run).unwrap_or_default(),
         headline,
+        answers: Answers::of(run, input.now_us as u64).unwrap_or_default(),
         pointed: [&options.selected, &options.focus, &options.hover].map(|id| id.as_deref().and_then(Selectable::parse)),
     };
     let mut sheet = Sheet::new(options);
     frame.stage.atlas.draw_land(&mut sheet, frame.stage.area);
     links::draw_sides(&mut sheet, &frame);
-    bands::draw_idle(&mut sheet, &frame);
-    let mut routes = bands::draw(&mut sheet, &frame);
+    streams::draw_idle(&mut sheet, &frame);
+    let mut routes = streams::draw(&mut sheet, &frame, speed);
     let link_names = links::draw_lines(&mut sheet, &frame, &routes);
-    routes.retain(|band| band.matters);
-    for users in traffic.users.iter().filter(|users| frame.sees(users.node)) {
-        nodes::draw_users(&mut sheet, &frame, users);
+    routes.retain(|stream| stream.matters);
+    for (index, users) in traffic.users.iter().enumerate().filter(|(_, users)| frame.sees(users.node)) {
+        nodes::draw_users(&mut sheet, &frame, users, index);
     }
     for region in traffic.regions.iter().filter(|region| frame.sees(region.node)) {
         nodes::draw_region(&mut sheet, &frame, region);
     }
-    links::draw_marks(&mut sheet, &frame);
     frame.headline.draw(&mut sheet, input, &frame.stage);
     foot.draw(&mut sheet, &frame);
-    cards::draw(&mut sheet, &frame, &routes, link_names);
+    let beneath_cards = sheet.scene().shapes.len();
+    frame.stage.dns.draw(&mut sheet, &frame);
+    links::draw_marks(&mut sheet, &frame);
+    cards::draw(&mut sheet, &frame, &routes, link_names, beneath_cards);
     let summary = (options.naming == Naming::Full).then(|| format!("{} {}", says::map(input), frame.headline.text(input)));
     sheet.finish(summary.unwrap_or_default())
 }

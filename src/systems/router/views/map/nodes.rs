@@ -1,6 +1,8 @@
 //! Regions, users, and the marks that all nodes can have.
 
 use super::{Frame, TRAFFIC, says};
+use crate::conditions;
+use crate::failover::CACHES_HUE;
 use crate::traffic::{RegionTraffic, UsersTraffic};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::NodeStatus;
@@ -8,7 +10,7 @@ use netsplit_drawing::actors::Actors;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Area;
 use netsplit_drawing::layout::Placement;
-use netsplit_drawing::node::{BADGE_TURNS, Contour, level, person};
+use netsplit_drawing::node::{BADGE_TURNS, Contour, level, person, time_ring};
 use netsplit_drawing::scene::{Dash, Role, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
@@ -18,13 +20,20 @@ pub fn circle(spot: Placement) -> Shape {
 }
 
 /// A region: a vessel that is as full as its load is of its capacity. Its rim is dashed if DNS does not answer with it.
+/// Failing requests are red, and so is all of an overloaded region.
 pub(super) fn draw_region(sheet: &mut Sheet, frame: &Frame<'_>, region: &RegionTraffic) {
     let (spot, runs) = (frame.spots[region.node.index()], frame.runs(region.node));
     draw_highlight(sheet, frame.input.actors(), region.node, spot, &circle);
     sheet.room.landmarks.push(spot.center);
     let is_named = region.is_healthy && !region.is_drained;
-    let rim = if runs { TRAFFIC } else { Role::Ink };
-    // A rim of paper keeps it apart from the bands.
+    let rim = if runs && region.is_harmful() {
+        Role::Violated
+    } else if runs && conditions::faults(region) == 0 {
+        TRAFFIC
+    } else {
+        Role::Ink
+    };
+    // A rim of paper keeps it apart from the streams.
     sheet.push(circle(Placement { radius: spot.radius + 2.0, ..spot }).filled(Role::Paper));
     let (width, dash) = if is_named { (2.0, Dash::Solid) } else { (1.5, Dash::Dashed) };
     let body = circle(spot).filled(Role::Paper).stroked(rim, width, dash);
@@ -34,26 +43,50 @@ pub(super) fn draw_region(sheet: &mut Sheet, frame: &Frame<'_>, region: &RegionT
             .actors()
             .named(body, Selectable::Node(region.node), || says::region(frame.input, region, frame.status(region.node))),
     );
-    let load = f64::from(region.rate.requests) / f64::from(region.capacity.max(1));
-    if runs && load > 0.0 {
-        sheet.push(level(Placement { radius: spot.radius - 2.0, ..spot }, load.min(1.0)).filled(TRAFFIC));
+    if runs && region.is_harmful() {
+        draw_level(sheet, spot, region, region.rate.requests, Role::Violated);
+    }
+    if runs && !region.is_overloaded() {
+        draw_level(sheet, spot, region, region.rate.requests.saturating_sub(region.rate.errors), TRAFFIC);
     }
     draw_status(sheet, frame.status(region.node), spot);
 }
 
-/// Users: a person.
-pub(super) fn draw_users(sheet: &mut Sheet, frame: &Frame<'_>, users: &UsersTraffic) {
+/// Fills a region up to the share of its capacity that these requests take.
+fn draw_level(sheet: &mut Sheet, spot: Placement, region: &RegionTraffic, requests: u32, role: Role) {
+    let share = f64::from(requests) / f64::from(region.capacity.max(1));
+    if requests > 0 {
+        sheet.push(level(Placement { radius: spot.radius - 2.0, ..spot }, share.min(1.0)).filled(role));
+    }
+}
+
+/// Users: a person in a ring that runs out with their cached answer. They are red while requests fail.
+pub(super) fn draw_users(sheet: &mut Sheet, frame: &Frame<'_>, users: &UsersTraffic, index: usize) {
+    const RING_WIDTH_PER_RADIUS: f64 = 0.22;
+    const RING_WIDTH_MIN: f64 = 1.5;
+
+    let input = frame.input;
     let spot = frame.spots[users.node.index()];
-    draw_highlight(sheet, frame.input.actors(), users.node, spot, &circle);
-    let body = circle(spot).filled(Role::Paper).outlined(Role::Ink, 1.5);
-    sheet.push(
-        frame
-            .input
-            .actors()
-            .named(body, Selectable::Node(users.node), || says::users(frame.input, users, frame.status(users.node))),
-    );
-    sheet.scene().shapes.extend(person(spot, Role::Ink));
-    draw_status(sheet, frame.status(users.node), spot);
+    let status = frame.status(users.node);
+    draw_highlight(sheet, input.actors(), users.node, spot, &circle);
+    let description = || {
+        let said = says::users(input, users, status);
+        match frame.answers.outdated_for_s(index) {
+            Some(seconds) => format!("{said} {}", input.numbered("says.outdated", seconds)),
+            None => said,
+        }
+    };
+    let body = circle(spot).filled(Role::Paper).outlined(Role::Line, 1.0);
+    sheet.push(input.actors().named(body, Selectable::Node(users.node), description));
+    let fails = users.rate().errors > 0;
+    if let Some(cache) = frame.answers.cache(index).filter(|cache| cache.left_us > 0) {
+        let left = cache.left_us as f64 / input.traffic.ttl_us.max(1) as f64;
+        let width = (spot.radius * RING_WIDTH_PER_RADIUS).max(RING_WIDTH_MIN);
+        let role = if fails { Role::Violated } else { Role::epoch(CACHES_HUE.into()) };
+        sheet.push(time_ring(spot.center, spot.radius, left, input.options).outlined(role, width));
+    }
+    sheet.scene().shapes.extend(person(spot, if fails { Role::Violated } else { Role::Ink }));
+    draw_status(sheet, status, spot);
 }
 
 /// Marks a node that is paused, or down for any reason.

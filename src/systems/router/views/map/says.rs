@@ -136,9 +136,9 @@ pub(super) fn flows(input: &MapInput<'_>, users: &UsersTraffic) -> Vec<String> {
 }
 
 /// The requests of some users to a region.
-pub(super) fn band(input: &MapInput<'_>, users: NodeId, region: NodeId, rate: Rate) -> String {
+pub(super) fn stream(input: &MapInput<'_>, users: NodeId, region: NodeId, rate: Rate) -> String {
     let args = [("requests", &*rate.requests.to_string()), ("users", &*input.name(users)), ("region", &*input.name(region))];
-    let mut said = words::format_sentence(input.options.lang, "router.map.says.band", &args);
+    let mut said = words::format_sentence(input.options.lang, "router.map.says.stream", &args);
     add_errors(input, &mut said, rate.errors);
     said
 }

@@ -2,6 +2,7 @@
 
 use super::MapInput;
 use super::atlas::Atlas;
+use super::dns::DnsCard;
 use super::foot::{self, Foot};
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::layout::{NARROW, Placement, ViewOptions};
@@ -11,6 +12,10 @@ const LARGE_WIDTH: f64 = 900.0;
 const LARGE_HEIGHT: f64 = 380.0;
 const MEDIUM_WIDTH: f64 = 500.0;
 const MEDIUM_HEIGHT: f64 = 220.0;
+
+/// Up to this many regions and groups of users, a large picture enlarges them by a factor.
+const ROOMY_NODES_MAX: usize = 20;
+const ROOMY_ENLARGEMENT: f64 = 1.25;
 
 /// The spot of a node that is not drawn.
 const OFF_STAGE: Placement = Placement { center: Point { x: -100.0, y: -100.0 }, radius: 0.0 };
@@ -24,9 +29,11 @@ pub(super) struct Stage {
     pub(super) bar: Option<Area>,
     /// The area that is kept free for the headline.
     pub(super) corner: Area,
+    pub(super) dns: DnsCard,
     pub(super) atlas: Atlas,
     /// The left and right edge of the whole map, by which traffic crosses the Pacific.
     pub(super) edges: (f64, f64),
+    is_large: bool,
 }
 
 impl Stage {
@@ -40,9 +47,12 @@ impl Stage {
             // A single group of users leaves room to compare its routes in large.
             corner = corner.union(routes_area(area, figure));
         }
-        let atlas = crop(input, area, corner).zoomed(input.options);
+        let whole = crop(input, area, corner);
+        let is_free = |card: Area| !card.overlaps(corner) && is_vacant(input, &whole, card);
+        let dns = DnsCard::place(input, area, is_large(input.options), &is_free);
+        let atlas = whole.zoomed(input.options);
         let edge = |x: f64| camera.look(Point::new(x, 0.0), width, height).x;
-        Stage { area, figure, bar, corner, atlas, edges: (edge(0.0), edge(width)) }
+        Stage { area, figure, bar, corner, dns, atlas, edges: (edge(0.0), edge(width)), is_large: is_large(input.options) }
     }
 
     pub(super) fn is_narrow(&self) -> bool {
@@ -51,28 +61,34 @@ impl Stage {
 
     /// Whether there is room for large cards.
     pub(super) fn is_large(&self) -> bool {
-        self.area.width >= LARGE_WIDTH && self.area.height + foot::HEIGHT >= LARGE_HEIGHT
+        self.is_large
     }
 
     pub(super) fn sees(&self, point: Point) -> bool {
         self.area.nearest(point) == point
     }
 
-    /// The center and radius of every node, indexed by node id. Regions and users are on the map, the nodes of `foot` are in the
-    /// footer below it, and all others are outside the picture.
+    /// The center and radius of every node, indexed by node id. Regions and users are on the map, and the nodes of `foot` below it.
+    /// DNS has the upper right corner of its card.
     pub(super) fn spots(&self, input: &MapInput<'_>, foot: &Foot) -> Vec<Placement> {
         // The radius of users, as a share of a region's.
         const SINGLE_USER_SHARE: f64 = 0.45;
         const GROUP_SHARE: f64 = 0.62;
+        // Further room around each node, so that the dots between neighbors are visible, pixels.
+        const ROOMY_MARGIN: f64 = 10.0;
 
         let traffic = input.traffic;
-        let radius = self.region_radius();
+        let is_roomy = self.is_large() && traffic.regions.len() + traffic.users.len() <= ROOMY_NODES_MAX;
+        let radius = self.region_radius() * if is_roomy { ROOMY_ENLARGEMENT } else { 1.0 };
+        let margin = if is_roomy { ROOMY_MARGIN } else { 0.0 };
         let region_discs = traffic.regions.iter().map(|region| (region.place, radius));
         let user_discs = traffic.users.iter().map(|users| {
             let share = if users.is_single { SINGLE_USER_SHARE } else { GROUP_SHARE };
             (users.place, radius * share)
         });
-        let placed = self.atlas.spots(region_discs.chain(user_discs), self.area);
+        let discs = region_discs.chain(user_discs).map(|(place, radius)| (place, radius + margin));
+        let placed =
+            self.atlas.spots(discs, self.area).into_iter().map(|spot| Placement { radius: spot.radius - margin, ..spot });
         let nodes = traffic.regions.iter().map(|region| region.node).chain(traffic.users.iter().map(|users| users.node));
 
         let mut spots = vec![OFF_STAGE; input.names.cluster.nodes()];
@@ -81,6 +97,7 @@ impl Stage {
                 *slot = spot;
             }
         }
+        spots[traffic.dns.index()] = Placement { center: Point::new(self.dns.area.right(), self.dns.area.top), radius: 0.0 };
         spots
     }
 
@@ -93,6 +110,10 @@ impl Stage {
 
         (self.area.width / RADII_PER_WIDTH).min(self.area.height / RADII_PER_HEIGHT).clamp(RADIUS_MIN, RADIUS_MAX)
     }
+}
+
+fn is_large(options: &ViewOptions) -> bool {
+    options.width >= LARGE_WIDTH && options.height >= LARGE_HEIGHT
 }
 
 /// The size of the headline's figure, and its distance from the right edge, in pixels.
@@ -179,9 +200,11 @@ fn crop(input: &MapInput<'_>, area: Area, corner: Area) -> Atlas {
 
 /// Whether no region or group of users stands in or right beside an area.
 fn is_vacant(input: &MapInput<'_>, atlas: &Atlas, area: Area) -> bool {
-    const CLEARANCE: f64 = 12.0;
+    const LARGE_CLEARANCE: f64 = 24.0;
+    const SMALL_CLEARANCE: f64 = 12.0;
 
-    used_places(input).all(|place| !area.overlaps(Area::around(atlas.place(place), CLEARANCE, CLEARANCE)))
+    let clearance = if is_large(input.options) { LARGE_CLEARANCE } else { SMALL_CLEARANCE };
+    used_places(input).all(|place| !area.overlaps(Area::around(atlas.place(place), clearance, clearance)))
 }
 
 /// The map projection that fits all regions and users into `area` with margins, and leaves this many more pixels free on the

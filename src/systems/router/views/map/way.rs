@@ -13,7 +13,7 @@ const HALF_GLOBE: i32 = 1_800;
 /// One end of a way: its point in the picture, and its index in [`PLACES`].
 pub(super) type End = (Point, u8);
 
-/// A curve: one line, or two if it leaves by one Pacific edge and returns by the other.
+/// A curve: one line, or two if it leaves by one Pacific edge and returns by the other. Each line runs in the way's direction.
 #[derive(Clone)]
 pub(super) struct Way(pub(super) Vec<Vec<Point>>);
 
@@ -29,7 +29,11 @@ impl Way {
         let (left, right) = stage.edges;
         let (out, back) = (right - east.x, west.x - left);
         let y = east.y + (west.y - east.y) * out / (out + back).max(1.0) - bow * (out + back) / 2.0;
-        Way(vec![curve(east, Point::new(right, y), bow / 2.0), curve(Point::new(left, y), west, bow / 2.0)])
+        let mut lines = vec![curve(east, Point::new(right, y), bow / 2.0), curve(Point::new(left, y), west, bow / 2.0)];
+        if longitude(from) < longitude(to) {
+            lines.iter_mut().for_each(|line| line.reverse());
+        }
+        Way(lines)
     }
 
     /// Points along the way, so close together that no label fits between them.
