@@ -34,7 +34,7 @@ fn a_message_carries_its_stamp_and_marks_what_it_raises() {
     let cases = [
         ("vector", "2 0 0", "S1: 2 (was 0), S2: 1, S3: 0"),
         ("lamport", "2", "counter: 3 (raised from 0)"),
-        ("hybrid", "0.700 s 0", "time: 0.700 s (raised from 0.000 s), counter: 1, 300 ms ahead of its clock"),
+        ("hybrid", "0.700 s 0", "time: 0.700 s (raised from 0.360 s), counter: 1, 300 ms ahead of its clock"),
         ("itc", "2 0 0", "1/4: 2 (raised from 0)"),
     ];
     for (clock, stamp, merged) in cases {

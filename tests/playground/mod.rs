@@ -5,6 +5,7 @@ mod board;
 mod captions;
 mod causes;
 mod clock_cluster;
+mod clock_lines;
 mod consequences;
 mod cues;
 mod expiries;

@@ -8,7 +8,7 @@ import { showsOpening } from "../../app/address/address-bar.ts";
 import { Part } from "../../app/elements/part.ts";
 import { isFirstLesson, isLesson, isQuiet } from "../../app/lesson/quiet.ts";
 import { BETRAYALS } from "../../app/run/limits.ts";
-import { h, redraw } from "../../base/dom.ts";
+import { h, redraw, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { singleKey } from "../../base/preferences.ts";
 import type { Board } from "../../netsplit.js";
@@ -79,7 +79,7 @@ class Actions extends Part<
     t("More"),
     icon("down"),
   );
-  #hint = h("p", { class: "action-hint" }, t("Click a server, or drag a line through the network."));
+  #hint = h("p", { class: "action-hint" });
   /** The items that are under More at any width. */
   #extras: () => Item[] = () => [];
 
@@ -126,6 +126,8 @@ class Actions extends Part<
       sendingServers(this.app),
       this.app.look.viewport.sender,
     ];
+    const hint = this.#hintText(isCluster);
+    setText(this.#hint, hint);
     const proof = proofLabel(this.app);
     const groups = groupsAt(this.app);
     const featured = groups.filter((group) => group.featured).slice(0, FEATURED_MAX);
@@ -150,6 +152,7 @@ class Actions extends Part<
         offers,
         lesson,
         isCluster,
+        hint,
         quick.map(({ label, shortcut }) => [label, singleKey(shortcut)]),
       ],
       () => [
@@ -168,7 +171,7 @@ class Actions extends Part<
           this.#button("restart", t("Restart…"), (at) => openRestart(this.app, at)),
         proof !== "" && this.#button("proof", proof, () => showProof(this.app)),
         this.#more,
-        hasQuickButtons && isCluster && this.app.run.limits.offersAll && this.#hint,
+        hasQuickButtons && hint !== "" && this.app.run.limits.offersAll && this.#hint,
         quick.filter(({ id }) => id === "repair").map((each) => this.#quick(each)),
       ],
     );
@@ -323,6 +326,13 @@ class Actions extends Part<
 
   #cut() {
     return this.#offers("cut") && this.#button("cut", t("Partition…"), () => startCut(this.app));
+  }
+
+  /** Names the gestures of the open view, if it has any. */
+  #hintText(isCluster: boolean) {
+    if (isCluster) return t("Click a server, or drag a line through the network.");
+    const isOwnView = this.app.look.view === this.app.run.views[0];
+    return isOwnView && sendingServers(this.app).length > 0 ? t("Drag between processes to send a message.") : "";
   }
 
   #send() {

@@ -1,4 +1,4 @@
-/** Sending a message in a challenge or in a playground: the reader picks the sender, then the receiver. */
+/** Sending a message in a challenge or in a playground: the reader drags from the sender to the receiver, or picks both. */
 
 import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
@@ -24,37 +24,36 @@ export const nextPick = (app: App) =>
   app.run.term(`request.${app.look.viewport.sender === null ? "sender" : "receiver"}.${sendVerb(app)}`);
 
 /**
- * Picks the sender or the receiver. Picking the sender again cancels in a challenge, and is left to the server's menu
- * in a playground.
+ * Picks the sender or the receiver. Picking the sender again cancels.
  * @returns false if the node was not picked
  */
 export function pickToSend(app: App, node: number | null): boolean {
-  const verb = sendVerb(app);
   const server = sendingServers(app).find(({ id }) => id === node);
-  if (!verb || !server) return false;
-  const isChallenge = app.run.limits.challenge !== null;
-  // In a playground, a server that is down is selected as usual, and sends nothing.
-  const canSend = (id: number) => isChallenge || app.lab?.node(id)?.status === "running";
-  const picked = app.look.viewport.sender;
-  const sender = (app.look.viewport.sender = picked !== null && canSend(picked) ? picked : null);
-  if (sender === null && !canSend(server.id)) return false;
-  if (sender === server.id && isChallenge) return cancelSending(app);
-  if (sender === server.id) {
-    app.look.viewport.sender = null;
-    app.caption.tell("story");
-    app.changed("look");
-    return false;
-  }
+  if (!server) return false;
+  const { sender } = app.look.viewport;
+  if (sender === server.id) return cancelSending(app);
+  if (sender === null && !canSend(app, server.id)) return false;
   setSender(app, sender === null ? server.id : null);
-  if (sender === null)
-    app.caption.say(
-      isChallenge
-        ? t("{node} is the sender. Now choose the receiver.", { node: server.name })
-        : t("Choose the receiver of {node}'s message, or {node} again for its menu.", { node: server.name }),
-    );
-  else if (isChallenge) askToSend(app, { verb, key: server.key, args: [], target: sender }, server.id);
-  else app.actions.act(sendAction(verb, sender, server.id));
+  if (sender === null) app.caption.say(t("{node} is the sender. Now choose the receiver.", { node: server.name }));
+  else send(app, sender, server.id);
   return true;
+}
+
+/** Whether a press on a server in the picture picks it. In a playground, it shows the server's faults unless a receiver is due. */
+export const picksOnStage = (app: App) => app.run.limits.challenge !== null || app.look.viewport.sender !== null;
+
+/** In a playground, only a server that runs can send. */
+export const canSend = (app: App, node: number) =>
+  sendingServers(app).some(({ id }) => id === node) &&
+  (app.run.limits.challenge !== null || app.lab?.node(node)?.status === "running");
+
+/** Sends a message, or says that nothing was sent if `receiver` is no other server. */
+export function send(app: App, sender: number, receiver: number | null) {
+  const verb = sendVerb(app);
+  const server = sendingServers(app).find(({ id }) => id === receiver && id !== sender);
+  if (!verb || !server) app.caption.say(t("Nothing was sent."));
+  else if (app.run.limits.challenge) askToSend(app, { verb, key: server.key, args: [], target: sender }, server.id);
+  else app.actions.act(sendAction(verb, sender, server.id));
 }
 
 /** The system's own actions need no client, so they also reach a server that is cut off. They count servers from 1. */

@@ -4,7 +4,8 @@
  * A click selects an item, and shows its main faults or else inspects it. A long press or right click lists all actions. Shift or
  * *Select more* adds to the selection. Dragging a node moves it. Dragging from empty space splits the network, selects a
  * rectangle with Shift, or pans when zoomed in. Ctrl+wheel and pinching zoom. While editing a partition, a click moves a node to
- * the other side. In a view that compares two items, a click or Enter picks one of them.
+ * the other side. In a view that compares two items, a click or Enter picks one of them. Outside the cluster
+ * view, dragging from one server to another sends a message, if the system has such an action.
  *
  * Shift+Up/Down extends the selection, Shift+Space toggles a node, Alt+arrows move a node, Z and Shift+Z zoom, Ctrl+arrows pan,
  * and 0 shows everything.
@@ -14,7 +15,7 @@ import { isPickable } from "../../app/run/look.ts";
 import { s } from "../../base/dom.ts";
 import { RIFT, switchSide } from "../actions/cutting.ts";
 import { openActions } from "../actions/node-actions.ts";
-import { pickToSend } from "../actions/sending.ts";
+import { canSend, picksOnStage, pickToSend, send } from "../actions/sending.ts";
 import { Choosing, nodeOf } from "./choosing.ts";
 import { Knife } from "./knife.ts";
 import { Lens } from "./lens.ts";
@@ -25,7 +26,7 @@ type Point = { x: number; y: number };
 
 type Press = {
   id: string | null;
-  what: "press" | "move" | "line" | "band" | "look" | "pinch" | "menu";
+  what: "press" | "move" | "send" | "line" | "band" | "look" | "pinch" | "menu";
   shift: boolean;
   touch: boolean;
 } & Point;
@@ -99,9 +100,15 @@ export class Gestures {
       case "touchmove":
         // Prevent page scrolling during a gesture.
         if (this.#press && this.#press.what !== "press" && event.cancelable) event.preventDefault();
-        else if (this.#press?.id?.startsWith("node:") && this.#stage.view === "cluster" && event.cancelable)
-          event.preventDefault();
+        else if (this.#press && this.#dragsNode(this.#press) && event.cancelable) event.preventDefault();
     }
+  }
+
+  /** Whether a drag from this press would move a node, or send its message. */
+  #dragsNode({ id }: Press) {
+    const node = nodeOf(id);
+    if (node === null) return false;
+    return this.#stage.view === "cluster" || (!this.#app.look.cut && canSend(this.#app, node));
   }
 
   /** Converts to stage coordinates. */
@@ -192,6 +199,8 @@ export class Gestures {
     switch (press.what) {
       case "move":
         return this.#drag(press, at);
+      case "send":
+        return this.#aim(press, at);
       case "line":
         return this.#draw(press, at);
       case "band":
@@ -211,6 +220,7 @@ export class Gestures {
     if (far < (press.touch ? DRAG_MIN_TOUCH : DRAG_MIN)) return "press";
     clearTimeout(this.#long);
     if (scrolls) return "look";
+    if (view !== "cluster" && this.#dragsNode(press)) return "send";
     if (view !== "cluster") return zooms && this.#lens.zoom > 1 ? "look" : "press";
     if (nodeOf(press.id) !== null) return cut ? "press" : "move";
     if (press.shift && !press.touch) return "band";
@@ -224,6 +234,14 @@ export class Gestures {
     this.#stage.style.cursor = "grabbing";
     const { x, y } = this.#lens.whole(at);
     this.#put(node, x, y);
+  }
+
+  /** Draws the way of a message, and outlines the server that would receive it. */
+  #aim(press: Press, at: Point) {
+    const id = this.#hit(at);
+    this.#app.look.hover(nodeOf(id) === null ? null : id);
+    this.#overlay.removeAttribute("hidden");
+    this.#outline(this.#line, { x1: press.x, y1: press.y, x2: at.x, y2: at.y });
   }
 
   #look(dx: number, dy: number) {
@@ -276,9 +294,12 @@ export class Gestures {
     }
     this.#release(event);
     if (!press || this.#pointers.size > 0) return;
+    const sender = press.what === "send" ? nodeOf(press.id) : null;
+    if (sender !== null) send(this.#app, sender, nodeOf(this.#hit(at)));
     if (press.what === "menu" || press.what === "press") {
-      // A message moves on between press and release.
-      const same = press.what === "menu" || press.id?.startsWith("message:") || this.#hit(at) === press.id;
+      // A message or an event moves on between press and release.
+      const isMoving = press.id?.startsWith("message:") || (isPickable(press.id) && this.#app.run.playing);
+      const same = press.what === "menu" || isMoving || this.#hit(at) === press.id;
       const around = new DOMRect(event.clientX, event.clientY - POINTER_ROOM, 0, 2 * POINTER_ROOM);
       this.#clicked = { id: same ? press.id : null, shift: event.shiftKey, at: around, menu: press.what === "menu" };
     }
@@ -300,9 +321,9 @@ export class Gestures {
       return;
     }
     if (click.id === RIFT) return void this.#app.actions.press("heal");
-    if (isPickable(click.id)) return this.#app.look.pick(click.id);
+    if (isPickable(click.id)) return this.#pick(click.id);
     if (node !== null && (click.shift || this.#viewport.choosing)) return this.#choosing.toggle(node);
-    if (pickToSend(this.#app, node)) return;
+    if (picksOnStage(this.#app) && pickToSend(this.#app, node)) return;
     const again = click.id !== null && click.id === this.#app.look.selected;
     if (again && this.#app.run.given && !isInspected(click.id)) return this.#select(null);
     this.#select(click.id);
@@ -311,6 +332,12 @@ export class Gestures {
     if (this.#stage.showFaults(click.id, node === null ? click.at : undefined)) return;
     if (again) this.#menu(click.id);
     else if (isInspected(click.id)) this.#inspect();
+  }
+
+  /** Playback pauses, or the item would glide out of the picture before the reader has picked the second one. */
+  #pick(id: string) {
+    if (this.#app.run.traits.isLive) this.#app.time.pause();
+    this.#app.look.pick(id);
   }
 
   /** Opens Inspect without moving the focus. Embeds, comparisons and pairs have no room for it. */
@@ -334,7 +361,7 @@ export class Gestures {
 
   /** Escape gives up the line that is being drawn. */
   #escape(event: KeyboardEvent) {
-    if (event.key !== "Escape" || !this.#knife) return;
+    if (event.key !== "Escape" || !(this.#knife || this.#press?.what === "send")) return;
     event.stopPropagation();
     this.#endDrag();
   }

@@ -16,7 +16,7 @@ import { t } from "../../base/language.ts";
 import type { Target, ViewName, Which } from "../../netsplit.js";
 import { closeBar } from "../../ui/menu.ts";
 import { openActions, openFaults } from "../actions/node-actions.ts";
-import { pickToSend } from "../actions/sending.ts";
+import { picksOnStage, pickToSend } from "../actions/sending.ts";
 import { diagrams } from "../on-demand.ts";
 import { Gestures } from "./gestures.ts";
 import "./rule-sign.ts";
@@ -250,7 +250,8 @@ export class Stage extends Part<
     const command = event.altKey || event.ctrlKey || event.metaKey;
     const plain = !event.shiftKey && !command;
     const { selected } = this.app.look;
-    if (plain && event.key === "Enter" && pickToSend(this.app, this.app.look.selectedNode)) return event.preventDefault();
+    const picks = plain && event.key === "Enter" && picksOnStage(this.app);
+    if (picks && pickToSend(this.app, this.app.look.selectedNode)) return event.preventDefault();
     if (plain && event.key === "ArrowDown") this.walk(1);
     else if (plain && event.key === "ArrowUp") this.walk(-1);
     else if (!command && event.key.toLowerCase() === "m") this.#walkMessages(event.shiftKey ? -1 : 1);

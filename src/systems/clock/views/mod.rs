@@ -12,11 +12,16 @@ use netsplit_contract::system::CheckedWorld;
 use netsplit_toolkit::controls::Mode;
 
 static USUAL: Mode = Mode { id: "clock", views: &["cluster", "clocks", "intervals", "space-time"], client_keys: &[] };
+static PLAYGROUND: Mode = Mode { id: "clock", views: &["clocks", "cluster", "intervals", "space-time"], client_keys: &[] };
 
 /// Only a run with wall clocks, Lamport clocks and vectors also has a view for each of the three.
 pub(super) fn mode(run: &dyn Run) -> Option<&'static Mode> {
     let world = CheckedWorld::<Clocks>::of(run)?.world();
     let has_both = world.deployment().mode() == config::Mode::Processes(Carried::DEFAULT);
     let has_wall = world.plan().setting("wall") == Some(1);
-    if has_both && has_wall { None } else { Some(&USUAL) }
+    if has_both && has_wall {
+        return None;
+    }
+    let has_processes = matches!(world.deployment().mode(), config::Mode::Processes(_));
+    Some(if has_processes && world.plan().is_playground() { &PLAYGROUND } else { &USUAL })
 }

@@ -77,28 +77,27 @@ test("a setting that rules out the opening requests drops them", async (t) => {
   assert.equal((await read(page, "playground")).controls[0].value, "2");
 });
 
-test("the clocks' free play takes taps without a client, also on a server that is cut off", async (t) => {
+test("the clocks' free play takes events and messages without a client, also on a server that is cut off", async (t) => {
   const { page } = await lab.visit(t, { path: "#clock" });
   await settled(page);
-  const tap = async (...names) => {
-    for (const name of names) {
-      const { x, y } = await placeOf(page, new RegExp(`^${name}[,:]`));
-      await page.mouse.click(x, y);
-      await settled(page);
-    }
+  const choose = async (name, item) => {
+    const { x, y } = await placeOf(page, new RegExp(`^${name}[,:]`));
+    await page.mouse.click(x, y, { button: "right" });
+    await page.getByRole("menuitem", { name: item, exact: true }).click();
+    await settled(page);
   };
   await pressAction(page, "Partition…");
   await button(page, "Apply").click();
   await settled(page);
   await placeOf(page, /^S1 cut off/);
-  await tap("S2");
-  await page.keyboard.press("Escape");
-  await tap("S1", "S1");
-  await page.getByRole("menuitem", { name: "More", exact: true }).click();
-  await page.getByRole("menuitem", { name: "Add a local event" }).click();
-  await settled(page);
+  await choose("S1", "Add a local event");
   await placeOf(page, /S1 at .*: performs a local event \(3, 2, 3\)/);
-  await tap("S1", "S2");
+  const [from, to] = [await placeOf(page, /^S1[,:]/), await placeOf(page, /^S2[,:]/)];
+  await page.mouse.move(from.x, from.y);
+  await page.mouse.down();
+  await page.mouse.move(to.x, to.y, { steps: 4 });
+  await page.mouse.up();
+  await settled(page);
   await placeOf(page, /^A message from S1 to S2 is lost/);
   const [, ...taps] = (await read(page, "plan")).interventions.map(({ action }) => action.system);
   assert.deepEqual(taps, [
@@ -106,9 +105,7 @@ test("the clocks' free play takes taps without a client, also on a server that i
     { verb: "send", node: 0, args: [2] },
   ]);
   assert.equal((await read(page, "plan")).cluster.clients, 0);
-  await tap("S2", "S2");
-  await page.getByRole("menuitem", { name: "Crash", exact: true }).click();
-  await settled(page);
+  await choose("S2", "Crash");
   assert.equal((await read(page, "nodes"))[1].status, "crashed");
 });
 
@@ -118,11 +115,11 @@ test("in the clocks' free play, touch and the keyboard also reach a server's fau
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(1_000_000));
   await settled(page);
   const { x, y } = await placeOf(page, /^S3[,:]/);
-  for (const _ of [1, 2]) await page.touchscreen.tap(x, y);
+  await page.touchscreen.tap(x, y);
   await page.getByRole("menuitem", { name: "Cut off" }).tap();
   await placeOf(page, /^S3 cut off/);
   await page.locator("#stage > .twin").focus();
-  for (const key of ["Enter", "Enter"]) await page.keyboard.press(key);
+  await page.keyboard.press("Enter");
   await page.getByRole("menuitem", { name: "Crash", exact: true }).press("Enter");
   await settled(page);
   assert.equal((await read(page, "nodes"))[2].status, "crashed");

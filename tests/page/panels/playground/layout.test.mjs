@@ -148,7 +148,7 @@ test("a playground offers only the views and buttons that it needs, and an addre
 
   await go(page, "clock/play");
   await page.getByRole("tab", { name: "Clocks" }).waitFor();
-  assert.deepEqual(await tabs.allTextContents(), ["Cluster", "Clocks", "Space-time"]);
+  assert.deepEqual(await tabs.allTextContents(), ["Clocks", "Cluster", "Space-time"]);
   await page.locator("netsplit-setup > details > summary").click();
   await page.getByRole("radio", { name: "hybrid" }).click();
   await page.getByRole("tab", { name: "Intervals" }).waitFor();

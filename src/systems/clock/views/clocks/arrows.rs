@@ -13,6 +13,7 @@ use netsplit_drawing::scene::{Dash, Role, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
 use netsplit_sim::trace::{Event, EventKind, Loss};
+use netsplit_toolkit::diagram::name_detail;
 use netsplit_toolkit::past::{Fate, Flight, Past};
 
 /// The greatest number of messages that are drawn.
@@ -28,12 +29,15 @@ pub(super) struct Arrow {
     to: Point,
     /// The position among the marks of the event that received it.
     target: Option<usize>,
+    /// Whether it is lost, or will be, at a rift.
+    ends_at_rift: bool,
 }
 
 /// The messages between servers. Background traffic is left out unless an event sent it or it caused one.
 pub(super) fn arrows(frame: &Frame<'_>, past: Past<'_>, diagram: &Diagram<'_>) -> Vec<Arrow> {
     let (run, now_us, start_us) = (frame.input.run, frame.input.now_us, diagram.axis.start_us());
     let senders = senders(past, diagram, run.now_us());
+    let in_flight = if diagram.splits.is_empty() { Vec::new() } else { run.messages() };
     let arrow = |flight: Flight| {
         let is_source = |(event, _): &&(Event, Point)| match flight.fate {
             Fate::InFlight => event.node() == Some(flight.from) && event.at_us == flight.sent_us,
@@ -53,7 +57,12 @@ pub(super) fn arrows(frame: &Frame<'_>, past: Past<'_>, diagram: &Diagram<'_>) -
         if is_overdue && flight.sent_us <= start_us && frame.run.world().plan().is_playground() {
             return None;
         }
-        let (from_y, to_y) = (diagram.y(flight.from), diagram.y(flight.to));
+        let is_cut = match flight.fate {
+            Fate::InFlight => in_flight.iter().any(|message| message.id == flight.id && message.lost),
+            fate => fate == Fate::Lost(Loss::Cut),
+        };
+        let rift_y = diagram.splits.iter().filter(|_| is_cut).find_map(|split| split.edge_for(&flight, diagram));
+        let (from_y, to_y) = (diagram.y(flight.from), rift_y.unwrap_or(diagram.y(flight.to)));
         let part = |at_us: f64| (at_us - flight.sent_us as f64) / (flight.end_us.saturating_sub(flight.sent_us).max(1)) as f64;
         let on_the_way =
             |at_us: f64, part: f64| Point::new(diagram.axis.x(at_us), from_y + (to_y - from_y) * part.clamp(0.0, 1.0));
@@ -64,10 +73,11 @@ pub(super) fn arrows(frame: &Frame<'_>, past: Past<'_>, diagram: &Diagram<'_>) -
             // An overdue message waits beside its receiver.
             Fate::InFlight => Point::new(diagram.axis.x(now_us), to_y - (to_y - from_y).signum() * diagram.pitch / 5.0),
             Fate::Delivered(_) => target.map_or(Point::new(end_x, to_y), |target| diagram.marks[target].at),
+            Fate::Lost(_) if rift_y.is_some() => Point::new(end_x, to_y),
             // Half a lane before the receiver, so that the cross is not on a lane.
             Fate::Lost(_) => Point::new(end_x, to_y - (to_y - from_y).signum() * diagram.pitch / 2.0),
         };
-        Some(Arrow { flight, from, to, target })
+        Some(Arrow { flight, from, to, target, ends_at_rift: rift_y.is_some() })
     };
     let flights = past.flights(run, start_us..=run.now_us()).into_iter().rev();
     let between_servers = flights.filter(|flight| flight.from.index().max(flight.to.index()) < frame.servers());
@@ -97,7 +107,8 @@ fn senders(past: Past<'_>, diagram: &Diagram<'_>, now_us: u64) -> Vec<(Event, Po
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) {
     let width = diagram.sized(1.4, 2.4);
     for arrow in &diagram.arrows {
-        let Arrow { flight, from, to, target } = *arrow;
+        let Arrow { flight, from, to, target, ends_at_rift } = *arrow;
+        let ink = frame.ink_of(flight.from);
         sheet.room.arrows.push((from, to));
         let id = || Selectable::Message(flight.id).id();
         let text = |key| frame.say(key, &[("from", &frame.name(flight.from)), ("to", &frame.name(flight.to))]);
@@ -106,13 +117,15 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) 
                 let (arm, lane_y) = (2.0 + 3.5 * width, diagram.y(flight.to));
                 let end_x = to.x + (to.x - from.x) * diagram.pitch / 2.0 / (to.y - from.y).abs().max(diagram.pitch / 2.0);
                 let end = Point::new(end_x.min(diagram.axis.cursor()), lane_y);
-                sheet.push(Shape::line(from, to.along(to.direction(from), arm + 3.0)).outlined(Role::Ink, width));
-                sheet.push(Shape::line(to, end).stroked(Role::Line, 1.5, Dash::Dotted));
-                let burst = sheet.emblem(Emblem::Burst, to, arm + 2.0, Role::Ink);
+                sheet.push(Shape::line(from, to.along(to.direction(from), arm + 3.0)).outlined(ink, width));
+                if !ends_at_rift {
+                    sheet.push(Shape::line(to, end).stroked(Role::Line, 1.5, Dash::Dotted));
+                }
+                let burst = sheet.emblem(Emblem::Burst, to, arm + 2.0, ink);
                 sheet.describe(burst, id, || text("spoken.lost"));
             }
             (Fate::InFlight, _) => {
-                sheet.arrow(from, to, Role::Ink, width, Head::Filled);
+                sheet.arrow(from, to, ink, width, Head::Filled);
                 let tip = Area::around(to, 12.0, 12.0);
                 if let Some((role, width)) = frame.actors().highlight(id) {
                     sheet.push(Shape::circle(to, 13.0).outlined(role, width));
@@ -122,18 +135,22 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) 
             (Fate::Delivered(_), Some(mark)) => {
                 let is_about_message =
                     mark.entry.activity != Activity::DropCopy && matches!(mark.entry.subject, Subject::Message { .. });
-                let role = mark.letter.filter(|_| is_about_message).map_or(Role::Ink, |letter| frame.hues[letter]);
-                sheet.arrow(from, to.along(to.direction(from), mark.radius + 2.0), role, width, Head::Filled);
+                let role = mark.letter.filter(|_| is_about_message).map_or(ink, |letter| frame.hues[letter]);
+                let tip = to.along(to.direction(from), mark.radius + 2.0);
+                sheet.arrow(from, tip, role, width, Head::Filled);
+                if frame.has_heads {
+                    sheet.reserve(Area::around(tip.along(to.direction(from), 5.0), 3.0, 3.0));
+                }
             }
             (Fate::Delivered(_), None) => sheet.arrow(from, to, Role::Line, width * 0.7, Head::Hollow),
         }
     }
 }
 
-/// Labels the latest lost messages with the reason.
+/// Labels the latest lost messages with the reason, unless a rift shows it.
 pub(super) fn label_losses(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) {
     let losses = diagram.arrows.iter().filter_map(|arrow| match arrow.flight.fate {
-        Fate::Lost(loss) => Some((arrow, loss)),
+        Fate::Lost(loss) if !arrow.ends_at_rift => Some((arrow, loss)),
         _ => None,
     });
     for (arrow, loss) in losses.take(LOSS_LABELS) {
@@ -188,9 +205,15 @@ pub(super) fn draw_bands(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram
                 .map(|turns| (at.along(direction_at(turns), -width * 0.207), at.along(direction_at(turns), width * 0.207)))
         };
         lines.extend(lines.clone().into_iter().flat_map(|(from, _)| joint(from)));
-        if !lines.is_empty() {
-            sheet.push(Shape::hatch(lines).outlined(frame.hues[letter], width).faded(0.24));
+        if lines.is_empty() {
+            continue;
         }
+        let band = Shape::hatch(lines).outlined(frame.hues[letter], width).faded(0.24);
+        if frame.only.is_some() {
+            let text = frame.say("seen", &[("letter", frame.letters[letter])]);
+            name_detail(sheet, frame.input.options, band.area().inset(-width / 2.0), "chain", letter, &text);
+        }
+        sheet.push(band);
     }
 }
 

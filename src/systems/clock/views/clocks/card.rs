@@ -31,7 +31,8 @@ pub(super) fn draw_letter(sheet: &mut Sheet, frame: &Frame<'_>, at: Point, radiu
 /// Draws the card.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, card: Area) {
     // A clock's name alone is only a title.
-    if !comparison.rows.is_empty() || !comparison.headline.is_empty() || !comparison.reason.is_empty() {
+    let has_text = !comparison.headline.is_empty() || !comparison.reason.is_empty();
+    if !comparison.rows.is_empty() || (has_text && !frame.has_heads) {
         sheet.panel(card, Fill::Solid(Role::Raised));
     }
     let scale = (card.height / FULL_HEIGHT).min(card.width / 1000.0).clamp(0.45, 1.0);

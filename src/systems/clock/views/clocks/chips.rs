@@ -5,11 +5,10 @@ use crate::core::itc;
 use crate::core::stamp::{Actor, Stamp};
 use crate::journal::event_log::{LogEntry, Subject};
 use netsplit_drawing::chip::Fill;
-use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
 use netsplit_drawing::scene::{Anchor, Role, Shape, Text};
-use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_words as words;
 
 /// The greatest number of rows of a matrix that is drawn.
@@ -25,11 +24,13 @@ struct Cell {
     is_own: bool,
     /// The hue of a sibling that is A or B.
     fill: Option<Role>,
+    /// The hue of the process whose events it counts, in the playground.
+    tint: Option<Role>,
 }
 
 impl Cell {
     fn new(text: impl ToString, is_own: bool) -> Cell {
-        Cell { text: text.to_string(), span: 1.0, is_own, fill: None }
+        Cell { text: text.to_string(), span: 1.0, is_own, fill: None, tint: None }
     }
 }
 
@@ -83,16 +84,17 @@ fn split(trees: &[(u64, &itc::Event)], share: &itc::Id, (index, depth): (u64, u3
 fn stamp_cells(frame: &Frame<'_>, entry: &LogEntry, own: Actor, stamp: &Stamp) -> Vec<Cell> {
     match (frame.clock_of(stamp), stamp) {
         (ClockKind::Vector, Stamp { vector: Some(vector), .. }) => {
-            frame.actors.iter().map(|actor| Cell::new(vector.get(actor), *actor == own)).collect()
+            let tint = |actor: &Actor| frame.has_heads.then(|| frame.ink_of(actor.node));
+            frame.actors.iter().map(|actor| Cell { tint: tint(actor), ..Cell::new(vector.get(actor), *actor == own) }).collect()
         }
         (ClockKind::Tree, Stamp { itc: Some(tree), .. }) => {
             let cell = |part: Part| Cell { span: 4.0 / f64::from(1 << part.depth), ..Cell::new(part.counts[0], part.is_owned) };
             parts(&[&tree.event], &tree.id).into_iter().map(cell).collect()
         }
         (ClockKind::Lamport, Stamp { lamport: Some(clock), .. }) => vec![Cell { span: 1.4, ..Cell::new(clock.0, true) }],
-        (ClockKind::Wall, _) => vec![Cell::new(words::exact_time(frame.lang(), entry.wall_stamp_us()), true)],
+        (ClockKind::Wall, _) => vec![Cell::new(frame.stamp_time(entry.wall_stamp_us()), true)],
         _ => {
-            let time = |l| Cell::new(words::exact_time(frame.lang(), l), true);
+            let time = |l| Cell::new(frame.stamp_time(l), true);
             stamp.hybrid.into_iter().flat_map(|clock| [time(clock.l), Cell::new(clock.c, false)]).collect()
         }
     }
@@ -176,7 +178,9 @@ impl Cells {
 
     /// Draws the chip into an area of its size, filled with a hue if it has one.
     pub(super) fn draw(&self, sheet: &mut Sheet, area: Area, fill: Option<Role>) {
-        sheet.panel(area, fill.map_or(Fill::Hollow(Role::Line), Fill::Solid));
+        let is_tinted = self.cells.iter().any(|cell| cell.tint.is_some());
+        let plain = if is_tinted { Fill::Solid(Role::Paper) } else { Fill::Hollow(Role::Line) };
+        sheet.panel(area, fill.map_or(plain, Fill::Solid));
         let mut left = area.left;
         for (at, cell) in self.cells.iter().enumerate() {
             let (row, column) = (at / self.columns, at % self.columns);
@@ -184,13 +188,16 @@ impl Cells {
             let (top, height) = (area.top + row as f64 * self.row_height(), self.row_height());
             let place = Area { left, top, width: self.cell_width(column), height };
             left = place.right();
-            let role = match cell.fill.or(fill) {
-                Some(_) => Role::OnEpoch,
-                None if cell.is_own => Role::Ink,
-                None => Role::Muted,
+            let role = match (cell.fill.or(fill), cell.tint) {
+                (Some(_), _) => Role::OnEpoch,
+                (None, Some(tint)) => tint,
+                (None, None) if cell.is_own => Role::Ink,
+                (None, None) => Role::Muted,
             };
             if let Some(fill) = cell.fill {
                 sheet.panel(place.inset(0.5), Fill::Solid(fill));
+            } else if let Some(tint) = cell.tint.filter(|_| fill.is_none()) {
+                sheet.push(rounded(place.inset(1.0), 4.0).filled(tint).faded(0.12));
             } else if column > 0 {
                 let divider = Shape::line(place.corner().by(0.0, 3.0), place.corner().by(0.0, height - 3.0));
                 sheet.push(divider.outlined(role, 1.0).faded(0.3));
@@ -202,6 +209,8 @@ impl Cells {
             let label = Label::new(&cell.text, self.size, role);
             sheet.write(&if cell.is_own || fill.is_some() { label.bold() } else { label }, place.middle(), Anchor::Middle);
         }
-        sheet.reserve(area);
+        // Without outlines, only a gap tells two vectors apart.
+        let gap = if is_tinted { 7.0 } else { 0.0 };
+        sheet.reserve(Area { left: area.left - gap, width: area.width + 2.0 * gap, ..area });
     }
 }

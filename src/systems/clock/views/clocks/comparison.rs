@@ -268,12 +268,12 @@ fn stamp_columns(frame: &Frame<'_>, kind: ClockKind, stamps: &[&Stamp]) -> Vec<C
         }
         ClockKind::Wall => {
             let times_us: Vec<u64> = frame.compared.iter().map(|(_, entry)| entry.wall_stamp_us()).collect();
-            let values = times_us.iter().map(|us| words::exact_time(frame.lang(), *us)).collect();
+            let values = times_us.iter().map(|us| frame.stamp_time(*us)).collect();
             vec![Column { values, ..column(counter("clock.setting.wall"), times_us) }]
         }
         ClockKind::Hybrid => {
             let clocks: Vec<_> = stamps.iter().filter_map(|stamp| stamp.hybrid).collect();
-            let values = clocks.iter().map(|clock| format!("{}, {}", words::exact_time(frame.lang(), clock.l), clock.c));
+            let values = clocks.iter().map(|clock| format!("{}, {}", frame.stamp_time(clock.l), clock.c));
             vec![Column {
                 headings: counter("clock.setting.hybrid"),
                 values: values.collect(),

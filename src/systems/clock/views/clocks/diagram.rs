@@ -4,7 +4,9 @@ use super::arrows::{self, Arrow};
 use super::card::draw_letter;
 use super::chips::Cells;
 use super::comparison::Comparison;
+use super::heads::{self, Heads};
 use super::order_axis::{OrderAxis, Stop};
+use super::rifts::{self, Split};
 use super::{ClockKind, EVENTS_MAX, Frame, selection};
 use crate::given::events::name_of;
 use crate::journal::event_log::{Activity, LogEntry, Subject};
@@ -25,6 +27,10 @@ use netsplit_words::{self as words, render};
 
 /// The least height of a lane in which every event shows its clock, pixels.
 const CLOCKS_FROM: f64 = 36.0;
+/// The time that a pixel stands for amid steady traffic, and the least and greatest time in view, microseconds.
+const PIXEL_US: f64 = 1_250.0;
+const WINDOW_MIN_US: f64 = 400_000.0;
+const WINDOW_MAX_US: f64 = 1_200_000.0;
 
 /// An event in the picture.
 pub(super) struct Mark<'a> {
@@ -57,17 +63,30 @@ pub(super) struct Diagram<'a> {
     pub(super) axis: OrderAxis,
     pub(super) marks: Vec<Mark<'a>>,
     pub(super) arrows: Vec<Arrow>,
+    /// The partitions that are drawn as rifts.
+    pub(super) splits: Vec<Split>,
 }
 
 /// Draws the lanes. Labels come last, the most important ones first.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>, comparison: &Comparison, area: Area) {
     let mut diagram = Diagram::new(frame, past, area);
-    diagram.axis.mark(sheet, diagram.plot);
+    if frame.has_heads {
+        diagram.splits = rifts::in_view(frame, past, &diagram);
+    } else {
+        diagram.axis.mark(sheet, diagram.plot);
+    }
     diagram.arrows = arrows::arrows(frame, past, &diagram);
+    let mut partitions = Vec::from_iter(diagram.splits.iter().filter_map(|split| split.draw(sheet, frame, &diagram, area)));
     arrows::draw_bands(sheet, frame, &diagram);
-    diagram.draw_lanes(sheet, frame, area);
+    if frame.has_heads {
+        Heads::new(frame, area).draw(sheet, frame, &diagram);
+    } else {
+        diagram.draw_lanes(sheet, frame, area);
+    }
     let outages = diagram.draw_spans(sheet, frame, past);
-    let partitions = diagram.draw_partitions(sheet, frame, past);
+    if !frame.has_heads {
+        partitions = diagram.draw_partitions(sheet, frame, past);
+    }
     arrows::draw(sheet, frame, &diagram);
     diagram.marks.iter().for_each(|mark| draw_mark(sheet, frame, comparison, mark));
     diagram.count_omitted(sheet, frame, area);
@@ -76,7 +95,12 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>, compari
         chips.push((mark, diagram.draw_chip(sheet, frame, mark)));
     }
     outages.iter().chain(&partitions).rev().for_each(|(text, span)| diagram.label_fault(sheet, text, *span));
-    for mark in diagram.marks.iter().rev().filter(|mark| !mark.is_origin) {
+    let mut others = Vec::from_iter(diagram.marks.iter().filter(|mark| !mark.is_origin));
+    // The latest clocks matter most. But where events glide, a new one must not push the others' clocks around.
+    if !(frame.has_heads && frame.has_traffic()) {
+        others.reverse();
+    }
+    for mark in others {
         chips.push((mark, diagram.draw_chip(sheet, frame, mark)));
     }
     arrows::label_losses(sheet, frame, &diagram);
@@ -95,7 +119,7 @@ impl<'a> Diagram<'a> {
         let room = ((pitch - 60.0) / 66.0).min((area.width - 400.0) / 500.0).clamp(0.0, 1.0);
         let count = frame.log.indexes().end;
         let usual = Diagram::with_room(frame, past.lesson_span(), area, room);
-        if usual.marks.len() == count || count > EVENTS_MAX {
+        if usual.marks.len() == count || count > EVENTS_MAX || (frame.has_heads && frame.has_traffic()) {
             return usual;
         }
         let mut smaller = [room / 2.0, 0.0].into_iter().map(|room| Diagram::with_room(frame, None, area, room));
@@ -111,7 +135,13 @@ impl<'a> Diagram<'a> {
             let is_origin = frame.compared.iter().any(|(origin, _)| *origin == index);
             let are_all_large = frame.only.is_some() && !frame.is_low();
             let is_large = are_all_large || (is_origin && !matches!(entry.subject, Subject::Version { .. }));
-            let size = if is_large { sized(13.0, 24.0) } else { sized(12.0, 15.0) }.round();
+            let size = match (is_large, frame.has_heads) {
+                (true, false) => sized(13.0, 24.0),
+                (true, true) => sized(13.0, 18.0),
+                (false, false) => sized(12.0, 15.0),
+                (false, true) => sized(12.0, 13.0),
+            };
+            let size = size.round();
             let chip = (is_origin || pitch >= CLOCKS_FROM).then(|| Cells::new(frame, entry, size).within(area.width * 0.27));
             let radius = match letter.filter(|_| entry.activity != Activity::DropCopy) {
                 Some(_) if is_origin => sized(9.0, 17.0),
@@ -120,9 +150,17 @@ impl<'a> Diagram<'a> {
             };
             Mark { index, entry, at: Point::default(), radius, letter, is_origin, chip }
         };
-        let asked = frame.input.options.span;
+        let left = if frame.has_heads { sized(4.0, 16.0) } else { sized(30.0, 84.0) };
+        let right = if frame.has_heads { Heads::new(frame, area).now_x() } else { area.right() - sized(26.0, 62.0) };
+        let plot = Area { left: area.left + left, width: (right - area.left - left).max(1.0), ..area };
+        let start_us = first.checked_sub(1).and_then(|index| frame.log.get(index)).map_or(0, |entry| entry.at_us);
+        let now_us = frame.input.now_us;
+        let window_us = (plot.width * PIXEL_US).clamp(WINDOW_MIN_US, WINDOW_MAX_US);
+        let glides_from_us = (frame.has_heads && frame.has_traffic()).then(|| (now_us - window_us).max(start_us as f64));
+        // Lines that lead to their processes end at the cursor, whatever the time bar shows.
+        let asked = frame.input.options.span.filter(|_| !frame.has_heads);
         let entries = frame.log.since(if asked.is_some() { 0 } else { first });
-        let (from_us, to_us) = asked.unwrap_or((0.0, f64::MAX));
+        let (from_us, to_us) = asked.unwrap_or((glides_from_us.unwrap_or(0.0), f64::MAX));
         let mut marks: Vec<Mark<'a>> =
             entries.filter(|(_, entry)| (from_us..=to_us).contains(&(entry.at_us as f64))).map(mark).collect();
         let stop = |mark: &Mark<'_>| {
@@ -130,20 +168,22 @@ impl<'a> Diagram<'a> {
             let width = mark.chip.as_ref().map_or(0.0, Cells::width).max(tag_width).max(2.0 * mark.radius) + sized(4.0, 14.0);
             Stop { at_us: mark.entry.at_us, lane: mark.entry.node.index(), width }
         };
-        let (left, right) = (sized(30.0, 84.0), sized(26.0, 62.0));
-        let plot = Area { left: area.left + left, width: (area.width - left - right).max(1.0), ..area };
-        let start_us = first.checked_sub(1).and_then(|index| frame.log.get(index)).map_or(0, |entry| entry.at_us);
-        let (stops, now_us, step) = (Vec::from_iter(marks.iter().map(stop)), frame.input.now_us, sized(10.0, 24.0));
+        let stops = Vec::from_iter(marks.iter().map(stop));
+        let step = sized(10.0, 24.0);
         let fixed = lesson_span.filter(|_| first == 0).and_then(|span| OrderAxis::fixed(plot, &stops, span, now_us, step));
-        let axis = match asked {
-            Some(span) => OrderAxis::linear(plot, &stops, span, now_us),
-            None => fixed.unwrap_or_else(|| OrderAxis::new(plot, &stops, (start_us, now_us), step)),
+        let axis = match (asked, glides_from_us) {
+            (Some(span), _) => OrderAxis::linear(plot, &stops, span, now_us),
+            (None, Some(from_us)) => OrderAxis::sliding(plot, &stops, from_us, now_us),
+            (None, None) => fixed.unwrap_or_else(|| OrderAxis::new(plot, &stops, (start_us, now_us), step)),
         };
         marks.drain(..marks.len() - axis.stops().len());
         for (mark, x) in marks.iter_mut().zip(axis.stops()) {
             mark.at = Point::new(x, plot.top + pitch * (mark.entry.node.index() as f64 + 0.5));
         }
-        Diagram { plot, pitch, room, axis, marks, arrows: Vec::new() }
+        if glides_from_us.is_some() {
+            spread(&mut marks, frame.servers());
+        }
+        Diagram { plot, pitch, room, axis, marks, arrows: Vec::new(), splits: Vec::new() }
     }
 
     /// A size between that on a phone and that on a desktop.
@@ -218,9 +258,12 @@ impl<'a> Diagram<'a> {
         let mut labels = Vec::new();
         for outage in outages.iter().filter(|outage| !self.axis.ends_before(outage.from_us)) {
             if outage.node.index() < frame.servers() && outage.to_us.is_none_or(|to_us| to_us > self.axis.start_us()) {
-                let area = self.period(outage.from_us, outage.to_us.unwrap_or(u64::MAX), self.y(outage.node), height);
+                let mut area = self.period(outage.from_us, outage.to_us.unwrap_or(u64::MAX), self.y(outage.node), height);
+                if frame.has_heads {
+                    area.width = area.width.min(self.plot.right() + heads::NECK - area.left);
+                }
                 sheet.span(area, Fill::Hatched, &[]);
-                if let Some(to_us) = outage.to_us {
+                if let Some(to_us) = outage.to_us.filter(|_| !frame.has_heads) {
                     sheet.mark_repair(to_us, area);
                 }
                 let key = if outage.is_pause { "status.paused" } else { "status.crashed" };
@@ -270,6 +313,10 @@ impl<'a> Diagram<'a> {
     /// Says how many events lie before the picture, in the first free corner or gap between lanes.
     fn count_omitted(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area) {
         let Some(first) = self.marks.first().filter(|first| first.index > 0) else { return };
+        // Amid steady traffic, the count would change too often to be read.
+        if frame.has_heads && frame.has_traffic() {
+            return;
+        }
         let label = Label::new(frame.numbered("earlier", first.index as u64), 12.0, Role::Muted);
         let mut ys = vec![area.top + 4.0, area.bottom() - 8.0];
         ys.extend((1..frame.servers()).map(|lane| area.top + self.pitch * lane as f64));
@@ -283,6 +330,11 @@ impl<'a> Diagram<'a> {
     /// Names an event as the picture without answers does, beyond its chip or else across the lane.
     fn draw_tag(&self, sheet: &mut Sheet, frame: &Frame<'_>, mark: &Mark<'_>, chip: Option<Area>) {
         let Some(chip) = chip.filter(|_| frame.only.is_none() && mark.entry.stamp().is_some()) else { return };
+        // A paused playground names its events, because it is the key to its picture without answers.
+        let is_key = frame.has_traffic() && frame.input.past.attention().speed == 0.0;
+        if frame.has_heads && !is_key && second_clock(frame, mark.entry).is_none() {
+            return;
+        }
         let label = tag(frame, mark);
         let away = (chip.middle().y - mark.at.y).signum();
         let beyond = chip.middle().by(0.0, away * ((chip.height + label.height()) / 2.0 + 0.5));
@@ -296,7 +348,13 @@ impl<'a> Diagram<'a> {
     fn draw_chip(&self, sheet: &mut Sheet, frame: &Frame<'_>, mark: &Mark<'_>) -> Option<Area> {
         let chip = mark.chip.as_ref().filter(|_| !frame.hides_answers())?;
         let size = (chip.width(), chip.height());
-        let area = sheet.room.clearest(size, &self.around(mark, size))?;
+        let mut places = self.around(mark, size);
+        // A rift or an arrow's head may take the usual places.
+        if frame.has_heads && mark.is_origin {
+            let before = mark.at.by(-mark.radius - 4.0 - size.0 / 2.0, 0.0);
+            places.extend([0.5, -0.5, 0.0].map(|down| before.by(0.0, down * (size.1 + 4.0))));
+        }
+        let area = sheet.room.clearest(size, &places)?;
         let is_filled = mark.is_origin && !matches!(mark.entry.subject, Subject::Version { .. });
         chip.draw(sheet, area, mark.letter.filter(|_| is_filled).map(|letter| frame.hues[letter]));
         name_detail(sheet, frame.input.options, area, "stamp", mark.index, &chip.spoken());
@@ -318,6 +376,16 @@ impl<'a> Diagram<'a> {
             places.retain(|at| sheet.room.covered(label.area(*at, Anchor::Middle)) == 0);
         }
         sheet.label_clear(&label, &places);
+    }
+}
+
+/// Moves an event to the left where it would lie under the next one of its process.
+fn spread(marks: &mut [Mark<'_>], lanes: usize) {
+    let mut edges = vec![f64::MAX; lanes];
+    for mark in marks.iter_mut().rev() {
+        let edge = &mut edges[mark.entry.node.index()];
+        mark.at.x = mark.at.x.min(*edge - mark.radius).max(mark.radius);
+        *edge = mark.at.x - mark.radius;
     }
 }
 
@@ -371,7 +439,7 @@ fn draw_mark(sheet: &mut Sheet, frame: &Frame<'_>, comparison: &Comparison, mark
         Some(letter) => draw_letter(sheet, frame, at, radius, letter, entry.activity != Activity::HoldBack),
         None => {
             let is_hollow = matches!(entry.activity, Activity::HoldBack | Activity::DropCopy);
-            let (fill, rim) = if is_hollow { (Role::Paper, Role::Ink) } else { (Role::Ink, Role::Paper) };
+            let (fill, rim) = if is_hollow { (Role::Paper, Role::Ink) } else { (frame.ink_of(entry.node), Role::Paper) };
             sheet.push(Shape::circle(at, radius).filled(fill).outlined(rim, 1.5));
         }
     }

@@ -5,6 +5,8 @@
 //!
 //! A run with named events, and any run of processes without its answers, is drawn by `exercise`.
 //!
+//! In the playground, each process stands at the head of its line (`heads`), and a partition is a rift (`rifts`).
+//!
 //! Three more views show the same events with one kind of clock each. Their card explains the latest timestamp, unless it compares.
 
 mod arrows;
@@ -13,7 +15,9 @@ pub(super) mod chips;
 mod comparison;
 mod diagram;
 mod exercise;
+mod heads;
 mod order_axis;
+mod rifts;
 mod rule;
 mod selection;
 
@@ -23,6 +27,7 @@ use crate::core::config::Mode;
 use crate::core::stamp::{Actor, Stamp};
 use crate::given::events::are_named;
 use crate::journal::event_log::{Activity, EventLog, LogEntry, Subject};
+use crate::views::cluster::hue;
 use comparison::Comparison;
 use netsplit_base::{EventId, NodeId};
 use netsplit_contract::system::CheckedWorld;
@@ -51,6 +56,10 @@ const LASTING_LETTERS: [&str; 4] = ["A", "B", "C", "D"];
 const EVENTS_MAX: usize = 80;
 /// The height of a stage below which the card is a strip, pixels.
 const LOW: f64 = 280.0;
+/// The height of the card as a strip, pixels.
+const STRIP: f64 = 50.0;
+/// The least height of a lane with a process at its head, pixels.
+const HEAD_PITCH_MIN: f64 = 29.0;
 
 /// The clock that is shown, of those that processes carry.
 #[derive(Clone, Copy, PartialEq)]
@@ -70,6 +79,8 @@ struct Frame<'a> {
     /// The clock of a view that shows only one kind.
     only: Option<ClockKind>,
     answers: Answers,
+    /// Whether the processes stand at the heads of their lines, as in the playground.
+    has_heads: bool,
     /// Whether the reader can select events, and so gets hints on that.
     has_hints: bool,
     /// The names of A and B.
@@ -112,7 +123,8 @@ fn draw_frame(frame: &Frame<'_>, past: Past<'_>) -> Scene {
     let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
     let (margin, gap) = if frame.is_narrow() || frame.is_low() { (4.0, 0.0) } else { (10.0, 6.0) };
     let card_height = match (frame.is_low(), frame.is_narrow()) {
-        (true, _) => 50.0,
+        (true, _) if frame.has_heads => (stage.height * 0.15).clamp(STRIP, 90.0),
+        (true, _) => STRIP,
         (false, true) => 104.0,
         (false, false) => (stage.height * 0.32).clamp(104.0, 200.0),
     };
@@ -125,6 +137,13 @@ fn draw_frame(frame: &Frame<'_>, past: Past<'_>) -> Scene {
     }
     diagram::draw(&mut sheet, frame, past, &comparison, lanes);
     sheet.finish(format!("{} {}", frame.word("summary"), comparison.spoken(frame)))
+}
+
+/// Whether the run is a playground of processes that have room for their clocks. Named events have a picture of their own.
+fn has_heads(input: &ViewInput<'_>, run: &CheckedWorld<Clocks>) -> bool {
+    let has_processes = matches!(run.world().deployment().mode(), Mode::Processes(_));
+    let pitch = (input.options.height - STRIP) / f64::from(input.run.cluster().servers);
+    has_processes && run.world().plan().is_playground() && !are_named(run) && pitch >= HEAD_PITCH_MIN
 }
 
 fn names_node(input: &ViewInput<'_>, letters: [&str; 2]) -> bool {
@@ -163,12 +182,24 @@ impl<'a> Frame<'a> {
         let evidence: Vec<_> = verdicts.iter().filter_map(|verdict| verdict.witness.as_ref()).collect();
         let action_us = input.past.attention().latest_us().filter(|_| run.world().plan().is_playground() && evidence.is_empty());
         let selected = input.options.selected.as_deref();
-        let mut compared = selection::compared(log, selected, action_us, &evidence);
+        let has_heads = only.is_none() && answers == Answers::Shown && has_heads(input, run);
+        let mut compared = if has_heads && evidence.is_empty() {
+            let is_quiet = input.past.attention().speed == 0.0 && run.world().deployment().config.every_us_max == 0;
+            selection::in_playground(log, selected, is_quiet)
+        } else {
+            selection::compared(log, selected, action_us, &evidence)
+        };
         let explains_rule = only.is_some() && selected.is_none() && !selection::is_new_local_pair(log, &compared);
         if explains_rule || answers == Answers::Hidden {
             compared.clear();
         }
         let lasting = if only.is_some() { lasting_letters(input, log, &compared) } else { None };
+        let mut hues = lasting.unwrap_or([0, 1]).map(|rank| Role::epoch(rank as u64 + 1));
+        if has_heads {
+            for (letter, (_, entry)) in compared.iter().enumerate() {
+                hues[letter] = hue(entry.node);
+            }
+        }
         let mut entries = Vector::new();
         (0..input.run.cluster().servers).for_each(|node| entries.set(Actor { node: NodeId(node), incarnation: 0 }, 1));
         for (_, entry) in log.since(log.indexes().end.saturating_sub(EVENTS_MAX)).chain(compared.iter().copied()) {
@@ -182,13 +213,14 @@ impl<'a> Frame<'a> {
             run,
             log,
             only,
+            has_heads,
             has_hints: !input.past.attention().is_still,
             answers,
             letters: match lasting {
                 Some(ranks) => ranks.map(|rank| LASTING_LETTERS[rank]),
                 None => LETTERS.into_iter().find(|pair| !names_node(input, *pair)).unwrap_or(LETTERS[0]),
             },
-            hues: lasting.unwrap_or([0, 1]).map(|rank| Role::epoch(rank as u64 + 1)),
+            hues,
             compared,
             violations: evidence.iter().filter_map(|evidence| evidence.event).collect(),
             prefers_counters: verdicts.iter().any(|verdict| verdict.property == "clock-condition" && verdict.witness.is_some()),
@@ -211,7 +243,22 @@ impl<'a> Frame<'a> {
 
     /// Whether the card has to do without headings and signs, so that the lanes keep their room.
     fn is_low(&self) -> bool {
-        self.input.options.height < LOW
+        self.has_heads || self.input.options.height < LOW
+    }
+
+    /// Whether the processes act by themselves.
+    fn has_traffic(&self) -> bool {
+        self.run.world().deployment().config.every_us_max > 0
+    }
+
+    /// The time in a timestamp. The playground writes it as the clocks at its processes do.
+    fn stamp_time(&self, at_us: u64) -> String {
+        if self.has_heads { self.time(at_us) } else { words::exact_time(self.lang(), at_us) }
+    }
+
+    /// The color of a process's events and messages. Without heads, hues mean A and B instead.
+    fn ink_of(&self, node: NodeId) -> Role {
+        if self.has_heads { hue(node) } else { Role::Ink }
     }
 
     fn servers(&self) -> usize {

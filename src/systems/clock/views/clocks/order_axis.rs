@@ -57,6 +57,12 @@ impl OrderAxis {
         OrderAxis { knots, end: knot(to_us) }
     }
 
+    /// Places `stops` in proportion to their times, on an axis from `from_us` to the cursor. So all of them glide at one speed.
+    pub(super) fn sliding(plot: Area, stops: &[Stop], from_us: f64, now_us: f64) -> OrderAxis {
+        let wider = Area { width: plot.width / FIXED_SHARE, ..plot };
+        OrderAxis::linear(wider, stops, (from_us, now_us), now_us)
+    }
+
     /// Places `stops` in proportion to their times within a span, and further right where they lack room. `None` if they do not fit.
     pub(super) fn fixed(plot: Area, stops: &[Stop], (from_us, to_us): (u64, u64), now_us: f64, step: f64) -> Option<OrderAxis> {
         let lead_us = (to_us - from_us) / 20;

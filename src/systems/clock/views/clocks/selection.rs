@@ -48,7 +48,7 @@ pub(super) fn compared<'a>(
     action_us: Option<u64>,
     evidence: &[&ViolationEvidence],
 ) -> Vec<Indexed<'a>> {
-    let picked = origins(log, selected.into_iter().flat_map(|ids| ids.split(',')).filter_map(|id| find(log, id)));
+    let picked = picked(log, selected);
     if !picked.is_empty() {
         return picked;
     }
@@ -74,6 +74,22 @@ pub(super) fn compared<'a>(
     let mut pair = origins(log, first.into_iter().chain([last]));
     sorted::sort_by_key(&mut pair, |(index, _)| *index);
     pair
+}
+
+/// The playground's A and B: the reader's. If the reader has picked none and the run `is_quiet`, they are the latest event and
+/// the latest one that is concurrent with it, or else its send.
+pub(super) fn in_playground<'a>(log: &'a EventLog, selected: Option<&str>, is_quiet: bool) -> Vec<Indexed<'a>> {
+    let picked = picked(log, selected);
+    let Some((index, last)) = log.since(0).next_back().filter(|_| is_quiet && picked.is_empty()) else { return picked };
+    let near = index.saturating_sub(NEAR);
+    let has_seen = log.causal_past(index, near);
+    let concurrent = log.since(near).rfind(|(other, _)| !has_seen(*other));
+    let send = last.source.and_then(|source| Some((source, log.get(source)?)));
+    concurrent.or(send).map_or(Vec::new(), |first| vec![first, (index, last)])
+}
+
+fn picked<'a>(log: &'a EventLog, selected: Option<&str>) -> Vec<Indexed<'a>> {
+    origins(log, selected.into_iter().flat_map(|ids| ids.split(',')).filter_map(|id| find(log, id)))
 }
 
 /// Whether there are two entries, of which B is a local event and the latest of all.

@@ -1,6 +1,6 @@
 //! Draws a row of cells: large with its notes at a server, and small on a message.
 
-use super::layout::{Direction, Position};
+use super::layout::Direction;
 use super::reading::{Cell, Reading};
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
@@ -18,18 +18,18 @@ const GAP: f64 = 2.0;
 /// The width of a cell that has room for a note such as `S1, was 2`.
 const NOTED: f64 = 78.0;
 
-pub(super) fn draw_reading(sheet: &mut Sheet, reading: &Reading, position: &Position, plate: Area) {
+pub(super) fn draw_reading(sheet: &mut Sheet, reading: &Reading, clock_at: Direction, plate: Area) {
     let cells = those_that_fit(&reading.cells, plate.width);
     let notes = if plate.height >= WITH_NOTES { LINE } else { 0.0 };
     let remarks = if plate.height >= WITH_REMARKS { LINE } else { 0.0 };
     let height = (plate.height - notes - remarks).min(plate.width / cells.len().max(3) as f64);
     let spare = plate.height - notes - remarks - height;
-    let (x, anchor) = match position.clock_at {
+    let (x, anchor) = match clock_at {
         Direction::Above | Direction::Below => (plate.middle().x, Anchor::Middle),
         Direction::Left => (plate.right(), Anchor::End),
         Direction::Right => (plate.left, Anchor::Start),
     };
-    let top = match position.clock_at {
+    let top = match clock_at {
         Direction::Above => plate.top + remarks + spare,
         Direction::Below => plate.top,
         Direction::Left | Direction::Right => plate.top + remarks + spare / 2.0,
@@ -49,7 +49,7 @@ pub(super) fn draw_reading(sheet: &mut Sheet, reading: &Reading, position: &Posi
     if cells.is_empty() {
         sheet.write(&remark(reading, plate.width), Point::new(x, rest.middle().y), anchor);
     } else if remarks > 0.0 {
-        let y = if position.clock_at == Direction::Below { rest.bottom() + notes + 9.0 } else { top - 13.0 };
+        let y = if clock_at == Direction::Below { rest.bottom() + notes + 9.0 } else { top - 13.0 };
         sheet.write(&remark(reading, plate.width), Point::new(x, y), anchor);
     }
 }

@@ -64,6 +64,8 @@ struct RecentEvents<'a> {
     /// Its stamp before them; `None` if they are its first.
     before: Option<&'a Stamp>,
     count: u64,
+    /// Its wall clock at the first of them.
+    wall_us: u64,
     /// The stamps of the messages that it received in them.
     received: Vec<&'a Stamp>,
 }
@@ -80,6 +82,7 @@ impl<'a> RecentEvents<'a> {
         let since_us = entry.at_us.min(reader.now_us.saturating_sub(MARKED_US));
         while entry.at_us >= since_us {
             recent.count += 1;
+            recent.wall_us = entry.wall_stamp_us();
             recent.received.extend(entry.source.and_then(|index| log.get(index)).and_then(stamp_of));
             let Some(index) = entry.previous else { return recent };
             // The log no longer has the stamp to compare with.
@@ -89,12 +92,13 @@ impl<'a> RecentEvents<'a> {
         RecentEvents { before: stamp_of(entry), ..recent }
     }
 
-    /// The earlier value of a Lamport clock or a hybrid time, if a message made it jump.
+    /// The earlier value of a Lamport clock, or the time that a hybrid clock would have had, if a message made it jump.
     fn jumped_from(&self, reader: &Reader<'_>, stamp: &Stamp) -> Option<String> {
         if let Some(clock) = stamp.hybrid {
             let before = self.before.and_then(|stamp| stamp.hybrid).unwrap_or_default();
+            let own_us = before.l.max(self.wall_us);
             let is_adopted = self.received.iter().filter_map(|stamp| stamp.hybrid).any(|theirs| theirs.l == clock.l);
-            return (is_adopted && clock.l > before.l).then(|| reader.time(before.l));
+            return (is_adopted && clock.l > own_us).then(|| reader.time(own_us));
         }
         let before = self.before.and_then(|stamp| stamp.lamport).unwrap_or_default();
         (!self.received.is_empty() && stamp.lamport?.0 > before.0 + self.count).then(|| before.0.to_string())

@@ -13,8 +13,8 @@ mod reading;
 mod wall;
 
 use self::insight::Insight;
-use self::layout::Position;
-use self::reading::{Cell, Reader, Reading, hue};
+use self::layout::{Direction, Position};
+use self::reading::{Cell, Reader, Reading};
 use crate::Clocks;
 use crate::core::config::Mode;
 use crate::core::time_node::TIME_SERVER;
@@ -34,6 +34,8 @@ use netsplit_toolkit::diagram::DrawCluster;
 use netsplit_toolkit::diagram::{self, Body, Content, Diagram, DiagramInput, LineLook, MessageLook};
 use netsplit_toolkit::topology::{self, Topology};
 use netsplit_words as words;
+
+pub(super) use self::reading::hue;
 
 /// TrueTime's servers talk only to clients, and servers that synchronize talk only to the time server. All others are peers.
 pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
@@ -55,6 +57,14 @@ pub(crate) fn topology(run: &dyn Run) -> Option<Topology> {
 pub(crate) fn view(view_input: &ViewInput<'_>) -> Option<DrawCluster> {
     CheckedWorld::<Clocks>::of(view_input.run)?;
     (view_input.options.layout == LayoutKind::Ring && layout::fits(view_input)).then_some(scene as DrawCluster)
+}
+
+/// Draws a server's clock as this view does, for a server on the left of `plate`. Returns it as a text.
+pub(super) fn draw_clock(sheet: &mut Sheet, view_input: &ViewInput<'_>, server: NodeId, plate: Area) -> String {
+    let Some(reader) = Reader::of(*view_input) else { return String::new() };
+    let reading = reader.server(server);
+    cells::draw_reading(sheet, &reading, Direction::Right, plate);
+    reading.spoken()
 }
 
 fn scene(input: &DiagramInput<'_>) -> Scene {
@@ -137,7 +147,7 @@ impl Content for Picture<'_> {
         let emblem = Emblem::of(&diagram.nodes[id.index()]);
         sheet.write_name(&Label::first_within(names, body.area.width - 2.0), emblem, body.area.inset(1.0), ink);
         if let Some(position) = position {
-            cells::draw_reading(sheet, &self.readings[id.index()], position, position.plate(body));
+            cells::draw_reading(sheet, &self.readings[id.index()], position.clock_at, position.plate(body));
         }
     }
 

@@ -53,7 +53,7 @@ pub(super) struct Reader<'a> {
     pub(super) now_us: u64,
 }
 
-pub(super) fn hue(server: NodeId) -> Role {
+pub(crate) fn hue(server: NodeId) -> Role {
     Role::epoch(u64::from(server.0) + 1)
 }
 

@@ -146,6 +146,11 @@ fn draw_text(sheet: &mut Sheet, frame: &Frame<'_>, label: &Label, area: Area) {
         sheet.panel(area, Fill::Hollow(Role::Line));
         sheet.reserve(area);
     } else {
+        // A halo alone would let an arrow show between the digits.
+        let plate = label.area(area.middle(), Anchor::Middle);
+        if sheet.room.covered(plate) > 0 {
+            sheet.push(rounded(plate, 3.0).filled(Role::Paper));
+        }
         sheet.write_rimmed(label, area.middle());
     }
 }
@@ -158,12 +163,7 @@ fn draw_cells(sheet: &mut Sheet, frame: &Frame<'_>, item: &Item<'_>, area: Area,
         sheet.push(rounded(cell, size / 3.0).filled(Role::Paper).outlined(hue, 1.0));
         if !frame.hides_answers() {
             sheet.push(rounded(cell, size / 3.0).filled(hue).faded(0.1));
-            let label = Label::new(text, size, Role::Ink);
-            if sheet.room.covered(cell) > 0 {
-                sheet.write_rimmed(&label, cell.middle());
-            } else {
-                sheet.write(&label, cell.middle(), Anchor::Middle);
-            }
+            sheet.write(&Label::new(text, size, Role::Ink), cell.middle(), Anchor::Middle);
         }
     }
     sheet.reserve(area);

@@ -191,7 +191,8 @@ impl Layout {
         knots.push((frame.input.now_us.max(last_us + STEP_US as f64), last_x.max(self.plot.right() - 22.0)));
         let axis = OrderAxis::through(knots, frame.input.now_us);
         let pitch = self.plot.height / frame.servers() as f64;
-        let mut diagram = Diagram { plot: self.plot, pitch, room: 0.0, axis, marks: Vec::new(), arrows: Vec::new() };
+        let mut diagram =
+            Diagram { plot: self.plot, pitch, room: 0.0, axis, marks: Vec::new(), arrows: Vec::new(), splits: Vec::new() };
         let mut placed = self.stops.iter().zip(places);
         for Item { event, .. } in items {
             let own = (event.entry.at_us, event.entry.node.index());

@@ -36,17 +36,29 @@ pub(super) fn routes(sheet: &mut Sheet, diagram: &Diagram<'_>, items: &[Item<'_>
     routes
 }
 
-pub(super) fn draw(sheet: &mut Sheet, routes: &[Route], layout: &Layout) {
-    let width = (layout.style.radius / 7.0).max(1.4);
+/// Draws the arrows up to their heads. The timestamps then cover them.
+pub(super) fn draw_shafts(sheet: &mut Sheet, routes: &[Route], layout: &Layout) {
+    for Route { points, hue } in routes.iter().filter(|route| neck(&route.points) > 0) {
+        let pieces = Vec::from_iter(points[..=neck(points)].windows(2).map(|pair| (pair[0], pair[1])));
+        sheet.push(Shape::hatch(pieces).outlined(*hue, line_width(layout)));
+    }
+}
+
+pub(super) fn draw_heads(sheet: &mut Sheet, routes: &[Route], layout: &Layout) {
     for Route { points, hue } in routes {
         let Some(tip) = points.last() else { continue };
-        let neck = points.iter().rposition(|point| point.distance(*tip) > 16.0).unwrap_or(0);
-        if neck > 0 {
-            let pieces = Vec::from_iter(points[..=neck].windows(2).map(|pair| (pair[0], pair[1])));
-            sheet.push(Shape::hatch(pieces).outlined(*hue, width));
-        }
-        sheet.arrow(points[neck], *tip, *hue, width, Head::Filled);
+        sheet.arrow(points[neck(points)], *tip, *hue, line_width(layout), Head::Filled);
     }
+}
+
+/// The index of the point at which an arrow's head begins.
+fn neck(points: &[Point]) -> usize {
+    let Some(tip) = points.last() else { return 0 };
+    points.iter().rposition(|point| point.distance(*tip) > 12.0).unwrap_or(0)
+}
+
+fn line_width(layout: &Layout) -> f64 {
+    (layout.style.radius / 7.0).max(1.4)
 }
 
 /// The least bent of the curves that touch the fewest discs.

@@ -94,9 +94,10 @@ pub(super) fn draw(frame: &Frame<'_>, past: Past<'_>) -> Scene {
     faults.extend(diagram.draw_partitions(&mut sheet, frame, past));
     diagram.arrows = arrows::loose_ends(frame, past, &diagram);
     let routes = messages::routes(&mut sheet, &diagram, &items, &layout);
+    messages::draw_shafts(&mut sheet, &routes, &layout);
     events::draw_stamps(&mut sheet, frame, &diagram, &items, &layout);
     arrows::draw(&mut sheet, frame, &diagram);
-    messages::draw(&mut sheet, &routes, &layout);
+    messages::draw_heads(&mut sheet, &routes, &layout);
     events::draw(&mut sheet, frame, &diagram, &items, &layout);
     if let Some(area) = layout.table {
         table::draw(&mut sheet, &items, area);
