@@ -78,11 +78,9 @@ fn each_film_ends_with_its_own_pair_compared() {
 
 #[test]
 fn every_text_is_legible_with_each_kind_of_clock() {
-    for (servers, clocks) in
-        [(3, &["vector"][..]), (6, &["vector"]), (2, &["lamport"]), (5, &["hybrid"]), (4, &["hybrid", "wall"])]
-    {
+    for (servers, clocks) in [(3, "vector"), (6, "vector"), (2, "lamport"), (5, "hybrid"), (4, "hybrid wall")] {
         let mut plan = Plan { cluster: Cluster { servers, clients: 0 }, ..with(plan_of("clock/play"), "vector", 0) };
-        for clock in clocks {
+        for clock in clocks.split(' ') {
             plan = with(plan, clock, 1);
         }
         play(&plan, 250_000, &mut |lab| {
@@ -90,7 +88,7 @@ fn every_text_is_legible_with_each_kind_of_clock() {
                 for lang in Lang::ALL {
                     let options = ViewOptions { lang, ..ViewOptions::sized(width, height) };
                     let scene = lab.scene("clocks", &options).expect("the clocks have this view");
-                    assert_legible(&scene, &format!("{servers} x {clocks:?} at {} µs", lab.cursor().at_us));
+                    assert_legible(&scene, &format!("{servers} x {clocks} at {} µs", lab.cursor().at_us));
                 }
             }
         });

@@ -27,6 +27,8 @@ use netsplit_words::{self as words, render};
 
 /// The least height of a lane in which every event shows its clock, pixels.
 const CLOCKS_FROM: f64 = 36.0;
+/// The same in the playground. Its events lie closer, so a clock halfway between two lines could belong to either.
+const PLAYGROUND_CLOCKS_FROM: f64 = 52.0;
 /// The time that a pixel stands for amid steady traffic, and the least and greatest time in view, microseconds.
 const PIXEL_US: f64 = 1_250.0;
 const WINDOW_MIN_US: f64 = 400_000.0;
@@ -130,6 +132,7 @@ impl<'a> Diagram<'a> {
         let pitch = area.height / frame.servers() as f64;
         let sized = |small: f64, large: f64| small + (large - small) * room;
         let first = frame.log.indexes().end.saturating_sub(EVENTS_MAX);
+        let clocks_from = if frame.has_heads { PLAYGROUND_CLOCKS_FROM } else { CLOCKS_FROM };
         let mark = |(index, entry): (usize, &'a LogEntry)| {
             let letter = frame.letter_of(entry);
             let is_origin = frame.compared.iter().any(|(origin, _)| *origin == index);
@@ -142,7 +145,7 @@ impl<'a> Diagram<'a> {
                 (false, true) => sized(12.0, 13.0),
             };
             let size = size.round();
-            let chip = (is_origin || pitch >= CLOCKS_FROM).then(|| Cells::new(frame, entry, size).within(area.width * 0.27));
+            let chip = (is_origin || pitch >= clocks_from).then(|| Cells::new(frame, entry, size).within(area.width * 0.27));
             let radius = match letter.filter(|_| entry.activity != Activity::DropCopy) {
                 Some(_) if is_origin => sized(9.0, 17.0),
                 Some(_) => sized(8.5, 14.0),
