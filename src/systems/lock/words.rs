@@ -941,6 +941,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("lock.service.holder-paused", "It is paused, and its lease expires in {time}."),
     ("lock.service.still-held", "{client} still holds the lock."),
     ("lock.service.asking", "{nodes} {count|asks|ask} for it."),
-    ("lock.service.outage.down", "no lock"),
+    ("lock.service.outage.down", "no new holder"),
     ("lock.service.outage.double", "too many holders"),
 ];
