@@ -8,11 +8,13 @@ use netsplit_base::sorted;
 use netsplit_contract::inspect::{FieldValue, NodeStatus, NodeView};
 use netsplit_contract::stored::{Item, Stored};
 use netsplit_drawing::arrangement::Notes;
+use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::labels::{Labels, two_lines};
 use netsplit_drawing::layout::Placement;
 use netsplit_drawing::scene::{Anchor, Role, Shape, Text};
 use netsplit_drawing::selectable::Selectable;
+use netsplit_toolkit::diagram::name_detail;
 use netsplit_words as words;
 
 /// Texts of up to this many bytes stay on one line.
@@ -208,6 +210,12 @@ impl<'a> Column<'a> {
             _ => None,
         };
         let Some(area) = area else { return };
+        // A walkthrough's stop may be about the request.
+        if self.frame.table().is_some() {
+            let name = self.frame.name(self.node.id);
+            let with_client = area.union(self.frame.area(self.node));
+            name_detail(&mut labels.sheet, self.frame.options, with_client, "request", self.node.id.index(), &name);
+        }
         self.at.y = area.bottom() + 2.0;
         self.has_head = true;
         self.shows_write = true;

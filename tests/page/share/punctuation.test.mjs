@@ -10,7 +10,7 @@ const lab = laboratory();
 test("only punctuation at the end of a hash is dropped, also if it is repeated or percent-encoded", async () => {
   const { withoutPunctuation } = await importFromPage(["base/link-punctuation.ts"]);
   for (const hash of ["#raft/play", "#raft/play?seed=7", "#v1.AA-_", "#v1.AA*v1.BB*", "#track1.AA", "#scenarios", "#v1."]) {
-    for (const added of ["", ".", ",", ")", ").", "...", "%29", "%2c", "%29%2E,"])
+    for (const added of ["", ".", ",", ")", ").", "...", "!", "?", "?!", "%21", "%3F", "%29", "%2c", "%29%2E,"])
       assert.equal(withoutPunctuation(hash + added), hash, hash + added);
   }
 });

@@ -33,12 +33,12 @@ class Question extends Part<keyof App> {
     if (redraw(this, [text, asked], () => [text, answers && h("ol", null, answers)])) this.#fit();
   }
 
-  /** The prediction that replaces the lesson's question between two steps. */
+  /** The prediction that replaces the lesson's question until its step is performed. */
   get #prediction() {
     const { presenter, run, runs } = this.app;
     const prediction = run.scenario?.prediction;
     const parts = presenter.asksClass && !runs.trace && isPredictionDue(this.app) && run.lab?.lessonParts();
-    if (!prediction || !parts || parts.asks_after === 0) return null;
+    if (!prediction || !parts) return null;
     return {
       question: unbroken(prediction.question),
       answers: parts.answer_order.map((n) => unbroken(prediction.answers[n] ?? "")),

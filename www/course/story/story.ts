@@ -153,6 +153,7 @@ class Story extends Part<
     const challenge = lab.challenge();
     if (challenge) return this.#drawChallenge(scenario, { ...challenge, ...challenge.result });
     this.removeAttribute("data-challenge");
+    this.removeAttribute("data-only-switches");
     if (this.hidden) return void redraw(this.#end, null, () => []);
     if (found) return this.#drawFound(scenario, found);
     const focused = this.contains(document.activeElement);
@@ -233,6 +234,7 @@ class Story extends Part<
     this.#challenge ??= new ChallengeStory(this.app, this.#places, () => this.#unfold());
     this.#challenge.draw(scenario, challenge);
     this.dataset.challenge = challenge.may.length > 0 || isSolved ? "actions" : "switches";
+    this.toggleAttribute("data-only-switches", challenge.may.length === 0);
     this.removeAttribute("data-asking");
     this.removeAttribute("data-predicts");
     this.#head.querySelector("p")?.toggleAttribute("hidden", isOver);

@@ -78,3 +78,12 @@ test("a presentation stops at the prediction, and shows it to the class", async 
   await settled(page);
   assert.equal(await header.innerText(), "Does the cluster recover?");
 });
+
+test("a presentation opens on a prediction that comes before the first step", async (t) => {
+  const { page } = await lab.visit(t, { path: "?present=1#raft/acknowledged-write", calm: true });
+  const answers = page.locator("netsplit-question li");
+  await answers.first().waitFor();
+  await page.keyboard.press("PageDown");
+  await settled(page);
+  assert.equal(await answers.count(), 0);
+});

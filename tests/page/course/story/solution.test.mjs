@@ -35,6 +35,7 @@ test("every built-in challenge plays its solution, and none earns progress, even
     await go(page, `#${id}`);
     await opens(page, id);
     await showSolution(page);
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${id} scrolls sideways`);
   }
   await page.reload();
   await visit.started();

@@ -14,7 +14,7 @@ use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::{Label, fitting};
 use netsplit_drawing::layout::NARROW;
-use netsplit_drawing::scene::{Anchor, Role, Scene};
+use netsplit_drawing::scene::{Anchor, Dash, Role, Scene};
 use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_sim::World;
 use netsplit_toolkit::ViewInput;
@@ -31,6 +31,9 @@ const LINE: f64 = 19.0;
 const ROW_MIN: f64 = 22.0;
 /// The least height of a cell with two numbers above each other.
 const STACKED_MIN: f64 = 30.0;
+/// The least width of a cell with two numbers side by side, and the width of a deleted entry without its number.
+const PAIRED_MIN: f64 = 26.0;
+const STUB: f64 = 5.0;
 
 /// How an entry relates to the leader's log.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -141,12 +144,7 @@ impl<'a> Frame<'a> {
         for index in 1..=COLUMNS {
             let mut cell = self.cell(server, index);
             if let Some(term) = self.takeover.as_ref().and_then(|takeover| takeover.deleted_term(server, index)) {
-                let (old, new) = if cell.height < cell.width.max(STACKED_MIN) {
-                    cell.split_left(cell.width / 2.0)
-                } else {
-                    cell.split_top(cell.height / 2.0)
-                };
-                EntryBox::new("", term, EntryStyle::Deleted).draw(sheet, self.actors(), old);
+                let (old, new) = self.draw_deleted(sheet, term, cell);
                 let sentence = || {
                     let [name, n, term] = [self.name(node), index.to_string(), words::epoch(self.lang(), "raft", term)];
                     words::format(self.lang(), "log.live.deleted.label", &[("node", &name), ("n", &n), ("command", &term)])
@@ -161,6 +159,21 @@ impl<'a> Frame<'a> {
             let sentence = || words::entry_label(self.lang(), node, entry, &self.input.names);
             self.actors().select_box(sheet, cell, || format!("entry:{}:{index}", node.0), sentence);
         }
+    }
+
+    /// Draws a deleted entry into a part of its cell, and returns that part and the rest. A small cell has room for only a stub.
+    fn draw_deleted(&self, sheet: &mut Sheet, term: u64, cell: Area) -> (Area, Area) {
+        let (old, new) = if cell.height >= cell.width.max(STACKED_MIN) {
+            cell.split_top(cell.height / 2.0)
+        } else if cell.width >= PAIRED_MIN {
+            cell.split_left(cell.width / 2.0)
+        } else {
+            let (stub, rest) = cell.split_left(STUB);
+            sheet.push(rounded(stub, 2.0).stroked(Role::epoch(term), 1.0, Dash::Dashed));
+            return (stub, rest);
+        };
+        EntryBox::new("", term, EntryStyle::Deleted).draw(sheet, self.actors(), old);
+        (old, new)
     }
 
     fn relation(&self, server: &Server, index: Index) -> Relation {
