@@ -1618,6 +1618,8 @@ export interface Pacing {
   factor: number;
   /** The callout of the key event on which playback dwells. */
   callout: string | null;
+  /** The callout of a film's last frame, while the cursor is there. */
+  ending: string | null;
 }
 
 /** A second run of another system that the page can offer. */

@@ -63,6 +63,7 @@ fn watch(playground: &Scenario, suggestion: &Suggestion, with_remedy: bool) -> u
     }
     let scene = lab.scene(&rehearsal.view, &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
     assert_eq!(scene.find("callout").and_then(|shape| shape.label.as_ref()), Some(text), "{}", suggestion.id);
+    assert_eq!(lab.pacing().ending.as_ref(), Some(text), "{}", suggestion.id);
     assert_no_node_is_hidden(&lab, &rehearsal.view, &suggestion.id);
     assert!(lab.run().branches()[0].interventions.iter().all(|action| !action.missed), "{}", suggestion.id);
     shown_ms
@@ -137,12 +138,16 @@ fn an_action_during_a_film_leaves_its_remaining_steps_and_its_callout_behind() {
 }
 
 #[test]
-fn the_wait_for_a_crashed_holder_is_as_long_as_its_callout_says() {
+fn the_wait_for_a_crashed_holder_has_one_length_in_the_callout_and_on_the_time_bar() {
     let playground = playground("lock");
     let crash = &suggestions(&playground)[1];
     for (with_remedy, callout) in [(false, &crash.callout), (true, &crash.remedy.as_ref().expect("a shorter lease").callout)] {
         let film = rehearse(&playground, crash, with_remedy, Lang::En).expect("it is built in");
-        let waited_s = (film.end_us - film.steps[1].at_us + 500_000) / 1_000_000;
-        assert!(callout.contains(&format!(" {waited_s} s")), "{waited_s} s: {callout}");
+        let mut lab = lab_of(film.plan);
+        seek(&mut lab, film.end_us);
+        let outages = lab.run().outages(RunSide::First, 0, film.end_us);
+        let (_, length) = outages[0].labels[0].split_once(" for ").expect("the label has a length");
+        assert!(callout.contains(&length.replace('\u{a0}', " ")), "{length}: {callout}");
+        assert!(!film.result.contains(" s,") && !film.result.contains(" s."), "a second time: {}", film.result);
     }
 }

@@ -11,23 +11,28 @@ const hint = h("p", { class: "description", popover: "manual", "aria-hidden": "t
 let timer: ReturnType<typeof setTimeout> | undefined;
 
 function show(target: Element) {
-  const owner = target.closest("[aria-description]");
+  const owner = target.closest('[aria-description]:not([aria-description=""])');
   if (!owner?.checkVisibility() || document.querySelector("netsplit-menu:popover-open")) return;
   // A switch's own text may be an abbreviation.
   const name = owner.matches("button[aria-label]") ? `${owner.ariaLabel}. ` : "";
-  hint.textContent = name + owner.getAttribute("aria-description");
-  document.body.append(hint);
-  hint.showPopover();
-  placePopover(hint, owner.getBoundingClientRect());
+  showHint(name + owner.getAttribute("aria-description"), owner.getBoundingClientRect());
 }
 
-function hide() {
+/** Also serves the parts of a drawing, which are no elements. */
+export function showHint(text: string, at: DOMRect) {
+  hint.textContent = text;
+  document.body.append(hint);
+  hint.showPopover();
+  placePopover(hint, at);
+}
+
+export function hideHint() {
   clearTimeout(timer);
   hint.remove();
 }
 
 addEventListener("pointerover", ({ target, pointerType }) => {
-  hide();
+  hideHint();
   if (pointerType === "mouse" && target instanceof Element) timer = setTimeout(() => show(target), REST_MS);
 });
 // A finger cannot rest on anything, so a tap on a row's name shows its description.
@@ -38,4 +43,4 @@ addEventListener("focusin", ({ target }) => {
   if (target instanceof Element && target.matches(":focus-visible")) show(target);
 });
 for (const type of ["focusout", "pointerdown", "keydown", "wheel", "resize"])
-  addEventListener(type, hide, { capture: true, passive: true });
+  addEventListener(type, hideHint, { capture: true, passive: true });

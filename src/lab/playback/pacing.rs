@@ -46,6 +46,8 @@ pub struct PacingRow {
     pub factor: f64,
     /// The callout of the key event on which playback dwells.
     pub callout: Option<String>,
+    /// The callout of a film's last frame, while the cursor is there.
+    pub ending: Option<String>,
 }
 
 /// The state of an unbroken stretch of playback. An action, a step or a seek begins a new one.
@@ -83,9 +85,11 @@ impl Playback {
 
     /// The effect of [`set_pacing`](Playback::set_pacing) at the cursor.
     pub fn pacing(&self) -> PacingRow {
-        let Some(pacer) = self.pacer() else { return PacingRow { factor: 1.0, callout: None } };
+        let film = self.run.ended_film().filter(|_| !self.run.hides_answers());
+        let ending = film.map(|film| film.callout(self.run.lang()).0.to_owned());
+        let Some(pacer) = self.pacer() else { return PacingRow { factor: 1.0, callout: None, ending } };
         let told = if self.run.hides_answers() { None } else { pacer.callout.as_ref() };
-        PacingRow { factor: pacer.factor, callout: told.and_then(|callout| self.run.meaning_of(&callout.key_event)) }
+        PacingRow { factor: pacer.factor, callout: told.and_then(|callout| self.run.meaning_of(&callout.key_event)), ending }
     }
 
     /// The pacer, unless something else has moved the cursor since its latest frame.

@@ -211,6 +211,11 @@ impl OpenRun {
         playground.film.as_ref().filter(|film| film.actions == self.interventions)
     }
 
+    /// That film, if the cursor is at its last frame.
+    pub(crate) fn ended_film(&self) -> Option<&Film> {
+        self.film().filter(|film| film.end_us == self.session.cursor().moment.at_us)
+    }
+
     /// The time of that film's last frame, if it lies ahead of the cursor.
     pub(crate) fn film_end_ahead_us(&self) -> Option<u64> {
         Some(self.film()?.end_us).filter(|end_us| *end_us > self.session.cursor().moment.at_us)

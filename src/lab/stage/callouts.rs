@@ -17,7 +17,7 @@ use std::cell::RefCell;
 
 /// The distance that a subject may move before its callout gets a new place, pixels.
 const DRIFT: f64 = 8.0;
-/// In a narrower picture, the reason of a film's last callout would cover the evidence, pixels. The caption has the result.
+/// In a narrower picture, the reason of a film's last callout would cover the evidence, pixels. The caption has the whole text.
 const REASON_WIDTH_MIN: f64 = 480.0;
 
 /// The callout of a key event.
@@ -71,6 +71,9 @@ impl Stage<'_> {
         }
         let text = Callout::of_sentences(&self.run.meaning_of(&callout.key_event)?);
         let mut scene = self.scene_for_callout(view, options)?;
+        if self.is_told_elsewhere(options) {
+            return Some(scene);
+        }
         let subject = callout.subject_area(&scene);
         let mut wanted =
             Placed { view: view.to_owned(), size: (scene.width, scene.height), lang: options.lang, subject, shapes: Vec::new() };
@@ -86,7 +89,7 @@ impl Stage<'_> {
 
     /// The last frame of a film with its callout; `None` at any other moment, and if the callout is about the other run.
     pub(super) fn film_ending(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
-        let film = self.run.film().filter(|film| film.end_us == self.run.session().cursor().moment.at_us)?;
+        let film = self.run.ended_film()?;
         let (text, subject) = film.callout(options.lang);
         let (run, subject) = split_run(subject);
         if run != self.run.focus() || options.draft.is_some() {
@@ -98,10 +101,18 @@ impl Stage<'_> {
             callout.reason.clear();
         }
         let mut scene = self.scene_for_callout(view, options)?;
+        if self.is_told_elsewhere(options) {
+            return Some(scene);
+        }
         let subject = annotation::subject_area(&scene, &self.run.subject_id(subject));
         let shapes = annotation::over(&scene, &callout, subject);
         scene.shapes.extend(shapes);
         Some(scene)
+    }
+
+    /// Whether the page has a playground's callout below the picture, as on a phone.
+    fn is_told_elsewhere(&self, options: &ViewOptions) -> bool {
+        options.callout_elsewhere && !self.is_still
     }
 
     /// A view without its own callout, and with the ids by which another one finds its subject.

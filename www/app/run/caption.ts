@@ -14,6 +14,8 @@ export type Caption = {
   at_us?: number | null;
   /** Whether a lesson's opening caption replaces it. */
   yieldsToLesson?: boolean;
+  /** Whether it is a film's result, which the panel shows. Only screen readers get it from the caption. */
+  isResult?: boolean;
 };
 
 /** The age, in virtual microseconds, from which a sentence always carries its time. */
@@ -24,6 +26,8 @@ export const dated = (text: string, at_us: number, now_us: number, superseded = 
   now_us - at_us >= OLD_US || (superseded && time(at_us) !== time(now_us))
     ? t("At {time}: {sentence}", { time: time(at_us), sentence: text })
     : text;
+
+const isPhone = () => matchMedia("(width < 560px)").matches && !document.documentElement.hasAttribute("data-embed");
 
 export const waitingText = () => t("The servers wait until you press Run.");
 
@@ -51,6 +55,28 @@ export class Captions {
   get aside() {
     const { reason } = this.#aside;
     return this.run.hidesAnswers || this.text.includes(reason) ? "" : reason;
+  }
+
+  /** The callout of a film's last frame, while the cursor rests there. */
+  get ending() {
+    const { lab, playground, playing, failure } = this.run;
+    return playground?.film && !playing && !failure ? (lab?.pacing()?.ending ?? null) : null;
+  }
+
+  /** A playground's callout, if it stands in the caption's place. On a phone it would cover the picture. */
+  get callout() {
+    const { lab, playground, failure } = this.run;
+    if (!playground || failure || !isPhone()) return null;
+    // The unfolded board hides the caption during playback.
+    const isHidden = document.querySelector("netsplit-playground[data-open]") !== null;
+    return this.ending ?? (isHidden ? null : (lab?.pacing()?.callout ?? null));
+  }
+
+  /** What is shown instead of a sentence about the run. At a film's end, that is only what the picture has no room for. */
+  get replacement() {
+    const { event, verdict, isResult } = this.current;
+    if (!event && !verdict && !isResult) return null;
+    return this.callout ?? (this.ending === null ? null : this.#aside.reason);
   }
 
   /** @param picture names the run, view and moment. A text stays with it, because a longer caption may resize the picture. */

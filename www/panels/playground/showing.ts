@@ -53,7 +53,7 @@ export class Showing {
     await time.seekTime(this.rehearsal.end_us);
     if (run.branchKey !== this.#branch) return;
     if (caption.violatedCount > 0) caption.tell("violation", { text: this.rehearsal.result });
-    else caption.say(this.rehearsal.result);
+    else caption.show({ text: this.rehearsal.result, event: null, verdict: null, isResult: true });
   }
 
   leave() {

@@ -56,7 +56,7 @@ class CaptionBar extends Part<"run" | "caption" | "time" | "actions" | "look" | 
   }
 
   get #shown() {
-    return unbroken(this.#spoken);
+    return unbroken(this.app.caption.replacement ?? this.#spoken);
   }
 
   /** A lesson's own sentence gets links to the glossary. Those of events change too quickly. */
@@ -67,6 +67,7 @@ class CaptionBar extends Part<"run" | "caption" | "time" | "actions" | "look" | 
 
   #drawText() {
     this.#offerTerms();
+    this.classList.toggle("film-end", this.app.caption.ending !== null);
     const text = this.#shown;
     if (text === this.#text.textContent) return;
     this.#text.textContent = text;
@@ -80,8 +81,7 @@ class CaptionBar extends Part<"run" | "caption" | "time" | "actions" | "look" | 
 
   #draw() {
     const { text, event, verdict } = this.app.caption.current;
-    setText(this.#text, this.#shown);
-    this.#offerTerms();
+    this.#drawText();
     this.classList.toggle("violated", verdict !== null);
     this.classList.toggle("retold", verdict !== null && verdict.text !== text);
     const seen = verdict?.witness ? verdict : null;

@@ -142,8 +142,8 @@ export class Stage extends Part<
 
   /** Options for the painter. */
   options() {
-    const { look, run } = this.app;
-    const callout_elsewhere = run.traits.panel === "walkthrough";
+    const { look, run, caption } = this.app;
+    const callout_elsewhere = run.traits.panel === "walkthrough" || caption.callout !== null;
     const options = { ...look.paintOptions(this.#size), run: this.run, there: this.#there, callout_elsewhere };
     return look.selectedMessage && this.run !== run.focus ? { ...options, selected: null } : options;
   }
@@ -206,13 +206,16 @@ export class Stage extends Part<
     else this.#twin.removeAttribute("aria-activedescendant");
   }
 
-  /** Hands to the caption a callout's reason that has no room on the picture. */
+  /** Hands to the caption a callout's reason, or a film's last callout, that has no room on the picture. */
   #tellReason(targets: Target[]) {
     const { lab, run, caption } = this.app;
     if (this.#there || this.run !== run.focus || this.view !== this.app.look.view) return;
     const cursor = lab?.cursor();
     const picture = [run.n, run.focus, run.playing, this.view, cursor?.branch, cursor?.event, cursor?.at_us].join();
-    caption.setAside(targets.find(({ id }) => id === "callout-brief")?.label ?? "", picture);
+    const { ending } = caption;
+    // In a pair, the callout may stand on the other run's picture.
+    const isMissing = ending !== null && !run.isPair && !targets.some(({ label }) => label === ending);
+    caption.setAside(isMissing ? ending : (targets.find(({ id }) => id === "callout-brief")?.label ?? ""), picture);
   }
 
   #twinId(id: string) {

@@ -1,33 +1,37 @@
 /**
- * Draws the time bar's track. Leaders and lock holders are bands in their hues, stacked where they coincide. Partitions, faults
- * and violations stand above the track, commits below. A system may add phases as bands, and a curve above them.
- * A label appears only where it covers no other label or mark.
+ * Draws the time bar's track. Leaders and lock holders are bands in their hues, stacked where they coincide, and outages cover them.
+ * Their labels stand inside the track. Partitions, faults and violations stand above it, and have hints instead of labels.
+ * A system may add phases as bands, moments and a curve. Their labels may use the free room between the marks.
  */
 
 import type { OpenRun } from "../../app/run/run.ts";
 import { s } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
-import type { Mark, TimeBar } from "../../netsplit.js";
+import type { Mark, Outage, TimeBar } from "../../netsplit.js";
 
 /** A horizontal range in pixels. */
 export type Extent = { left: number; right: number };
 /**
  * The flag of a movable action, or of its old place. It may stand beside `x`, the place of its time.
- * Without a `look` it only takes room, for a handle.
+ * Without a `look` it only takes room, for a handle. Only an old place has a label.
  */
-export type Flag = Extent & { x: number; label: string; look: "intervention" | "was" | null; key: number | null };
+export type Flag = Extent & { x: number; label: string; look: "intervention" | "was" | null };
+/** The text for a pointer that rests on a part of the track, or of the marks above it. */
+export type Hint = Extent & { isAbove: boolean; text: string };
 type Band = Extent & { kind: string; hue: number | null; labels: string[] };
-/** A piece of a band that shares the track's height with `lanes - 1` others. It is pale above one of its own hue. */
-type Piece = Extent & { lane: number; lanes: number; isPale: boolean };
+/** A piece of a band that shares the track's height with `lanes - 1` others. It is pale above one of its own hue. An outage may cover it. */
+type Piece = Extent & { lane: number; lanes: number; isPale: boolean; isCovered: boolean };
 /** A vertical range in pixels. */
 type Strip = { top: number; height: number };
 /** The visible time range in microseconds, and the position of a time. */
 export type Scale = { from: number; to: number; x: (us: number) => number };
 
-const TOP = 18;
+export const TOP = 18;
 const HEIGHT = 14;
 /** The height of the bands if a curve shares the track with them. */
 const THIN = 5;
+/** The place of a band that an outage covers, and of an outage if a curve takes the track. */
+const BELOW = { top: TOP + HEIGHT + 1, height: 3 };
 const GAP = 4;
 export const MARK_RADIUS = 6;
 /** The greatest number of labels whose widths are kept. */
@@ -62,7 +66,7 @@ export const timeMarks = (run: OpenRun): [Mark["shape"], string][] => [
  * @param lift the pixels between the track and the marks, for a curve
  * @param flags they get their room before all marks
  */
-export function track(bar: TimeBar, scale: Scale, width: number, lift: number, flags: Flag[]): SVGElement[] {
+export function track(bar: TimeBar, scale: Scale, width: number, lift: number, flags: Flag[], outages: Outage[]) {
   const { from, to, x } = scale;
   const bandHeight = bar.overlay?.curve_label && lift === 0 ? THIN : HEIGHT;
   const bandStrip = { top: TOP + HEIGHT - bandHeight, height: bandHeight };
@@ -97,31 +101,52 @@ export function track(bar: TimeBar, scale: Scale, width: number, lift: number, f
     // A long run has many bands within one pixel. The first stands for all.
     .filter((band, n, bands) => band.right - band.left > 1 || bands[n - 1]?.left !== band.left);
   const commits = new Set(bar.commits_us.filter(visible).map((us) => Math.round(x(us))));
-  const label = (mark: (typeof marks)[number]) => {
-    const covered = all.filter((other) => other.shape === mark.shape && Math.abs(other.x - mark.x) < 2 * MARK_RADIUS).length - 1;
-    return row.beside(mark, covered > 0 ? `${mark.label} (+${covered})` : mark.label, mark.shape);
+  const gaps = outages.flatMap((outage) => clip(outage.from_us, outage.to_us).map((extent) => ({ ...outage, ...extent })));
+  const covers = bar.overlay?.curve_label ? [] : gaps;
+  const labelAt = (mark: (typeof marks)[number]) => {
+    const near = all.filter((other) => other.shape === mark.shape && Math.abs(other.x - mark.x) < 2 * MARK_RADIUS);
+    return near.length > 1 ? `${mark.label} (+${near.length - 1})` : mark.label;
   };
-  return [
+  const isEmpty = bands.length === 0 && !curve && covers.length === 0;
+  const shapes = [
     ...clip(0, null).map(({ left, right }) =>
       s("rect", { class: "played", x: left, y: TOP, width: right - left, height: HEIGHT }),
     ),
     ...(curve ? [curve.path] : []),
     ...placed.flatMap((flag) => (flag.look ? drawMark("intervention", flag, lift, flag.look) : [])),
     ...marks.flatMap((mark) => drawMark(mark.shape, mark, lift)),
-    ...marks.filter((mark) => mark.shape === "violation").flatMap(label),
     ...moments.filter(({ from_us }) => visible(from_us)).flatMap(({ from_us, labels }) => row.flag(x(from_us), from_us, labels)),
     ...partitions.flatMap((extent) => [
       s("path", { class: "partition", d: `M${extent.left} ${TOP + HEIGHT}V${TOP - 2 - lift}H${extent.right}V${TOP + HEIGHT}` }),
-      ...labelPartition(extent, row, bands.length === 0 && !curve),
+      ...(isEmpty ? labelInside([extent], [t("partition")], "") : []),
     ]),
-    ...placed.flatMap((flag) => labelFlag(flag, row)),
-    ...marks.filter((mark) => mark.shape !== "violation").flatMap(label),
+    // The track has no bands while a flag is in hand.
+    ...placed.flatMap((flag) => (flag.look === "was" ? row.beside(flag, flag.label, flag.look) : [])),
     ...(curve && bar.overlay ? row.over(curve, [bar.overlay.curve_label], "") : []),
-    ...drawBands(bands, bandStrip, row),
+    ...drawBands(stack(bands, covers), bandStrip, row),
     ...(commits.size > 0
       ? [s("path", { class: "commit", d: [...commits].map((at) => `M${at} ${TOP + HEIGHT + 1}v4`).join("") })]
       : []),
+    ...gaps.map((outage) => drawOutage(outage, covers.length > 0)),
   ];
+  const hints = [
+    ...marks.map((mark) => hintAt(mark, true, labelAt(mark))),
+    ...partitions.map((extent) => hintAt(extent, true, t("partition"))),
+    ...[...gaps, ...bands].map((band) => hintAt(band, false, band.labels[0])),
+  ];
+  return { shapes, hints };
+}
+
+const hintAt = ({ left, right }: Extent, isAbove: boolean, text = ""): Hint => ({ left, right, isAbove, text });
+
+function drawOutage(outage: Outage & Extent, isInTrack: boolean) {
+  const { top, height } = isInTrack ? { top: TOP, height: HEIGHT } : BELOW;
+  return s(
+    "g",
+    { class: "outage", "data-state": outage.state, "data-harm": outage.harm },
+    s("rect", { x: outage.left, y: top, width: Math.max(2, outage.right - outage.left), height }),
+    isInTrack ? labelInside([outage], outage.labels, "") : [],
+  );
 }
 
 /** A mark that stands beside its time has a line to it. */
@@ -132,18 +157,13 @@ function drawMark(name: Mark["shape"], { x, left, right }: Extent & { x: number 
   return [...line, shape(name, center, -lift, look)];
 }
 
-function labelFlag(flag: Flag, row: Row) {
-  const written = flag.look ? row.beside(flag, flag.label, flag.look) : [];
-  if (flag.key !== null) written[0]?.setAttribute("data-flag", String(flag.key));
-  return written;
-}
-
-/** The label goes above the partition. If that place is taken, it goes inside an empty track. */
-function labelPartition(extent: Extent, row: Row, isTrackEmpty: boolean) {
-  const label = t("partition");
-  const above = row.over(extent, [label], "");
-  const fits = isTrackEmpty && widthOf(label) + 2 * GAP <= extent.right - extent.left;
-  return above.length === 0 && fits ? [s("text", { x: extent.left + GAP, y: TOP + 11 }, label)] : above;
+/** Writes the first label that fits into one of these parts of the track. */
+function labelInside(rooms: Extent[], labels: string[], kind: string) {
+  for (const label of labels) {
+    const room = rooms.find(({ left, right }) => widthOf(label) + 2 * GAP <= right - left);
+    if (room) return [s("text", { class: kind, x: room.left + GAP, y: TOP + 11 }, label)];
+  }
+  return [];
 }
 
 /** The area under the visible part of a curve, from its first rise. Null if the curve is zero there. */
@@ -160,27 +180,27 @@ function drawCurve(points: [number, number][], { from, to, x }: Scale, { top, he
   return { left, right, path: s("path", { class: "curve", d: `M${left} ${base}${steps.join("")}H${right}V${base}` }) };
 }
 
-/** Splits the bands wherever one starts or ends. They come in the order of their starts. */
-function stack(bands: Band[]): Map<Band, Piece[]> {
+/** Splits the bands wherever one of them or an outage starts or ends. They come in the order of their starts. */
+function stack(bands: Band[], outages: Extent[]): Map<Band, Piece[]> {
   const pieces = new Map(bands.map((band): [Band, Piece[]] => [band, []]));
-  const edges = [...new Set(bands.flatMap(({ left, right }) => [left, right]))].sort((a, b) => a - b);
+  const edges = [...new Set([...bands, ...outages].flatMap(({ left, right }) => [left, right]))].sort((a, b) => a - b);
   const ahead = [...bands].reverse();
   let here: Band[] = [];
   for (const [n, left] of edges.entries()) {
     here = here.filter((band) => left < band.right);
     while (ahead.at(-1)?.left === left) here.unshift(...ahead.splice(-1));
+    const isCovered = outages.some((outage) => outage.left <= left && left < outage.right);
+    const place = { left, right: edges[n + 1] ?? left, lanes: here.length, isCovered };
     for (const [lane, band] of here.entries())
-      pieces
-        .get(band)
-        ?.push({ left, right: edges[n + 1] ?? left, lane, lanes: here.length, isPale: here[lane + 1]?.hue === band.hue });
+      pieces.get(band)?.push({ ...place, lane, isPale: here[lane + 1]?.hue === band.hue });
   }
   return pieces;
 }
 
 /** Bands of one kind and hue share a path. A busy lock has a thousand pieces, and an element for each would cost frames. */
-function drawBands(bands: Band[], strip: Strip, row: Row) {
+function drawBands(bands: Map<Band, Piece[]>, strip: Strip, row: Row) {
   const groups = new Map<string, { pieces: Piece[]; labels: SVGElement[] }>();
-  for (const [band, pieces] of stack(bands)) {
+  for (const [band, pieces] of bands) {
     const look = `${band.kind} hue-${band.hue ?? "none"}`;
     const group = groups.get(look) ?? { pieces: [], labels: [] };
     groups.set(look, group);
@@ -202,21 +222,17 @@ function drawPieces(pieces: Piece[], strip: Strip) {
   return pale ? [path, s("path", { d: pale, "fill-opacity": 0.45 })] : [path];
 }
 
-function outline({ left, right, lane, lanes }: Piece, { top, height }: Strip) {
+function outline({ left, right, lane, lanes, isCovered }: Piece, strip: Strip) {
+  const { top, height } = isCovered ? BELOW : strip;
   const step = (height + 1) / lanes;
   return `M${left} ${top + lane * step}H${right}v${Math.max(1, step - 1)}H${left}Z`;
 }
 
-/** The label goes inside the band if it fits, and otherwise above it. */
+/** The label goes inside the band if it fits. Otherwise that of a phase goes above it. */
 function labelBand(band: Band, pieces: Piece[], { height }: Strip, row: Row) {
-  const [inside] = band.labels.flatMap((label) =>
-    pieces
-      .filter(({ left, right, lanes }) => lanes === 1 && height === HEIGHT && widthOf(label) + 2 * GAP <= right - left)
-      .map(({ left }) => ({ left, label })),
-  );
-  return inside
-    ? [s("text", { class: "inside", x: inside.left + GAP, y: TOP + 11 }, inside.label)]
-    : row.over(band, band.labels, "above");
+  const rooms = pieces.filter(({ lanes, isCovered }) => lanes === 1 && !isCovered && height === HEIGHT);
+  const inside = labelInside(rooms, band.labels, "inside");
+  return inside.length === 0 && band.kind === "phase" ? row.over(band, band.labels, "above") : inside;
 }
 
 /** Hands out the space above the track, first come, first served. */
@@ -252,7 +268,7 @@ class Row {
   /** Labels a mark on its right. A label on the left is used only where no other mark could claim it. */
   beside({ left, right }: Extent, label: string, kind: string) {
     const before = left - widthOf(label) - 2 * GAP - 1;
-    const crowded = kind !== "violation" && this.#taken.some((other) => other.right <= before && before - other.right < 4 * GAP);
+    const crowded = this.#taken.some((other) => other.right <= before && before - other.right < 4 * GAP);
     return this.#write(label, kind, crowded ? [right] : [right, before]);
   }
 

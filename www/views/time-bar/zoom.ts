@@ -7,14 +7,13 @@
 
 import type { Parts } from "../../app/app.ts";
 import { Part } from "../../app/elements/part.ts";
-import { branchesOf } from "../../app/run/branches.ts";
 import { h, redraw, s, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { time } from "../../base/words.ts";
 import type { Lab, TimeBar } from "../../netsplit.js";
+import { hideHint, showHint } from "../../ui/hint.ts";
 import type { Flags } from "./flags/flags.ts";
-import { drawOutages } from "./outages.ts";
-import { shape, timeMarks, track } from "./track.ts";
+import { type Hint, shape, TOP, timeMarks, track } from "./track.ts";
 import { isOverTime, timeScale, timeWindow } from "./window.ts";
 
 type App = Parts<"settings" | "run" | "look" | "explorer">;
@@ -42,6 +41,7 @@ class Zoom extends Part<keyof App> {
   );
   /** The track's width in pixels. Reading it from the element in every frame would force a second layout. */
   #width = 0;
+  #hints: Hint[] = [];
   /** The window stays fixed while the user drags the scrubber. */
   #grasped = false;
   /** Removes the scrubber's listeners on disconnect. */
@@ -57,6 +57,7 @@ class Zoom extends Part<keyof App> {
     scrubber.addEventListener("flags", () => this.#drawMarks(), { signal });
     scrubber.addEventListener("wheel", (event) => this.#wheel(event), { signal, passive: false });
     scrubber.addEventListener("pointerdown", ({ button }) => button === 0 && this.#grasp(true), { signal });
+    scrubber.addEventListener("pointermove", (event) => this.#explain(event), { signal });
     for (const type of ["pointerup", "pointercancel"]) addEventListener(type, () => this.#grasp(false), { signal });
     this.#whole.addEventListener("pointerdown", (event) => this.#hold(event));
     this.#whole.addEventListener("pointermove", (event) => this.#whole.hasPointerCapture(event.pointerId) && this.#moveTo(event));
@@ -176,13 +177,13 @@ class Zoom extends Part<keyof App> {
     const hasCurve = Boolean(bar.overlay?.curve_label);
     this.#scrubber.classList.toggle("with-curve", hasCurve);
     const lift = hasCurve ? Number.parseFloat(getComputedStyle(this.#scrubber).getPropertyValue("--lift")) || 0 : 0;
-    const outages = lab.outages(Math.max(0, Math.floor(from)), Math.ceil(scale.to));
-    const forks = outages.length > 0 ? branchesOf(lab).flatMap(({ parent, from_us }) => (parent === null ? [] : x(from_us))) : [];
-    redraw(this.#marks, [width, to, scale, this.#window.knots, bar, lift, flags, outages, forks], () => [
-      track(bar, scale, width, lift, flags),
-      drawOutages(outages, forks, scale, width),
-    ]);
-    sliders?.draw(this.#marks);
+    const outages = this.app.look.hidesAnswers ? [] : lab.outages(Math.max(0, Math.floor(from)), Math.ceil(scale.to));
+    redraw(this.#marks, [width, to, scale, this.#window.knots, bar, lift, flags, outages], () => {
+      const { shapes, hints } = track(bar, scale, width, lift, flags, outages);
+      this.#hints = hints;
+      return shapes;
+    });
+    sliders?.draw();
     // Each shape has the hue of its first mark on the track.
     const met = timeMarks(this.app.run).flatMap(([name, label]) => {
       const look = this.#marks.querySelector(`.${name}`)?.getAttribute("class");
@@ -193,6 +194,19 @@ class Zoom extends Part<keyof App> {
         h("li", null, s("svg", { class: "marks", viewBox: "-8 0 16 16" }, shape(name, 0, 0, look)), label),
       ),
     );
+  }
+
+  /** Names the mark or the band below the pointer. A flag has its own description. */
+  #explain({ clientX, clientY, buttons, target }: PointerEvent) {
+    if (buttons !== 0 || (target as Element).closest("netsplit-flags")) return;
+    const box = this.#marks.getBoundingClientRect();
+    // Presentation mode enlarges the track.
+    const zoom = box.width / this.#width;
+    const x = (clientX - box.left) / zoom;
+    const isAbove = clientY < box.top + TOP * zoom;
+    const hint = this.#hints.find((each) => each.isAbove === isAbove && each.left - 1 <= x && x <= each.right + 1);
+    if (hint?.text) showHint(hint.text, new DOMRect(clientX, box.top, 0, box.height));
+    else hideHint();
   }
 
   // ---- zooming and moving

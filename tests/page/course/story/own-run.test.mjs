@@ -52,14 +52,20 @@ test("playing to a step passes a violation on the way", async (t) => {
   await page.getByRole("button", { name: /of \d+ checks failed/ }).waitFor();
 });
 
-test("the time bar names leaders, faults and violations without overlaps", async (t) => {
+test("the time bar names leaders in one row, and explains its marks on hover", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/fig8", calm: true });
   await page.evaluate(() => {
     const { app } = document.querySelector("netsplit-lab");
     return app.time.seekTime(app.run.scenario.end_us);
   });
-  for (const hasText of [/term \d/, /Violated: /, /Crash S\d|partition/])
-    await page.locator(".scrubber .marks text", { hasText }).first().waitFor();
+  const labels = page.locator(".scrubber .marks text");
+  await labels
+    .getByText(/term \d/)
+    .first()
+    .waitFor();
+  assert.equal(await labels.evaluateAll((all) => new Set(all.map((label) => label.getAttribute("y"))).size), 1);
+  await page.locator(".scrubber .marks g.violation").first().hover({ force: true });
+  await page.locator(".description", { hasText: /^Violated: / }).waitFor();
   for (const size of [{ width: 1440, height: 900 }, sizes.phone]) {
     await page.setViewportSize(size);
     await page.waitForFunction(() => {

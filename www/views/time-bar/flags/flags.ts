@@ -165,10 +165,9 @@ export class Flags extends Part<"settings" | "wasm" | "run" | "caption" | "time"
       return { movable, handle, x: x(movable.at_us), width: handle === null ? null : widthOf(handle, true) + HANDLE_FRAME };
     });
     this.#places = spread(items, width, finger.matches ? TARGET.coarse : TARGET.fine, this.#drag === null);
-    const flags = this.#places.map(({ movable, handle, x, left, right }): Flag => {
-      const label = movable.missed ? t("{action} (does not apply)", { action: movable.name }) : movable.name;
-      return { x, left, right, label, look: handle === null ? "intervention" : null, key: keyOf(movable) };
-    });
+    const flags = this.#places.map(
+      ({ handle, x, left, right }): Flag => ({ x, left, right, label: "", look: handle === null ? "intervention" : null }),
+    );
     const isFlagged = (at_us: number) => this.#movables.some((movable) => movable.at_us === at_us);
     const marks = bar.marks.filter(({ shape, at_us }) => shape !== "intervention" || !isFlagged(at_us));
     const overlay = bar.overlay && { ...bar.overlay, curve: [], phases: [] };
@@ -201,11 +200,11 @@ export class Flags extends Part<"settings" | "wasm" | "run" | "caption" | "time"
     const { from, to, x } = timeScale(this.app, this.#width);
     if (was_us === null || was_us < from || was_us > to) return [];
     const label = t("was {time}", { time: exactTime(roundTo(was_us, grainOf(this.app))) });
-    return [{ x: x(was_us), left: x(was_us) - 6, right: x(was_us) + 6, label, look: "was", key: null }];
+    return [{ x: x(was_us), left: x(was_us) - 6, right: x(was_us) + 6, label, look: "was" }];
   }
 
-  /** Lays the sliders over the flags and their labels in the drawn track. */
-  draw(track: SVGElement) {
+  /** Lays the sliders over the flags in the drawn track. */
+  draw() {
     const keys = new Set(this.#places.map(({ movable }) => keyOf(movable)));
     for (const [key, slider] of this.#sliders) {
       if (keys.has(key)) continue;
@@ -216,12 +215,9 @@ export class Flags extends Part<"settings" | "wasm" | "run" | "caption" | "time"
     const verdict = this.#hand || keys.size === 0 ? undefined : this.app.lab?.story()?.ending?.verdict;
     for (const { movable, handle, x, target } of this.#places) {
       const slider = this.#sliders.get(keyOf(movable)) ?? this.#add(keyOf(movable));
-      const label = track.querySelector(`[data-flag="${keyOf(movable)}"]`);
-      const start = label ? Number(label.getAttribute("x")) : target.left;
-      const left = Math.min(target.left, start);
-      slider.style.left = `${left}px`;
-      slider.style.width = `${Math.max(target.right, start + widthOf(label?.textContent ?? "")) - left}px`;
-      slider.style.setProperty("--pole", `${x - left}px`);
+      slider.style.left = `${target.left}px`;
+      slider.style.width = `${target.right - target.left}px`;
+      slider.style.setProperty("--pole", `${x - target.left}px`);
       slider.classList.toggle("handle", handle !== null);
       setText(slider, handle ?? "");
       this.#describe(slider, movable, verdict);
@@ -238,13 +234,14 @@ export class Flags extends Part<"settings" | "wasm" | "run" | "caption" | "time"
     const { from, to } = rangeOf(this.app, movable);
     const hand = this.#hand && keyOf(this.#hand.movable) === keyOf(movable) ? this.#hand : null;
     const outcome = this.#hand ? hand?.outcome?.name : verdict;
+    const action = movable.missed ? t("{action} (does not apply)", { action: movable.name }) : movable.name;
     const values = {
       "aria-label": movable.name,
       "aria-valuemin": Math.min(from, movable.at_us),
       "aria-valuemax": Math.max(to, movable.at_us),
       "aria-valuenow": movable.at_us,
       "aria-valuetext": [time(movable.at_us), outcome].filter(Boolean).join(", "),
-      title: hand ? "" : t("Drag to move: {action}", { action: movable.name }),
+      "aria-description": hand ? "" : t("Drag to move: {action}", { action }),
     };
     for (const [name, value] of Object.entries(values))
       if (slider.getAttribute(name) !== String(value)) slider.setAttribute(name, String(value));

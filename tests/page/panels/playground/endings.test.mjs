@@ -1,0 +1,71 @@
+// A film says its result once, and the time bar has one row of labels.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { laboratory, sizes } from "../../support/harness.mjs";
+import { boxOf, settled } from "../../support/reading.mjs";
+
+const lab = laboratory();
+
+/** Opens a film by its address, and plays its last moment unless it has opened there. */
+async function endOf(t, path, options) {
+  const { page } = await lab.visit(t, { path, calm: true, ...options });
+  await page.locator(".film[aria-current]").waitFor({ state: "attached" });
+  await settled(page);
+  await page.evaluate(async () => {
+    const { lab, time } = document.querySelector("netsplit-lab").app;
+    const { end_us } = lab.rehearse(...lab.playground().film).value;
+    if (lab.cursor().at_us === end_us) return;
+    await time.seekTime(end_us - 1000);
+    time.play();
+  });
+  await page.locator("netsplit-caption.film-end").waitFor({ state: "attached" });
+  await settled(page);
+  return page;
+}
+
+test("only the callout and the panel tell a film's result, until the cursor moves on", async (t) => {
+  const page = await endOf(t, "#lock/play?show=paused-holder", { size: sizes.laptop });
+  assert.match(await page.locator("#stage-callout").textContent(), /^The late x = 1 has overwritten/);
+  assert.match(await page.locator(".suggestion-text").innerText(), /^Without fencing/);
+  assert.equal(await page.locator(".service-headline").innerText(), "A paused holder");
+  assert.equal(await page.locator(".caption-text").textContent(), "");
+  await page.getByRole("button", { name: "Show evidence" }).waitFor({ timeout: 8000 });
+
+  await page.getByRole("tab", { name: "Space-time" }).click();
+  await page.locator(".caption-text", { hasText: /^The late x/ }).waitFor();
+  await page.getByRole("button", { name: "One event forward" }).click();
+  await page.locator(".service-headline", { hasText: "Nobody holds the lock" }).waitFor();
+});
+
+test("a phone has the callout in the caption's place", async (t) => {
+  for (const [film, hasText] of [
+    ["#raft/play?show=stale", "S3 could not win. Its log lacks committed writes"],
+    ["#lock/play?show=crash", "blocked the lock"],
+  ]) {
+    const page = await endOf(t, film, { size: sizes.phone, touch: true });
+    await page.locator(".caption-text", { hasText }).waitFor();
+    assert.equal(await page.locator("netsplit-caption").evaluate((caption) => getComputedStyle(caption).opacity), "1");
+    assert.equal(await page.locator("#stage-callout").count(), 0);
+  }
+});
+
+test("the time bar has one row of labels, and a flag explains itself on hover and on focus", async (t) => {
+  const page = await endOf(t, "#lock/play?show=forgets", { size: sizes.laptop });
+  const labels = page.locator(".scrubber .marks text");
+  await labels.getByText("client 1").first().waitFor();
+  await page.locator(".scrubber .outage text").first().waitFor();
+  assert.equal(await labels.evaluateAll((all) => new Set(all.map((label) => label.getAttribute("y"))).size), 1);
+  await page.getByRole("slider", { name: "Crash S3" }).hover();
+  await page.locator(".description", { hasText: "Crash S3" }).waitFor();
+  await page.mouse.move(0, 0);
+  await page.getByRole("slider", { name: "Crash S3" }).press("Tab");
+  await page.locator(".description", { hasText: "Restart S3" }).waitFor();
+});
+
+test("a phone has the track in sight, also on the opening page", async (t) => {
+  for (const path of ["", "#raft/play"]) {
+    const { page } = await lab.visit(t, { path, size: { width: 360, height: 740 }, touch: true, calm: true });
+    await settled(page);
+    assert.ok((await boxOf(page.locator(".scrubber"))).bottom <= 740, path);
+  }
+});
