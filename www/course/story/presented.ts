@@ -33,14 +33,16 @@ class Question extends Part<keyof App> {
     if (redraw(this, [text, asked], () => [text, answers && h("ol", null, answers)])) this.#fit();
   }
 
-  /** The prediction that replaces the lesson's question until its step is performed. */
+  /** The prediction that joins or replaces the lesson's question until its step is performed. */
   get #prediction() {
     const { presenter, run, runs } = this.app;
     const prediction = run.scenario?.prediction;
     const parts = presenter.asksClass && !runs.trace && isPredictionDue(this.app) && run.lab?.lessonParts();
     if (!prediction || !parts) return null;
+    // At the opening, the class has yet to read the question that the prediction refers to.
+    const lead = parts.asks_after === 0 ? this.#text : "";
     return {
-      question: unbroken(prediction.question),
+      question: `${lead} ${unbroken(prediction.question)}`.trim(),
       answers: parts.answer_order.map((n) => unbroken(prediction.answers[n] ?? "")),
     };
   }
