@@ -212,8 +212,8 @@ fn the_dots_of_failing_requests_are_red() {
         let scene = map(&*run(1, 1, 0, done), &options);
         [Role::Epoch(0), Role::Violated].map(|role| dots(&scene, role).len())
     };
-    assert!(matches!(counts(&[]), [1.., 0]));
-    assert!(matches!(counts(&[Action::Crash(NodeId(2))]), [0, 1..]));
+    assert!(matches!(counts(&[]), [flowing, 0] if flowing > 0));
+    assert!(matches!(counts(&[Action::Crash(NodeId(2))]), [0, failing] if failing > 0));
 }
 
 #[test]
