@@ -165,10 +165,7 @@ test("the many holders of busy locks share a few paths on the track, and each ge
     return app.lab.timeBar().roles.length;
   }, world);
   assert.ok(holders > 30, `${holders} holders`);
-  await page
-    .locator(".scrubber .epoch", { hasText: /client \d+/ })
-    .first()
-    .waitFor();
+  await page.locator(".scrubber .epoch").nth(3).waitFor();
   const paths = await page
     .locator(".scrubber .epoch > :not(text, [fill-opacity])")
     .evaluateAll((all) => all.map((path) => path.getAttribute("d")));
