@@ -97,7 +97,7 @@ fn a_crowd_of_clients_is_a_stack_on_each_side() {
     act_and_wait(&mut lab, Action::Crash(NodeId(100)), MS);
     act_and_wait(&mut lab, Action::Cut(Cut::Islands(vec![(10..60).map(NodeId).collect()])), MS);
     let split = scene(&lab, Lang::En, LAPTOP);
-    assert_shows(&split, &["Clients (50)", "Clients (150)", "crashed: 1", "Side A", "Side B"]);
+    assert_shows(&split, &["Clients (50)", "Clients (150)", "crashed: 1", "Side A, 151 nodes", "Side B, 50 nodes"]);
     assert!(label_of(&split, "node:100").contains("crashed"));
 }
 

@@ -111,13 +111,13 @@ fn a_hovered_node_has_its_card_on_a_phone_too() {
 fn zooming_moves_the_map_but_not_its_footer() {
     let run = run(4, 12, 0, &[]);
     let look = |zoom: f64| {
-        let (camera, selected) = (Camera::new(zoom, 0.45, 0.28), Some("node:5".to_owned()));
+        let (camera, selected) = (Camera::new(zoom, 0.45, 0.28), Some("node:4".to_owned()));
         map(&*run, &ViewOptions { camera, selected, naming: Naming::Ids, ..ViewOptions::sized(1140.0, 600.0) })
     };
     let (whole, near) = (look(1.0), look(4.0));
     let left = |scene: &Scene, id: &str| scene.find(id).map(|shape| shape.bounds().0);
     assert_eq!(left(&whole, "node:0"), left(&near, "node:0"));
-    assert!(left(&whole, "node:5").is_some() && left(&near, "node:5").is_none(), "Tokyo is out of view");
+    assert!(left(&whole, "node:4").is_some() && left(&near, "node:4").is_none(), "Tokyo is out of view");
     let tells = |scene: &Scene| to_svg(scene, Theme::Light.palette()).contains("ap-northeast-1");
     assert!(tells(&whole) && !tells(&near), "and so is its card, although it is selected");
     assert!(left(&near, "node:3").is_some(), "Ireland is in view");

@@ -136,9 +136,15 @@ pub fn settled_index(nodes: &[NodeView]) -> u64 {
     commits.min().unwrap_or(0).min(newest.saturating_sub(1))
 }
 
-/// `x = 7` in this font size. It loses its spaces and then its weight before it is shortened to the width.
+/// `x = 7` in this font size. It loses its spaces, its weight and then its key before it is shortened to the width.
 pub(super) fn command_label(text: &str, size: f64, ink: Role, width: f64) -> Label {
     let tight = Label::new(text.replace(" = ", "="), size, ink);
     let label = Label::first_within([Label::new(text, size, ink).bold(), tight.clone().bold()], width);
+    if label.width() > 0.0 {
+        return label;
+    }
+    // Writes of one key differ only in their values.
+    let value = text.split_once(" = ").map(|(_, value)| Label::new(format!("={value}"), size, ink));
+    let label = Label::first_within([tight.clone()].into_iter().chain(value), width);
     if label.width() > 0.0 { label } else { tight.within(width) }
 }
