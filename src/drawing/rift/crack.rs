@@ -123,8 +123,37 @@ impl Task<'_> {
             let offset = passage(discs.iter().filter(|disc| disc.is_node), distance).nearest(wanted, half_width / 2.0);
             corners.push(Corner { at: line.origin.along(line.way, distance).along(across, offset), half_width });
         }
+        self.keep_out(&mut corners, line, &discs);
         taper(&mut corners, self.area);
         Crack { corners, across }
+    }
+
+    /// Once a crack has left the area, its zigzag must not bring it back. Where there is room, this moves such corners outside.
+    fn keep_out(&self, corners: &mut [Corner], line: Line, discs: &[Disc]) {
+        let is_within = |at: Point, margin: f64| self.area.inset(-margin).nearest(at) == at;
+        let mut longest = 0..0;
+        let mut start = 0;
+        for (n, corner) in corners.iter().enumerate() {
+            if !is_within(corner.at, 0.0) {
+                start = n + 1;
+            } else if n + 1 - start > longest.len() {
+                longest = start..n + 1;
+            }
+        }
+        for (n, corner) in corners.iter_mut().enumerate() {
+            if longest.contains(&n) || !is_within(corner.at, self.size / 2.0) {
+                continue;
+            }
+            let local = line.local(corner.at);
+            let free = passage(discs.iter(), local.x);
+            for shift in [1.0, -1.0, 2.5, -2.5].map(|steps| steps * self.size) {
+                let moved = corner.at.along(line.way.right(), shift);
+                if !is_within(moved, self.size / 2.0) && (free.low..free.high).contains(&(local.y + shift)) {
+                    corner.at = moved;
+                    break;
+                }
+            }
+        }
     }
 
     /// The distances along a line at which a crack has its corners. They reach beyond the area at both ends.

@@ -39,11 +39,12 @@ export function connectRegions(root: LabRoot) {
   preparePrint(root.app);
 }
 
-/** Asks for the typeface once a run has opened, so that it takes no bandwidth from the lab. */
+/** Asks for the typeface once the first run is drawn, so that it takes no bandwidth from the lab. */
 function followTypeface(app: LabRoot["app"]) {
   const stop = app.on(["open"], async () => {
     if (!app.lab) return;
     stop();
+    await new Promise((done) => setTimeout(done));
     // Canvases are painted again, and rows are fitted again.
     if (await loadTypeface(fetchFile)) app.changed("settings");
   });
@@ -52,6 +53,6 @@ function followTypeface(app: LabRoot["app"]) {
 /** Loads the form of a traitor's turn as soon as a run has a traitor. */
 function followTraitors(app: LabRoot["app"]) {
   app.on(["open", "branches", "turn"], () => {
-    if (!app.run.failure && app.lab?.lies()) void viewParts.load();
+    if (!app.run.failure && app.lab?.traitors().length) void viewParts.load();
   });
 }

@@ -152,11 +152,11 @@ function regions(more: More, { links }: EmbedOptions) {
       part("netsplit-stage"),
       part("netsplit-results"),
       more.tray,
-      region("netsplit-cut-bar", "group", t("Partition the network")),
+      hidden(region("netsplit-cut-bar", "group", t("Partition the network"))),
       part("netsplit-step"),
       part("netsplit-caption"),
       part("netsplit-takeaway"),
-      part("netsplit-turn"),
+      hidden(part("netsplit-turn")),
       part("netsplit-failure"),
     ),
     region("netsplit-panel", "region", t("Details")),
@@ -199,4 +199,10 @@ function arrange(root: LabRoot, options: EmbedOptions, more: More) {
   root.querySelector(isPlayground ? ".embed-tools > netsplit-actions" : "main > netsplit-actions")?.remove();
   show(actions, region("netsplit-actions", "toolbar", t("Actions")), isPlayground ? ".embed-tray" : "netsplit-found-steps");
   show(story && (actions || isChallenge), part("netsplit-switches"), "netsplit-found-steps");
+}
+
+/** Hides an element whose code loads on demand. */
+function hidden(element: HTMLElement) {
+  element.hidden = true;
+  return element;
 }

@@ -221,7 +221,7 @@ test("a bad link says what is wrong, and leaves the run and the opened track as 
   for (const [hash, message] of [
     [`${FROZEN.slice(0, 60)}${FROZEN[60] === "A" ? "B" : "A"}${FROZEN.slice(61)}`, damaged],
     [FROZEN.replace("track1", "track2"), "Open it with a newer lab."],
-    [`${FROZEN}!`, damaged],
+    [`${FROZEN}!A`, damaged],
     [linkOf({ title: "x".repeat(1 << 20), items: [] }), "This link expands to more than 256 kB."],
     [linkOf({ title: "No items", items: [7] }), damaged],
     ["#lesson.0123", "Open the track's link first."],

@@ -62,7 +62,7 @@ for (const { locale, isRight, result } of [
   test(`a small playground offers the partition, and no two of its buttons share a name (${locale})`, async (t) => {
     const { page } = await lab.visit(t, { path: `${EMBED}#raft/play`, size: README, locale, calm: true });
     await settled(page);
-    assert.ok(await page.getByRole("button", { name: "Partition…" }).isVisible());
+    assert.ok(await page.locator("netsplit-actions [data-key=split]").isVisible());
     const names = await page.locator("netsplit-actions, .embed-foot").getByRole("button").allTextContents();
     assert.deepEqual(names, [...new Set(names)]);
   });
