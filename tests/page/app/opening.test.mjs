@@ -66,8 +66,7 @@ test("the first load is bare: at most 20 Tab stops, one filled button, three reg
 });
 
 /** The texts of the playground's column and the toolbar's buttons, each with its place. */
-async function column(page, region) {
-  await page.waitForFunction(() => document.fonts.size > 0);
+function column(page, region) {
   return page
     .locator(`${region} :is(p:not(.hidden), .film), netsplit-actions button`)
     .filter({ visible: true })
@@ -83,6 +82,8 @@ test("before the lab is there, its opening moment is; the canvas takes its place
     await delivered;
     await route.continue();
   });
+  // The typeface comes after the lab, and changes the width of every text.
+  await page.route("**/inter.woff2", (route) => route.fulfill({ body: "" }));
   await page.reload();
   const picture = page.locator(".opening.wide svg");
   await picture.waitFor();

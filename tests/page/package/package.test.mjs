@@ -187,7 +187,7 @@ test("bad links and bad arguments give errors, never exceptions", async () => {
   const { linkOf, openLink } = netsplit;
   const sent = await performed({ scenario: "raft/leader-crash" });
   const link = ok(await linkOf(sent));
-  for (const text of [undefined, null, 7, {}, "", "#raft/leader-crash", "#v1.!"])
+  for (const text of [undefined, null, 7, {}, "", "#raft/leader-crash", "#v1.!A"])
     assert.equal((await openLink(text)).error?.code, "link-text", String(text));
   assert.equal((await openLink("#v2.AAAA")).error?.code, "link-version");
   assert.equal((await openLink(link.slice(0, 40))).error?.message, `This link ends after 40 of ${link.length} characters.`);
