@@ -12,13 +12,12 @@ const WINDOW = { width: 1120, height: 630 };
 /** How long the film rests on a scene's result. */
 const RESULT_MS = 2400;
 const POINTER = { x: 330, y: 470 };
-const SCENE_FRAMES = 40;
-/** In each scene, the pointer presses a button. The film then runs `pace` times as fast as the page. */
+/** In each scene, the pointer presses a button. The film then runs `pace` times as fast as the page, for a number of `frames`. */
 const SCENES = [
-  { system: "raft", press: "Split the network", pace: 2 },
-  { system: "lock", press: "Pause the holder", pace: 9 },
-  { system: "clock", press: "Split the network", pace: 1 },
-  { system: "router", press: "Crash a region", pace: 4 },
+  { system: "raft", press: "Split the network", pace: 2, frames: 40 },
+  { system: "lock", press: "Pause the holder", pace: 9, frames: 40 },
+  { system: "clock", press: "Split the network", pace: 2, frames: 12 },
+  { system: "router", press: "Crash a region", pace: 8, frames: 20 },
 ];
 
 const site = await serve(undefined, undefined, undefined, { compresses: false });
@@ -53,13 +52,13 @@ async function start() {
   await camera.skipUntil(isSettled);
 }
 
-async function film({ system, press, pace }) {
+async function film({ system, press, pace, frames }) {
   await go(page, `${system}/play`);
   await camera.skipUntil(() => page.evaluate((id) => document.querySelector("netsplit-lab").app.lab?.system().id === id, system));
   const button = page.getByRole("button", { name: press, exact: true });
   await camera.skipUntil(() => button.isVisible());
   await camera.click(button);
-  for (let frame = 0; frame < SCENE_FRAMES; frame++) {
+  for (let frame = 0; frame < frames; frame++) {
     await camera.skip(pace - 1);
     await camera.shoot();
   }
