@@ -41,8 +41,8 @@ export function connectRegions(root: LabRoot) {
 
 /** Asks for the typeface once the first run is drawn, so that it takes no bandwidth from the lab. */
 function followTypeface(app: LabRoot["app"]) {
-  const stop = app.on(["open"], async () => {
-    if (!app.lab) return;
+  const stop = app.on(["open", "moment", "caption"], async () => {
+    if (document.documentElement.dataset.lab !== "ready") return;
     stop();
     await new Promise((done) => setTimeout(done));
     // Canvases are painted again, and rows are fitted again.
