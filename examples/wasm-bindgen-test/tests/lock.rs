@@ -148,8 +148,8 @@ fn the_canvas_shows_a_crash_and_a_partition() {
         assert!(!picture::has_badge(cluster, "S2"));
 
         cluster.partition(&["S2"]);
-        assert!(picture::shows(cluster, "a majority"));
+        assert!(picture::shows(cluster, "Side B"));
         cluster.heal();
-        assert!(!picture::shows(cluster, "a majority"));
+        assert!(!picture::shows(cluster, "Side B"));
     });
 }

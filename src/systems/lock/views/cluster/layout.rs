@@ -64,6 +64,10 @@ pub(super) fn of(input: &DiagramInput<'_>, facts: &Facts) -> (Layout, Sizes) {
     let node_row = lowest(&grid.cells, NODES);
     let radius = (node_row * 0.31).max(9.5).min(node_row / 2.0).min(widths.radius);
     let mut layout = grid.layout;
+    // A side with few nodes is too low for a label at its head, and has room beside them.
+    for panel in &mut layout.panels {
+        panel.is_band = false;
+    }
     for cell in &grid.cells {
         let body = match cell.column {
             STORAGE => Body { contour: Contour::Cylinder, ..Body::card(&[cell.node], storage_area(cell.area, options, facts)) },
