@@ -308,13 +308,21 @@ impl Links {
 
     /// Links with a cut, a clog, a hold or a rule that is not the plan's.
     pub fn troubled(&self, now_us: u64) -> Sorted<Link> {
-        self.troubled_beside(now_us, |_| false)
+        self.troubled_with(self.cut_links.iter().collect(), now_us)
     }
 
-    /// The same, but of links that are cut those only that are not in `known`.
-    pub fn troubled_beside(&self, now_us: u64, known: impl Fn(Link) -> bool) -> Sorted<Link> {
-        let cut = self.cut_links.iter().filter(|link| !known(*link));
-        let mut troubled: Sorted<Link> = cut.chain(self.held.iter()).collect();
+    /// The same without the links that are cut in both directions, of which a large cluster has too many to visit for each picture.
+    pub fn troubled_beside_splits(&self, now_us: u64) -> Sorted<Link> {
+        let mut one_way = Sorted::default();
+        if self.cuts.iter().any(|cut| matches!(cut, Cut::OneWay { .. } | Cut::Links(_))) {
+            one_way.extend(self.cut_links.iter().filter(|&(from, to)| !self.is_cut((to, from))));
+        }
+        self.troubled_with(one_way, now_us)
+    }
+
+    /// Adds the links with a clog, a hold or a rule that is not the plan's.
+    fn troubled_with(&self, mut troubled: Sorted<Link>, now_us: u64) -> Sorted<Link> {
+        troubled.extend(self.held.iter());
         troubled.extend(self.clogs.iter().map(|clog| clog.link).filter(|&link| self.clogged_until(link, now_us).is_some()));
         let nodes = self.cluster.nodes() as u16;
         // Above a hundred nodes, a general rule affects too many links to draw.

@@ -490,9 +490,7 @@ impl<S: System> Run for CheckedWorld<S> {
     }
 
     fn links_beside_cuts(&self) -> Vec<LinkView> {
-        let links = &self.world.kernel().links;
-        let split = |link: (NodeId, NodeId)| links.is_cut(link) && links.is_cut((link.1, link.0));
-        let troubled = links.troubled_beside(self.now_us(), split);
+        let troubled = self.world.kernel().links.troubled_beside_splits(self.now_us());
         troubled.iter().map(|link| self.link_view(link)).collect()
     }
 

@@ -53,7 +53,7 @@ pub(super) struct Task<'a> {
     pub(super) size: f64,
 }
 
-/// A part of an obstacle, in coordinates along a line and to its right.
+/// A part of an obstacle.
 struct Disc {
     at: Point,
     radius: f64,
@@ -93,10 +93,11 @@ impl Task<'_> {
 
     /// The line with the most room along which a crack touches nothing. `None` if there is none.
     pub(super) fn best_line(&self) -> Option<Line> {
+        let cover = self.cover();
         let mut lines = Vec::new();
         for n in 0..DIRECTIONS {
             let mut line = Line { origin: self.area.middle(), way: direction_at(f64::from(n) / f64::from(DIRECTIONS)) };
-            let Passage { low, high } = straight_passage(&self.discs(line));
+            let Passage { low, high } = straight_passage(&cover, line);
             line.origin = line.origin.along(line.way.right(), low.midpoint(high));
             lines.push(((low - high) as i32, line));
         }
@@ -168,13 +169,22 @@ impl Task<'_> {
         (-1..=((last - first) / step) as i32 + 2).map(|n| first + step * f64::from(n)).collect()
     }
 
-    /// Covers each obstacle with a row of discs.
+    /// The discs that cover the obstacles, in coordinates along a line and to its right.
     fn discs(&self, line: Line) -> Vec<Disc> {
+        let mut discs = self.cover();
+        for disc in &mut discs {
+            disc.at = line.local(disc.at);
+        }
+        discs
+    }
+
+    /// Covers each obstacle with a row of discs.
+    fn cover(&self) -> Vec<Disc> {
         let mut discs = Vec::new();
         for &Obstacle { area, side, is_node } in self.obstacles {
             let radius = (area.width.min(area.height) / 2.0).max(1.0);
             let mut cover = |center: Point, radius: f64| {
-                discs.push(Disc { at: line.local(center), radius, is_left: side == self.side, is_node });
+                discs.push(Disc { at: center, radius, is_left: side == self.side, is_node });
             };
             // A round node has a square area. The corners of a box need discs of their own.
             if (area.width - area.height).abs() > radius / 2.0 {
@@ -219,10 +229,10 @@ impl Passage {
 }
 
 /// The room for a straight line.
-fn straight_passage(discs: &[Disc]) -> Passage {
+fn straight_passage(cover: &[Disc], line: Line) -> Passage {
     let mut passage = Passage::OPEN;
-    for disc in discs {
-        passage.pass(disc, disc.radius);
+    for disc in cover {
+        passage.pass(&Disc { at: line.local(disc.at), ..*disc }, disc.radius);
     }
     passage
 }

@@ -16,7 +16,7 @@ pub(super) const CORE: f64 = 0.42;
 /// The hue of a side that has a majority.
 const WORKING: Role = Role::Epoch(1);
 /// The places that a label tries, as fractions of its side's home: the corners, the edges, and then the inside.
-const PLACES_ALONG: [f64; 7] = [0.0, 1.0, 0.17, 0.83, 0.33, 0.67, 0.5];
+const PLACES_ALONG: [f64; 9] = [0.0, 1.0, 0.17, 0.83, 0.33, 0.67, 0.5, 0.25, 0.75];
 
 /// Fills the ground of a side. One with a majority has a hue, or is blank where hues are off. Neighbors differ in their gray
 /// if the system needs no majority.
