@@ -2,7 +2,7 @@
  * Pointer and keyboard gestures on the stage.
  *
  * A click selects an item, and shows its main faults or else inspects it. A long press or right click lists all actions. Shift or
- * *Select more* adds to the selection. Dragging a node moves it. Dragging from empty space splits the network, selects a
+ * *Select more* adds to the selection. Dragging the selected node moves it. Any other drag splits the network, selects a
  * rectangle with Shift, or pans when zoomed in. Ctrl+wheel and pinching zoom. While editing a partition, a click moves a node to
  * the other side. In a view that compares two items, a click or Enter picks one of them. Outside the cluster
  * view, dragging from one server to another sends a message, if the system has such an action.
@@ -108,7 +108,13 @@ export class Gestures {
   #dragsNode({ id }: Press) {
     const node = nodeOf(id);
     if (node === null) return false;
-    return this.#stage.view === "cluster" || (!this.#app.look.cut && canSend(this.#app, node));
+    if (this.#app.look.cut) return false;
+    return this.#stage.view === "cluster" ? this.#isMovable(id) : canSend(this.#app, node);
+  }
+
+  /** A line may begin on a node. So where lines cut, only the selected node moves. */
+  #isMovable(id: string | null) {
+    return id === this.#app.look.selected || !this.#cuts;
   }
 
   /** Converts to stage coordinates. */
@@ -215,14 +221,13 @@ export class Gestures {
   /** Decides which gesture a drag is. */
   #meant(press: Press, at: Point): Press["what"] {
     const { view, scrolls, zooms } = this.#stage;
-    const { cut } = this.#app.look;
     const far = Math.hypot(at.x - press.x, at.y - press.y);
     if (far < (press.touch ? DRAG_MIN_TOUCH : DRAG_MIN)) return "press";
     clearTimeout(this.#long);
     if (scrolls) return "look";
     if (view !== "cluster" && this.#dragsNode(press)) return "send";
     if (view !== "cluster") return zooms && this.#lens.zoom > 1 ? "look" : "press";
-    if (nodeOf(press.id) !== null) return cut ? "press" : "move";
+    if (this.#dragsNode(press)) return "move";
     if (press.shift && !press.touch) return "band";
     if (this.#lens.zoom > 1) return "look";
     return far >= LINE_MIN && this.#cuts ? "line" : "press";

@@ -20,7 +20,7 @@ test("a line between two tiers cuts them apart, and a card can be dragged", asyn
   const page = await openDiagram(t, "commit");
   const coordinator = await placeOf(page, /^C:/);
   const participant = await placeOf(page, /^P1:/);
-  await page.mouse.move(coordinator.x, coordinator.y);
+  await page.mouse.click(coordinator.x, coordinator.y);
   await page.mouse.down();
   await page.mouse.move(coordinator.x, coordinator.y + 80, { steps: 3 });
   await page.mouse.up();

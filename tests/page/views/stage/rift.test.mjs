@@ -71,6 +71,17 @@ test("a dragged line cuts on release and moves no server, and a click on the rif
   await cutsOff(page, []);
 });
 
+test("a line that begins on a node cuts too, and does not move that node", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.laptop, calm: true });
+  const before = await placesOf(page);
+  await page.mouse.move(before[0].x, before[0].y + 15);
+  await page.mouse.down();
+  await page.mouse.move(before[0].x + 200, before[0].y + 15, { steps: 4 });
+  await page.mouse.up();
+  await cutsOff(page, [1, 2, 3, 4]);
+  assert.deepEqual(await placesOf(page), before);
+});
+
 test("the run is paused while a line is held, and Escape gives the line up", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.laptop });
   const frames = () => page.evaluate(() => new Promise((done) => setTimeout(() => requestAnimationFrame(done), 300)));

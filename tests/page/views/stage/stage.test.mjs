@@ -99,15 +99,16 @@ test("Apply and a reload keep a partition's sides where its preview had them", a
   await page.locator(".caption-text", { hasText: "You isolate S3" }).waitFor();
 });
 
-test("a dragged node stays where it is put, until it is put back", async (t) => {
+test("a selected node stays where it is dragged, until it is put back", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   const from = await middle(page, "S1");
+  await page.mouse.click(from.x, from.y);
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(from.x + 60, from.y + 90, { steps: 4 });
   await page.mouse.up();
   await becomes(page, () => near(page, "S1", { x: from.x + 60, y: from.y + 90 }), true);
-  assert.deepEqual(await marked(page), [], "dragging is not selecting");
+  assert.deepEqual(await marked(page), ["S1"]);
 
   await page.mouse.click(...xy(await middle(page, "S1")), { button: "right" });
   await page.getByRole("menuitem", { name: "Reset position" }).click();
@@ -160,6 +161,8 @@ test("on a touch screen: a long press opens the actions, Select more adds, a fin
 
   // The taps may have scrolled the page.
   const from = await middle(page, "S2");
+  await page.touchscreen.tap(from.x, from.y);
+  await becomes(page, () => marked(page), ["S2"]);
   await send("touchStart", [from]);
   for (let step = 1; step <= 5; step++) await send("touchMove", [{ x: from.x - 6 * step, y: from.y + 8 * step }]);
   await send("touchEnd", []);
