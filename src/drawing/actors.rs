@@ -5,7 +5,7 @@ use super::emblem::Emblem;
 use super::geometry::{Area, Point};
 use super::label::Label;
 use super::layout::{Naming, Placement, ViewOptions};
-use super::node::{BADGE_TURNS, Contour, Disc, time_ring};
+use super::node::{BADGE_TURNS, Contour, Disc, client, time_ring};
 use super::room::beside;
 use super::scene::{Dash, Role, Shape};
 use super::selectable::Selectable;
@@ -101,6 +101,16 @@ impl Actors<'_> {
         disc.write(sheet, Emblem::of(node))
     }
 
+    /// Draws a client with its status. `text` is for screen readers.
+    pub fn draw_client(&self, sheet: &mut Sheet, node: &NodeView, place: Placement, text: impl FnOnce() -> String) {
+        let mut shapes = client(place, self.is_down(node));
+        sheet.push(self.named(shapes.remove(0), Selectable::Node(node.id), text));
+        sheet.scene().shapes.extend(shapes);
+        self.draw_highlight(sheet, node.id, place);
+        self.draw_status(sheet, node, place);
+        sheet.reserve(place.area());
+    }
+
     /// Draws the ring of a node's main timer, and that of the selection.
     pub(crate) fn draw_rings(&self, sheet: &mut Sheet, node: &NodeView, Placement { center, radius }: Placement) {
         let timer = node.timers.iter().find(|timer| timer.main);
@@ -108,7 +118,11 @@ impl Actors<'_> {
             let left = (timer.due_us as f64 - self.now_us) / timer.due_us.saturating_sub(timer.set_us).max(1) as f64;
             sheet.push(time_ring(center, radius + 5.0, left, self.options).outlined(Role::Line, 2.5));
         }
-        if let Some((role, width)) = self.node_highlight(node.id) {
+        self.draw_highlight(sheet, node.id, Placement { center, radius });
+    }
+
+    fn draw_highlight(&self, sheet: &mut Sheet, node: NodeId, Placement { center, radius }: Placement) {
+        if let Some((role, width)) = self.node_highlight(node) {
             sheet.push(Shape::circle(center, radius + if radius < Placement::NAMED { 4.0 } else { 8.5 }).outlined(role, width));
         }
     }

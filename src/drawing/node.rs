@@ -22,6 +22,8 @@ pub enum Contour {
     Card,
     /// A storage.
     Cylinder,
+    /// A bus.
+    Capsule,
     /// A service that is no member of the cluster.
     Diamond,
     /// A node that a violation has halted.
@@ -37,6 +39,7 @@ impl Contour {
             Contour::Circle => Shape::circle(center, outer),
             Contour::Card => rounded(area.inset(-margin), (radius * 0.42).min(12.0) + margin),
             Contour::Cylinder => cylinder(area.inset(-margin)),
+            Contour::Capsule => rounded(area.inset(-margin), outer),
             Contour::Diamond => {
                 let reach = outer + (outer * 0.3).min(9.0);
                 Shape::polygon((0..4).map(|n| center.along(direction_at(f64::from(n) / 4.0), reach)).collect())
@@ -49,7 +52,9 @@ impl Contour {
     pub fn badge_center(self, area: Area, turns: f64) -> Point {
         let Placement { center, radius } = inscribed(area);
         match self {
-            Contour::Card | Contour::Cylinder => center.by(turns.signum() * area.width * 0.49, -area.height * 0.49),
+            Contour::Card | Contour::Cylinder | Contour::Capsule => {
+                center.by(turns.signum() * area.width * 0.49, -area.height * 0.49)
+            }
             _ => center.along(direction_at(turns), radius.max(15.0) + 1.0),
         }
     }
@@ -57,7 +62,7 @@ impl Contour {
     /// The marks of a crashed or a paused node. A tiny node has them on its middle, and any other in a badge.
     pub fn status_marks(self, area: Area, status: NodeStatus, turns: f64) -> Vec<Shape> {
         let place = inscribed(area);
-        let is_box = matches!(self, Contour::Card | Contour::Cylinder);
+        let is_box = matches!(self, Contour::Card | Contour::Cylinder | Contour::Capsule);
         let is_tiny = !is_box && place.radius < Placement::LETTERED;
         let size = badge_radius(area);
         match status {
@@ -179,7 +184,15 @@ pub fn person(Placement { center, radius }: Placement, ink: Role) -> Vec<Shape> 
     if radius < RADIUS_MIN { Vec::new() } else { Emblem::Person.shapes(center.by(0.0, -radius * 0.04), radius * 0.56, ink) }
 }
 
-/// The badge of a client that holds a lock.
+/// A client's opaque circle with its person. The first shape is the circle.
+pub fn client(place: Placement, is_down: bool) -> Vec<Shape> {
+    let ink = if is_down { Role::Line } else { Role::Ink };
+    let mut shapes = vec![Shape::circle(place.center, place.radius).filled(Role::Paper).outlined(ink, 1.5)];
+    shapes.extend(person(place, ink));
+    shapes
+}
+
+/// The badge of a node that holds a lock.
 pub fn padlock_badge(place: Placement, hue: Role) -> Vec<Shape> {
     let at = Contour::Circle.badge_center(place.area(), BADGE_TURNS);
     let radius = (place.radius * 0.45).max(8.0);

@@ -63,7 +63,7 @@ fn draw_status(sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body) {
         sheet.violation_sign(contour.badge_center(area, BADGE_TURNS));
     } else if has(NodeStatus::Crashed) {
         if !body.is_round() && diagram.is_down(body) {
-            sheet.hatch(area.inset(if contour == Contour::Cylinder { 8.0 } else { 3.0 }));
+            sheet.hatch(area.inset(if contour == Contour::Cylinder { (area.height / 6.0).min(8.0) } else { 3.0 }));
         }
         draw_marks(sheet, contour.status_marks(area, NodeStatus::Crashed, BADGE_TURNS));
     } else if let Some(skew_us) = nodes.iter().map(|node| node.wall_skew_us).max_by_key(|skew_us| skew_us.unsigned_abs()) {

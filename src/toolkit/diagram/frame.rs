@@ -140,7 +140,10 @@ impl<'a> Diagram<'a> {
         let Some(line) = self.line_number(from.node(), to.node()) else { return Route::default() };
         let options = self.input.view_input.options;
         let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
-        *self.routes[line].get_or_init(|| routes::between(from, to, &self.layout.bodies, stage, self.content.flow()))
+        *self.routes[line].get_or_init(|| match self.content.flow() {
+            Some(flow) => routes::between_tiers(from, to, &self.layout.bodies, stage, flow),
+            None => routes::between(from, to, &self.layout.bodies, stage, None),
+        })
     }
 }
 

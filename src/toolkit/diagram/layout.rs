@@ -102,8 +102,7 @@ impl Layout {
             let Some(body) = self.bodies.iter_mut().find(|body| body.nodes.contains(&node)) else { continue };
             let wanted = Anchor::Middle.area(Point::new(x * stage.width, y * stage.height), body.area.width, body.area.height);
             body.move_to(wanted.corner());
-            let whole = body.attachment.map_or(wanted, |attachment| attachment.union(wanted));
-            let shift = limits.pull(whole);
+            let shift = limits.pull(body.whole());
             body.move_to(wanted.corner().by(shift.x, shift.y));
         }
     }
@@ -126,6 +125,11 @@ impl Body {
 
     pub fn is_round(&self) -> bool {
         self.contour == Contour::Circle
+    }
+
+    /// The box around it and its attachment.
+    pub(super) fn whole(&self) -> Area {
+        self.attachment.map_or(self.area, |attachment| attachment.union(self.area))
     }
 
     /// Its first node.

@@ -11,6 +11,12 @@ const GAP_MIN: f64 = 34.0;
 pub(super) const RIGHT: Point = Point::new(1.0, 0.0);
 pub(super) const DOWN: Point = Point::new(0.0, 1.0);
 
+/// In tiers, a line starts at the side of the box around a body and its attachment, and keeps clear of all such boxes.
+pub(super) fn between_tiers(from: &Body, to: &Body, bodies: &[Body], stage: Area, flow: Point) -> Route {
+    let boxed = |body: &Body| Body::card(&[body.node()], body.whole());
+    between(&boxed(from), &boxed(to), &Vec::from_iter(bodies.iter().map(boxed)), stage, Some(flow))
+}
+
 /// The simplest route that touches no other body. In tiers that follow each other in the direction `flow`, lines start at the sides.
 pub(super) fn between(from: &Body, to: &Body, bodies: &[Body], stage: Area, flow: Option<Point>) -> Route {
     let others: Vec<&Body> = bodies.iter().filter(|body| body.node() != from.node() && body.node() != to.node()).collect();

@@ -9,6 +9,7 @@ use netsplit_base::NodeId;
 use netsplit_contract::inspect::NodeView;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
+use netsplit_drawing::node::Contour;
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_drawing::value::ValueState;
 use netsplit_toolkit::diagram::DiagramInput;
@@ -53,7 +54,15 @@ pub(crate) fn of(view_input: &ViewInput<'_>) -> Option<DrawCluster> {
 
 fn draw(input: &DiagramInput<'_>) -> Scene {
     let groups = topology_of(input.view_input.run).groups;
-    let tiers: Vec<Tier> = groups.into_iter().map(|group| Tier::of(input.view_input.options.lang, group)).collect();
+    let mut tiers = Vec::new();
+    for group in groups {
+        let contour = match group.key {
+            "bus.group.bus" => Contour::Capsule,
+            "bus.group.queues" => Contour::Cylinder,
+            _ => Contour::Circle,
+        };
+        tiers.push(Tier { contour, ..Tier::of(input.view_input.options.lang, group) });
+    }
     cards::draw(input, &tiers, complete)
 }
 

@@ -25,7 +25,7 @@ pub struct NodeCard {
     /// The same for a card with a single line.
     pub(super) brief_request: Option<Line>,
     pub(super) lines: Vec<Line>,
-    /// The color of a heavy outline, for a node that leads or is busy.
+    /// The color of the node's heavy outline, for a node that leads or is busy.
     pub accent: Option<Role>,
     /// Whether it has a padlock.
     pub is_locked: bool,

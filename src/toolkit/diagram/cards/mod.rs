@@ -1,6 +1,7 @@
-//! A ready-made diagram for a system with tiers: each node is a card with its name, its value and a few lines on its state.
+//! A ready-made diagram for a system with tiers: each node stands on a pale card with its value and a few lines on its state.
 
 mod facts;
+mod head;
 mod paint;
 mod places;
 
@@ -12,8 +13,9 @@ use crate::ViewInput;
 use crate::topology::{Group, Topology};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{MessageView, NodeView};
-use netsplit_drawing::geometry::Point;
+use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::layout::LayoutKind;
+use netsplit_drawing::node::Contour;
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_words::{self as words, Lang};
@@ -25,17 +27,19 @@ pub struct Tier {
     pub groups: Vec<Group>,
     /// The key of a group that is always a stack.
     pub stacked: Option<&'static str>,
+    /// The form of its nodes.
+    pub contour: Contour,
 }
 
 impl Tier {
     pub fn of(lang: Lang, group: Group) -> Tier {
-        Tier { heading: words::word(lang, group.key).to_owned(), groups: vec![group], stacked: None }
+        Tier { heading: words::word(lang, group.key).to_owned(), groups: vec![group], stacked: None, contour: Contour::Circle }
     }
 
     /// A tier of several groups. The heading and the groups are given by their keys.
     pub fn joining(lang: Lang, heading: &str, topology: &Topology, keys: &[&str]) -> Tier {
         let groups = topology.groups.iter().filter(|group| keys.contains(&group.key)).cloned().collect();
-        Tier { heading: words::word(lang, heading).to_owned(), groups, stacked: None }
+        Tier { heading: words::word(lang, heading).to_owned(), groups, stacked: None, contour: Contour::Circle }
     }
 }
 
@@ -99,9 +103,15 @@ impl Content for Cards<'_> {
         Some(if self.has_rows { routes::DOWN } else { routes::RIGHT })
     }
 
+    fn draw_attachment(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body, area: Area) {
+        if let Some(card) = self.card(body) {
+            paint::card(sheet, body, area, card, diagram.is_down(body));
+        }
+    }
+
     fn draw_body(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body) {
         if let Some(card) = self.card(body) {
-            paint::card(sheet, body, card, diagram.is_down(body));
+            head::draw(sheet, body, card, diagram.is_down(body));
         }
     }
 

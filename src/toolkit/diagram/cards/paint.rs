@@ -1,39 +1,37 @@
-//! Draws a card: its name, below or beside it the values, and then as many lines as fit.
+//! Draws a card: the name unless its node has it, below or beside that the values, and then as many lines as fit.
 
 use super::facts::{CardValue, Line, NodeCard};
+use super::head;
 use crate::diagram::Body;
-use netsplit_drawing::emblem::{Emblem, NAME_INDENT};
-use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::geometry::Area;
 use netsplit_drawing::label::{Label, fitting};
 use netsplit_drawing::scene::{Anchor, Role, Text};
-use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_drawing::text::abridged_within;
 use netsplit_drawing::value::{Value, ValueState};
 
 /// The room around a value.
 const GAP: f64 = 4.0;
 /// A lower and wide card has its values beside its name, if they fit there.
-const STACKED_FROM: f64 = 76.0;
+const STACKED_FROM: f64 = 58.0;
 const VALUE_HEIGHT_MIN: f64 = 16.0;
 
-pub(super) fn card(sheet: &mut Sheet, body: &Body, card: &NodeCard, is_down: bool) {
-    let outline = if is_down { Role::Line } else { card.accent.unwrap_or(Role::Muted) };
-    let ground = body.shape(0.0).filled(Role::Paper).outlined(outline, if card.accent.is_some() { 2.5 } else { 1.25 });
-    if body.nodes.len() > 1 {
-        sheet.push(ground.clone().moved(5.0, -5.0));
-        sheet.push(ground.clone().moved(2.5, -2.5));
+pub(super) fn card(sheet: &mut Sheet, body: &Body, area: Area, card: &NodeCard, is_down: bool) {
+    let ground = rounded(area, 8.0).filled(Role::Raised);
+    for behind in (0..body.nodes.len().min(3)).rev() {
+        let offset = 2.5 * behind as f64;
+        sheet.push(ground.clone().moved(offset, -offset));
+        sheet.push(rounded(area, 8.0).outlined(Role::Line, 1.0).faded(0.45).moved(offset, -offset));
     }
-    sheet.push(ground);
-    let margin = if body.area.width > 140.0 { 9.0 } else { 4.0 };
-    let area = Area::around(body.area.middle(), body.area.width / 2.0 - margin, body.area.height / 2.0 - 1.0);
-    let name = name(&card.name, area, ink(is_down));
-    let is_low = area.height < STACKED_FROM && area.width > 1.8 * area.height;
-    let area = if card.is_locked { draw_padlock(sheet, area, is_low) } else { area };
+    sheet.reserve(area);
+    let area = free_part(area, body.area);
+    let name = if head::holds_name(body, card) { Label::default() } else { name(&card.name, area, ink(is_down)) };
+    let is_low = name.width() > 0.0 && area.height < STACKED_FROM && area.width > 1.8 * area.height;
     let beside = area.split_left(name.width() + 2.0 * GAP).1;
     if is_low && fitting_values(&card.values, beside.width) > 0 {
-        draw_beside(sheet, area, name, card, is_down);
+        draw_beside(sheet, area, &name, card, is_down);
     } else {
-        draw_below(sheet, area, name, card, is_down);
+        draw_below(sheet, area, &name, card, is_down);
     }
 }
 
@@ -41,14 +39,15 @@ fn ink(is_down: bool) -> Role {
     if is_down { Role::Muted } else { Role::Ink }
 }
 
-/// Draws a padlock in the upper right corner, if the card is wide enough. Returns the room that is left for the texts.
-fn draw_padlock(sheet: &mut Sheet, area: Area, is_low: bool) -> Area {
-    const WIDTH: f64 = 16.0;
-    if area.width < 4.0 * WIDTH {
-        return area;
-    }
-    sheet.emblem(Emblem::Padlock, Point::new(area.right() - WIDTH / 2.0 - 2.0, area.top + 12.0), 9.0, Role::Ink);
-    if is_low { area.split_left(area.width - WIDTH - 2.0 * GAP).0 } else { area }
+/// The part of a card that its node, on the upper or the left edge, leaves for texts.
+fn free_part(card: Area, node: Area) -> Area {
+    let rest = if node.top < card.top {
+        card.split_top(node.bottom() - card.top).1
+    } else {
+        card.split_left(node.right() - card.left).1
+    };
+    let margin = if rest.width > 140.0 { 9.0 } else { 3.0 };
+    Area::around(rest.middle(), rest.width / 2.0 - margin, rest.height / 2.0 - 1.0)
 }
 
 fn name(text: &str, area: Area, role: Role) -> Label {
@@ -65,21 +64,18 @@ fn name(text: &str, area: Area, role: Role) -> Label {
 }
 
 /// The name and the values share the first row.
-fn draw_beside(sheet: &mut Sheet, area: Area, name: Label, card: &NodeCard, is_down: bool) {
+fn draw_beside(sheet: &mut Sheet, area: Area, name: &Label, card: &NodeCard, is_down: bool) {
     let lines = lines(card, None, area.split_top(name.height().max(VALUE_HEIGHT_MIN) + 1.5 * GAP).1);
     let (row, foot) = area.split_top(area.height - height_of(&lines));
-    let indent = if card.emblem.is_some() { NAME_INDENT } else { 0.0 };
-    let values_beside = |indent: f64| fitting_values(&card.values, row.width - indent - name.width() - 2.0 * GAP);
-    let indent = if values_beside(indent) == values_beside(0.0) { indent } else { 0.0 };
-    let (head, rest) = row.split_left(indent + name.width());
-    sheet.write_name(&name, card.emblem, head, ink(is_down));
+    let (head, rest) = row.split_left(name.width());
+    sheet.write(name, head.middle(), Anchor::Middle);
     let beside = rest.split_left(2.0 * GAP).1;
     let height = (row.height - 2.0 * GAP).clamp(VALUE_HEIGHT_MIN, 28.0);
     draw_values(sheet, Anchor::Middle.area(beside.middle(), beside.width, height), &card.values, is_down);
     write_lines(sheet, Area { top: foot.top - 2.0, ..foot }, &lines);
 }
 
-fn draw_below(sheet: &mut Sheet, area: Area, name: Label, card: &NodeCard, is_down: bool) {
+fn draw_below(sheet: &mut Sheet, area: Area, name: &Label, card: &NodeCard, is_down: bool) {
     let free = area.height - name.height();
     let has_values = free >= VALUE_HEIGHT_MIN + 1.0 && fitting_values(&card.values, area.width) > 0;
     let row_height = if has_values { (free * 0.54).clamp(VALUE_HEIGHT_MIN + GAP, 38.0).min(free) } else { 0.0 };
@@ -89,7 +85,7 @@ fn draw_below(sheet: &mut Sheet, area: Area, name: Label, card: &NodeCard, is_do
     // The name stays in place while lines come and go.
     let above = if free < VALUE_HEIGHT_MIN { spare / 2.0 } else { spare.min(free * 0.12) };
     let (head, rest) = area.split_top(above).1.split_top(name.height());
-    sheet.write_name(&name, card.emblem, head, ink(is_down));
+    sheet.write(name, head.middle(), Anchor::Middle);
     let (row, foot) = rest.split_top(row_height);
     if has_values {
         let height = (row.height * 0.86).max(VALUE_HEIGHT_MIN);

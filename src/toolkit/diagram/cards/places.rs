@@ -5,13 +5,16 @@ use crate::ViewInput;
 use crate::diagram::columns::{self, Column, Grid};
 use crate::diagram::{Body, DiagramInput};
 use netsplit_base::NodeId;
-use netsplit_drawing::geometry::Area;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::node::Contour;
 use netsplit_drawing::scene::{Anchor, Text};
 use netsplit_drawing::text::phrases;
 use netsplit_words as words;
 
-const WIDTH_MAX: f64 = 200.0;
-const HEIGHT_MAX: f64 = 96.0;
+const WIDTH_MAX: f64 = 220.0;
+const HEIGHT_MAX: f64 = 124.0;
+/// From this height on, a node stands on its card's upper edge. It stands on the left edge of a lower card, if that is wide enough.
+const UPRIGHT_FROM: f64 = 96.0;
 /// The height of a cell whose card has one line.
 const CELL_HEIGHT_MIN: f64 = 30.0;
 /// A smaller group keeps its cards and their values, even if its names must be shortened.
@@ -32,7 +35,7 @@ pub(super) fn grid(input: &DiagramInput<'_>, tiers: &[Tier]) -> Grid {
         let crowded = (0..tiers.len()).filter(|n| is_crowded(&grid, &columns, *n));
         match crowded.map(|n| (largest_open_group(&tiers[n], limits[n]), n)).max() {
             Some((size @ STACKED_FROM.., n)) => limits[n] = size - 1,
-            _ => return with_bodies(grid, &columns, &cards),
+            _ => return with_bodies(grid, tiers, &columns, &cards),
         }
     }
 }
@@ -92,23 +95,41 @@ fn smallest_cell(grid: &Grid, column: usize) -> (f64, f64) {
     areas.fold((f64::MAX, f64::MAX), |(width, height), area| (width.min(area.width), height.min(area.height)))
 }
 
-fn with_bodies(mut grid: Grid, columns: &[Column], cards: &[Vec<Vec<NodeId>>]) -> Grid {
+fn with_bodies(mut grid: Grid, tiers: &[Tier], columns: &[Column], cards: &[Vec<Vec<NodeId>>]) -> Grid {
     let mut bodies = Vec::new();
     for cell in &grid.cells {
         let Some(nodes) = cards[cell.column].iter().find(|nodes| nodes[0] == cell.node) else { continue };
-        bodies.push(Body::card(nodes, card_area(&grid, &columns[cell.column], cell)));
+        let column = &columns[cell.column];
+        bodies.push(body_in(room(&grid, column, cell), nodes, tiers[cell.column].contour, column.least.0));
     }
     grid.layout.bodies = bodies;
     grid
 }
 
-/// The cards of a tier have one size, which leaves room for the messages between the tiers.
-fn card_area(grid: &Grid, column: &Column, cell: &columns::Cell) -> Area {
+/// A node and its card, which together fill an area. `name_width` is the width that the card's longest word needs.
+fn body_in(room: Area, nodes: &[NodeId], contour: Contour, name_width: f64) -> Body {
+    const RADIUS_MIN: f64 = 6.0;
+    const RADIUS_MAX: f64 = 20.0;
+    let radius_beside = (room.height / 2.0).min((room.width - name_width) / 2.0).min(room.width * 0.12).min(RADIUS_MAX);
+    let is_low = room.height < UPRIGHT_FROM && room.width > 1.7 * room.height;
+    let (area, card) = if is_low && radius_beside >= RADIUS_MIN + 3.0 {
+        let area = Area::around(Point::new(room.left + radius_beside, room.middle().y), radius_beside, radius_beside);
+        (area, room.split_left(radius_beside).1)
+    } else {
+        let radius = (room.height * 0.17).clamp(RADIUS_MIN, RADIUS_MAX).min(room.width / 2.0);
+        let half_width = if contour == Contour::Capsule { (room.width * 0.4).max(radius) } else { radius };
+        (Area::around(Point::new(room.middle().x, room.top + radius), half_width, radius), room.split_top(radius).1)
+    };
+    Body { nodes: nodes.to_vec(), area, contour, attachment: Some(card) }
+}
+
+/// The nodes of a tier have the same room, which leaves some for the messages between the tiers.
+fn room(grid: &Grid, column: &Column, cell: &columns::Cell) -> Area {
     let (width, height) = smallest_cell(grid, cell.column);
     let (width, height) = if grid.has_rows {
-        ((width * 0.8).max(column.least.0).max(110.0).min(width - 6.0), (height * 0.72).max(34.0).min(height - 4.0))
+        ((width * 0.8).max(column.least.0).max(130.0).min(width - 4.0), (height * 0.8).max(38.0).min(height - 4.0))
     } else {
-        ((width * 0.7).max(column.least.0).min(width - 6.0), (height * 0.84).min(height - 6.0))
+        ((width * 0.76).max(column.least.0).min(width - 6.0), (height * 0.88).min(height - 4.0))
     };
     Anchor::Middle.area(cell.area.middle(), width.clamp(1.0, WIDTH_MAX), height.clamp(1.0, HEIGHT_MAX))
 }

@@ -15,7 +15,7 @@ pub(super) struct Layout {
     pub(super) figure: Area,
     /// The card of the coordinator's disk.
     pub(super) disk: Area,
-    /// The box of the transaction's client. A narrow stage has none.
+    /// The room for the transaction's client. A narrow stage has none.
     pub(super) client: Option<Area>,
     coordinator: Point,
     participants_y: f64,
@@ -43,7 +43,7 @@ impl Layout {
         let coordinator = Point::new(x, margin / 2.0 + head / 2.0);
         let band = |left: f64, right: f64| Area { left, top: margin / 2.0, width: (right - left).max(0.0), height: head };
         let disk_left = x + radius + if is_narrow { 8.0 } else { 20.0 };
-        let client = (width >= 900.0).then(|| Area::around(coordinator.by(-radius - 150.0, 0.0), 56.0, 26.0));
+        let client = (width >= 900.0).then(|| Area::around(coordinator.by(-radius - 140.0, 0.0), 66.0, 26.0));
         Layout {
             is_narrow,
             radius,

@@ -9,7 +9,6 @@ use netsplit_base::NodeId;
 use netsplit_contract::inspect::{MessageView, NodeStatus, NodeView};
 use netsplit_drawing::chip::Fill;
 use netsplit_drawing::curve::Curve;
-use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
@@ -18,7 +17,6 @@ use netsplit_drawing::message::Way;
 use netsplit_drawing::node::Disc;
 use netsplit_drawing::rift;
 use netsplit_drawing::scene::{Anchor, Dash, Role, Shape, Text};
-use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
 use netsplit_drawing::sides::separated_nodes;
 use netsplit_words as words;
@@ -76,7 +74,7 @@ pub(super) fn draw_nodes(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) 
         draw_server(sheet, frame, &nodes[server.index()], layout.center(server), layout.radius);
     }
     if let Some((client, area)) = frame.client().zip(layout.client) {
-        draw_client(sheet, frame, client, area);
+        draw_client(sheet, frame, &nodes[client.index()], area);
     }
 }
 
@@ -104,21 +102,20 @@ fn draw_server(sheet: &mut Sheet, frame: &Frame<'_>, view: &NodeView, center: Po
 }
 
 /// The transaction's client, with the outcome that it has heard.
-fn draw_client(sheet: &mut Sheet, frame: &Frame<'_>, client: NodeId, area: Area) {
+fn draw_client(sheet: &mut Sheet, frame: &Frame<'_>, client: &NodeView, area: Area) {
+    const RADIUS: f64 = 20.0;
     let unstarted = frame.unanswered.map_or_else(String::new, |_| frame.text("not-told", &[]));
     let told = frame.entry.map_or(unstarted, |entry| match entry.told.map(|told| told.value) {
         Some(Decision::Commit) => frame.text("told-committed", &[]),
         Some(Decision::Abort) => frame.text("told-aborted", &[]),
         None => frame.text("not-told", &[]),
     });
-    let name = Label::new(frame.name(client), 14.0, Role::Ink).bold().within(area.width - 8.0);
-    let state = Label::first_within([Label::new(&told, Text::LEAST, Role::Ink)], area.width - 4.0);
-    let (head, foot) = area.inset(4.0).split_top(area.height - 8.0 - 1.2 * state.height());
-    sheet.panel(area, Fill::Hollow(Role::Line));
-    sheet.reserve(area);
-    sheet.write_name(&name, Some(Emblem::Person), head, Role::Ink);
-    sheet.write(&state, foot.middle().by(0.0, -3.0), Anchor::Middle);
-    frame.actors().select_box(sheet, area, || Selectable::Node(client).id(), || format!("{} {told}", frame.name(client)));
+    let name = frame.name(client.id);
+    let center = Point::new(area.right() - RADIUS, area.middle().y);
+    frame.actors().draw_client(sheet, client, Placement { center, radius: RADIUS }, || format!("{name} {told}"));
+    let width = area.width - 2.0 * RADIUS - 6.0;
+    let label = Label::new(&name, 14.0, Role::Ink).bold().within(width).paragraph(&told, Text::LEAST, Role::Ink, false, width);
+    sheet.write(&label, center.by(-RADIUS - 6.0, 0.0), Anchor::End);
 }
 
 pub(super) fn draw_messages(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {

@@ -15,6 +15,7 @@ use netsplit_drawing::layout::Placement;
 use netsplit_drawing::marks::Head;
 use netsplit_drawing::message::Way;
 use netsplit_drawing::node::Disc;
+use netsplit_drawing::rift;
 use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::{Sheet, rounded};
@@ -65,16 +66,18 @@ impl Frame<'_> {
     }
 
     pub(super) fn draw_sides(&self, sheet: &mut Sheet) {
+        const CRACK: f64 = 7.0;
         let left = if self.bands_hold_clients() { 0.0 } else { self.layout.clients };
         for (n, (side, band)) in self.bands().into_iter().enumerate() {
             let band = band.split_left(left).1;
             if n > 0 {
-                sheet.push(Shape::line(band.corner(), band.corner().by(band.width, 0.0)).stroked(Role::Ink, 1.5, Dash::Dashed));
+                rift::draw_level_crack(sheet.scene(), Area { top: band.top - CRACK / 2.0, height: CRACK, ..band });
             }
             let Some(names) = side.map(|side| [words::side_letter(self.lang(), side), words::bare_side_letter(side)]) else {
                 continue;
             };
-            sheet.push(rounded(band.inset(2.0), 8.0).filled(Role::Raised));
+            let ground = Area::around(band.middle(), band.width / 2.0 - 2.0, band.height / 2.0 - CRACK / 2.0);
+            sheet.push(rounded(ground, 8.0).filled(Role::Raised));
             let wordings = names.map(|text| Label::new(text, 13.0, Role::Muted));
             let first = self.layout.server(NodeId(0));
             let label = Label::first_within(wordings, (first.center.x - first.radius - left).max(24.0) - 10.0);
@@ -152,14 +155,17 @@ impl Frame<'_> {
 
     fn draw_client(&self, sheet: &mut Sheet, node: &NodeView) {
         let Some(area) = self.client_box(node.id) else { return };
-        let shape = rounded(area, 8.0).filled(Role::Paper);
-        let shape = shape.stroked(Role::Ink, 1.3, if self.actors().is_down(node) { Dash::Dashed } else { Dash::Solid });
-        sheet.outline(area.inset(-4.0), 10.0, self.actors().node_highlight(node.id));
-        sheet.push(self.actors().named(shape, Selectable::Node(node.id), || self.description(node)));
-        let side = self.side_of(node.id).filter(|_| !self.bands_hold_clients()).map(|side| words::side_letter(self.lang(), side));
-        let label = Label::new(self.name(node.id), 13.0, Role::Ink).within(area.width - 6.0);
-        let label = label.line(side.unwrap_or_default(), 12.0, Role::Muted);
-        sheet.write_name(&label, Some(Emblem::Person), area.inset(2.0), Role::Ink);
+        let radius = if self.bands_hold_clients() { 10.0 } else { 15.0 };
+        let center = Point::new(area.right() - radius, area.middle().y);
+        self.actors().draw_client(sheet, node, Placement { center, radius }, || self.description(node));
+        let name = Label::new(self.name(node.id), 12.0, Role::Ink);
+        if self.bands_hold_clients() {
+            sheet.write(&name.within(area.right() - 2.0 * radius - 2.0), center.by(-radius - 2.0, 0.0), Anchor::End);
+        } else {
+            let side = self.side_of(node.id).map(|side| words::side_letter(self.lang(), side));
+            let label = name.within(area.width).line(side.unwrap_or_default(), 12.0, Role::Muted);
+            sheet.write(&label, Point::new(area.right(), area.bottom() + label.height() / 2.0), Anchor::End);
+        }
         sheet.reserve(area);
     }
 }

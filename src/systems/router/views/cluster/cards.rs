@@ -5,11 +5,12 @@ use super::texts::Line;
 use crate::conditions;
 use crate::traffic::RegionTraffic;
 use crate::views::map::TRAFFIC;
-use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
-use netsplit_drawing::scene::{Anchor, Dash, Role, Text};
+use netsplit_drawing::layout::Placement;
+use netsplit_drawing::node::{client, level};
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape, Text};
 use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_toolkit::diagram::{Body, Diagram};
 
@@ -17,6 +18,8 @@ use netsplit_toolkit::diagram::{Body, Diagram};
 const TWO_LINES: f64 = 30.0;
 /// An area that was made for its lines may be lower than they are by a rounding error.
 const ROUNDING: f64 = 0.01;
+/// The radius of the smallest circle on a card, pixels.
+const RADIUS_MIN: f64 = 6.0;
 /// A narrower card of a region has only its name.
 const GAUGED_WIDTH: f64 = 92.0;
 /// On a narrower card of users, some names have no room in bold, so none is bold.
@@ -37,22 +40,30 @@ pub(super) fn draw_trays(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Dia
     }
 }
 
+/// The pale ground on which a node stands with its figures.
+fn draw_ground(sheet: &mut Sheet, body: &Body) {
+    sheet.push(body.shape(0.0).filled(Role::Raised));
+    sheet.push(body.shape(0.0).outlined(Role::Line, 1.0).faded(0.45));
+}
+
 pub(super) fn draw_users(sheet: &mut Sheet, picture: &Picture<'_>, body: &Body) {
-    sheet.push(body.shape(0.0).outlined(Role::Ink, 1.5));
+    draw_ground(sheet, body);
     let area = padded(body.area);
     let font = font_in(picture, area);
     let name = picture.users_title(&body.nodes, area.width);
     let name = if area.width < BOLD_WIDTH { name.plain(font, area.width) } else { name.bold(font, area.width) };
     let lines = [name, picture.users_state(&body.nodes).plain(font - 2.0, area.width)];
     write_lines(sheet, area, &lines);
-    let radius = (area.height * 0.3).min(9.0);
-    if lines.iter().all(|line| line.width() + 2.0 * radius + 4.0 <= area.width) {
-        sheet.emblem(Emblem::Person, Point::new(area.right() - radius, area.middle().y), radius, Role::Ink);
+    let widest = lines.iter().map(Label::width).fold(0.0, f64::max);
+    let radius = (area.height * 0.36).min((body.area.right() - area.left - widest) / 2.0 - 3.0).min(18.0);
+    if area.width >= BOLD_WIDTH && radius >= RADIUS_MIN {
+        let center = Point::new(body.area.right() - radius - 3.0, area.middle().y);
+        sheet.scene().shapes.extend(client(Placement { center, radius }, false));
     }
 }
 
 pub(super) fn draw_dns(sheet: &mut Sheet, picture: &Picture<'_>, body: &Body) {
-    sheet.push(body.shape(0.0).outlined(Role::Ink, 1.5));
+    draw_ground(sheet, body);
     let area = padded(body.area);
     let font = picture.grid.font;
     let [title, answer, remark] = picture.dns_lines();
@@ -79,30 +90,28 @@ pub(super) fn draw_checkers(sheet: &mut Sheet, picture: &Picture<'_>, body: &Bod
     sheet.write(&picture.checkers_name().bold(picture.grid.font, padded(body.area).width), body.area.middle(), Anchor::Middle);
 }
 
-/// The outline is dashed if DNS does not answer with the region.
+/// A region is a vessel as on the map: it is as full as its load, and its rim is dashed if DNS does not answer with it.
 pub(super) fn draw_region(sheet: &mut Sheet, picture: &Picture<'_>, body: &Body, at: usize) {
     let region = &picture.facts.traffic.regions[at];
     let is_offered = picture.facts.offered.has(at as u8);
     let hue = if is_offered && picture.facts.probe.runs(region.node) { TRAFFIC } else { Role::Muted };
     let rim = if region.rate.errors > 0 { Role::Violated } else { hue };
-    sheet.push(if is_offered { body.shape(0.0).outlined(rim, 2.0) } else { body.shape(0.0).stroked(rim, 1.5, Dash::Dashed) });
+    let rimmed = |shape: Shape| if is_offered { shape.outlined(rim, 2.0) } else { shape.stroked(rim, 1.5, Dash::Dashed) };
     if body.area.width < GAUGED_WIDTH {
+        sheet.push(rimmed(body.shape(0.0)));
         let name = picture.place(region.place).plain(Text::LEAST, body.area.width - 2.0);
         return sheet.write(&name, body.area.middle(), Anchor::Middle);
     }
-    let inner = padded(body.area);
-    let width = if inner.width < 140.0 { 6.0 } else { inner.height * 0.36 };
-    let gauge = Anchor::Start.area(Point::new(inner.left, inner.middle().y), width, inner.height * 0.68);
-    draw_gauge(sheet, gauge, picture.facts.load(at));
-    write_region(sheet, picture, inner.split_left(width * 1.6).1, region, hue);
-}
-
-/// A vessel that is full at a load of 1.
-fn draw_gauge(sheet: &mut Sheet, area: Area, load: f64) {
-    sheet.push(rounded(area, 2.0).outlined(Role::Line, 1.0));
+    draw_ground(sheet, body);
+    let radius = (body.area.height * 0.38).min((body.area.width - 72.0) / 4.0).clamp(RADIUS_MIN, 20.0);
+    let center = Point::new(body.area.left + radius * 1.2 + 1.0, body.area.middle().y);
+    sheet.push(rimmed(Shape::circle(center, radius).filled(Role::Paper)));
+    let load = picture.facts.load(at);
     if load > 0.0 {
-        sheet.push(rounded(area.split_top(area.height * (1.0 - load.clamp(0.03, 1.0))).1, 2.0).filled(TRAFFIC));
+        sheet.push(level(Placement { center, radius: radius - 2.0 }, load.clamp(0.03, 1.0)).filled(TRAFFIC));
     }
+    let inner = padded(body.area);
+    write_region(sheet, picture, inner.split_left(center.x + radius * 1.3 + 1.0 - inner.left).1, region, hue);
 }
 
 /// Where the rate and the tag do not both fit, failures come first, and then faults.

@@ -9,6 +9,7 @@ use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
 use netsplit_drawing::layout::{NARROW, Placement};
 use netsplit_drawing::links::Route;
+use netsplit_drawing::node::inscribed;
 use netsplit_drawing::scene::{Anchor, Role};
 use netsplit_drawing::sheet::rounded;
 use netsplit_drawing::tally::STRIP;
@@ -45,7 +46,7 @@ pub(super) struct Group {
 
 pub(super) struct Layout {
     pub(super) groups: Vec<Group>,
-    /// By node: a replica's value, or a client's box.
+    /// By node: a replica's value, or a client's circle with its name.
     boxes: Vec<Area>,
     /// By node: the room for a client's request and outcome.
     outcomes: Vec<Area>,
@@ -160,7 +161,7 @@ impl Layout {
                 (group.area.width / group.clients.len().max(1) as f64).min(if is_beside { 440.0 } else { pitch.max(240.0) });
             for (n, node) in group.clients.iter().enumerate() {
                 let middle = Point::new(along(n, group.clients.len(), cell), top + value + arrows + client / 2.0);
-                let half = (cell / 2.0 - 3.0).min(35.0 + 5.0 * scale.min(1.0));
+                let half = (cell / 2.0 - 3.0).min(35.0 + 7.0 * scale.min(1.0));
                 (boxes[node.index()], outcomes[node.index()]) = if is_beside {
                     beside(middle, (half, client / 2.0), cell, input.options.width)
                 } else {
@@ -179,11 +180,8 @@ impl Layout {
     pub(super) fn for_diagram(&self, input: &ViewInput<'_>) -> diagram::Layout {
         let mut shared = diagram::Layout::default();
         for node in (0..self.boxes.len() as u16).map(NodeId) {
-            shared.bodies.push(if input.run.cluster().is_client(node) {
-                Body::card(&[node], self.area(node))
-            } else {
-                Body { attachment: Some(self.area(node)), ..Body::circle(node, self.disc(node).center, self.radius) }
-            });
+            let Placement { center, radius } = self.disc(node);
+            shared.bodies.push(Body { attachment: Some(self.area(node)), ..Body::circle(node, center, radius) });
         }
         for group in &self.groups {
             shared.panels.push(group.panel());
@@ -212,8 +210,8 @@ impl Layout {
 
     /// Links between replicas arch above the row. A client's links end at the lower edge of a value.
     pub(super) fn route(&self, from: &Body, to: &Body) -> Route {
-        if !from.is_round() || !to.is_round() {
-            return Route::straight(request_port(from), request_port(to));
+        if self.is_client(from.node()) || self.is_client(to.node()) {
+            return Route::straight(self.request_port(from.node()), self.request_port(to.node()));
         }
         let [from, to] = [from, to].map(|body| Point::new(body.area.middle().x, body.area.top - 4.0));
         let ceiling = if self.groups.len() > 1 { 32.0 + 12.0 * self.scale } else { 14.0 };
@@ -222,11 +220,25 @@ impl Layout {
         Route { from, to, bulge: Point::new(0.0, -rise) }
     }
 
+    /// The end of a link between a client and a replica: below the replica's value, or above the client.
+    fn request_port(&self, node: NodeId) -> Point {
+        let area = self.area(node);
+        if self.is_client(node) {
+            Point::new(self.disc(node).center.x, area.top - 2.0)
+        } else {
+            Point::new(area.middle().x, area.bottom() + 2.0)
+        }
+    }
+
+    fn is_client(&self, node: NodeId) -> bool {
+        self.groups.iter().any(|group| group.clients.contains(&node))
+    }
+
     pub(super) fn group(&self, node: NodeId) -> Option<&Group> {
         self.groups.iter().find(|group| group.has(node))
     }
 
-    /// A replica's value, or a client's box.
+    /// A replica's value, or a client's circle with its name.
     pub(super) fn area(&self, node: NodeId) -> Area {
         self.boxes[node.index()]
     }
@@ -235,9 +247,12 @@ impl Layout {
         self.outcomes[client.index()]
     }
 
-    /// The circle of a replica, on the upper edge of its value.
-    pub(super) fn disc(&self, replica: NodeId) -> Placement {
-        let area = self.area(replica);
+    /// The circle of a replica on the upper edge of its value, or that of a client before its name.
+    pub(super) fn disc(&self, node: NodeId) -> Placement {
+        let area = self.area(node);
+        if self.is_client(node) {
+            return inscribed(area.split_left(area.height.min(area.width * 0.42)).0);
+        }
         Placement { center: Point::new(area.middle().x, area.top - 7.0), radius: self.radius }
     }
 
@@ -259,14 +274,6 @@ impl Layout {
         let (from, to) = (side(from)?, side(to)?);
         let left = if from < to { from } else { from.checked_sub(1)? };
         (from != to).then(|| self.groups[left].area.right().midpoint(self.groups[left + 1].area.left))
-    }
-}
-
-/// The end of a link between a client and a replica: below the replica's value, or above the client.
-fn request_port(body: &Body) -> Point {
-    match body.attachment {
-        Some(value) => Point::new(value.middle().x, value.bottom() + 2.0),
-        None => Point::new(body.area.middle().x, body.area.top - 2.0),
     }
 }
 

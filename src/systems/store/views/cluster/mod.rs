@@ -102,11 +102,18 @@ impl Content for Picture<'_> {
     }
 
     fn draw_attachment(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body, area: Area) {
-        nodes::draw_copy(sheet, self.frame, &diagram.nodes[body.node().index()], area);
+        let node = &diagram.nodes[body.node().index()];
+        if !node.client {
+            nodes::draw_copy(sheet, self.frame, node, area);
+        }
     }
 
     fn draw_body(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body) {
-        nodes::draw_body(sheet, self.frame, body, diagram.is_down(body));
+        if diagram.nodes[body.node().index()].client {
+            nodes::draw_client(sheet, self.frame, body, self.layout.area(body.node()), diagram.is_down(body));
+        } else {
+            nodes::draw_replica(sheet, self.frame, body, diagram.is_down(body));
+        }
     }
 
     /// The order matters, because each label avoids what is already on the sheet.

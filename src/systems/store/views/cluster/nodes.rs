@@ -5,12 +5,13 @@ use crate::views::frame::{Frame, Shown};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{FieldValue, NodeView};
 use netsplit_contract::keys;
-use netsplit_drawing::emblem::Emblem;
+use netsplit_drawing::chip::Fill;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::{Label, fitting};
 use netsplit_drawing::layout::Placement;
-use netsplit_drawing::scene::{Anchor, Dash, Role, Shape, Text};
+use netsplit_drawing::node::{Disc, client};
+use netsplit_drawing::scene::{Anchor, Role, Shape, Text};
 use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_drawing::value::{Value, ValueState};
 use netsplit_toolkit::diagram::Body;
@@ -23,20 +24,21 @@ const BADGE: f64 = 5.0;
 /// The width of a value that has room for a remark beside its replica's circle, pixels.
 const REMARK_BESIDE_FROM: f64 = 120.0;
 
-/// Draws a replica's circle or a client's box, with its name.
-pub(super) fn draw_body(sheet: &mut Sheet, frame: &Frame<'_>, body: &Body, is_down: bool) {
-    let (role, dash) = if is_down { (Role::Muted, Dash::Dashed) } else { (Role::Ink, Dash::Solid) };
-    sheet.push(body.shape(0.0).filled(Role::Paper).stroked(role, if body.is_round() { 2.0 } else { 1.5 }, dash));
-    let name = frame.name(body.node());
-    let number = body.node().0 + 1;
-    let label = if body.is_round() {
-        let whole = Label::new(name, 12.0, role);
-        Label::first_within([whole.clone().bold(), whole, Label::new(number.to_string(), 12.0, role)], body.area.width - 2.0)
-    } else {
-        let names = [name, format!("c{}", number - frame.config().replicas)];
-        Label::first_within(names.map(|name| Label::new(name, 12.0, role)), body.area.width - 6.0)
-    };
-    sheet.write_name(&label, (!body.is_round()).then_some(Emblem::Person), body.area.inset(2.0), role);
+/// Draws a replica's circle with its name.
+pub(super) fn draw_replica(sheet: &mut Sheet, frame: &Frame<'_>, body: &Body, is_down: bool) {
+    let fill = if is_down { Fill::Dashed(Role::Muted) } else { Fill::Hollow(Role::Ink) };
+    Disc { place: body.placement(), fill, name: &frame.name(body.node()), remarks: &[] }.draw(sheet, None);
+}
+
+/// Draws a client's circle, and its name in the rest of the area.
+pub(super) fn draw_client(sheet: &mut Sheet, frame: &Frame<'_>, body: &Body, area: Area, is_down: bool) {
+    sheet.scene().shapes.extend(client(body.placement(), is_down));
+    let role = if is_down { Role::Muted } else { Role::Ink };
+    let names = [frame.name(body.node()), format!("c{}", body.node().0 + 1 - frame.config().replicas)];
+    let left = body.area.right() + 3.0;
+    let label = Label::first_within(names.map(|name| Label::new(name, 12.0, role)), area.right() - left);
+    sheet.write(&label, Point::new(left, area.middle().y), Anchor::Start);
+    sheet.reserve(area);
 }
 
 pub(super) fn draw_copy(sheet: &mut Sheet, frame: &Frame<'_>, node: &NodeView, area: Area) {
