@@ -103,7 +103,7 @@ impl<'a> Partition<'a> {
     }
 
     /// The largest minority of the servers that have switches. They are neighbors in the picture, and the leader is among them. They
-    /// take their companions along, or else one of several clients. A system may name other nodes.
+    /// take their companions along, or else one of several clients: the holder of a lock, if there is one. A system may name other nodes.
     fn minority(&self) -> Vec<NodeId> {
         let spec = &self.board.spec;
         if !spec.split_off.is_empty() {
@@ -116,7 +116,12 @@ impl<'a> Partition<'a> {
         }
         let leader = node_named("leader", spec.run);
         let size = (servers.len().saturating_sub(1) / 2).max(1);
-        let first = servers.iter().position(|node| Some(*node) == leader).unwrap_or(0).min(servers.len().saturating_sub(size));
+        let first_client = NodeId(cluster.servers);
+        let client = node_named("holder", spec.run).filter(|node| cluster.is_client(*node)).unwrap_or(first_client);
+        // Clients and servers stand in the same order, so the last servers are next to the later clients.
+        let beside_client = if 2 * (client.0 - first_client.0) >= cluster.clients.max(1) { servers.len() } else { 0 };
+        let first = servers.iter().position(|node| Some(*node) == leader).unwrap_or(beside_client);
+        let first = first.min(servers.len().saturating_sub(size));
         let mut side = Vec::from_iter(servers.into_iter().skip(first).take(size));
         for &(node, companion) in &spec.companions {
             if side.contains(&node) {
@@ -124,7 +129,7 @@ impl<'a> Partition<'a> {
             }
         }
         if spec.companions.is_empty() && cluster.clients > 1 {
-            side.push(NodeId(cluster.servers));
+            side.push(client);
         }
         sorted::distinct(side)
     }
