@@ -40,6 +40,21 @@ impl Lab {
         }))
     }
 
+    /// Gives the error with which `press` would refuse an intent at the cursor, and changes nothing. The code is `cannot-now` if
+    /// the intent may be possible at another moment.
+    #[wasm_bindgen(js_name = checkPress, unchecked_return_type = "Result<null>")]
+    pub fn check_press(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "Intent")] intent: JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "PressOptions")] options: JsValue,
+    ) -> JsValue {
+        answer(self.with(|opened, read| {
+            let intent = opened.read_intent(&read.untyped(&intent, "intent")?)?;
+            opened.playback.check_press(intent, &context(read, &options)?)?;
+            Ok(JsValue::NULL)
+        }))
+    }
+
     /// What the page keeps outside the wasm, to reopen the run after a trap or a reload.
     #[wasm_bindgen(unchecked_return_type = "Backup")]
     pub fn backup(&self) -> JsValue {

@@ -132,7 +132,8 @@ fn words_name_nodes_as_people_do() {
     let leader = netsplit_lab::press::named_node("leader", lab.run()).expect("there is a leader");
     let crashed = press(&mut lab, "  Crash the  leader ");
     assert_eq!((crashed.actions, crashed.plays), (vec![Action::Crash(leader)], true));
-    assert_eq!(refusal(&mut lab, "crash leader", &Context::default()), "no-such-name");
+    assert_eq!(refusal(&mut lab, "crash leader", &Context::default()), "cannot-now");
+    assert_eq!(refusal(&mut lab, "crash laeder", &Context::default()), "no-such-name");
     assert_eq!(refusal(&mut lab, "explode S1", &Context::default()), "no-such-intent");
     assert_eq!(refusal(&mut lab, "step 1", &Context::default()), "no-such-control");
     assert_eq!(refusal(&mut lab, "heal", &Context::default()), "cannot-now");
@@ -243,4 +244,26 @@ fn start_over_takes_back_a_film_also_in_a_link() {
     assert_eq!(copy.run().playground().expect("a playground").film, Some(("paused-holder", false)));
     let again = press(&mut copy, "start over").opens.expect("another run");
     assert_eq!((again.run.plan, again.origin), (own, None));
+}
+
+#[test]
+fn a_check_foretells_whether_a_press_is_refused_and_changes_nothing() {
+    const WORDS: &str = "crash leader, crash S2, restart S2, pause S3, resume S3, cut off S4, reconnect S4, split, heal, put x 7, \
+        repair, undo, fault, request, show minority, remedy minority, remedy disruptive, show nothing, step 1";
+    let words = Vec::from_iter(WORDS.split(", "));
+    let mut lab = open("raft/play", None, Lang::En);
+    let mut refusals = 0;
+    // The strides bring each intent into several situations.
+    for n in [1, 3, 7].into_iter().flat_map(|stride| (0..2 * words.len()).map(move |n| n * stride)) {
+        let words = words[n % words.len()];
+        let Ok(intent) = Intent::from_words(words, lab.run()) else { continue };
+        let before = lab.run().session().plan();
+        let check = lab.check_press(intent.clone(), &Context::default());
+        assert_eq!(lab.run().session().plan(), before, "{words}");
+        assert_eq!(check.is_ok(), lab.press(intent, &Context::default()).is_ok(), "{words}");
+        refusals += usize::from(check.is_err());
+        let later_us = lab.cursor().at_us + 50_000;
+        seek(&mut lab, later_us);
+    }
+    assert!((20..90).contains(&refusals), "{refusals} refusals");
 }

@@ -2,6 +2,7 @@
 
 use crate::run::OpenRun;
 use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeStatus;
 use netsplit_scenario::compile;
 use netsplit_scenario::lesson::node_named;
 use netsplit_sim::plan::{Action, Operation};
@@ -43,6 +44,19 @@ pub enum NodeVerb {
     Resume,
     CutOff,
     Reconnect,
+}
+
+impl NodeVerb {
+    /// Whether a node with this status can undergo it.
+    pub(super) fn suits(self, status: NodeStatus) -> bool {
+        match self {
+            NodeVerb::Crash => matches!(status, NodeStatus::Running | NodeStatus::Paused),
+            NodeVerb::Restart => matches!(status, NodeStatus::Crashed | NodeStatus::Halted),
+            NodeVerb::Pause => status == NodeStatus::Running,
+            NodeVerb::Resume => status == NodeStatus::Paused,
+            NodeVerb::CutOff | NodeVerb::Reconnect => true,
+        }
+    }
 }
 
 /// Actions, and what to say if all of them succeed.
@@ -116,7 +130,13 @@ fn after<'a>(verb: &str, text: &'a str) -> Option<&'a str> {
 /// The node with this name, or the one that has this role at the cursor.
 pub fn named_node(name: &str, open: &OpenRun) -> Result<NodeId, Problem> {
     let name = after("the", name.trim()).unwrap_or(name.trim());
-    node_named(name, open.session().run()).ok_or_else(|| Problem::new(open.lang(), "no-such-name", "intent", &[("name", name)]))
+    let run = open.session().run();
+    if let Some(node) = node_named(name, run) {
+        return Ok(node);
+    }
+    let problem = Problem::new(open.lang(), "no-such-name", "intent", &[("name", name)]);
+    let is_role = run.info().roles.iter().any(|role| role.name().eq_ignore_ascii_case(name));
+    Err(if is_role { Problem { code: "cannot-now", ..problem } } else { problem })
 }
 
 fn request(text: &str, open: &OpenRun) -> Result<Intent, Problem> {

@@ -80,6 +80,19 @@ impl Playback {
         Ok(Pressed { cued: self.end_cue(), ..pressed })
     }
 
+    /// Says why a press would be refused at the cursor, and changes nothing.
+    pub fn check_press(&mut self, intent: Intent, context: &Context) -> Result<(), Problem> {
+        let is_possible = match intent {
+            Intent::Step(step) => self.run.lesson().is_some() && step == self.run.steps().done().len(),
+            Intent::Undo | Intent::UndoExperiment => self.can_undo(&context.limits),
+            Intent::Film(id, with_remedy) => return self.check_film(&id, with_remedy),
+            Intent::StartOver => true,
+            Intent::Node(verb, node) if !verb.suits(self.run.session().run().brief_nodes()[node.index()].status) => false,
+            other => return self.resolve(other, context).map(drop),
+        };
+        if is_possible { Ok(()) } else { Err(self.refusal("cannot-now")) }
+    }
+
     fn perform(&mut self, intent: Intent, context: &Context) -> Result<Pressed, Problem> {
         if let Some(waiting) = self.wait_for_fault(&intent, context) {
             return Ok(waiting);
@@ -92,19 +105,8 @@ impl Playback {
             Intent::Film(..) if !context.limits.are_none() => return Err(self.refusal("embed-forbids")),
             Intent::Film(id, with_remedy) => return self.open_film(&id, with_remedy),
             Intent::StartOver => return self.start_over(),
-            Intent::Button(id) => self.button(&id, context)?,
-            Intent::Switch(kind, node) => self.flip(&kind, node)?,
-            Intent::Node(verb, node) => self.act_on_node(verb, node),
-            Intent::Split(side) => self.run.board().split(side).into(),
-            Intent::Heal => self.run.board().heal().into(),
-            Intent::Ask(client, operation) => self.run.board().ask(client, context.selected, operation).into(),
-            Intent::Actions(chosen) => chosen,
+            other => self.resolve(other, context)?,
         };
-        if chosen.actions.is_empty() {
-            let refusal = self.refusal("cannot-now");
-            return Err(if chosen.caption.is_empty() { refusal } else { Problem { message: chosen.caption, ..refusal } });
-        }
-        self.admit(&chosen.actions, context)?;
         let mut pressed = self.take(chosen, context)?;
         if is_request && !pressed.plays && !context.is_by_host && self.answer_needs_play() {
             pressed.add(words::word(self.run.lang(), "press.needs-play"));
@@ -233,6 +235,12 @@ impl Playback {
     fn open_film(&self, id: &str, with_remedy: bool) -> Result<Pressed, Problem> {
         let (film, origin) = self.run.rehearse(id, with_remedy)?;
         Ok(Pressed { opens: Some(opening(film.plan.clone(), Some(origin))), film: Some(film), ..Pressed::default() })
+    }
+
+    fn check_film(&self, id: &str, with_remedy: bool) -> Result<(), Problem> {
+        let films = self.run.playground().ok_or_else(|| self.refusal("no-playground"))?.demonstrations;
+        let is_known = films.iter().any(|film| film.id == id && (film.remedy.is_some() || !with_remedy));
+        if is_known { Ok(()) } else { self.open_film(id, with_remedy).map(drop) }
     }
 
     fn start_over(&self) -> Result<Pressed, Problem> {

@@ -1,6 +1,6 @@
 //! Finds the actions for an intent on the board.
 
-use super::{Chosen, Context, NodeVerb};
+use super::{Chosen, Context, Intent, NodeVerb};
 use crate::board::Press;
 use crate::playback::Playback;
 use netsplit_base::NodeId;
@@ -15,7 +15,27 @@ impl From<Press> for Chosen {
 }
 
 impl Playback {
-    pub(super) fn button(&mut self, id: &str, context: &Context) -> Result<Chosen, Problem> {
+    /// The actions of an intent, if the reader may take them at the cursor.
+    pub(super) fn resolve(&mut self, intent: Intent, context: &Context) -> Result<Chosen, Problem> {
+        let chosen = match intent {
+            Intent::Button(id) => self.button(&id, context)?,
+            Intent::Switch(kind, node) => self.flip(&kind, node)?,
+            Intent::Node(verb, node) => self.act_on_node(verb, node),
+            Intent::Split(side) => self.run.board().split(side).into(),
+            Intent::Heal => self.run.board().heal().into(),
+            Intent::Ask(client, operation) => self.run.board().ask(client, context.selected, operation).into(),
+            Intent::Actions(chosen) => chosen,
+            Intent::Step(_) | Intent::Film(..) | Intent::StartOver | Intent::Undo | Intent::UndoExperiment => Chosen::default(),
+        };
+        if chosen.actions.is_empty() {
+            let refusal = self.refusal("cannot-now");
+            return Err(if chosen.caption.is_empty() { refusal } else { Problem { message: chosen.caption, ..refusal } });
+        }
+        self.admit(&chosen.actions, context)?;
+        Ok(chosen)
+    }
+
+    fn button(&mut self, id: &str, context: &Context) -> Result<Chosen, Problem> {
         let press = self.run.board().quick_press(id, context.selected).ok_or_else(|| self.refusal("no-such-control"))?;
         let mut chosen = Chosen::from(press);
         if id == "repair" {
@@ -43,14 +63,14 @@ impl Playback {
         all
     }
 
-    pub(super) fn flip(&self, kind: &str, node: NodeId) -> Result<Chosen, Problem> {
+    fn flip(&self, kind: &str, node: NodeId) -> Result<Chosen, Problem> {
         let switch = self.run.board().switch(kind, node).ok_or_else(|| self.refusal("no-such-control"))?;
         Ok(switch.press.into())
     }
 
     /// The board knows what belongs to a fault, such as a write that waits for its paused sender. Where it has no switch to flip,
     /// the bare action is taken or refused.
-    pub(super) fn act_on_node(&self, verb: NodeVerb, node: NodeId) -> Chosen {
+    fn act_on_node(&self, verb: NodeVerb, node: NodeId) -> Chosen {
         let (kind, turns_on, bare) = match verb {
             NodeVerb::Crash => ("down", true, Some(Action::Crash(node))),
             NodeVerb::Restart => ("down", false, Some(Action::Restart { node, empty: false })),
