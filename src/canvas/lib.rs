@@ -10,14 +10,35 @@ use std::f64::consts::{FRAC_PI_2, TAU};
 use wasm_bindgen::JsValue;
 use web_sys::CanvasRenderingContext2d;
 
+/// What lies beneath a picture's shapes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ground {
+    Paper,
+    Transparent,
+}
+
 /// Paints a scene onto a canvas whose bitmap has `pixel_ratio` pixels for each logical pixel. The context's state is as before
 /// afterwards, except for its transformation.
 pub fn paint(context: &CanvasRenderingContext2d, scene: &Scene, palette: &Palette, pixel_ratio: f64) -> Result<(), JsValue> {
+    paint_on(Ground::Paper, context, scene, palette, pixel_ratio)
+}
+
+/// Like [`paint`], on a ground of the caller's choice.
+pub fn paint_on(
+    ground: Ground,
+    context: &CanvasRenderingContext2d,
+    scene: &Scene,
+    palette: &Palette,
+    pixel_ratio: f64,
+) -> Result<(), JsValue> {
     context.set_transform(pixel_ratio, 0.0, 0.0, pixel_ratio, 0.0, 0.0)?;
     context.save();
     let mut brush = Brush::new(context, palette);
     brush.fill_with(palette.paper);
-    context.fill_rect(0.0, 0.0, scene.width, scene.height);
+    match ground {
+        Ground::Paper => context.fill_rect(0.0, 0.0, scene.width, scene.height),
+        Ground::Transparent => context.clear_rect(0.0, 0.0, scene.width + 1.0, scene.height + 1.0),
+    }
     context.set_text_baseline("alphabetic");
     for shape in &scene.shapes {
         brush.paint(shape)?;

@@ -93,6 +93,9 @@ pub struct LogPart {
     pub row: usize,
 }
 
+/// The part of a cluster view that shows the servers' logs, as an id in [`ViewOptions::withheld`].
+pub const LOGS: &str = "logs";
+
 /// The viewer's display options.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ViewOptions {
@@ -134,7 +137,7 @@ pub struct ViewOptions {
     pub verdicts_elsewhere: bool,
     /// The caller adds a callout, so the view draws none of its own.
     pub callout_elsewhere: bool,
-    /// The ids of the parts that a walkthrough has yet to introduce.
+    /// The ids of the parts that a walkthrough has yet to introduce, or that a figure leaves out.
     pub withheld: Vec<String>,
     /// The language of all words in the picture.
     pub lang: Lang,

@@ -2,12 +2,12 @@
 
 use super::answers::{Fallible, answer, targets};
 use super::arguments::{Arguments, is_absent};
-use super::canvas;
+use super::canvas::{self, Ground};
 use super::lab::{Lab, OpenLab};
 use super::lab_history::HistoryLook;
 use netsplit_base::NodeId;
 use netsplit_drawing::geometry::Point;
-use netsplit_drawing::layout::{Camera, LayoutKind, LogPart, Naming, ViewOptions};
+use netsplit_drawing::layout::{Camera, LOGS, LayoutKind, LogPart, Naming, ViewOptions};
 use netsplit_drawing::palette::Theme;
 use netsplit_drawing::scene::Scene;
 use netsplit_drawing::svg::to_svg;
@@ -61,6 +61,8 @@ struct PaintOptions {
     verdicts_elsewhere: bool,
     #[serde(default)]
     callout_elsewhere: bool,
+    #[serde(default)]
+    without_logs: bool,
 }
 
 /// A picture and how to paint it.
@@ -89,7 +91,9 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue,
     ) -> JsValue {
         answer(self.with(|opened, read| {
-            opened.picture(read, &view, &options, Naming::None)?.paint(read, &canvas)?;
+            let is_transparent = read.property(&options, "transparent", "options")?.is_truthy();
+            let ground = if is_transparent { Ground::Transparent } else { Ground::Paper };
+            opened.picture(read, &view, &options, Naming::None)?.paint_on(ground, read, &canvas)?;
             Ok(JsValue::NULL)
         }))
     }
@@ -148,6 +152,10 @@ fn span_of(read: Arguments, options: &JsValue) -> Fallible<Option<(f64, f64)>> {
 impl Picture {
     /// Paints it onto a canvas, whose bitmap is made to fit.
     pub(super) fn paint(&self, read: Arguments, canvas: &JsValue) -> Fallible<()> {
+        self.paint_on(Ground::Paper, read, canvas)
+    }
+
+    fn paint_on(&self, ground: Ground, read: Arguments, canvas: &JsValue) -> Fallible<()> {
         let wrong = || read.problem("bad-canvas", "canvas", &[]);
         let canvas: &HtmlCanvasElement = canvas.dyn_ref().ok_or_else(wrong)?;
         let context = canvas.get_context("2d").ok().flatten().ok_or_else(wrong)?;
@@ -158,7 +166,7 @@ impl Picture {
             canvas.set_width(width);
             canvas.set_height(height);
         }
-        canvas::paint(context, scene, theme.palette(), *dpr).map_err(|_| wrong())
+        canvas::paint_on(ground, context, scene, theme.palette(), *dpr).map_err(|_| wrong())
     }
 }
 
@@ -251,7 +259,7 @@ pub(super) fn view_options(read: Arguments, options: &JsValue, naming: Naming) -
         reduced_motion: options.reduced_motion,
         verdicts_elsewhere: options.verdicts_elsewhere,
         callout_elsewhere: options.callout_elsewhere,
-        withheld: Vec::new(),
+        withheld: if options.without_logs { vec![LOGS.to_owned()] } else { Vec::new() },
         lang: read.lang,
     };
     Ok((options, theme, dpr))

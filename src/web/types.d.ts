@@ -251,6 +251,10 @@ export interface PaintOptions {
   verdicts_elsewhere?: boolean;
   /** The host shows the text of a walkthrough's stop, so the picture only marks its subjects. */
   callout_elsewhere?: boolean;
+  /** Leaves the logs out of a cluster view. */
+  without_logs?: boolean;
+  /** `paint` leaves the background transparent. */
+  transparent?: boolean;
   /** Draws the compared branch. */
   there?: boolean;
   /** The run of a pair to draw; by default the one with the focus. */

@@ -3,7 +3,7 @@
 use super::clients::SMALL;
 use super::{Notes, Panel, Subject, servers};
 use crate::geometry::{Area, Point, segment_distance};
-use crate::layout::{LayoutKind, Placement, ViewOptions};
+use crate::layout::{LOGS, LayoutKind, Placement, ViewOptions};
 use netsplit_sim::plan::Cluster;
 
 /// The distance between the sides of a partition, pixels.
@@ -59,6 +59,15 @@ impl SharedStage {
         let has_two_lines = is_beside || (has_tally && options.height >= TWO_LINES_FROM);
         let foot = if has_two_lines { 2.0 * Self::LINE } else { Self::LINE };
         let stage = Area { left: 0.0, top, width: options.width, height: options.height - top }.inset(3.0);
+        if !options.shows(LOGS) {
+            return Some(SharedStage {
+                ring: stage,
+                grid: Area { width: 0.0, height: 0.0, ..stage },
+                is_beside: true,
+                head,
+                foot,
+            });
+        }
         if is_beside {
             let ring_width = match subject {
                 Subject::Table => (stage.width / 2.0).min(stage.width - TABLE_WIDTH_MIN),

@@ -7,7 +7,7 @@ use netsplit_contract::holds::faulty_links;
 use netsplit_contract::inspect::{LinkView, Verdict, ViolationEvidence};
 use netsplit_contract::shared_fault;
 use netsplit_drawing::geometry::Point;
-use netsplit_drawing::layout::{Camera, LayoutKind, ViewOptions};
+use netsplit_drawing::layout::{Camera, LOGS, LayoutKind, ViewOptions};
 use netsplit_drawing::scene::Scene;
 use netsplit_drawing::sides::sides_of;
 use netsplit_toolkit::diagram::DiagramInput;
@@ -36,6 +36,7 @@ impl Stage<'_> {
         // An enlarged ring needs the strip's room.
         if self.run.run_kind().is_live()
             && options.camera.zoom() <= 1.0
+            && options.shows(LOGS)
             && let Some(strip) = (pictures_of(view_input.run).below_ring)(&view_input)
         {
             return above_strip(strip, options, |above| self.peers_scene(links, evidence, above));

@@ -12,7 +12,7 @@ use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
 use netsplit_drawing::labels::Labels;
-use netsplit_drawing::layout::Placement;
+use netsplit_drawing::layout::{LOGS, Placement};
 use netsplit_drawing::scene::{Anchor, Role, Shape};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_toolkit::replicated::log_grid::live::{self, LiveGrid};
@@ -50,6 +50,9 @@ fn callout(frame: &Frame<'_>) -> Option<(NodeId, Callout)> {
 /// The grid of all logs, if the picture has one. Its tally tells the `unplaced` callout.
 pub(super) fn grid(frame: &Frame<'_>, unplaced: Option<Callout>) -> Vec<Shape> {
     let (Some(facts), Some(shared)) = (&frame.live_logs, frame.shared) else { return Vec::new() };
+    if !frame.options.shows(LOGS) {
+        return Vec::new();
+    }
     let servers = frame.cluster().servers;
     let groups = row_groups(frame);
     let grid =
@@ -86,7 +89,7 @@ fn tally(frame: &Frame<'_>, callout: Option<Callout>) -> Option<GridTally> {
 
 /// Keeps labels off the grid. A lesson's callout and headline may use the band above it.
 pub(super) fn protect_grid(labels: &mut Labels, frame: &Frame<'_>) {
-    let Some(shared) = frame.shared else { return };
+    let Some(shared) = frame.shared.filter(|_| frame.options.shows(LOGS)) else { return };
     if frame.subject == Subject::Tally && shared.is_beside {
         labels.protect(live::Layout::new(shared, frame.cluster().servers, frame.options.height).area());
     } else {
@@ -149,7 +152,10 @@ pub(super) fn draw_callout(labels: &mut Labels, frame: &Frame<'_>) -> Option<Cal
     }
     let subject = [frame.area(frame.nodes.get(server.index())?)];
     let sheet = &mut labels.sheet;
-    let has_tally = frame.subject == Subject::Tally && frame.shared.is_some() && !frame.options.callout_elsewhere;
+    let has_tally = frame.subject == Subject::Tally
+        && frame.shared.is_some()
+        && frame.options.shows(LOGS)
+        && !frame.options.callout_elsewhere;
     if let Some(area) = callout.draw_whole(sheet, &subject) {
         labels.protect(area);
         return None;

@@ -42,7 +42,7 @@ use netsplit_contract::inspect::{LinkView, MessageView, NodeView, ViolationEvide
 use netsplit_contract::run::Run;
 use netsplit_drawing::actors::DIMMED;
 use netsplit_drawing::arrangement::{Arrangement, SharedStage, Subject};
-use netsplit_drawing::layout::{self, ViewOptions};
+use netsplit_drawing::layout::{self, LOGS, ViewOptions};
 use netsplit_drawing::scene::Scene;
 use netsplit_drawing::sheet::Sheet;
 use netsplit_drawing::sides::sides_of_links;
@@ -158,7 +158,7 @@ fn live_logs(input: &ClusterInput<'_>, run: &dyn Run, past: Past<'_>, head: f64,
     let subject = grid_subject(past);
     let shared = SharedStage::of(subject, input.cluster(), options, head)?;
     let count = match subject {
-        Subject::Table => log_grid::table::COLUMNS,
+        _ if subject == Subject::Table || !options.shows(LOGS) => log_grid::table::COLUMNS,
         _ => live::Layout::new(shared, input.cluster().servers, options.height).columns,
     };
     let followed = if subject == Subject::Tally { facts.write.as_ref().map(|write| write.index) } else { None };

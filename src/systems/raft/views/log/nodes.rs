@@ -16,7 +16,7 @@ use netsplit_drawing::marks::Head;
 use netsplit_drawing::message::Way;
 use netsplit_drawing::node::Disc;
 use netsplit_drawing::rift;
-use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
+use netsplit_drawing::scene::{Anchor, Role, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_toolkit::replicated::text::spaced;
