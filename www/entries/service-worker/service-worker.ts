@@ -20,7 +20,7 @@ const current = new VersionCache(BUILD.version);
 
 self.addEventListener("install", (event) => event.waitUntil(install()));
 self.addEventListener("activate", (event) => event.waitUntil(self.clients.claim()));
-self.addEventListener("message", (event) => event.waitUntil(welcome((event.source as Client).id, event.data)));
+self.addEventListener("message", (event) => event.waitUntil(welcome(event.source as Client, event.data)));
 self.addEventListener("fetch", (event) => {
   const path = pathOf(event.request.url);
   if (path === null || event.request.method !== "GET") return;
@@ -34,11 +34,15 @@ function pathOf(url: string) {
   return BUILD.names.includes(path.split("/", 1)[0] ?? "") ? path : null;
 }
 
+const isLab = (client: Client) => pathOf(client.url) === "index.html";
+
 async function install() {
   // What worked offline before an update still does after it. The full module replaces the small ones.
   const stored = (await Promise.all((await VersionCache.all()).map((cache) => cache.files()))).flat();
   const isSmall = (path: string) => path.startsWith("modules/");
-  await current.install(BUILD.listHash, stored.includes(FULL) ? [FULL] : stored.filter(isSmall));
+  const windows = await self.clients.matchAll({ includeUncontrolled: true });
+  const user = stored.includes("index.html") || windows.some(isLab) ? "lab" : "embed";
+  await current.install(BUILD.listHash, user, stored.includes(FULL) ? [FULL] : stored.filter(isSmall));
   await current.keep(stored.filter((path) => !isSmall(path)));
   await self.skipWaiting();
 }
@@ -85,14 +89,15 @@ const isMissing = ({ ok, status, headers }: Response) =>
   ok ? /^text\/html/i.test(headers.get("content-type") ?? "") : [403, 404, 410].includes(status);
 
 /** Handles a page's message from `app/wasm/offline.ts`. The page may have loaded before there was a worker. */
-async function welcome(clientId: string, { version, loaded }: { version: string; loaded: string[] }) {
+async function welcome(client: Client, { version, loaded }: { version: string; loaded: string[] }) {
   const own = new VersionCache(version);
   // Restores a cache that the browser or another script has deleted.
-  if (version === current.version) await current.install(BUILD.listHash);
+  if (version === current.version) await current.install(BUILD.listHash, isLab(client) ? "lab" : "embed");
   if (await own.isComplete()) {
     // The page's module is among these files.
     await own.keep(loaded.flatMap((url) => pathOf(url) ?? []));
-    await own.addClient(clientId);
+    await own.addClient(client.id);
+    if (isLab(client)) await own.keepNeeded();
   }
   await deleteUnusedVersions();
 }

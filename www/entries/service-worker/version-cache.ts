@@ -7,6 +7,8 @@ type Hashes = Record<string, string>;
 const LIST = "files.json";
 /** Everything that the lab needs besides a wasm module. Other files are cached on first use. */
 const NEEDED = /^(index\.html|embed\.html|netsplit\.js|lab\/.*\.(js|wasm)|styles\/.*|data\/(words|course|search)\/.*)$/;
+/** An embed needs only a few of these, which it names when it has loaded. */
+const NEEDED_BY_EMBED = /^embed\.html$/;
 /** Empty entries below this path record the tabs and frames that run this version. */
 const CLIENTS = "clients/";
 
@@ -33,12 +35,13 @@ export class VersionCache {
   }
 
   /** Stores all needed files and these modules, or nothing. */
-  async install(listHash: string, modules: string[] = []) {
+  async install(listHash: string, user: "lab" | "embed", modules: string[] = []) {
     if (await this.isComplete()) return;
     try {
       const list = await download(LIST, listHash);
       const hashes: Hashes = await list.clone().json();
-      const needed = Object.entries(hashes).filter(([path]) => NEEDED.test(path) || modules.includes(path));
+      const pattern = user === "lab" ? NEEDED : NEEDED_BY_EMBED;
+      const needed = Object.entries(hashes).filter(([path]) => pattern.test(path) || modules.includes(path));
       const files = await Promise.all(needed.map(async ([path, hash]) => [path, await download(path, hash)] as const));
       for (const [path, file] of files) await this.#store(path, file);
       await this.#store(LIST, list);
@@ -87,6 +90,11 @@ export class VersionCache {
   /** Caches those of the files that are available. */
   async keep(paths: string[]) {
     for (const path of paths) await this.get(path).catch(() => {});
+  }
+
+  /** Caches what the full lab needs, after an embed has installed the version. */
+  async keepNeeded() {
+    await this.keep(Object.keys(await this.#hashes()).filter((path) => NEEDED.test(path)));
   }
 
   /** Caches a folder's files, as far as they are available. */
