@@ -1,18 +1,19 @@
 #!/usr/bin/env node
 // The command `netsplit-page`. It serves or copies the folder `page/` beside it, verifies lesson files, and writes slides.
 
-import { createHash } from "node:crypto";
-import { copyFileSync, lstatSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { lstatSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { dirname, extname, join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { hashOf, siteOf } from "./some-systems.js";
 import { recordWritten, wasChanged } from "./written.js";
 
 const USAGE = `Usage: npx --no -- netsplit-page COMMAND
 
   serve [--port 8080]   serve the lab to this computer only
   copy FOLDER           copy the lab into a folder of your site, or update it there
+    --only raft,lock    only these systems, without the manual and the tools that need all systems
   verify FILE...        play the steps of lesson files, and check their expectations
   slides SCENARIO DIR   write numbered SVGs and their sentences, for Markdown and Beamer
 
@@ -70,14 +71,25 @@ function serve(port) {
 function earlierHashes(folder) {
   try {
     const list = JSON.parse(readFileSync(join(folder, LIST), "utf8"));
-    return Object.hasOwn(list, "netsplit_bg.wasm") ? list : null;
+    return Object.hasOwn(list, "embed.html") ? list : null;
   } catch {
     return null;
   }
 }
 
+const read = (path) => readFileSync(join(PAGE, path));
+
+/** The files to copy, by path. Their list is last. @param {string | undefined} only the systems, or undefined for all */
+function filesToCopy(only) {
+  if (only === undefined) return new Map(paths.map((path) => [path, read(path)]));
+  const files = siteOf(only, Object.keys(hashes), read);
+  const list = Object.fromEntries([...files].map(([path, content]) => [path, hashOf(content)]));
+  return files.set(LIST, Buffer.from(JSON.stringify(list)));
+}
+
 /** Replaces or removes only the unchanged files of an earlier copy. It checks everything before it writes. */
-function copy(folder) {
+function copy(folder, only) {
+  const files = filesToCopy(only);
   mkdirSync(folder, { recursive: true });
   const earlier = earlierHashes(folder);
   if (!earlier && readdirSync(folder).some((name) => !name.startsWith(".")))
@@ -85,24 +97,23 @@ function copy(folder) {
   const isOurs = (path) => {
     if (!lstatSync(join(folder, path)).isFile()) return false;
     if (MADE_FROM_LIST.includes(path)) return !wasChanged(join(folder, path));
-    const hash = createHash("sha256")
-      .update(readFileSync(join(folder, path)))
-      .digest("base64");
-    return path === LIST || hash === earlier?.[path] || hash === hashes[path];
+    const content = readFileSync(join(folder, path));
+    return path === LIST || hashOf(content) === earlier?.[path] || Boolean(files.get(path)?.equals(content));
   };
   const present = readdirSync(folder, { recursive: true }).map((path) => path.replaceAll(sep, "/"));
-  const changed = present.filter((path) => paths.includes(path) && !isOurs(path));
+  const changed = present.filter((path) => files.has(path) && !isOurs(path));
   if (changed.length > 0)
     fail(`nothing was copied, because it would overwrite your changes. Move these out of ${folder}:\n  ${changed.join("\n  ")}`);
-  const outdated = present.filter((path) => earlier && Object.hasOwn(earlier, path) && !paths.includes(path) && isOurs(path));
+  const wasCopied = (path) => earlier && (Object.hasOwn(earlier, path) || MADE_FROM_LIST.includes(path));
+  const outdated = present.filter((path) => wasCopied(path) && !files.has(path) && isOurs(path));
   for (const path of outdated) rmSync(join(folder, path));
-  for (const path of paths) {
+  for (const [path, content] of files) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
-    copyFileSync(join(PAGE, path), join(folder, path));
+    writeFileSync(join(folder, path), content);
     if (MADE_FROM_LIST.includes(path)) recordWritten(join(folder, path));
   }
   console.log(
-    `${earlier ? "Updated the lab in" : "Copied the lab to"} ${folder}. For lessons in Markdown, load its fence.js in your pages.`,
+    `${earlier ? "Updated the lab in" : "Copied the lab to"} ${folder}. Load its figure.js in your pages, or fence.js for Markdown.`,
   );
   if (!earlier) console.log("The folder is large. Copy it whenever you build your site, and keep it out of version control.");
 }
@@ -120,15 +131,16 @@ async function slides(source, folder, flags) {
 }
 
 try {
-  const options = { ...SLIDES_FLAGS, port: TEXT, help: { type: "boolean", short: "h" } };
+  const options = { ...SLIDES_FLAGS, port: TEXT, only: TEXT, help: { type: "boolean", short: "h" } };
   const { values, positionals } = parseArgs({ options, allowPositionals: true });
   const [command, folder] = positionals;
   const slidesFlag = Object.keys(SLIDES_FLAGS).find((name) => name in values);
   if (values.help) console.log(USAGE);
   else if (command !== "slides" && slidesFlag) fail(`only the command slides takes --${slidesFlag}.\n${USAGE}`, 2);
+  else if (command !== "copy" && "only" in values) fail(`only the command copy takes --only.\n${USAGE}`, 2);
   else if (command === "slides" && positionals.length === 3 && !values.port) await slides(positionals[1], positionals[2], values);
   else if (command === "serve" && positionals.length === 1) serve(values.port ?? "8080");
-  else if (command === "copy" && positionals.length === 2 && folder && !values.port) copy(folder);
+  else if (command === "copy" && positionals.length === 2 && folder && !values.port) copy(folder, values.only);
   else if (command === "verify" && positionals.length > 1 && !values.port) await verifyFiles(positionals.slice(1));
   else fail(`expected one of these commands.\n${USAGE}`, 2);
 } catch ({ code, message, hint }) {

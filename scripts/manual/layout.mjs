@@ -16,6 +16,7 @@ const POLICY =
  * @param {Move} move
  */
 export function page(path, sections, contents, move) {
+  const hasFigures = sections.some(({ html }) => html.includes("<netsplit-figure"));
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8" />
@@ -26,6 +27,7 @@ export function page(path, sections, contents, move) {
 <link rel="icon" href="data:," />
 <link rel="stylesheet" href="${linkFrom(path, "styles/manual.css")}" />
 <script defer src="${linkFrom(path, "docs/manual.js")}"></script>
+${hasFigures ? `<script src="${linkFrom(path, "figure.js")}"></script>` : ""}
 <header>
 <a class="skip" href="#top">Skip to the text</a>
 <a class="home" href="${linkFrom(path, "docs/index.html")}">Netsplit manual</a>

@@ -18,7 +18,8 @@ mkdirSync(folder, { recursive: true });
 await writeModule("dist", join(folder, "netsplit.js"), 9);
 await writePage(process.cwd(), "dist", join(folder, "page"));
 for (const name of ["grade", "slides", "verify"]) await writeCommand(name, join(folder, `${name}.js`));
-for (const file of ["page.js", "written.js", "testing.js", "testing.d.ts"]) cpSync(join("npm", file), join(folder, file));
+for (const file of ["page.js", "some-systems.js", "written.js", "testing.js", "testing.d.ts"])
+  cpSync(join("npm", file), join(folder, file));
 
 const manifest = readFileSync("Cargo.toml", "utf8");
 /** @param {string} key of the crate */
@@ -44,6 +45,7 @@ const about = {
     "page.js",
     "slides.js",
     "verify.js",
+    "some-systems.js",
     "written.js",
     "page",
     "LICENSE-*",

@@ -132,6 +132,7 @@ writeFileSync(join(site, "lab/link.js"), `export * from "./${bundleOf(PUBLIC).fi
 // Classic scripts for other pages, under names that never change.
 for (const [name, path] of Object.entries({
   "entries/host-page/fence.ts": "fence.js",
+  "entries/host-page/figure.ts": "figure.js",
   "entries/host-page/scorm.ts": "lab/scorm.js",
 }))
   writeFileSync(join(site, path), await scriptWithTexts(name));

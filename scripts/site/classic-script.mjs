@@ -5,6 +5,7 @@ import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { SHORT } from "./esbuild-options.mjs";
+import { systemsOf } from "./module-systems.mjs";
 
 const www = fileURLToPath(new URL("../../www", import.meta.url));
 
@@ -22,6 +23,6 @@ export async function scriptWithTexts(name) {
     const used = Object.entries(page).filter(([english]) => source.includes(`(${JSON.stringify(english)}`));
     return [basename(file, ".json"), Object.fromEntries(used)];
   });
-  const define = { TEXTS: JSON.stringify(Object.fromEntries(texts)) };
+  const define = { TEXTS: JSON.stringify(Object.fromEntries(texts)), CORES: JSON.stringify(systemsOf("cores", "PACKAGE")) };
   return (await build({ ...options, define })).outputFiles?.[0]?.text ?? "";
 }

@@ -6,6 +6,7 @@ import { availableParallelism } from "node:os";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { transform } from "esbuild";
+import { systemsOf } from "./module-systems.mjs";
 import { textsIn } from "./texts.mjs";
 import { addStart } from "./wasm/glue.mjs";
 import { sortFunctions } from "./wasm/sorted-wasm.mjs";
@@ -29,8 +30,9 @@ export async function smallModules(root, profile, { lab, languages }, site) {
 
   const json = (/** @type {unknown} */ value) => Buffer.from(JSON.stringify(value));
   for (const name of names) {
-    const systems = readFileSync(join(sources, `${name}.rs`), "utf8").match(/(?<=netsplit_)\w+(?=::rows::ENGLISH)/g) ?? [];
-    for (const lang of languages.slice(1)) files.set(`modules/${name}.${lang}.json`, json(textsIn(root, lang, systems, name)));
+    const owners = name === "cores" ? systemsOf(name, "PACKAGE") : [name];
+    for (const lang of languages.slice(1))
+      files.set(`modules/${name}.${lang}.json`, json(textsIn(root, lang, systemsOf(name, "ENGLISH"), owners)));
   }
   // The catalog loads the full module, which has the variants' questions. The search has a file of its own.
   const brief = (/** @type {{ parent: string | null, question: string }} */ card) => ({
@@ -44,8 +46,12 @@ export async function smallModules(root, profile, { lab, languages }, site) {
     files.set(`data/course/${lang}.json`, json({ cards: lab.scenarios(lang).map(brief), course: lab.course(lang) }));
 
   const sizes = JSON.stringify(Object.fromEntries(names.map((name) => [name, files.get(`modules/${name}_bg.wasm`).length])));
+  const cores = names.includes("cores") ? ` data-cores="${systemsOf("cores", "PACKAGE").join(" ")}"` : "";
   for (const page of ["index.html", "embed.html"]) {
-    const html = String(site.get(page)).replace(/(<meta name="modules" content=)(""|'.*?')/, `$1'${sizes}'`);
+    const html = String(site.get(page)).replace(
+      /<meta name="modules"[^>]*>/,
+      `<meta name="modules" content='${sizes}'${cores} />`,
+    );
     files.set(page, Buffer.from(html));
   }
   return files;
@@ -64,6 +70,7 @@ async function link(root, profile, names) {
   for (const name of names) {
     const target = ["--package", "netsplit-modules", "--bin", name, "--target", WASM, "--profile", profile];
     if (name === "own") target.push("--features", "code");
+    if (name === "cores") target.push("--features", "lessons");
     await run("cargo", ["build", "--quiet", "--locked", ...target], { cwd: root });
     finished.push(finish(folder, name));
     await finished.at(-availableParallelism());

@@ -1,15 +1,29 @@
 // Draws what an embed shows before it loads the wasm. www/entries/embed/poster.ts reads these files.
 
+/** The picture of a figure in a column of the usual width. */
+const FIGURE = { width: 720, height: 378 };
+const COLOR = /(?<=(?:fill|stroke)=")#\w+/g;
+
 /**
  * One file for each scenario and playground, with its title, its question and its opening picture in every language and theme.
+ * A playground has further files for figures: one without its logs, and one for each film.
  * @param {import("./site-lab.mjs").SiteLab} full the full module
- * @returns {Map<string, Buffer>} the new files, by path
+ * @returns {Promise<Map<string, Buffer>>} the new files, by path
  */
-export function posters({ lab, languages }) {
+export async function posters({ lab, languages }) {
   const byId = new Map();
-  for (const lang of languages)
-    for (const card of [...lab.scenarios(lang), ...playgroundCards(lab, lang)])
-      byId.set(card.id, { ...byId.get(card.id), [lang]: poster(lab, card, lang) });
+  const add = (id, lang, poster) => byId.set(id, { ...byId.get(id), [lang]: poster });
+  for (const lang of languages) {
+    const playgrounds = playgroundCards(lab, lang);
+    for (const card of [...lab.scenarios(lang), ...playgrounds])
+      add(
+        card.id,
+        lang,
+        poster(card, (theme) => lab.scenarioPicture(card.id, "opening", theme, lang)),
+      );
+    for (const card of playgrounds)
+      for (const [name, figure] of await figurePosters(lab, card, lang)) add(`${card.id}.${name}`, lang, figure);
+  }
   return new Map(
     [...byId].map(([id, all]) => [`data/pictures/${id.replaceAll("/", "-")}.json`, Buffer.from(JSON.stringify(all))]),
   );
@@ -32,15 +46,41 @@ function playgroundCards(lab, lang) {
   });
 }
 
+/** @typedef {{ id: string, title: string, question: string }} Card */
+
 /**
+ * The posters of a playground's figures, by the names that www/entries/embed/figure-options.ts gives them.
  * @param {Glue} lab
- * @param {{ id: string, title: string, question: string }} card
+ * @param {Card} card
  * @param {string} lang
  */
-function poster(lab, { id, title, question }, lang) {
-  const [light, dark] = ["light", "dark"].map((theme) => lab.scenarioPicture(id, "opening", theme, lang));
-  if (!light || !dark) throw new Error(`${id} has no opening picture`);
-  return { title, question, picture: description(light), light: withoutNames(light), dark: withoutNames(dark) };
+async function figurePosters(lab, card, lang) {
+  const playground = lab.Lab.open({ scenario: card.id }, { lang }).value;
+  await playground.arrive();
+  const plain = (theme) => playground.svg(playground.scenario().view, { ...FIGURE, theme, without_logs: true }).value;
+  const all = [["figure", poster(card, plain)]];
+  for (const { id, title, question } of playground.playground().demonstrations) {
+    const { opens, film } = playground.press({ film: id }).value;
+    const run = lab.Lab.open({ scenario: card.id, plan: opens }, { lang }).value;
+    await run.seekTime(film.start_us);
+    all.push([id, poster({ id, title, question }, (theme) => run.svg(film.view, { ...FIGURE, theme }).value)]);
+    run.free();
+  }
+  playground.free();
+  return all;
+}
+
+/**
+ * The dark picture has the same shapes, so only its colors are kept.
+ * @param {Card} card
+ * @param {(theme: "light" | "dark") => string | undefined} draw
+ */
+function poster({ id, title, question }, draw) {
+  const light = draw("light");
+  const darkColors = draw("dark")?.match(COLOR);
+  if (!light || !darkColors) throw new Error(`${id} has no opening picture`);
+  const dark = Object.fromEntries(light.match(COLOR).map((color, n) => [color, darkColors[n]]));
+  return { title, question, picture: description(light), light: withoutNames(light), dark };
 }
 
 const ENTITIES = { "&amp;": "&", "&lt;": "<", "&gt;": ">", "&quot;": '"' };

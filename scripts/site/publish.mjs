@@ -22,7 +22,7 @@ const built = new Map(
     .map((path) => [path, readFileSync(join(site, path))]),
 );
 const full = await siteLab(built);
-const files = new Map([...built, ...posters(full)]);
+const files = new Map([...built, ...(await posters(full))]);
 const [modules, single] = await Promise.all([smallModules(root, process.argv[2] ?? "page", full, built), oneFile(root, files)]);
 const published = await withServiceWorker(root, new Map([...files, ...modules]));
 for (const [path, content] of published.set("netsplit.html", Buffer.from(single))) {

@@ -8,17 +8,17 @@ import { join } from "node:path";
  * @param {string} root the repository
  * @param {string} lang the language's code
  * @param {string[]} systems the systems' folders; all by default
- * @param {string} [owner] the only one of them whose scenarios are needed
+ * @param {string[]} [owners] the only ones of them whose scenarios are needed
  */
-export function textsIn(root, lang, systems = readdirSync(join(root, "src/systems")), owner = "") {
+export function textsIn(root, lang, systems = readdirSync(join(root, "src/systems")), owners = systems) {
   const { page } = JSON.parse(readFileSync(join(root, "www/data/words", `${lang}.json`), "utf8"));
   const texts = { page, lab: {}, rules: {} };
   const crates = ["words", ...systems.map((system) => `systems/${system}`)];
   for (const file of crates.map((crate) => join(root, "src", crate, `words.${lang}.json`)).filter(existsSync)) {
     const { lab, rules } = JSON.parse(readFileSync(file, "utf8"));
     // Only a scenario's keys begin with a system and a slash. Only the full module has the interview questions.
-    const isOfModule = (key) => (/^\w+\//.test(key) ? key.startsWith(`${owner}/`) : !key.startsWith("interview."));
-    const isNeeded = ([key]) => !owner || isOfModule(key);
+    const isOfModule = (key) => (/^\w+\//.test(key) ? owners.includes(key.split("/")[0]) : !key.startsWith("interview."));
+    const isNeeded = ([key]) => owners === systems || isOfModule(key);
     Object.assign(texts.lab, Object.fromEntries(Object.entries(lab).filter(isNeeded)));
     Object.assign(texts.rules, rules);
   }

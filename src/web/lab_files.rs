@@ -37,7 +37,7 @@ impl OwnLesson {
 }
 
 /// Reads a scenario file (TOML). Returns either a plan with its lesson for `Lab.open({plan})`, or all errors in the file.
-#[cfg(feature = "tools")]
+#[cfg(feature = "lessons")]
 #[wasm_bindgen(js_name = readScenario, unchecked_return_type = "Result<ScenarioFile>")]
 pub fn read_scenario(
     #[wasm_bindgen(unchecked_param_type = "string")] name: JsValue,

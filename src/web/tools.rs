@@ -16,12 +16,11 @@ use netsplit_sim::plan::{Action, Plan};
 use netsplit_timeline::Predicate;
 use netsplit_view::problem::Problem;
 
-/// The readers of old links and of scenario files, the player of a lesson's steps, and conveniences that the page does not use.
+/// The readers of old links and of written actions, the player of a lesson's steps, and conveniences that the page does not use.
 #[derive(Debug)]
 pub struct Tools {
     old_links: OldLinks,
     pub(super) first_lessons: FirstLessons,
-    lesson: fn(&str) -> ReadLesson,
     pub(super) with_steps: fn(&Compiled) -> Result<Plan, OpenError>,
     pub(super) apply_overrides: fn(&Overrides, Plan) -> Result<Plan, Diagnostic>,
     pub(super) read_action: fn(&Value, &dyn Run) -> Result<Action, Diagnostic>,
@@ -37,7 +36,6 @@ pub(super) fn tools() -> Option<&'static Tools> {
     Some(&Tools {
         old_links: OLD_LINKS,
         first_lessons: FIRST_LESSONS,
-        lesson: |text| file::read("lesson", text),
         with_steps,
         apply_overrides: Overrides::apply,
         read_action: written_action::read,
@@ -52,5 +50,8 @@ pub(super) fn unpack_link(packed: &[u8], place: &str) -> Fallible<(Link, Attachm
 
 /// Reads the text of a lesson that is not built in.
 pub(super) fn read_lesson(text: &str) -> ReadLesson {
-    tools().map_or_else(|| Err(vec![Diagnostic::at("", "this module reads no scenario files", "")]), |tools| (tools.lesson)(text))
+    if !cfg!(feature = "lessons") {
+        return Err(vec![Diagnostic::at("", "this module reads no scenario files", "")]);
+    }
+    file::read("lesson", text)
 }

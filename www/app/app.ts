@@ -21,6 +21,7 @@
  * | `code` | The user's drafts, and the code that may run |
  */
 
+import { firstModule } from "../base/download/modules.ts";
 import { speak, t } from "../base/language.ts";
 import { Settings } from "../base/preferences.ts";
 import { tracked, unsettleOnInput } from "../base/settled.ts";
@@ -142,7 +143,7 @@ export class App {
 
   /**
    * Loads the wasm and opens the run in the URL.
-   * @param openFirst opens another run in its place, with the full module
+   * @param openFirst opens a lesson file in its place
    */
   start(openFirst?: () => Promise<unknown>) {
     return tracked(this.#start(openFirst));
@@ -152,7 +153,8 @@ export class App {
     this.navigation.readAddress();
     try {
       // The course names the lesson files of a lecturer's track, and so must read them.
-      await this.wasm.load(Boolean(openFirst || openedTrack()?.items.some((item) => typeof item !== "string")));
+      const hasFiles = openedTrack()?.items.some((item) => typeof item !== "string");
+      await this.wasm.load(Boolean(hasFiles || (openFirst && (await firstModule()) !== "cores")));
     } catch (error) {
       this.recovery.fail(error);
       return;

@@ -2,6 +2,7 @@
 
 import { h, setText } from "../base/dom.ts";
 import type { Progress } from "../base/download/download.ts";
+import { ONLY } from "../base/download/modules.ts";
 import { t } from "../base/language.ts";
 
 /**
@@ -30,6 +31,9 @@ export function progressIn(place: HTMLElement) {
   };
 }
 
+export const leftOut = () =>
+  t("This copy of the lab leaves that out. It only runs these systems: {systems}.", { systems: ONLY ?? "" });
+
 function problemOf({ percent, problem }: Progress) {
   switch (problem) {
     case null:
@@ -42,6 +46,8 @@ function problemOf({ percent, problem }: Progress) {
       return t("The lab could not be loaded. Check your connection.");
     case "damaged":
       return t("The lab arrived incomplete or damaged.");
+    case "left-out":
+      return leftOut();
     default:
       return t("The server did not send the lab (error {status}).", { status: String(problem) });
   }

@@ -54,6 +54,7 @@ export const NAMES = [
   "reader",
   "storage",
   "links",
+  "cores",
 ];
 
 export function readOptions(search: string, hash: string): EmbedOptions {

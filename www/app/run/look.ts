@@ -1,7 +1,7 @@
 /** View state: view, selection, panel, and the partition being edited. */
 
 import type { Settings } from "../../base/preferences.ts";
-import type { Level, SpaceTimeLook, SpaceTimeSource, ViewName, Which } from "../../netsplit.js";
+import type { Level, PaintOptions, SpaceTimeLook, SpaceTimeSource, ViewName, Which } from "../../netsplit.js";
 import { followSheet } from "../address/back-button.ts";
 import type { Frames } from "../frames.ts";
 import type { Captions } from "./caption.ts";
@@ -36,6 +36,8 @@ export class Look {
   view: ViewName = "cluster";
   /** Set in an embed without tabs, where the reader could not return from another view. */
   viewFixed = false;
+  /** How a figure is painted, unlike the lab. */
+  figure: Partial<PaintOptions> | null = null;
   /** Whether each run of a pair has its own stage. */
   showsBoth = false;
   /** Whether the results of titled runs are behind a button, to leave their room to the stage. */
@@ -109,6 +111,7 @@ export class Look {
       verdicts_elsewhere: true,
       layout: this.layout,
       ...this.viewport.options(),
+      ...this.figure,
       ...(islands ? { islands } : {}),
     };
   }

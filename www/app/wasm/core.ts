@@ -45,6 +45,8 @@ type ToolCall =
   | "checkPattern"
   | "matchPattern";
 
+/** The full module reads lesson files, and so does that of the cores. */
+export type LessonReader = Pick<Core, "readScenario">;
 export type Tools = Pick<Core, ToolCall | "isAlive">;
 export type Basics = Omit<Core, ToolCall>;
 

@@ -1,13 +1,14 @@
 /** The page's side of the service worker in `entries/service-worker/`. Without one, the page loads everything from the host. */
 
 import { pageUrl } from "../../base/download/files.ts";
+import { ONLY } from "../../base/download/modules.ts";
 import { isPublished } from "../../base/published.ts";
 import { ownVersion } from "./version.ts";
 
-/** Null in development builds, in the one-file copy, and where the browser offers no service workers. */
+/** Null in development builds, in the one-file copy, in a copy of some systems, and where the browser offers no service workers. */
 function workers(): ServiceWorkerContainer | null {
   try {
-    return (isPublished() && navigator.serviceWorker) || null;
+    return (isPublished() && !ONLY && navigator.serviceWorker) || null;
   } catch {
     // A sandbox forbids even the question.
     return null;

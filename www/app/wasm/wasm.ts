@@ -13,7 +13,7 @@ import { addTexts, language } from "../../base/language.ts";
 import { tracked } from "../../base/settled.ts";
 import type { Course, Lab, ScenarioCard } from "../../netsplit.js";
 import type { QuickJsEngine } from "../engine/engine.ts";
-import { type Basics, Core, type OnTrap, type Tools } from "./core.ts";
+import { type Basics, Core, type LessonReader, type OnTrap, type Tools } from "./core.ts";
 
 /** From `scripts/site/engine.mjs`: the path of QuickJS's wasm. */
 declare const ENGINE_PATH: string;
@@ -192,6 +192,11 @@ export class Wasm {
   /** Like `useFull`, for a reader who waits for it. Resolves to null if the reader gives up. */
   async loadTools() {
     return (await this.loadFor(null)) ? this.tools : null;
+  }
+
+  /** The instance of the module `cores`, if it has loaded. */
+  get cores(): LessonReader | null {
+    return this.#small.get("cores") ?? null;
   }
 
   /** Whether a lab lives in a small module. */

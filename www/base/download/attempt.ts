@@ -1,7 +1,10 @@
 /** An attempt to download a file, and the ways in which it fails. An embed's poster needs these without `download.ts`. */
 
-/** `network`: no connection, or a broken one. `damaged`: the host sent something else, or only a part. A number is an HTTP status. */
-export type Fault = "network" | "damaged" | number;
+/**
+ * `network`: no connection, or a broken one. `damaged`: the host sent something else, or only a part. `left-out`: this copy of the lab
+ * lacks the file. A number is an HTTP status.
+ */
+export type Fault = "network" | "damaged" | "left-out" | number;
 
 /** A fault of the network or the host. Any other error of a load is the browser's. */
 export class DownloadError extends Error {

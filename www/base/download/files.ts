@@ -5,7 +5,7 @@
 
 import { h } from "../dom.ts";
 import { type Attempt, DownloadError } from "./attempt.ts";
-import { filesOf, gluePath, type Module, SMALL_BYTES } from "./modules.ts";
+import { filesOf, gluePath, type Module, ONLY, SMALL_BYTES } from "./modules.ts";
 
 export type Glue = typeof import("../../netsplit.js");
 
@@ -47,6 +47,7 @@ export const hasOwnSize = (module: Module) => arrivedBytes.get(module) === bytes
 /** Starts a module. `again` is 0 for its first instance. Importing the glue under a new URL creates a fresh one. */
 export async function loadWasm(module: Module, again: number, attempt: Attempt): Promise<Glue> {
   if (typeof WebAssembly === "undefined") throw new Error("WebAssembly is not available");
+  if (module === null && ONLY) throw new DownloadError("left-out");
   attempt.report(0);
   const [glue, { compiling, bytes }] = await Promise.all([importGlue(module, again), downloadWasm(module, attempt)]);
   attempt.signal.throwIfAborted();

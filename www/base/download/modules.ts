@@ -1,6 +1,6 @@
 /**
  * Chooses the wasm module for an address. A published site has a small one for each system besides the full one.
- * A module is named after its system, and null stands for the full one.
+ * A module is named after its system, and null stands for the full one. The module `cores` has several systems, and reads lesson files.
  */
 
 import { h } from "../dom.ts";
@@ -9,10 +9,16 @@ import { systemOfLink } from "./link-system.ts";
 
 export type Module = string | null;
 
+const meta = document.querySelector<HTMLMetaElement>("meta[name=modules]");
+
 /** From `scripts/site/modules.mjs`: the size of each small module, in bytes. */
-export const SMALL_BYTES: Record<string, number> = JSON.parse(
-  document.querySelector("meta[name=modules]")?.getAttribute("content") || "{}",
-);
+export const SMALL_BYTES: Record<string, number> = JSON.parse(meta?.content || "{}");
+
+/** From the same script: the systems of the module `cores`. */
+export const CORES = meta?.dataset.cores?.split(" ") ?? [];
+
+/** From `netsplit-page copy --only`: the systems of a copy that lacks the full module, in words. Undefined in a whole one. */
+export const ONLY = document.documentElement.dataset.only;
 
 /** The paths of a module's glue and wasm in the site. */
 export function filesOf(module: Module) {
@@ -26,7 +32,10 @@ export const gluePath = (module: Module, again: number) => filesOf(module).glue 
 /** The small module that opens an address, if there is one. */
 export async function moduleOf(hash: string): Promise<Module> {
   const name = /^#v\d+\./.test(hash) ? await systemOfLink(hash) : systemNamedBy(hash);
-  return Object.hasOwn(SMALL_BYTES, name) ? name : null;
+  const own = Object.hasOwn(SMALL_BYTES, name) ? name : null;
+  // Without the full module, that of the cores is the only hope for a link with a lesson.
+  const mayBeCore = CORES.includes(name) || (name === "" && ONLY && CORES.length > 0);
+  return mayBeCore && (!own || /[?&]cores=1/.test(location.search)) ? "cores" : own;
 }
 
 function systemNamedBy(hash: string): string {
@@ -50,7 +59,9 @@ async function chooseFirstModule(): Promise<Module> {
 
 /** Starts the download of the first module, ahead of the scripts that need it. They keep priority. */
 export async function preloadFirstModule() {
-  const { glue, wasm } = filesOf(await firstModule());
+  const module = await firstModule();
+  if (module === null && ONLY) return;
+  const { glue, wasm } = filesOf(module);
   document.head.append(
     h("link", { rel: "preload", href: wasm, as: "fetch", type: "application/wasm", crossorigin: "", fetchpriority: "low" }),
     h("link", { rel: "modulepreload", href: glue }),

@@ -28,13 +28,18 @@ import "../../panels/details/panel.ts";
 import "./failure.ts";
 
 export function connectRegions(root: LabRoot) {
+  connectStage(root);
+  followProgram(root);
+  followPlayground(root);
+  followWalkthrough(root);
+}
+
+/** The part that a figure has too. */
+export function connectStage(root: LabRoot) {
   followTypeface(root.app);
   followTraitors(root.app);
   listenToKeys(root.app);
   followComparisons(root.app);
-  followProgram(root);
-  followPlayground(root);
-  followWalkthrough(root);
   prepareLongRuns(root.app);
   preparePrint(root.app);
 }

@@ -24,6 +24,7 @@ export type Command =
   | { type: "lesson"; text: string }
   | { type: "offer"; text: string; title: string; question: string }
   | { type: "assign"; work: string }
+  | { type: "watch"; intents: string[] }
   | { type: "theme"; theme: Theme };
 
 type Wrong = "malformed" | "version" | "unknown-type" | "too-long";
@@ -61,6 +62,7 @@ const FIELDS: Record<Command["type"], string[]> = {
   lesson: ["text"],
   offer: ["text", "title", "question"],
   assign: ["work"],
+  watch: ["intents"],
   theme: ["theme"],
 };
 
@@ -124,6 +126,12 @@ function fieldsOf(type: Command["type"], message: Record<string, unknown>, id: M
       const { theme } = message;
       if (theme !== "light" && theme !== "dark" && theme !== "system") return refuse(id, "malformed", "theme");
       return { ok: true, id, command: { type, theme } };
+    }
+    case "watch": {
+      const { intents } = message;
+      if (!Array.isArray(intents) || !intents.every((words) => typeof words === "string"))
+        return refuse(id, "malformed", "intents");
+      return whyNotPlain(intents) ? refuse(id, "too-long", "intents") : { ok: true, id, command: { type, intents } };
     }
     case "act":
     case "press": {

@@ -1,6 +1,7 @@
 /**
  * An embed for other sites: a poster with a Play button, then a compact lab. Only the poster loads before Play. Out of view,
  * the embed pauses and does not start. A shared run has no poster, so the lab shows it, paused, as soon as it is in view.
+ * A figure is an embed of the picture alone, which starts by itself.
  */
 
 import { isLink } from "../../app/address/address.ts";
@@ -13,12 +14,16 @@ import type { Download } from "../../base/download/download.ts";
 import { IS_ONE_FILE } from "../../base/download/files.ts";
 import { preloadFirstModule } from "../../base/download/modules.ts";
 import { withoutPunctuation } from "../../base/link-punctuation.ts";
+import { Figure, IN_SIGHT } from "./figure.ts";
+import { readFigureOptions } from "./figure-options.ts";
 import { drawPoster } from "./poster.ts";
 import { followSlides } from "./slides.ts";
 
 export class Embed {
   readonly poster;
   options = readOptions(location.search, withoutPunctuation(location.hash));
+  /** Null unless the embed is a figure. */
+  readonly figure: Figure | null;
   /** Null until loaded. */
   app: App | null = null;
   #loading: Promise<App> | null = null;
@@ -42,15 +47,24 @@ export class Embed {
   constructor() {
     const { theme } = this.options;
     if (theme) document.documentElement.dataset.theme = theme;
+    const figureOptions = readFigureOptions(location.search, location.hash);
+    this.figure = figureOptions && new Figure(this, figureOptions);
+    if (figureOptions && this.options.picture !== null) this.options.picture = figureOptions.poster;
     this.poster = drawPoster(this.options, { play: () => void this.play(), retry: () => void this.#retry() });
     this.#looked = new Promise((looked) => {
-      new IntersectionObserver((entries) => {
-        this.#inView = entries.at(-1)?.isIntersecting ?? false;
-        if (!this.#inView && this.app?.run.playing) this.app.time.pause();
-        if (this.#inView && this.options.picture === null) void this.load().catch(() => {});
+      const look = (entries: IntersectionObserverEntry[]) => {
+        this.#look(entries.at(-1) as IntersectionObserverEntry);
         looked();
-      }).observe(document.documentElement);
+      };
+      new IntersectionObserver(look, { threshold: [0, IN_SIGHT] }).observe(document.documentElement);
     });
+  }
+
+  #look(entry: IntersectionObserverEntry) {
+    this.#inView = entry.isIntersecting;
+    if (this.figure) return this.figure.look(entry);
+    if (!this.#inView && this.app?.run.playing) this.app.time.pause();
+    if (this.#inView && this.options.picture === null) void this.load().catch(() => {});
   }
 
   /** Whether the embed is in view. It loads and plays only then. */
@@ -81,7 +95,7 @@ export class Embed {
     return true;
   }
 
-  /** Loads the lab if need be, and lets `open` replace its run. A lab that loads for this starts with the full module. */
+  /** Loads the lab if need be, and lets `open` replace its run. A lab that loads for this can read lesson files. */
   async loadWith<T>(open: (app: App) => Promise<T>): Promise<T> {
     let opened: Promise<T> | undefined;
     this.openFirst((app) => (opened = open(app)));
@@ -96,14 +110,14 @@ export class Embed {
 
   async #load() {
     this.poster.show(null);
-    // A shared run has no poster to look at meanwhile.
-    if (isLink(location.hash) && !this.#openFirst && !IS_ONE_FILE) void preloadFirstModule();
+    // A shared run has no poster to look at meanwhile, and a figure should move soon.
+    if ((isLink(location.hash) || this.figure) && !this.#openFirst && !IS_ONE_FILE) void preloadFirstModule();
     // Modules report no progress, so only their total time can tell of a stall.
     const stall = setTimeout(() => this.poster.show({ percent: 0, problem: "stalled" }), STALL_MS);
     let app: App;
     try {
       const { openLab } = await import("./lab.ts");
-      app = await openLab(this.options, this.#openFirst, (download) => {
+      app = await openLab(this.options, this.figure, this.#openFirst, (download) => {
         clearTimeout(stall);
         this.#follow(download);
       });
@@ -112,6 +126,7 @@ export class Embed {
     }
     this.app = app;
     if (this.#theme) app.settings.override("theme", this.#theme);
+    await this.figure?.begin(app);
     this.poster.leave(app.run.failure !== null);
     // A retry may still succeed behind the poster.
     if (app.run.failure) {
@@ -163,6 +178,7 @@ export class Embed {
     if (!app || !this.#playsNext) return;
     const byHost = this.#playsNext === "host";
     this.#playsNext = null;
+    if (this.figure) return this.figure.play();
     // A walkthrough's first stop has yet to be read.
     if (app.walk.place && !byHost) return;
     const { allowsShowingSteps, isTask } = app.run.traits;

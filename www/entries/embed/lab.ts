@@ -1,35 +1,43 @@
 /** The embedded lab: stage, caption, playback controls and verdict chip. Story, actions and views are optional. */
 
 import { asksToHideAnswers } from "../../app/address/address-bar.ts";
-import { type EmbedOptions, NAMES, openingOf, partsOf } from "../../app/address/embed-options.ts";
+import { type EmbedOptions, NAMES, partsOf } from "../../app/address/embed-options.ts";
 import type { App } from "../../app/app.ts";
 import { LabRoot } from "../../app/elements/root.ts";
 import { Limits } from "../../app/run/limits.ts";
-import { playClean, playFilm } from "../../app/run/run-again.ts";
 import { silenceStopped } from "../../app/wasm/core.ts";
 import { onNewWorker } from "../../app/wasm/offline.ts";
 import { offerNewVersion } from "../../app/wasm/version.ts";
 import { h } from "../../base/dom.ts";
 import type { Download } from "../../base/download/download.ts";
 import { loadStyles } from "../../base/download/files.ts";
-import { moduleOf } from "../../base/download/modules.ts";
 import { t } from "../../base/language.ts";
 import { list } from "../../base/words.ts";
 import { glossaryLinks } from "../../course/on-demand.ts";
-import type { Intent, Pressed, Result } from "../../netsplit.js";
 import { connectRegions } from "../common/regions.ts";
+import type { Figure } from "./figure.ts";
+import { showFigure } from "./figure-lab.ts";
+import { FIGURE_NAMES } from "./figure-options.ts";
+import { toOpening } from "./host.ts";
 import { More } from "./more.ts";
+import { hidden, part, region } from "./parts.ts";
 import "./link.ts";
 import "./prediction.ts";
 import "./takeaway.ts";
 
+// These load with the lab, in one bundle.
+export { arrangeRun, reopen } from "./figure-lab.ts";
+export { press, watchIntents } from "./figure-presses.ts";
+export { openForHost, pressForHost, toOpening } from "./host.ts";
+
 /**
  * Opens the URL's run, paused. Resolves once the run or an error screen is shown.
- * @param openFirst opens another run in its place, with the help of the full module
+ * @param openFirst opens a lesson file in its place
  * @param follow gets the wasm's download before it starts
  */
 export async function openLab(
   options: EmbedOptions,
+  figure: Figure | null,
   openFirst: ((app: App) => Promise<unknown>) | null,
   follow: (download: Download) => void,
 ): Promise<App> {
@@ -44,14 +52,9 @@ export async function openLab(
   app.walk.mayBreak = options.actions !== false;
   app.run.embedLimits = new Limits(options.from_us ?? 0, options.to_us, options.allowed);
   app.run.allowsLinks = options.links;
-  app.address.readElsewhere = [...NAMES, "embed"];
-  const more = new More(root);
-  root.append(...regions(more, options));
-  document.body.append(root);
-  more.collect(options.views);
-  arrange(root, options, more);
-  app.on(["open"], () => arrange(root, options, more));
-  connectRegions(root);
+  app.address.readElsewhere = [...NAMES, ...FIGURE_NAMES, "embed"];
+  if (figure) showFigure(root, figure);
+  else showEmbed(root, options);
   app.look.viewFixed = !options.views;
   onNewWorker(() => app.wasm.download.hasFailed && void offerNewVersion());
   const drawn = new Promise((done) => {
@@ -65,79 +68,27 @@ export async function openLab(
   await app.start(openFirst ? () => openFirst(app) : undefined);
   await drawn;
   await toOpening(app, options);
-  void glossaryLinks.load();
+  if (!figure) void glossaryLinks.load();
   const wrong = [...options.wrong, ...(hasUnknownAction(app) ? ["actions"] : [])];
   if (wrong.length > 0)
     void app.address.report([{ name: "", value: t("The embed's URL has an invalid value for {name}.", { name: list(wrong) }) }]);
   return app;
 }
 
-/** Loads an address's module for the host, without a dialog that would take its focus. Returns false after reporting a failure. */
-async function loadForHost({ wasm, caption }: App, address: string) {
-  const module = await moduleOf(address);
-  if (wasm.coreFor(module)) return true;
-  const progress = document.createElement("netsplit-download");
-  document.querySelector(".caption-line")?.append(progress);
-  const untilFailure = async <T>(job: Promise<T>) => {
-    const loaded = await Promise.race([job, wasm.download.failure()]);
-    // A later request of the host also ends the wait.
-    if (!loaded && wasm.download.hasFailed) caption.say(t("The lab could not be loaded. Check your connection."));
-    return loaded;
-  };
-  const isLoaded = await wasm.loadFor(module, untilFailure);
-  progress.remove();
-  return isLoaded;
-}
-
-/** Replaces the run in the loaded lab. Returns false if the address is refused. */
-export async function openForHost(app: App, address: string, options: EmbedOptions) {
-  const isOpen = (await loadForHost(app, address)) && (await app.navigation.replace(address));
-  if (isOpen) await toOpening(app, options);
-  return isOpen;
-}
-
-/** Does what the host page asks for. */
-export async function pressForHost(app: App, intent: Intent): Promise<Result<Pressed>> {
-  let result = app.actions.pressForHost(intent);
-  if (!result.ok && result.error.code === "bad-data" && app.run.module !== null) {
-    const actions = await resolved(app, intent);
-    if (actions) result = app.actions.pressForHost({ actions });
-  }
-  if (!result.ok || !result.value.opens) return result;
-  if (result.value.film) await playFilm(app, result.value);
-  else playClean(app, result.value.opens, result.value.caption);
-  return result;
-}
-
-/** Only the full module reads all forms of scenario files. It finds their actions in a copy of the run. */
-async function resolved({ run, wasm }: App, intent: Intent) {
-  const link = (await wasm.loadTools()) && run.need().link();
-  const copy = link?.ok ? wasm.coreFor(null)?.open({ link: link.value }) : null;
-  if (!copy?.ok) return null;
-  await copy.value.arrive();
-  const pressed = copy.value.press(intent, { is_by_host: true });
-  copy.value.free();
-  return pressed.ok ? pressed.value.actions : null;
-}
-
-/** Moves a newly opened run to where the embed opens. */
-export async function toOpening({ lab, run, time }: App, options: EmbedOptions) {
-  const at_us = lab && !run.failure ? openingOf(lab, options) : null;
-  if (at_us !== null) await time.seekTime(at_us);
+function showEmbed(root: LabRoot, options: EmbedOptions) {
+  const more = new More(root);
+  root.append(...regions(more, options));
+  document.body.append(root);
+  more.collect(options.views);
+  arrange(root, options, more);
+  root.app.on(["open"], () => arrange(root, options, more));
+  connectRegions(root);
 }
 
 /** Whether an allowed name is neither an action of all systems nor one of this system's own. */
 function hasUnknownAction({ run }: App) {
   const known = [...run.actionNames(), ...(run.system?.verbs ?? [])];
   return run.system !== null && Boolean(run.limits.actions?.some((name) => !known.includes(name)));
-}
-
-const part = (name: string) => document.createElement(name);
-
-function region(name: string, role: string, label: string) {
-  const element = part(name);
-  for (const [key, value] of Object.entries({ role, "aria-label": label })) element.setAttribute(key, value);
-  return element;
 }
 
 /** The parts that every embed has. */
@@ -199,10 +150,4 @@ function arrange(root: LabRoot, options: EmbedOptions, more: More) {
   root.querySelector(isPlayground ? ".embed-tools > netsplit-actions" : "main > netsplit-actions")?.remove();
   show(actions, region("netsplit-actions", "toolbar", t("Actions")), isPlayground ? ".embed-tray" : "netsplit-found-steps");
   show(story && (actions || isChallenge), part("netsplit-switches"), "netsplit-found-steps");
-}
-
-/** Hides an element whose code loads on demand. */
-function hidden(element: HTMLElement) {
-  element.hidden = true;
-  return element;
 }

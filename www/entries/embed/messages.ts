@@ -17,6 +17,7 @@ import { sharedUrl } from "../../base/shared-url.ts";
 import { refusal } from "../../base/words.ts";
 import { type Command, type MessageId, readCommand, VERSION } from "./commands.ts";
 import type { Embed } from "./embed.ts";
+import type { Figure } from "./figure.ts";
 import { announceLesson, openLesson } from "./lesson.ts";
 import { isComplete, RESULTS } from "./results.ts";
 
@@ -73,6 +74,7 @@ export function listen(embed: Embed) {
     before = before.then(step).catch(() => refuse(read.id, stopped().code, stopped().message));
   });
   void embed.loaded.then((app) => notice(app, tell));
+  if (embed.figure) embed.figure.onRefusal = (message) => tell("refused", { message, mistakes: [] });
   tell("ready", { state: stateOf(embed.app) });
 
   let told = "";
@@ -120,8 +122,12 @@ async function obey(embed: Embed, command: Command, tell: Tell): Promise<Outcome
       const refused = await openLesson(app, command.text);
       if (refused) tell("refused", refused);
     });
+    embed.figure?.receive(command.text);
     if (isKept) return {};
   }
+  if (command.type === "watch") return watch(embed, command.intents, tell);
+  if (command.type === "press" && embed.figure && typeof command.intent === "string")
+    return pressOnFigure(embed, embed.figure, command.intent);
   // Out of view nothing is loaded, and nothing plays.
   if ((command.type === "play" || !embed.app) && !(await embed.visible())) {
     return { code: "out-of-view", message: t("The embed is out of view.") };
@@ -184,6 +190,28 @@ async function obey(embed: Embed, command: Command, tell: Tell): Promise<Outcome
         : { code: "refused", message: app.caption.current.text };
     }
   }
+}
+
+/** Resolves to the function that names the intents of the page's buttons, once the lab has loaded. */
+let watching: Promise<(intents: string[]) => void> | null = null;
+
+/** Tells the page which of these intents are possible, without loading the lab for that. */
+function watch(embed: Embed, intents: string[], tell: Tell): Outcome {
+  watching ??= embed.loaded.then(async (app) => {
+    const { watchIntents } = await import("./lab.ts");
+    return watchIntents(app, (obstacles) => tell("obstacles", { obstacles }));
+  });
+  void watching.then((name) => name(intents));
+  return {};
+}
+
+/** A figure takes a press even out of view, and shows its effect when it returns. */
+async function pressOnFigure(embed: Embed, figure: Figure, words: string): Promise<Outcome> {
+  const app = await embed.load();
+  if (!app.lab) return stopped();
+  const { press } = await import("./lab.ts");
+  const message = await press(app, figure, words);
+  return message === null ? {} : { code: "refused", message };
 }
 
 /** The error for a lab that failed to load or crashed, possibly during a command. */

@@ -8,8 +8,11 @@ import { language, t } from "../../base/language.ts";
 import { progressIn } from "../../ui/download-bar.ts";
 import { icon } from "../../ui/icons.ts";
 
-/** A scenario's poster in one language, from `scripts/site/posters.mjs`. `picture` describes the SVG of the two themes. */
-type Poster = { title: string; question: string; picture: string; light: string; dark: string };
+/**
+ * A scenario's poster in one language, from `scripts/site/posters.mjs`. `picture` describes the SVG, which has the light theme. `dark`
+ * has the counterpart of each of its colors.
+ */
+type Poster = { title: string; question: string; picture: string; light: string; dark: Record<string, string> };
 
 export function drawPoster(options: EmbedOptions, { play, retry }: { play(): void; retry(): void }) {
   const place = document.querySelector(".poster") as HTMLElement;
@@ -45,10 +48,10 @@ export function drawPoster(options: EmbedOptions, { play, retry }: { play(): voi
 
   function paint() {
     if (!poster) return;
-    const source = (svg: string) => `data:image/svg+xml,${encodeURIComponent(svg)}`;
-    const img = h("img", { alt: poster.picture, src: source(theme === "dark" ? poster.dark : poster.light) });
-    const dark = theme === "system" && h("source", { media: "(prefers-color-scheme: dark)", srcset: source(poster.dark) });
-    picture.replaceChildren(h("picture", null, dark, img));
+    const { light, dark } = sourcesOf(poster);
+    const media = theme === "dark" ? "screen" : "screen and (prefers-color-scheme: dark)";
+    const darkSource = theme !== "light" && h("source", { media, srcset: dark });
+    picture.replaceChildren(h("picture", null, darkSource, h("img", { alt: poster.picture, src: light })));
   }
 
   /** Covers the question, which keeps its room so that the picture does not move. */
@@ -87,9 +90,17 @@ export function drawPoster(options: EmbedOptions, { play, retry }: { play(): voi
       }
       const focused = place.contains(document.activeElement);
       place.remove();
-      if (focused) (document.querySelector("netsplit-time .play") as HTMLElement | null)?.focus();
+      if (focused) (document.querySelector(":is(.figure-buttons, netsplit-time) .play") as HTMLElement | null)?.focus();
     },
   };
+}
+
+/** The picture in both themes, as data URLs. A figure's has no background. */
+function sourcesOf({ light, dark }: Poster) {
+  const svg = "figure" in document.documentElement.dataset ? light.replace(/<rect width=.*?>/, "") : light;
+  const darkSvg = svg.replace(/(?<=(?:fill|stroke)=")#\w+/g, (color) => dark[color] ?? color);
+  const url = (text: string) => `data:image/svg+xml,${encodeURIComponent(text)}`;
+  return { light: url(svg), dark: url(darkSvg) };
 }
 
 async function posterOf(scenario: string): Promise<Poster | null> {

@@ -1,4 +1,4 @@
-/** Finds the files that a code fence needs. Each error has a message for the page's author. */
+/** Finds the files that a code fence or a figure needs. Each error has a message for the page's author. */
 
 import { textIn } from "../../base/run-file.ts";
 import { t } from "./words.ts";
@@ -16,7 +16,9 @@ export async function isMissing(url: URL) {
 /** Some site generators move a script away from its folder. */
 export async function requireLab(script: string) {
   if (await isMissing(new URL("lab/link.js", script)))
-    throw new Error(t("There is no lab beside {script}. Load fence.js from the folder to which you copied the lab.", { script }));
+    throw new Error(
+      t("There is no lab beside {script}. Load the script from the folder to which you copied the lab.", { script }),
+    );
 }
 
 /** The text of the lesson file at a path, which starts at the Markdown file. */

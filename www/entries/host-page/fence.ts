@@ -1,18 +1,23 @@
-/** `fence.js`, a classic script for other sites: it replaces each `netsplit` code fence with an embed of the lab beside it. */
+/** `fence.js`, a classic script for other sites: it replaces each `netsplit` code fence with an embed of the lab beside it, or with a figure. */
 
 import { h } from "../../base/dom.ts";
 import { isMissing, lessonAt, requireLab } from "./fence-files.ts";
-import { type Fence, linesOf, type Mistake, readFence } from "./fence-text.ts";
-import { ASK_MS, connect, type Message } from "./frame.ts";
+import { type Fence, type Mistake, readFence } from "./fence-text.ts";
+import { ASK_MS, connect, type Message, SCRIPT } from "./frame.ts";
 import { headOf } from "./lesson-head.ts";
+import { entriesOfFile, mistakesBox } from "./mistakes.ts";
+import { chooseModule } from "./shared-module.ts";
 import { followTheme, themeAround } from "./theme.ts";
 import { language, t } from "./words.ts";
+import "./figure.ts";
 
-const SCRIPT = (document.currentScript as HTMLScriptElement).src;
+/** The height of an embed until it has told its own, in pixels. */
+const HEIGHT = 560;
 /** What MkDocs, its SuperFences, reveal.js and Sphinx make of a code fence. */
 const FENCES = "pre > code.language-netsplit, pre.netsplit, pre > code.netsplit, div.highlight-netsplit, div.language-netsplit";
 
 function replaceFences() {
+  const embeds: [HTMLElement, Fence][] = [];
   for (const found of document.querySelectorAll(FENCES)) {
     if (!found.isConnected) continue;
     const code = found.querySelector("code") ?? found.querySelector("pre") ?? found;
@@ -20,55 +25,67 @@ function replaceFences() {
     place.style.margin = "1em 0";
     (found.closest("pre") ?? found).replaceWith(place);
     const fence = readFence(code.textContent ?? "");
-    if ("message" in fence) showMistakes(place, [fence]);
-    else if (!/^https?:$/.test(location.protocol))
-      showMistakes(place, [{ ...fence.target, message: t("Open this page through a web server, not from a disk.") }]);
-    else embed(place, fence);
+    if ("message" in fence) showMistake(place, fence);
+    else if (fence.isFigure) place.replaceWith(figureOf(fence));
+    else embeds.push([place, fence]);
   }
+  // The choice of each embed's module depends on all others.
+  for (const [place, { target }] of embeds) place.dataset.src = target.source;
+  for (const [place, fence] of embeds) void prepare(place, fence);
 }
 
-function embed(place: HTMLElement, { target, isFile, options: { height, ...options } }: Fence) {
+function figureOf({ target, options }: Fence) {
+  const figure = document.createElement("netsplit-figure");
+  for (const [name, value] of Object.entries({ src: target.source, ...options })) figure.setAttribute(name, value);
+  return figure;
+}
+
+/** Takes the embed's room, and adds it once its files are found. */
+async function prepare(place: HTMLElement, fence: Fence) {
+  const { target, isFile, options } = fence;
+  if (!/^https?:$/.test(location.protocol))
+    return showMistake(place, { ...target, message: t("Open this page through a web server, not from a disk.") });
+  place.style.height = `${options.height ?? HEIGHT}px`;
+  try {
+    embed(place, fence, await openingOf(target.source, isFile));
+  } catch (error) {
+    showMistake(place, { ...target, message: (error as Error).message });
+  }
+  place.style.height = "";
+}
+
+function embed(place: HTMLElement, { target, isFile, options: { height, ...options } }: Fence, opening: Opening) {
   const url = new URL(isFile ? "embed.html?picture=none" : `embed.html#${target.source}`, SCRIPT);
   // On a slide, a clicker performs the steps.
   const story = place.closest(".reveal") ? {} : { story: "1" };
   const query = { ...story, theme: themeAround(place), lang: language, ...options };
   for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value);
+  chooseModule(url, opening?.text);
 
-  const refuse = (message: string) => showMistakes(place, [{ ...target, message }]);
-  const opening = openingOf(target.source, isFile);
-  opening.catch(({ message }) => refuse(message));
-  const open = () =>
-    opening.then(
-      (command) => command && send({ ...command, id: "open" }),
-      () => {},
-    );
+  const open = () => opening && send({ ...opening, id: "open" });
   const setTheme = () => options.theme || send({ type: "theme", theme: themeAround(place) });
   let awaitsRetry = false;
 
-  const onRefusal = async ({ code, message = "", mistakes }: Message) => {
-    if (code === "out-of-view") return void setTimeout(open, ASK_MS);
+  const onRefusal = (refusal: Message) => {
+    if (refusal.code === "out-of-view") return void setTimeout(open, ASK_MS);
     // The embed itself offers to repeat a failed download.
-    if (code === "stopped") return void (awaitsRetry = true);
-    if (!mistakes?.length) return refuse(message);
-    const lines = linesOf((await opening)?.text ?? "");
-    const shown = mistakes.map(({ line, message, hint }) => ({
-      line,
-      source: lines[line - 1]?.source ?? "",
-      message: `${message} ${hint}`,
-    }));
-    showMistakes(place, shown, target.source);
+    if (refusal.code === "stopped") return void (awaitsRetry = true);
+    if (!refusal.mistakes?.length) return showMistake(place, { ...target, message: refusal.message ?? "" });
+    place.replaceChildren(
+      mistakesBox(t("This lesson cannot be shown."), entriesOfFile(target.source, opening?.text ?? "", refusal)),
+    );
   };
   const { frame, send } = connect(url, t("Netsplit: {scenario}", { scenario: target.source }), (message) => {
     if (message.type === "ready") setTheme();
     if (message.type === "ready" || (awaitsRetry && message.state?.loaded)) {
       awaitsRetry = false;
-      void open();
+      open();
     }
     if (message.type === "resize" && !height) frame.style.height = `${message.height}px`;
     if (message.id === "open") frame.style.opacity = "";
-    if (message.type === "refused" || (message.type === "error" && message.id === "open")) void onRefusal(message);
+    if (message.type === "refused" || (message.type === "error" && message.id === "open")) onRefusal(message);
   });
-  Object.assign(frame.style, { height: `${height ?? 560}px`, outline: "1px solid #8888" });
+  Object.assign(frame.style, { height: `${height ?? HEIGHT}px`, outline: "1px solid #8888" });
   // Until the embed has the file, it has no title, and Play would start its default scenario.
   if (isFile) frame.style.opacity = "0";
   place.append(frame, fullScreenButton(frame));
@@ -100,17 +117,9 @@ function fullScreenButton(frame: HTMLIFrameElement) {
   return button;
 }
 
-/** @param file the lesson file that has the mistakes, if they are not in the code fence */
-function showMistakes(place: HTMLElement, mistakes: Mistake[], file?: string) {
-  const entries = mistakes.map(({ line, source, message }) => {
-    const where = file ? t("Line {line} of {file}:", { line, file }) : t("Line {line} of the netsplit block:", { line });
-    return h("p", null, h("strong", null, where), " ", source && h("code", null, source.slice(0, 160)), h("br"), message);
-  });
-  const box = h("div", { role: "alert" }, h("p", null, t("This lesson cannot be shown.")), entries);
-  box.style.cssText = `padding: 0 16px; border: 1px solid #8888; border-left: 4px solid #d9463e; font-size: 16px; text-align: left;
-    overflow-wrap: anywhere`;
-  for (const line of box.querySelectorAll("p")) line.style.margin = "12px 0";
-  place.replaceChildren(box);
+function showMistake(place: HTMLElement, { line, source, message }: Mistake) {
+  const where = t("Line {line} of the netsplit block:", { line });
+  place.replaceChildren(mistakesBox(t("This lesson cannot be shown."), [{ where, source, message }]));
 }
 
 function start() {

@@ -3,6 +3,10 @@
 import { h } from "../../base/dom.ts";
 import { SANDBOX } from "../../base/sandboxed.ts";
 import type { Progress } from "../embed/assignment.ts";
+import type { Obstacle } from "../embed/figure-presses.ts";
+
+/** The address of the running script, which stands in the lab's folder. */
+export const SCRIPT = (document.currentScript as HTMLScriptElement).src;
 
 /** How often an embed is asked whether it has come into view. */
 export const ASK_MS = 300;
@@ -17,6 +21,7 @@ export type Message = {
   resumed?: boolean;
   code?: string;
   message?: string;
+  obstacles?: Record<string, Obstacle | null>;
   mistakes?: { line: number; column: number; message: string; hint: string }[];
 };
 

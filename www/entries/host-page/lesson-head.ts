@@ -1,4 +1,4 @@
-/** Reads a lesson file's title and question without the lab's wasm. Only the lab judges whether the file is valid. */
+/** Reads a lesson file's title, question and systems without the lab's wasm. Only the lab judges whether the file is valid. */
 
 /** TOML's four kinds of string. */
 const STRING = /"""(?:\\[\s\S]|[^\\])*?"{3,5}|'''[\s\S]*?'{3,5}|"(?:\\.|[^"\\\n])*"|'[^'\n]*'/.source;
@@ -14,6 +14,12 @@ export function headOf(toml: string) {
     if (key === "title" || key === "question") head[key] = unquoted(value).trim();
   }
   return head;
+}
+
+/** Whether the file names a system, and only such as are in the list. A second run may have its own. */
+export function isLessonOf(systems: string[], toml: string) {
+  const named = [...toml.matchAll(/\bsystem["']?[ \t]*=[ \t]*["']+([\w-]+)/g)];
+  return named.length > 0 && named.every(([, system = ""]) => systems.includes(system));
 }
 
 function unquoted(string: string) {

@@ -18,6 +18,7 @@ import { branchRestorer } from "../../app/run/on-demand.ts";
 import { silenceStopped } from "../../app/wasm/core.ts";
 import { followWorker, keepOffline, onNewWorker } from "../../app/wasm/offline.ts";
 import { offerNewVersion } from "../../app/wasm/version.ts";
+import { ONLY } from "../../base/download/modules.ts";
 import { tracked } from "../../base/settled.ts";
 import { courseParts, glossaryLinks, walkthrough } from "../../course/on-demand.ts";
 import { followLessons } from "../../course/system-tabs/load.ts";
@@ -74,7 +75,7 @@ async function loadRest(app: App) {
   await new Promise((done) => setTimeout(done, HEAD_START_MS));
   // A failure is reported when the reader needs the file.
   await Promise.all(THE_REST.map((part) => part.load()));
-  if (!wasm.core) return;
+  if (!wasm.core || ONLY) return;
   addEventListener("online", () => wasm.download.hasFailed && wasm.download.retry());
   // Without the full module, the lesson's own is still worth storing.
   await Promise.race([wasm.prefetch().catch(() => {}), wasm.download.failure()]);

@@ -2,6 +2,7 @@
 
 import { html, render } from "lit-html";
 import { IS_ONE_FILE, pageUrl } from "../../base/download/files.ts";
+import { ONLY } from "../../base/download/modules.ts";
 import { t } from "../../base/language.ts";
 import { isPublished } from "../../base/published.ts";
 import { isOnDisk } from "../../base/shared-url.ts";
@@ -13,6 +14,7 @@ const FILE = (IS_ONE_FILE && /[^/]+\.html?$/.exec(location.pathname)?.[0]) || "n
 const download = () => html`<a href=${pageUrl(FILE).href} download=${FILE}>${t("Download the lab as one file (HTML)")}</a>`;
 
 export function offlineCopy() {
+  if (ONLY) return "";
   const use = t("For slides, put the file next to them and choose it as the source under Embed.");
   const lines = IS_ONE_FILE
     ? [`${t("You are using the offline copy: this one file holds the whole lab.")} ${use}`]
@@ -24,7 +26,7 @@ export function offlineCopy() {
 
 /** Share > Embed: whether the snippet names this site, or a copy of the file next to the author's page. */
 export function sourceField() {
-  const choices: [string, string][] = [["file", t("Offline copy")]];
+  const choices: [string, string][] = ONLY ? [] : [["file", t("Offline copy")]];
   if (!isOnDisk()) choices.unshift(["site", t("This site")]);
   const source = select("source", choices, choices[0]?.[0] ?? "");
   const hint = Object.assign(document.createElement("p"), { className: "muted", hidden: source.value !== "file" });

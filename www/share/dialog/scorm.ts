@@ -3,10 +3,12 @@
 import { html } from "lit-html";
 import type { Parts } from "../../app/app.ts";
 import { fetchFile, IS_ONE_FILE } from "../../base/download/files.ts";
+import { ONLY } from "../../base/download/modules.ts";
 import { language, t } from "../../base/language.ts";
 import { isPublished } from "../../base/published.ts";
 import { save } from "../../base/run-file.ts";
 import { tracked } from "../../base/settled.ts";
+import { leftOut } from "../../ui/download-bar.ts";
 import { button } from "../../ui/templates.ts";
 import { addressOfStart } from "../embed-snippet/embed-opening.ts";
 import { unverified, verifyLesson } from "../open-file/scenario-file.ts";
@@ -49,7 +51,7 @@ export function whyNoPackage() {
     return t(
       "The offline copy cannot save a SCORM package. Use the lab on a website, or install its npm package and run “npx --no -- netsplit-page serve”.",
     );
-  if (isPublished()) return null;
+  if (isPublished()) return ONLY ? leftOut() : null;
   return t(
     "This development build cannot save a SCORM package. Run “make preview”, and save it in the lab at the address that this prints.",
   );

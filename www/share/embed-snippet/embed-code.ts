@@ -14,7 +14,7 @@ import { sourceField } from "../dialog/one-file.ts";
 import { limitFields } from "./embed-limits.ts";
 import { addressOfStart, openingPicture } from "./embed-opening.ts";
 import { siteField } from "./embed-site.ts";
-import { snippetOf } from "./snippet.ts";
+import { figureSnippet, snippetOf } from "./snippet.ts";
 
 type App = Parts<"wasm" | "run" | "actions" | "look">;
 
@@ -30,6 +30,24 @@ function opensAtStart({ run, look, actions }: App): boolean {
   return actions.doneUntil(Infinity).length === 0 && run.need().changes().length === 0;
 }
 
+/** Marks a field that a figure does not have. */
+function ofEmbed<Field extends HTMLElement>(field: Field) {
+  field.classList.add("of-embed");
+  return field;
+}
+
+/** The shortest `src` for the start of a run. A film has its own, and the usual seed is left out because only that has a poster. */
+function startOfFigure({ run, wasm }: App, hash: string) {
+  const id = run.scenario?.id;
+  const [film, hasRemedy] = run.playground?.film ?? [];
+  if (film && !hasRemedy) return `${id}?show=${film}`;
+  const usual = id ? wasm.core?.open({ scenario: id }) : null;
+  if (!usual?.ok) return hash.slice(1);
+  const hasUsualSeed = usual.value.seed() === run.need().seed();
+  usual.value.free();
+  return id && hasUsualSeed ? id : hash.slice(1);
+}
+
 /** @param link the run's current link, including `#` */
 export function embedOptions(app: App, link: string): HTMLElement {
   const { lab } = app;
@@ -38,6 +56,11 @@ export function embedOptions(app: App, link: string): HTMLElement {
   if (lab?.scenario()) places.push(["start", t("The start of the scenario")]);
   const { isTask } = app.run.traits;
   const start = select("start", places, opensAtStart(app) ? "start" : "here");
+  const kinds: [string, string][] = [
+    ["embed", t("The lab with its controls")],
+    ["figure", t("A figure: only the picture")],
+  ];
+  const kind = select("kind", kinds, "embed");
   const size = select(
     "size",
     [
@@ -115,9 +138,12 @@ export function embedOptions(app: App, link: string): HTMLElement {
       story.input.checked || start.value === "here"
         ? t('For a clicker on slides, open with the start of the scenario and turn off "Question and steps".')
         : t("On a reveal.js slide, Page Down performs each step and then turns the slide. The size Large fills a slide.");
-    const published = site.read(source.isSite());
+    const published = site.read(source.isSite() || kind.value === "figure");
     snippet.value = "";
     const hash = start.value === "here" ? link : await addressOfStart(app);
+    const isFigure = kind.value === "figure";
+    form.classList.toggle("for-figure", isFigure);
+    if (isFigure) return n === drawing ? drawFigure(hash, published) : drawn;
     const src = address(hash);
     const { from_us, to_us } = readOptions(new URL(src).search, hash);
     const hidesAnswers = hiding.input.checked;
@@ -136,6 +162,19 @@ export function embedOptions(app: App, link: string): HTMLElement {
       height,
       fallback: fallback.input.checked ? { picture, link: toLab } : null,
     });
+    showPreview(src, width, height);
+  };
+  const drawFigure = (hash: string, published: (href: string) => string) => {
+    const src = start.value === "here" ? hash.slice(1) : startOfFigure(app, hash);
+    const view = app.look.view === scenario?.view ? "" : app.look.view;
+    const lang = language() === "en" ? "" : language();
+    snippet.value = figureSnippet(published(pageUrl("figure.js").href), { src, view, theme: theme.value, lang });
+    const url = pageUrl("embed.html");
+    url.search = formatLook("?figure=1", { view: view || null, theme: (theme.value as "light" | "dark") || null });
+    url.hash = src;
+    showPreview(url.href, SIZES.medium[0], SIZES.medium[1]);
+  };
+  const showPreview = (src: string, width: number, height: number) => {
     if (IS_ONE_FILE)
       return preview.replaceChildren(h("p", { class: "muted" }, t("The offline copy loads no frames, so it has no preview.")));
     const scale = Math.min(1, (preview.clientWidth || width) / width);
@@ -148,16 +187,25 @@ export function embedOptions(app: App, link: string): HTMLElement {
   const form = h(
     "div",
     { class: "embed-options", onchange: redraw },
-    h("div", { class: "fields" }, field(t("Opens with"), start), field(t("Size"), size), field(t("Theme"), theme), source.field),
-    source.hint,
-    h("div", { class: "row" }, story.label, views.label, hiding.label),
-    clicker,
-    limits.fields,
-    field(t("Origin of the page that controls the embed (optional)"), parent),
-    wrong,
+    // A figure needs a site with its script, and runs no code.
+    !IS_ONE_FILE && !app.run.program && field(t("Shows"), kind),
+    h(
+      "div",
+      { class: "fields" },
+      field(t("Opens with"), start),
+      ofEmbed(field(t("Size"), size)),
+      field(t("Theme"), theme),
+      ofEmbed(source.field),
+    ),
+    ofEmbed(source.hint),
+    ofEmbed(h("div", { class: "row" }, story.label, views.label, hiding.label)),
+    ofEmbed(clicker),
+    ofEmbed(limits.fields),
+    ofEmbed(field(t("Origin of the page that controls the embed (optional)"), parent)),
+    ofEmbed(wrong),
     preview,
     site.part,
-    fallback.label,
+    ofEmbed(fallback.label),
     copyable(t("Snippet"), snippet, () => drawn),
     h("p", { class: "manual" }, manualLink("embedding", t("How to embed the lab"))),
   );

@@ -36,6 +36,17 @@ export function snippetOf({ src, title, width, height, fallback }: Snippet): str
   ].join("\n");
 }
 
+/** The HTML of a figure. `script` is the address of `figure.js`. */
+export function figureSnippet(script: string, options: Record<string, string>): string {
+  return `${emptyElement("script", { src: script })}\n${emptyElement("netsplit-figure", options)}`;
+}
+
+/** An element on one line, without the attributes that are empty. */
+function emptyElement(name: string, values: Record<string, string>) {
+  const written = Object.entries(values).filter(([, value]) => value !== "");
+  return `<${name} ${written.map(([key, value]) => `${key}="${escaped(value)}"`).join(" ")}></${name}>`;
+}
+
 const attributes = (values: Record<string, string | number>) =>
   Object.entries(values)
     .map(([name, value]) => `${name}="${escaped(String(value))}"`)

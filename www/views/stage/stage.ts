@@ -87,7 +87,7 @@ export class Stage extends Part<
   setUp() {
     if (location.hash !== "" || asksToHideAnswers()) this.#dropOpening();
     // Another run may open with a diagram, which then loads beside the wasm.
-    if (!this.querySelector(".opening")) void diagrams.load();
+    if (!this.querySelector(".opening") && !this.app.look.figure) void diagrams.load();
     this.id ||= "stage";
     this.append(this.#canvas, this.#twin);
     this.onResize(() => this.#resized());
@@ -143,7 +143,7 @@ export class Stage extends Part<
   /** Options for the painter. */
   options() {
     const { look, run, caption } = this.app;
-    const callout_elsewhere = run.traits.panel === "walkthrough" || caption.callout !== null;
+    const callout_elsewhere = (run.traits.panel === "walkthrough" && !look.figure) || caption.callout !== null;
     const options = { ...look.paintOptions(this.#size), run: this.run, there: this.#there, callout_elsewhere };
     return look.selectedMessage && this.run !== run.focus ? { ...options, selected: null } : options;
   }

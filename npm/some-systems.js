@@ -1,0 +1,85 @@
+// The files of `netsplit-page copy --only`: a site that runs some systems, without the full module and the tools that need it.
+
+import { createHash } from "node:crypto";
+
+const PAGES = ["index.html", "embed.html"];
+const MODULES = /<meta name="modules" content='(.*?)'(?: data-cores="(.*?)")? \/>/;
+/** The full module with its tools, the manual, and source maps. */
+const LEFT_OUT = /^(netsplit(_bg\.wasm|\.js|\.d\.ts)$|docs\/|data\/search\/|lab\/(pptx|explorer-worker)-)|\.map$/;
+/** The editor and the engine for the reader's code, which only this system runs. */
+const CODE = { system: "own", files: /^lab\/(quickjs|workbench|engine)-/ };
+
+/**
+ * @param {string} written the systems' ids, with commas between them
+ * @param {string[]} paths of the whole site
+ * @param {(path: string) => Buffer} read
+ * @returns {Map<string, Buffer>} the files of the copy, by path. Throws if a system is unknown.
+ */
+export function siteOf(written, paths, read) {
+  const [, sizesText, coresText = ""] = MODULES.exec(String(read(PAGES[0])));
+  const sizes = JSON.parse(sizesText);
+  const systems = systemsIn(
+    written,
+    Object.keys(sizes).filter((name) => name !== "cores"),
+  );
+  const cores = coresText.split(" ").filter((system) => systems.includes(system));
+  const modules = modulesFor(systems, cores);
+
+  const files = new Map();
+  for (const path of paths.filter((path) => isNeeded(path, systems, modules))) files.set(path, read(path));
+  const kept = JSON.stringify(Object.fromEntries(modules.map((name) => [name, sizes[name]])));
+  const meta = `<meta name="modules" content='${kept}'${cores.length > 0 ? ` data-cores="${cores.join(" ")}"` : ""} />`;
+  for (const page of PAGES) {
+    const html = String(files.get(page))
+      .replace(MODULES, meta)
+      .replace("<html ", `<html data-only="${systems.join(", ")}" `);
+    files.set(page, Buffer.from(html));
+  }
+  for (const path of paths.filter((path) => path.startsWith("data/words/"))) files.set(path, textsOf(path, modules, read));
+  return files;
+}
+
+export const hashOf = (/** @type {Buffer} */ content) => createHash("sha256").update(content).digest("base64");
+
+/** @param {string} written @param {string[]} known */
+function systemsIn(written, known) {
+  const systems = written
+    .toLowerCase()
+    .split(/[\s,]+/)
+    .filter(Boolean);
+  const unknown = systems.find((system) => !known.includes(system));
+  if (unknown !== undefined || systems.length === 0)
+    throw new Error(`there is no system "${unknown ?? ""}". After --only, name some of these: ${known.join(",")}.`);
+  return [...new Set(systems)];
+}
+
+/**
+ * The module of the cores replaces their own ones. A single core keeps its own beside it, which loads sooner but reads no lesson files.
+ * @param {string[]} systems @param {string[]} cores those of them that are cores
+ */
+function modulesFor(systems, cores) {
+  const own = systems.filter((system) => cores.length === 1 || !cores.includes(system));
+  return cores.length > 0 ? [...own, "cores"] : own;
+}
+
+/** @param {string} path @param {string[]} systems @param {string[]} modules */
+function isNeeded(path, systems, modules) {
+  const [, module] = /^modules\/([a-z]+)/.exec(path) ?? [];
+  if (module) return modules.includes(module);
+  const [, system] = /^data\/pictures\/([a-z]+)-/.exec(path) ?? [];
+  if (system) return systems.includes(system);
+  return !LEFT_OUT.test(path) && (!CODE.files.test(path) || systems.includes(CODE.system));
+}
+
+/**
+ * A language's file with only the texts of these modules.
+ * @param {string} path @param {string[]} modules @param {(path: string) => Buffer} read
+ */
+function textsOf(path, modules, read) {
+  const texts = { page: {}, lab: {}, rules: {} };
+  for (const module of modules) {
+    const own = JSON.parse(String(read(`modules/${module}.${path.split("/").pop()}`)));
+    for (const part of Object.keys(texts)) Object.assign(texts[part], own[part]);
+  }
+  return Buffer.from(JSON.stringify(texts));
+}

@@ -1,0 +1,103 @@
+/** The lab of a figure: the stage with two small buttons, and the run as the figure's options ask for it. */
+
+import type { EmbedOptions } from "../../app/address/embed-options.ts";
+import type { App } from "../../app/app.ts";
+import { sentenceOf } from "../../app/elements/notice.ts";
+import type { LabRoot } from "../../app/elements/root.ts";
+import { restart } from "../../app/run/run-again.ts";
+import { h } from "../../base/dom.ts";
+import { t } from "../../base/language.ts";
+import { list, refusal } from "../../base/words.ts";
+import { icon } from "../../ui/icons.ts";
+import { connectStage } from "../common/regions.ts";
+import type { Figure } from "./figure.ts";
+import type { FigureOptions } from "./figure-options.ts";
+import { openForHost } from "./host.ts";
+import { openLesson } from "./lesson.ts";
+import { hidden, part, region } from "./parts.ts";
+
+/** Adds a figure's elements to the page. The caption is always there, for screen readers. */
+export function showFigure(root: LabRoot, figure: Figure) {
+  const { app } = root;
+  const { logs, hasTimeBar } = figure.options;
+  const choosePainting = () => {
+    const isPlainPlayground = app.run.traits.panel === "playground" && !app.run.playground?.film;
+    app.look.figure = { transparent: true, verdicts_elsewhere: false, without_logs: logs === null ? isPlainPlayground : !logs };
+  };
+  // This comes before the stage's own listener.
+  app.on(["open"], choosePainting);
+  app.look.figure = {};
+  app.presenter.hidesStory = true;
+  root.append(
+    h(
+      "main",
+      { "aria-label": t("Stage") },
+      h("h1", { class: "hidden" }, "Netsplit"),
+      part("netsplit-titles"),
+      part("netsplit-stage"),
+      buttons(app, figure),
+      hidden(region("netsplit-cut-bar", "group", t("Partition the network"))),
+      part("netsplit-caption"),
+      hidden(part("netsplit-turn")),
+      part("netsplit-failure"),
+    ),
+    region("netsplit-panel", "region", t("Details")),
+  );
+  if (hasTimeBar) root.append(h("footer", { class: "embed-foot" }, region("netsplit-time", "region", t("Time"))));
+  document.body.append(root);
+  connectStage(root);
+}
+
+function buttons(app: App, figure: Figure) {
+  const toggle = h("button", {
+    type: "button",
+    class: "play",
+    onclick: () => (app.run.playing ? figure.pause() : figure.play()),
+  });
+  const draw = () => {
+    const label = app.run.playing ? t("Pause") : t("Play");
+    if (toggle.ariaLabel === label) return;
+    toggle.ariaLabel = toggle.title = label;
+    toggle.replaceChildren(icon(app.run.playing ? "pause" : "play"));
+  };
+  app.on(["open", "moment"], draw);
+  const label = t("Start over");
+  const again = h("button", { type: "button", "aria-label": label, title: label, onclick: () => figure.restart() }, icon("undo"));
+  return h("div", { class: "figure-buttons" }, toggle, again);
+}
+
+/** Gives a run that has just opened the figure's cluster and view. Returns why it cannot be a figure, or else an empty text. */
+export async function arrangeRun(app: App, { servers, view }: FigureOptions): Promise<string> {
+  if (!app.lab) return "";
+  if (app.address.problems.length > 0) return sentenceOf(app.address.problems);
+  if (app.run.awaitsRun) return t("A figure runs no code. Use an embed instead.");
+  const problem = servers === null ? "" : resize(app, servers);
+  await app.lab.arrive();
+  const known = app.run.views.find((each) => each === view);
+  if (known) app.look.setView(known);
+  return problem;
+}
+
+function resize(app: App, servers: string) {
+  const lab = app.run.need();
+  const control = app.run.playground?.controls.find(({ id }) => id === "size");
+  if (!control || app.run.playground?.film) return t("Only a playground can have another number of servers.");
+  const option = control.options.indexOf(servers);
+  if (option < 0) return t("This playground can have these numbers of servers: {options}.", { options: list(control.options) });
+  const plan = lab.playgroundPlan(control.id, option);
+  if (!plan.ok) return refusal(plan.error);
+  return restart(app, plan.value, "", false) ? "" : app.caption.current.text;
+}
+
+/** Replaces the run with the one that the figure began with. A figure has no way back to the old one, so it keeps none. */
+export async function reopen(
+  app: App,
+  source: { address: string } | { lesson: string },
+  embed: EmbedOptions,
+  options: FigureOptions,
+) {
+  if ("lesson" in source) await openLesson(app, source.lesson);
+  else await openForHost(app, source.address, embed);
+  await arrangeRun(app, options);
+  for (const run of app.runs.saved.splice(0)) run.lab?.free();
+}

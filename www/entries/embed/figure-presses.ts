@@ -1,0 +1,59 @@
+/** What the words of a page's buttons do to its figure, and which of them are possible. */
+
+import type { App } from "../../app/app.ts";
+import { playFilm } from "../../app/run/run-again.ts";
+import { refusal } from "../../base/words.ts";
+import type { Figure } from "./figure.ts";
+
+/** Why words are refused. Wrong ones are a mistake of the page's author, and others may be possible at another moment. */
+export type Obstacle = { message: string; isWrong: boolean };
+
+/** The refusals that no other moment of the run would change. */
+const MISTAKES = ["no-such-intent", "no-such-name", "no-such-control", "no-playground", "bad-data", "bad-choice"];
+
+/** The words that act on the figure itself. All others are intents for the lab. */
+const OWN = new Map<string, (figure: Figure) => unknown>([
+  ["play", (figure) => figure.play()],
+  ["pause", (figure) => figure.pause()],
+  ["start over", (figure) => figure.restart()],
+]);
+
+const ownAction = (words: string) => OWN.get(words.trim().replace(/\s+/g, " ").toLowerCase());
+
+/** Does what the words ask for, and plays on to show the effect. Returns the reason of a refusal, or else null. */
+export async function press(app: App, figure: Figure, words: string): Promise<string | null> {
+  const own = ownAction(words);
+  if (own) {
+    await own(figure);
+    return null;
+  }
+  const result = app.actions.pressForHost(words);
+  if (!result.ok) return refusal(result.error);
+  await playFilm(app, result.value, false);
+  figure.play();
+  return null;
+}
+
+export function obstacleOf({ run }: App, words: string): Obstacle | null {
+  if (ownAction(words)) return null;
+  const result = run.need().checkPress(words, { ...run.embedLimits.options, is_by_host: true });
+  return result.ok ? null : { message: refusal(result.error), isWrong: MISTAKES.includes(result.error.code) };
+}
+
+/** Tells the obstacle of each of the page's intents, and again whenever one changes. Returns the function that names the intents. */
+export function watchIntents(app: App, tell: (obstacles: Record<string, Obstacle | null>) => void) {
+  let intents: string[] = [];
+  let told = "";
+  const look = () => {
+    if (!app.lab || app.run.failure || app.run.busy) return;
+    const obstacles = Object.fromEntries(intents.map((words) => [words, obstacleOf(app, words)]));
+    if (JSON.stringify(obstacles) === told) return;
+    told = JSON.stringify(obstacles);
+    tell(obstacles);
+  };
+  app.on(["open", "moment", "branches"], look, { slow: true });
+  return (named: string[]) => {
+    intents = named;
+    look();
+  };
+}

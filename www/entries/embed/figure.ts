@@ -1,0 +1,123 @@
+/**
+ * Decides when a figure loads and plays. It loads as it comes into view, plays while half of it is in view, and rests otherwise.
+ * With reduced motion it waits for a press before it plays, and with data saving before it loads.
+ */
+
+import type { App } from "../../app/app.ts";
+import type { Embed } from "./embed.ts";
+import type { FigureOptions } from "./figure-options.ts";
+
+/** The part of a figure that must be in view for it to begin. */
+export const IN_SIGHT = 0.5;
+/** How long a loop shows its ending. */
+const ENDING_MS = 4000;
+
+const savesData = () => Boolean(Reflect.get(navigator, "connection")?.saveData);
+const isCalm = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
+
+export class Figure {
+  /** Tells the page why the figure cannot be shown. */
+  onRefusal = (_message: string) => {};
+  readonly #address = location.hash;
+  /** The text of the lesson file that takes the address's place. */
+  #lesson: string | null = null;
+  /** What the figure does as soon as it is in sight. */
+  #due: "play" | "restart" | null = savesData() || isCalm() ? null : "play";
+  /** The part of it that is in view, or null for none. */
+  #visible: number | null = null;
+  #isReady = false;
+  #loopTimer = 0;
+
+  constructor(
+    private readonly embed: Embed,
+    readonly options: FigureOptions,
+  ) {
+    const root = document.documentElement;
+    root.toggleAttribute("data-figure", true);
+    root.toggleAttribute("data-caption", options.hasCaption);
+    root.toggleAttribute("data-time", options.hasTimeBar);
+    document.addEventListener("visibilitychange", () => this.#follow());
+    // A reader who turns to the ending keeps it.
+    for (const type of ["pointerdown", "keydown"]) addEventListener(type, () => clearTimeout(this.#loopTimer));
+  }
+
+  look({ isIntersecting, intersectionRatio }: IntersectionObserverEntry) {
+    this.#visible = isIntersecting ? intersectionRatio : null;
+    this.#follow();
+  }
+
+  /** Takes the lesson file for which a figure without an address waits. */
+  receive(lesson: string) {
+    this.#lesson = lesson;
+    this.#follow();
+  }
+
+  /** Arranges the lab's first run, while the poster still covers it. */
+  async begin(app: App) {
+    const { arrangeRun } = await import("./lab.ts");
+    const problem = await arrangeRun(app, this.options);
+    if (problem) return this.onRefusal(problem);
+    this.#isReady = true;
+    if (this.options.loops && !isCalm()) this.#loop(app);
+    this.#follow();
+  }
+
+  /** Plays now, or as soon as the figure is in sight. */
+  play() {
+    this.#due = "play";
+    this.#follow();
+  }
+
+  pause() {
+    this.#due = null;
+    clearTimeout(this.#loopTimer);
+    if (this.#isReady) this.embed.app?.time.pauseForReader();
+  }
+
+  /** Opens the figure's first moment again, and plays from there. */
+  async restart() {
+    const app = await this.embed.load();
+    const { reopen } = await import("./lab.ts");
+    await reopen(
+      app,
+      this.#lesson === null ? { address: this.#address } : { lesson: this.#lesson },
+      this.embed.options,
+      this.options,
+    );
+    this.play();
+  }
+
+  /** Brings the figure into the state that its place on the screen calls for. */
+  #follow() {
+    const { app } = this.embed;
+    if (this.#visible === null || document.hidden) {
+      if (!app?.run.playing) return;
+      this.#due = "play";
+      return app.time.pause();
+    }
+    const hasSource = this.#address !== "" || this.#lesson !== null;
+    // The poster shows a failure.
+    if (!app && hasSource && !savesData()) void this.embed.load().catch(() => {});
+    if (!app?.lab || !this.#isReady || this.#visible < IN_SIGHT) return;
+    const due = this.#due;
+    this.#due = null;
+    if (due === "restart") void this.restart();
+    if (due === "play") void app.presenter.play();
+  }
+
+  #loop(app: App) {
+    let wasPlaying = false;
+    app.on(["moment"], () => {
+      const hasStopped = wasPlaying && !app.run.playing;
+      wasPlaying = app.run.playing;
+      if (wasPlaying) return clearTimeout(this.#loopTimer);
+      const hasEnded = hasStopped && (app.caption.ending !== null || app.presenter.isComplete);
+      if (hasEnded) this.#loopTimer = window.setTimeout(() => this.#repeat(), ENDING_MS);
+    });
+  }
+
+  #repeat() {
+    this.#due = "restart";
+    this.#follow();
+  }
+}

@@ -1,0 +1,22 @@
+/** `figure.js`, a classic script for other sites: it defines `<netsplit-figure>`, and lets buttons act on it. `fence.js` includes it. */
+
+import { listenToButtons } from "./figure-buttons.ts";
+import { FigureElement } from "./figure-element.ts";
+
+/** A page's own rules override these if they are more specific, as `button[data-netsplit]` is. */
+const STYLE = `
+netsplit-figure:not([hidden]) { display: block; margin: 1em 0; container-type: inline-size; break-inside: avoid }
+[data-netsplit] { padding: 0.1em 0.5em; border: 1px solid #888a; border-radius: 6px; background: none; color: inherit; font: inherit;
+  line-height: 1.4; cursor: pointer }
+[data-netsplit]:hover { background: #8882 }
+[data-netsplit][aria-disabled=true] { border-style: dashed; background: none; opacity: 0.65; cursor: default }`;
+
+// A page may load both scripts.
+if (!customElements.get("netsplit-figure")) {
+  // Unlike a style element, a constructed sheet needs no exception in the page's security policy.
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(STYLE);
+  document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
+  customElements.define("netsplit-figure", FigureElement);
+  listenToButtons();
+}
