@@ -2,6 +2,7 @@
 
 use super::random_play::{assert_always_legible, assert_nodes_stay, edges, ending, field, picture, play, texts_within};
 use super::service::{wait, with};
+use super::suggestions::playground;
 use crate::support::lab::{lab_at, lab_of};
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::{from_toml, plan_of};
@@ -10,7 +11,10 @@ use netsplit_base::NodeId;
 use netsplit_contract::inspect::{FieldValue, NodeStatus, NodeView};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::{Role, Scene};
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::suggestion::{rehearse, suggestions};
 use netsplit_sim::plan::{Action, Cluster, Plan};
+use netsplit_words::Lang;
 
 const STEP_US: u64 = 2_500_000;
 
@@ -106,9 +110,54 @@ fn a_lease_runs_out_while_no_event_happens() {
 
 #[test]
 fn the_callout_tells_of_two_holders_and_of_a_lost_value() {
-    assert_shows(&picture(&ending("lock/clock-jump")), &["x has 2 holders.", "2 of 5 keys, token 1", "3 of 5 keys, token 2"]);
+    assert_shows(
+        &picture(&ending("lock/clock-jump")),
+        &["x has 2 holders.", "2 of 3 keys left, token 1", "3 of 5 keys, token 2"],
+    );
     assert!(picture(&ending("lock/pause-unfenced")).label.contains("The newer value 34 is lost."));
     assert!(picture(&ending("lock/raft-semaphore")).find("callout").is_none());
+}
+
+/// A film of the playground at the start of a step or, after its last step, at its end.
+fn film_at(id: &str, with_remedy: bool, step: usize) -> Playback {
+    let playground = playground("lock");
+    let suggestion = suggestions(&playground).iter().find(|suggestion| suggestion.id == id).expect(id);
+    let film = rehearse(&playground, suggestion, with_remedy, Lang::En).expect(id);
+    lab_at(film.plan, film.steps.get(step).map_or(film.end_us, |step| step.at_us))
+}
+
+#[test]
+fn a_paused_client_says_so_and_an_idle_one_names_its_last_write() {
+    assert_shows(&picture(&film_at("paused-holder", false, 2)), &["Client 1, paused"]);
+    assert_shows(&picture(&film_at("paused-holder", false, 4)), &["wrote x = 1", "wrote x = 2"]);
+    assert_shows(&picture(&film_at("paused-holder", true, 4)), &["sent x = 1, token 1", "wrote x = 2, token 2"]);
+}
+
+#[test]
+fn a_release_has_one_pill_and_none_if_it_frees_nothing() {
+    let most_pills = |mut lab: Playback| {
+        let mut most = 0;
+        for _ in 0..60 {
+            wait(&mut lab, 50_000);
+            most = most.max(texts(&picture(&lab)).into_iter().filter(|text| *text == "release").count());
+        }
+        most
+    };
+    assert_eq!(most_pills(film_at("paused-holder", false, 2)), 1);
+    assert_eq!(most_pills(film_at("crash", false, 1)), 0);
+}
+
+#[test]
+fn a_holder_is_safe_while_the_node_that_lost_its_key_abstains() {
+    let [unsafe_run, safe_run] = [false, true].map(|with_remedy| picture(&film_at("forgets", with_remedy, 3)));
+    assert!(unsafe_run.label.contains("Too few keys are left."));
+    assert!(!safe_run.label.contains("Too few keys are left."));
+    assert_shows(&safe_run, &["2 of 3 keys left, token 1", "lost its keys, does not vote yet"]);
+}
+
+#[test]
+fn a_node_says_how_far_its_wall_clock_has_jumped() {
+    assert_shows(&picture(&film_at("clock", true, 3)), &["wall clock +10 s"]);
 }
 
 #[test]

@@ -129,15 +129,19 @@ fn assert_row_is_true(lab: &Playback, scene: &Scene, server: &NodeView) {
         let id = format!("entry:{}:{}", server.id.0, entry.index);
         let Some(cell) = scene.find(&id) else { continue };
         let command = if entry.label == "-" { "no-op" } else { &entry.label };
-        // A deleted entry takes half of a cell, and a rift a part of each row.
-        let is_low = scene.find(&format!("deleted:{}", server.id.0)).is_some() || scene.find("rift").is_some();
+        // A deleted entry takes the upper line of a cell, and a rift a part of each row.
+        let has_deleted = scene.find(&format!("deleted:{}", server.id.0)).is_some();
+        let is_low = has_deleted || scene.find("rift").is_some();
         let text = written_on(scene, &id);
+        let is_correction = has_deleted && text.strip_prefix(command).is_some_and(|struck| struck.contains("x="));
         let is_short = [command, &format!("{command}T{}", entry.epoch)].contains(&&*text);
         let is_one_line = text == format!("{command},term{}", entry.epoch);
         // Only the first of several entries of one term names it.
         let follows_same_term = previous_term.replace(entry.epoch) == Some(entry.epoch) && text == command;
         assert!(
-            follows_same_term || text == format!("{command}term{}", entry.epoch) || (is_low && (is_short || is_one_line)),
+            follows_same_term
+                || text == format!("{command}term{}", entry.epoch)
+                || (is_low && (is_short || is_one_line || is_correction)),
             "{id}: {text}"
         );
         let is_filled = scene.shapes.iter().any(|it| it.bounds() == cell.bounds() && it.fill == Some(Role::epoch(entry.epoch)));

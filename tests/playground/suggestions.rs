@@ -1,6 +1,7 @@
 //! Each suggestion shows what it says, within a minute, and ends on the frame that proves it. Its remedy lessens the harm.
 
 use crate::support::lab::{lab_of, seek};
+use crate::support::scenes::{assert_shows, texts};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_lab::playback::{Goals, Playback};
@@ -14,7 +15,7 @@ use netsplit_words::Lang;
 const SEEDS: u64 = 20;
 const FRAME_MS: u32 = 50;
 
-fn playground(system: &str) -> Scenario {
+pub(super) fn playground(system: &str) -> Scenario {
     let path = format!("{}/src/systems/{system}/play.toml", env!("CARGO_MANIFEST_DIR"));
     file::read(&path, &std::fs::read_to_string(&path).expect(system)).expect(system).0
 }
@@ -138,7 +139,20 @@ fn an_action_during_a_film_leaves_its_remaining_steps_and_its_callout_behind() {
 }
 
 #[test]
-fn the_wait_for_a_crashed_holder_has_one_length_in_the_callout_and_on_the_time_bar() {
+fn a_follower_far_behind_waits_for_a_snapshot_that_is_named_in_plain_words() {
+    let playground = playground("raft");
+    let film = rehearse(&playground, &suggestions(&playground)[4], false, Lang::En).expect("the follower far behind");
+    let mut lab = lab_of(film.plan);
+    let is_shown = (film.steps[1].at_us..film.end_us).step_by(5_000).any(|at_us| {
+        seek(&mut lab, at_us);
+        let scene = lab.scene("cluster", &ViewOptions::sized(1026.0, 434.0)).expect("it exists");
+        ["snapshot", "waits for the snapshot up to entry 8"].iter().all(|text| texts(&scene).contains(text))
+    });
+    assert!(is_shown);
+}
+
+#[test]
+fn the_wait_for_a_crashed_holder_has_one_length_in_the_callout_at_the_client_and_on_the_time_bar() {
     let playground = playground("lock");
     let crash = &suggestions(&playground)[1];
     for (with_remedy, callout) in [(false, &crash.callout), (true, &crash.remedy.as_ref().expect("a shorter lease").callout)] {
@@ -148,6 +162,8 @@ fn the_wait_for_a_crashed_holder_has_one_length_in_the_callout_and_on_the_time_b
         let outages = lab.run().outages(RunSide::First, 0, film.end_us);
         let (_, length) = outages[0].labels[0].split_once(" for ").expect("the label has a length");
         assert!(callout.contains(&length.replace('\u{a0}', " ")), "{length}: {callout}");
+        let scene = lab.scene("cluster", &ViewOptions::sized(1026.0, 434.0)).expect("it exists");
+        assert_shows(&scene, &[&format!("its keys had {} left", length.replace('\u{a0}', " "))]);
         assert!(!film.result.contains(" s,") && !film.result.contains(" s."), "a second time: {}", film.result);
     }
 }

@@ -45,12 +45,20 @@ pub(super) fn has_freed_the_lock(store: &Occurrence<'_>) -> bool {
     free.len() >= quorum && free_anyway.len() < quorum && service::judge(&probe, live).state != ServiceState::Down
 }
 
+/// In Redlock, the time from which too few of a hold's keys are left to deny another client a majority, unless it is released.
+pub(super) fn blocks_until_us(live: &CheckedWorld<Locks>, hold: &Belief) -> Option<u64> {
+    let mut expiries_us: Vec<u64> = grants_of(live, hold).iter().map(|grant| grant.expires_us).collect();
+    sorted::sort(&mut expiries_us);
+    let spare = usize::from(live.world().deployment().config().nodes()).checked_sub(quorum(live))?;
+    expiries_us.iter().nth_back(spare).copied()
+}
+
 fn quorum(live: &CheckedWorld<Locks>) -> usize {
     let config = live.world().deployment().config();
     config.rules.quorum(config.nodes()) as usize
 }
 
-fn grants_of(live: &CheckedWorld<Locks>, hold: &Belief) -> Vec<Grant> {
+pub(super) fn grants_of(live: &CheckedWorld<Locks>, hold: &Belief) -> Vec<Grant> {
     let mut grants = live.checks().history.service.grants.all();
     grants.retain(|grant| grant.token == hold.token && grant.key == hold.key);
     grants
@@ -63,10 +71,7 @@ fn is_expired(grant: &Grant, now_us: u64) -> bool {
 /// The number of keys that were stored since too few of a hold's keys were left to deny a majority. A key that a crash has
 /// lost counts until its expiry time, so no later fault moves that moment, and only one store can be the first.
 fn keys_since_expiry(live: &CheckedWorld<Locks>, hold: &Belief) -> Option<usize> {
-    let mut expiries_us: Vec<u64> = grants_of(live, hold).iter().map(|grant| grant.expires_us).collect();
-    sorted::sort(&mut expiries_us);
-    let spare = usize::from(live.world().deployment().config().nodes()).checked_sub(quorum(live))?;
-    let expired_us = *expiries_us.iter().nth_back(spare)?;
+    let expired_us = blocks_until_us(live, hold)?;
     let grants = live.checks().history.service.grants.all();
     Some(grants.iter().filter(|grant| grant.key == hold.key && grant.token != hold.token && grant.from_us >= expired_us).count())
 }

@@ -290,11 +290,12 @@ impl<'a> Locking<'a> {
     /// The remaining time and the owner of a key that this client needs, and that its owner has forgotten.
     fn orphan_at(&self, node: NodeId, client: NodeId) -> Option<(u64, NodeId)> {
         let lock = self.lock_node(node)?;
-        // The keys of every lease outlast it by this much.
+        // The keys of every lease outlast it by this much. Those of a crashed client count until they expire.
         let margin_us = self.world.deployment().config().drift().saturating_add(self.probe.hop_us());
         for (_, entry) in lock.keys().filter(|(key, _)| self.needs(client, *key)) {
             let left_us = self.probe.true_us(node, lock.left_us(entry, self.probe.local_time(node)));
-            let matters_until_us = self.probe.now_us.saturating_add(left_us).saturating_sub(margin_us);
+            let excused_us = if self.probe.is_down(entry.token.client) { 0 } else { margin_us };
+            let matters_until_us = self.probe.now_us.saturating_add(left_us).saturating_sub(excused_us);
             if !self.probe.has_passed(matters_until_us) && self.is_forgotten(entry.token) {
                 return Some((left_us, entry.token.client));
             }

@@ -26,8 +26,9 @@ impl Remark {
 
 /// A node's remarks from top to bottom. Above them stand the items with the `shown` keys or, if `shows_write`, a client's last write.
 pub(super) fn of(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[FieldValue], shows_write: bool) -> Vec<Remark> {
-    // Under steady traffic, a client's retries and its queue would distract from its writes.
-    let shows_only_results = node.client && node.status == NodeStatus::Running && frame.has_steady_traffic();
+    // Under steady traffic and in a playground with logs, a client's retries and its queue would distract from its writes.
+    let is_about_writes = frame.has_steady_traffic() || (shows_write && frame.attention.is_live && frame.has_grid());
+    let shows_only_results = node.client && node.status == NodeStatus::Running && is_about_writes;
     if shows_only_results && let Some(run) = frame.run {
         return results::of(frame, run, node, stored, shows_write);
     }

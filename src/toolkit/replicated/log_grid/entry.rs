@@ -59,8 +59,13 @@ impl<'a> EntryBox<'a> {
 
     /// Draws the entry, and keeps labels off it.
     pub fn draw(&self, sheet: &mut Sheet, actors: Actors<'_>, area: Area) {
+        self.draw_with_text_in(sheet, actors, area, area);
+    }
+
+    /// The same, with its text in a part of the box.
+    pub(super) fn draw_with_text_in(&self, sheet: &mut Sheet, actors: Actors<'_>, area: Area, part: Area) {
         sheet.scene().shapes.extend(self.shapes(area, (area.width / 4.0).min(5.0)));
-        sheet.write(&self.label(actors, area), area.middle(), Anchor::Middle);
+        sheet.write(&self.label(actors, part), part.middle(), Anchor::Middle);
         sheet.reserve(area);
     }
 
@@ -78,11 +83,7 @@ impl<'a> EntryBox<'a> {
             shapes.push(rounded(area, corner_radius).filled(Role::Ink).faded(if is_solid { 0.65 } else { 0.14 }));
         }
         if self.look == EntryStyle::Deleted {
-            // A level line would merge with the equals sign.
-            let reach = area.width / 2.0 - 2.0;
-            let rise = area.height / 4.0;
-            let line = Shape::line(area.middle().by(-reach, rise), area.middle().by(reach, -rise));
-            shapes.push(line.outlined(Role::Violated, if area.width < SHORTENED_FROM { 1.3 } else { 2.0 }));
+            shapes.push(strike(area, if area.width < SHORTENED_FROM { 1.3 } else { 2.0 }));
         }
         shapes
     }
@@ -127,6 +128,13 @@ impl<'a> EntryBox<'a> {
         }
         fitting(wordings, area.width - 2.0, area.height.max(Text::LEAST + 3.0)).unwrap_or(command)
     }
+}
+
+/// The line through a deleted entry. A level one would merge with the equals sign.
+pub(super) fn strike(area: Area, thickness: f64) -> Shape {
+    let reach = area.width / 2.0 - 2.0;
+    let rise = area.height / 4.0;
+    Shape::line(area.middle().by(-reach, rise), area.middle().by(reach, -rise)).outlined(Role::Violated, thickness)
 }
 
 /// The last index that every server with a log knows to be committed. The newest commit is still news, so it never counts.

@@ -149,7 +149,7 @@ impl Row<'_> {
                 Shape::rect(corner, width * f64::from(received) / f64::from(items), height, 4.0).filled(Role::Muted).faded(0.25),
             );
         }
-        self.write(scene, block, "log.installation", &numbers);
+        self.write(scene, block, if received == 0 { "log.awaited" } else { "log.installation" }, &numbers);
         draw_rings(scene, self.input, &id, block);
     }
 

@@ -3,7 +3,7 @@
 //! Rows and columns have fixed places, through which the entries move to the left. An index at which logs conflict stays in the
 //! first columns, so the entry that a healed partition deletes is in view however long the partition lasted.
 
-use super::entry::{EntryBox, EntryStyle, PALE, command_label, settled_index};
+use super::entry::{EntryBox, EntryStyle, PALE, command_label, settled_index, strike};
 use super::extras::Row;
 use super::sides::RowGroup;
 use super::table::Table;
@@ -282,25 +282,35 @@ impl LiveGrid<'_> {
         self.draw_snapshots(sheet, node, &log.extras);
         let cell = |entry: &EntryView| self.layout.cell(node.id, self.column(entry.index));
         let settled = self.settled_index();
+        let is_tall = self.layout.row >= TWO_LINES;
         for (n, entry) in log.entries.iter().enumerate() {
             let is_successor = log.deleted.iter().any(|deleted| deleted.index == entry.index);
-            let area = if is_successor { self.shared(cell(entry)).1 } else { cell(entry) };
+            let part = if is_successor { self.shared(cell(entry)).1 } else { cell(entry) };
+            let area = if is_tall { cell(entry) } else { part };
             let is_shaded = log.extras.shaded.contains(&entry.epoch);
             let is_plain = self.facts.table.is_none() && self.facts.followed.is_none();
-            let names_epoch = !is_plain || n == 0 || log.entries[n - 1].epoch != entry.epoch;
-            let own = EntryBox::among(entry, if is_successor { 0 } else { settled });
-            EntryBox { is_shaded, abbreviates: self.facts.table.is_none(), names_epoch, ..own }.draw(sheet, self.actors, area);
+            let names_epoch = !is_plain || (!is_successor && (n == 0 || log.entries[n - 1].epoch != entry.epoch));
+            let mut own = EntryBox::among(entry, settled);
+            // The struck text in its box needs a pale ground.
+            if is_successor && own.look == EntryStyle::Committed {
+                own.look = EntryStyle::Settled;
+            }
+            let own = EntryBox { is_shaded, abbreviates: self.facts.table.is_none(), names_epoch, ..own };
+            own.draw_with_text_in(sheet, self.actors, area, part);
             let id = || format!("entry:{}:{}", node.id.0, entry.index);
             self.actors.select_box(sheet, area, id, || words::entry_label(self.lang(), node.id, entry, &self.actors.names));
         }
         for (n, entry) in log.deleted.iter().enumerate() {
             let has_successor = log.entries.iter().any(|successor| successor.index == entry.index);
             let area = if has_successor { self.shared(cell(entry)).0 } else { cell(entry) };
-            EntryBox { abbreviates: false, ..EntryBox::new(&entry.label, entry.epoch, EntryStyle::Deleted) }.draw(
-                sheet,
-                self.actors,
-                area,
-            );
+            if has_successor && is_tall {
+                let label = command_label(&entry.label, self.layout.font_size(), Role::epoch(entry.epoch), area.width - 3.0);
+                sheet.push(strike(area.inset(3.0), 1.3));
+                sheet.write(&label, area.middle(), Anchor::Middle);
+            } else {
+                let deleted = EntryBox::new(&entry.label, entry.epoch, EntryStyle::Deleted);
+                EntryBox { abbreviates: false, ..deleted }.draw(sheet, self.actors, area);
+            }
             if n == 0 {
                 sheet.describe(area, || format!("deleted:{}", node.id.0), || self.deleted_sentence(node.id, entry));
             }
@@ -322,16 +332,15 @@ impl LiveGrid<'_> {
         settled_index(self.nodes).min(self.facts.followed.map_or(u64::MAX, |index| index.saturating_sub(1)))
     }
 
-    /// Divides a cell between a deleted entry and the one that replaces it. A low cell leaves the deleted one room for its epoch.
+    /// Divides a cell between a deleted entry and the one that replaces it. A tall cell has a line for each, like a corrected text.
+    /// A low one leaves the deleted entry room for its epoch.
     fn shared(&self, cell: Area) -> (Area, Area) {
         const STUB: f64 = 14.0;
         if self.layout.row < TWO_LINES {
             let (stub, rest) = cell.split_left(STUB);
             return (stub, rest.split_left(3.0).1);
         }
-        let both = Area { top: cell.top - 3.0, height: cell.height + 5.0, ..cell };
-        let (upper, lower) = both.split_top((both.height / 2.0).floor());
-        (upper, lower.split_top(3.0).1)
+        cell.split_top((cell.height * 0.54).floor())
     }
 
     fn draw_snapshots(&self, sheet: &mut Sheet, node: &NodeView, extras: &Extras) {

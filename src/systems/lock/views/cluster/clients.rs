@@ -1,7 +1,8 @@
-//! A client: what it does, how many nodes back it, and its fencing token. A holder is solid, with a padlock.
+//! A client: what it does, and the nodes and the fencing token that back it, or else its last write. A holder is solid, with a padlock.
 
 use super::Picture;
 use super::facts::{Claim, Client, Stage, Support};
+use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::keys;
 use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::frame::ViewFrame;
@@ -56,6 +57,9 @@ pub(super) fn describe(picture: &Picture<'_>, client: &Client) -> String {
         let [support, _] = support(picture, claim);
         parts.push(joined([named_activity(picture, claim), support, token(picture, claim)], ", "));
     }
+    if client.claims.is_empty() {
+        parts.extend(past(picture, client).into_iter().next());
+    }
     parts.join("; ")
 }
 
@@ -78,11 +82,31 @@ fn lines(picture: &Picture<'_>, client: &Client, area: Area, ink: Role) -> Vec<L
     }
     let names = [name, short_name].map(|text| Label::new(text, (area.height * 0.27).floor(), ink).bold());
     let mut lines = vec![Label::first_within(names, width), line(&activity, (area.height * 0.19).floor())];
-    let has_third_line = area.height >= THREE_LINES;
-    if let Some(claim) = main_claim(picture, client).filter(|_| has_third_line) {
-        lines.push(line(&backing(picture, claim), 12.0));
+    let details = details(picture, client);
+    if area.height >= THREE_LINES && !details.is_empty() {
+        lines.push(line(&details, 12.0));
     }
     lines
+}
+
+/// The wordings of a client's third line, longest first.
+fn details(picture: &Picture<'_>, client: &Client) -> Vec<String> {
+    match main_claim(picture, client) {
+        Some(claim) => backing(picture, claim).into(),
+        None => past(picture, client),
+    }
+}
+
+/// The wordings of what a client without a claim has left behind: keys that must expire, or its last write.
+fn past(picture: &Picture<'_>, client: &Client) -> Vec<String> {
+    if let Some(left_us) = client.left_at_crash_us {
+        return vec![picture.say("left-at-crash", &[("time", &picture.duration(left_us))])];
+    }
+    let Some((write, is_accepted)) = client.last_write else { return Vec::new() };
+    let value = format!("{} = {}", keys::name(write.key), write.value);
+    let text = picture.say(if is_accepted { "wrote" } else { "sent" }, &[("write", &value)]);
+    let token = if write.fence > 0 { picture.numbered("token", write.fence) } else { String::new() };
+    vec![joined([&text, &token], ", "), text]
 }
 
 /// The wordings of a claim's majority and token, longest first.
@@ -97,10 +121,14 @@ fn draw_caption(sheet: &mut Sheet, picture: &Picture<'_>, client: &Client, body:
     let hue = if client.is_down { Role::Muted } else { picture.hue(client.id) };
     let size = if picture.is_narrow() { 12.0 } else { 13.0 };
     let claim = main_claim(picture, client);
-    let name = Label::new(picture.title(client.id), size + 2.0, hue).bold().within(area.width);
+    let mut name = picture.title(client.id);
+    if picture.view_input.run.status(client.id) == Some(NodeStatus::Paused) && !picture.is_narrow() {
+        name = picture.say("paused", &[("client", &name)]);
+    }
+    let name = Label::new(name, size + 2.0, hue).bold().within(area.width);
     let activity = activity(picture, client).into_iter().map(|text| Label::new(text, size, Role::Ink));
-    let backing = claim.into_iter().flat_map(|claim| backing(picture, claim)).map(|text| Label::new(text, size, hue).bold());
-    let lines = [name, Label::first_within(activity, area.width), Label::first_within(backing, area.width)];
+    let details = details(picture, client).into_iter().map(|text| Label::new(text, size, hue).bold());
+    let lines = [name, Label::first_within(activity, area.width), Label::first_within(details, area.width)];
     let (mut edge, way) = if area.top < body.area.top { (area.bottom(), -1.0) } else { (area.top, 1.0) };
     let mut last = area;
     for line in &lines {
@@ -149,14 +177,19 @@ fn stage_key(picture: &Picture<'_>, claim: &Claim) -> &'static str {
 
 /// The long and the short wording of a claim's keys or place. Both are empty once its turn in the queue has come.
 fn support(picture: &Picture<'_>, claim: &Claim) -> [String; 2] {
+    let mut all = picture.facts.nodes.len();
     let (wordings, n) = match claim.support {
+        Support::Remains { left, granted } => {
+            all = granted;
+            (["remains", "remains.short"], left)
+        }
         Support::Grants(n) => (["grants", "grants.short"], n),
         Support::Keys(n) => (["keys", "keys.short"], n),
         Support::Place(_) if claim.is_held() || claim.stage == Stage::Releases => return Default::default(),
         Support::Place(n) => (["place", "place.short"], n),
         Support::NotQueued => (["not-queued", "not-queued.short"], 0),
     };
-    wordings.map(|key| picture.say(key, &[("n", &n.to_string()), ("all", &picture.facts.nodes.len().to_string())]))
+    wordings.map(|key| picture.say(key, &[("n", &n.to_string()), ("all", &all.to_string())]))
 }
 
 /// Empty if the claim has no token.

@@ -20,6 +20,8 @@ pub(super) struct Facts {
     pub(super) writes_in_flight: Vec<(EventId, Accepted)>,
     /// The sender and the receiver of each message in flight.
     pub(super) busy_links: Vec<(NodeId, NodeId)>,
+    /// The messages whose pills would only pile up.
+    pub(super) wordless: Vec<EventId>,
     pub(super) incident: Option<Incident>,
 }
 
@@ -71,6 +73,10 @@ pub(super) struct Client {
     pub(super) server: Option<NodeId>,
     /// The most important one comes first.
     pub(super) claims: Vec<Claim>,
+    /// Its latest write on which the storage has decided, and whether the storage accepted it.
+    pub(super) last_write: Option<(Accepted, bool)>,
+    /// If it has crashed as a Redlock holder, the time that its keys had left then.
+    pub(super) left_at_crash_us: Option<u64>,
 }
 
 /// A client's interest in one lock.
@@ -105,6 +111,11 @@ pub(super) enum Support {
     Grants(usize),
     /// The number of Redlock nodes with its key.
     Keys(usize),
+    /// The same for a holder that got a majority and has lost it.
+    Remains {
+        left: usize,
+        granted: usize,
+    },
     /// Its place in the newest queue, from 1.
     Place(usize),
     NotQueued,

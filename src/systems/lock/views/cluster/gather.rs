@@ -1,28 +1,31 @@
 //! Reads a run into the picture's facts. Leases expire without an event, so all clocks are read at the cursor.
 
 use super::facts::{Claim, Client, Duty, Entry, Facts, Incident, Node, Stage, StoredValue, Support};
-use crate::Locks;
 use crate::core::config::{Config, Variant};
 use crate::core::consensus::replica::Replica;
-use crate::core::message::{Accepted, Message, Token};
+use crate::core::message::{Accepted, Kind, Message, Token};
 use crate::core::node::LockNode;
 use crate::core::role::Role;
 use crate::core::session::{Phase, Session};
 use crate::journal::leases::Leases;
+use crate::{Locks, expiry};
 use netsplit_base::{EventId, LocalTime, NodeId, sorted};
-use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::inspect::{MessageView, NodeStatus};
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_replicated::locks::command::Lease;
 use netsplit_sim::World;
+use netsplit_toolkit::past::Past;
 use netsplit_toolkit::{ViewInput, topology};
 
 pub(super) fn facts(view_input: &ViewInput<'_>, live: &CheckedWorld<Locks>) -> Facts {
     let world = live.world();
     let config = world.deployment().config();
     let now_us = view_input.run.now_us().max(view_input.now_us as u64);
-    let moment = Moment { run: view_input.run, world, config, history: live.checks().leases(), now_us };
+    let moment =
+        Moment { run: view_input.run, past: view_input.past, live, world, config, history: live.checks().leases(), now_us };
     let on_sides = view_input.actors().sides(view_input.run).concat();
+    let messages = view_input.run.brief_messages();
     let mut facts = Facts {
         is_raft: config.variant == Variant::Raft,
         permits: config.consensus.permits,
@@ -33,10 +36,12 @@ pub(super) fn facts(view_input: &ViewInput<'_>, live: &CheckedWorld<Locks>) -> F
         storage: config.resource(),
         values: moment.values(),
         writes_in_flight: moment.writes_in_flight(),
-        busy_links: view_input.run.brief_messages().iter().map(|message| (message.from, message.to)).collect(),
+        busy_links: messages.iter().map(|message| (message.from, message.to)).collect(),
+        wordless: Vec::new(),
         incident: None,
     };
     facts.keys = moment.keys(&facts);
+    facts.wordless = wordless(&facts, &messages);
     let conflict = facts.keys.iter().find_map(|key| facts.too_many_holders(*key));
     facts.incident = conflict
         .or_else(|| moment.late_write(&facts))
@@ -45,9 +50,29 @@ pub(super) fn facts(view_input: &ViewInput<'_>, live: &CheckedWorld<Locks>) -> F
     facts
 }
 
+/// When a client saves a token, renews or releases at all nodes, only the message that arrives last carries the word. A release
+/// that frees nothing, such as one after a failed attempt, has none.
+fn wordless(facts: &Facts, messages: &[MessageView]) -> Vec<EventId> {
+    let has_effect = |message: &&MessageView| {
+        let has_key = facts.node(message.to).is_some_and(|node| node.entries.iter().any(|entry| entry.client == message.from));
+        has_key || Kind::of(message.kind) != Some(Kind::Delete)
+    };
+    let mut wordless = Vec::new();
+    for kind in [Kind::Raise, Kind::Extend, Kind::Delete] {
+        for client in &facts.clients {
+            let sent = messages.iter().filter(|message| message.from == client.id && Kind::of(message.kind) == Some(kind));
+            let last = sent.clone().filter(has_effect).max_by_key(|message| message.due_us).map(|message| message.id);
+            wordless.extend(sent.map(|message| message.id).filter(|id| Some(*id) != last));
+        }
+    }
+    wordless
+}
+
 /// A run at the cursor.
 struct Moment<'a> {
     run: &'a dyn Run,
+    past: Past<'a>,
+    live: &'a CheckedWorld<Locks>,
     world: &'a World<Locks>,
     config: &'a Config,
     history: &'a Leases,
@@ -146,7 +171,20 @@ impl Moment<'_> {
             Role::Contender(client) => Some(client.leader()),
             _ => None,
         };
-        Client { id, is_down: self.core(id).is_none(), server, claims }
+        let decided = self.history.writes().filter(|write| write.write.token.client == id && write.ruled_us.is_some());
+        let last_write = decided.last().map(|write| (write.write, write.accepted));
+        let is_down = self.core(id).is_none();
+        let left_at_crash_us = if is_down { self.left_at_crash_us(id) } else { None };
+        Client { id, is_down, server, claims, last_write, left_at_crash_us }
+    }
+
+    fn left_at_crash_us(&self, client: NodeId) -> Option<u64> {
+        if self.config.variant != Variant::Redlock {
+            return None;
+        }
+        let crash_us = self.past.outages().iter().rfind(|outage| outage.node == client && !outage.is_pause)?.from_us;
+        let hold = self.history.beliefs().filter(|hold| hold.client == client && hold.until_us >= crash_us).last()?;
+        expiry::blocks_until_us(self.live, hold)?.checked_sub(crash_us)
     }
 
     fn sessions(&self, client: NodeId) -> &[Session] {
@@ -183,8 +221,20 @@ impl Moment<'_> {
             Phase::Asking(round) => Support::Grants(round.yes.len()),
             // The client stopped counting at a majority.
             Phase::Raising(_) => Support::Grants(self.config.rules.quorum(self.config.nodes()) as usize),
-            _ => Support::Keys(self.node_ids().filter(|node| self.has_key(*node, session)).count()),
+            _ => self.keys_of(session),
         }
+    }
+
+    fn keys_of(&self, session: &Session) -> Support {
+        let left = self.node_ids().filter(|node| self.has_key(*node, session)).count();
+        let has_majority = left >= self.config.rules.quorum(self.config.nodes()) as usize;
+        if has_majority || session.phase != Phase::Held || !self.holds(session) {
+            return Support::Keys(left);
+        }
+        let Some(hold) = self.history.beliefs().find(|hold| hold.token == session.token) else { return Support::Keys(left) };
+        let grants = expiry::grants_of(self.live, hold);
+        let granted = self.node_ids().filter(|node| grants.iter().any(|grant| grant.node == Some(*node))).count();
+        if granted > left { Support::Remains { left, granted } } else { Support::Keys(left) }
     }
 
     fn has_key(&self, node: NodeId, session: &Session) -> bool {
@@ -203,13 +253,13 @@ impl Moment<'_> {
         table.queue(session.key).iter().rposition(|waiter| waiter.lease == lease_of(session))
     }
 
-    /// A crashed node may still have its key on disk, so the holder gets the benefit of the doubt.
+    /// A crashed node may still have its key on disk, and one that abstains votes for nobody else. Both count for the holder.
     fn lost_majority(&self, facts: &Facts) -> Option<Incident> {
-        let crashed = facts.nodes.iter().filter(|node| node.duty == Duty::Down).count();
+        let silent = facts.nodes.iter().filter(|node| matches!(node.duty, Duty::Down | Duty::Abstaining)).count();
         let needed = self.config.rules.quorum(self.config.nodes()) as usize;
         for client in &facts.clients {
             for claim in client.claims.iter().filter(|claim| claim.is_held()) {
-                if matches!(claim.support, Support::Keys(keys) if keys + crashed < needed) {
+                if matches!(claim.support, Support::Keys(left) | Support::Remains { left, .. } if left + silent < needed) {
                     return Some(Incident::LostMajority { key: claim.key, client: client.id });
                 }
             }

@@ -230,6 +230,7 @@ impl Content for Picture<'_> {
         for link in self.faulty_links.iter().filter(|link| link.held && link.to == self.facts.storage) {
             self.draw_held_write(sheet, diagram, link);
         }
+        nodes::draw_skews(sheet, self, diagram);
         incident::draw(sheet, self, diagram);
     }
 
@@ -239,6 +240,9 @@ impl Content for Picture<'_> {
         }
         let Some(client) = self.facts.client(message.from.max(message.to)) else { return MessageLook::Quiet(Role::Muted) };
         let hue = self.hue(client.id);
+        if self.facts.wordless.contains(&message.id) {
+            return MessageLook::Quiet(hue);
+        }
         if let Some(text) = self.pill_text(message) {
             return MessageLook::Pill(hue, text);
         }

@@ -13,7 +13,7 @@ use netsplit_drawing::node::{self, Disc, time_ring};
 use netsplit_drawing::scene::{Anchor, Role, Text};
 use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_drawing::value::{Value, ValueState};
-use netsplit_toolkit::diagram::{Body, name_detail};
+use netsplit_toolkit::diagram::{Body, Diagram, name_detail};
 use netsplit_words as words;
 
 /// The distance between two boxes.
@@ -33,7 +33,7 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, body: 
     let sizes = &picture.sizes;
     let mut rest = sizes.entries_of(body);
     match node.duty {
-        Duty::Down => {}
+        Duty::Down => _ = write(sheet, &[picture.word("down")], rest),
         Duty::Abstaining => _ = write(sheet, &[picture.word("abstains"), picture.word("abstains.short")], rest),
         _ if sizes.keys.is_empty() => draw_vacancy(sheet, picture, node, None, rest),
         _ => {
@@ -43,6 +43,22 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, node: &Node, body: 
                 rest = rest.split_left(width).1;
             }
         }
+    }
+}
+
+/// Says beside each node's key by how much its wall clock is off, if there is room. The dial on the node only shows the direction.
+pub(super) fn draw_skews(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'_>) {
+    const SKEW_MIN_US: u64 = 1_000;
+    for node in picture.facts.nodes.iter().filter(|node| node.duty != Duty::Down) {
+        let skew_us = diagram.nodes[node.id.index()].wall_skew_us;
+        if skew_us.unsigned_abs() < SKEW_MIN_US {
+            continue;
+        }
+        let Some(body) = diagram.body(node.id) else { continue };
+        let text = picture.say("skew", &[("by", &words::render::signed_duration(picture.lang(), skew_us))]);
+        let label = Label::new(text, 13.0, Role::Ink).bold();
+        let above = picture.sizes.entries_of(body).corner().by(0.0, -label.height() / 2.0 - 1.0);
+        sheet.label(&label, &[(above, Anchor::Start)]);
     }
 }
 

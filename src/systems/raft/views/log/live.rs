@@ -165,6 +165,7 @@ pub(super) fn payload_text(message: &Message, lang: Lang) -> Option<String> {
             Some(words::format(lang, "raft.live.entries", &[("first", &first), ("last", &last)]))
         }
         Message::AppendEntries { entries, .. } => Some(command_text(entries.first()?, lang)),
+        Message::InstallSnapshot { .. } => Some(words::word(lang, "log.snapshot.short").to_owned()),
         _ => None,
     }
 }
