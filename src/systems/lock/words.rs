@@ -816,6 +816,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("lock.cluster.idle", "idle"),
     ("lock.cluster.paused", "{client}, paused"),
     ("lock.cluster.left-at-crash", "its keys had {time} left"),
+    ("lock.cluster.left-at-crash.short", "had {time} left"),
     ("lock.cluster.wrote", "wrote {write}"),
     ("lock.cluster.sent", "sent {write}"),
     ("lock.cluster.skew", "wall clock {by}"),

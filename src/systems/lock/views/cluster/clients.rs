@@ -100,7 +100,8 @@ fn details(picture: &Picture<'_>, client: &Client) -> Vec<String> {
 /// The wordings of what a client without a claim has left behind: keys that must expire, or its last write.
 fn past(picture: &Picture<'_>, client: &Client) -> Vec<String> {
     if let Some(left_us) = client.left_at_crash_us {
-        return vec![picture.say("left-at-crash", &[("time", &picture.duration(left_us))])];
+        let time = picture.duration(left_us);
+        return ["left-at-crash", "left-at-crash.short"].map(|key| picture.say(key, &[("time", &time)])).into();
     }
     let Some((write, is_accepted)) = client.last_write else { return Vec::new() };
     let value = format!("{} = {}", keys::name(write.key), write.value);
