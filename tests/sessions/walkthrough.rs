@@ -158,13 +158,13 @@ fn the_lease_of_a_crashed_holder_expires() {
     }
     let mut playground = taken_over(&scenario, &lab);
     playground.act(Action::Crash(NodeId(6))).unwrap();
-    assert!(shows(&playground, "s left"));
+    assert!(shows(&playground, "has granted x to client 1"));
     playground.set_pacing(true);
     playground.set_playing(true);
     for _ in 0..300 {
         assert_eq!(playground.tick(100.0, &mut |_| false).paused_by, None);
     }
-    assert!(!shows(&playground, "s left"));
+    assert!(!shows(&playground, "has granted") && shows(&playground, "its keys had"));
 }
 
 /// Whether a ray to the left crosses an odd number of a polygon's vertical edges.
