@@ -1,19 +1,19 @@
-//! The messages between servers, and the bands along them that show what A and B have seen.
+//! The messages between servers.
 
 use super::Frame;
 use super::diagram::{Diagram, Mark};
 use crate::core::message::Kind;
 use crate::journal::event_log::{Activity, Subject};
+use netsplit_base::EventId;
 use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::frame::ViewFrame;
-use netsplit_drawing::geometry::{Area, Point, direction_at};
+use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
 use netsplit_drawing::marks::Head;
-use netsplit_drawing::scene::{Dash, Role, Shape};
+use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
 use netsplit_sim::trace::{Event, EventKind, Loss};
-use netsplit_toolkit::diagram::name_detail;
 use netsplit_toolkit::past::{Fate, Flight, Past};
 
 /// The greatest number of messages that are drawn.
@@ -24,65 +24,41 @@ const LOSS_LABELS: usize = 3;
 /// A message in the picture.
 pub(super) struct Arrow {
     flight: Flight,
-    from: Point,
-    /// The receiving event, the tip of a message in flight, or the cross of a lost one.
-    to: Point,
+    pub(super) from: Point,
+    /// The receiving event, the tip of a message in flight, or the burst of a lost one.
+    pub(super) to: Point,
     /// The position among the marks of the event that received it.
-    target: Option<usize>,
+    pub(super) target: Option<usize>,
     /// Whether it is lost, or will be, at a rift.
     ends_at_rift: bool,
 }
 
-/// The messages between servers. Background traffic is left out unless an event sent it or it caused one.
+/// A trace event whose messages start at a mark.
+struct Sender {
+    event: Event,
+    at: Point,
+}
+
+/// Finds the ends of messages in a diagram.
+struct Placer<'a> {
+    frame: &'a Frame<'a>,
+    diagram: &'a Diagram<'a>,
+    senders: Vec<Sender>,
+    /// The messages in flight that will be lost.
+    doomed: Vec<EventId>,
+}
+
+/// The messages between servers, newest first.
 pub(super) fn arrows(frame: &Frame<'_>, past: Past<'_>, diagram: &Diagram<'_>) -> Vec<Arrow> {
-    let (run, now_us, start_us) = (frame.input.run, frame.input.now_us, diagram.axis.start_us());
-    let senders = senders(past, diagram, run.now_us());
-    let in_flight = if diagram.splits.is_empty() { Vec::new() } else { run.messages() };
-    let arrow = |flight: Flight| {
-        let is_source = |(event, _): &&(Event, Point)| match flight.fate {
-            Fate::InFlight => event.node() == Some(flight.from) && event.at_us == flight.sent_us,
-            _ => event.id == flight.sent_by,
-        };
-        let source = senders.iter().find(is_source).map(|(_, at)| *at);
-        let target = match flight.fate {
-            Fate::Delivered(event) => diagram.marks.iter().position(|mark| mark.entry.event == event.id),
-            _ => None,
-        };
-        let is_background = matches!(Kind::of(flight.kind), Some(Kind::Gossip | Kind::Sync));
-        if is_background && source.is_none() && target.is_none() {
-            return None;
-        }
-        // Steady traffic piles up at a paused process, and would hide all other messages.
-        let is_overdue = flight.fate == Fate::InFlight && flight.end_us as f64 <= now_us;
-        if is_overdue && flight.sent_us <= start_us && frame.run.world().plan().is_playground() {
-            return None;
-        }
-        let is_cut = match flight.fate {
-            Fate::InFlight => in_flight.iter().any(|message| message.id == flight.id && message.lost),
-            fate => fate == Fate::Lost(Loss::Cut),
-        };
-        let rift_y = diagram.splits.iter().filter(|_| is_cut).find_map(|split| split.edge_for(&flight, diagram));
-        let (from_y, to_y) = (diagram.y(flight.from), rift_y.unwrap_or(diagram.y(flight.to)));
-        let part = |at_us: f64| (at_us - flight.sent_us as f64) / (flight.end_us.saturating_sub(flight.sent_us).max(1)) as f64;
-        let on_the_way =
-            |at_us: f64, part: f64| Point::new(diagram.axis.x(at_us), from_y + (to_y - from_y) * part.clamp(0.0, 1.0));
-        let from = source.unwrap_or(on_the_way(flight.sent_us as f64, part(start_us as f64)));
-        let end_x = diagram.axis.x(flight.end_us as f64).max(from.x);
-        let to = match flight.fate {
-            Fate::InFlight if flight.end_us as f64 > now_us => on_the_way(now_us, part(now_us)),
-            // An overdue message waits beside its receiver.
-            Fate::InFlight => Point::new(diagram.axis.x(now_us), to_y - (to_y - from_y).signum() * diagram.pitch / 5.0),
-            Fate::Delivered(_) => target.map_or(Point::new(end_x, to_y), |target| diagram.marks[target].at),
-            Fate::Lost(_) if rift_y.is_some() => Point::new(end_x, to_y),
-            // Half a lane before the receiver, so that the cross is not on a lane.
-            Fate::Lost(_) => Point::new(end_x, to_y - (to_y - from_y).signum() * diagram.pitch / 2.0),
-        };
-        Some(Arrow { flight, from, to, target, ends_at_rift: rift_y.is_some() })
-    };
-    let flights = past.flights(run, start_us..=run.now_us()).into_iter().rev();
-    let between_servers = flights.filter(|flight| flight.from.index().max(flight.to.index()) < frame.servers());
-    let visible = between_servers.filter(|flight| flight.end_us > start_us && !diagram.axis.ends_before(flight.sent_us));
-    visible.filter_map(arrow).take(ARROWS_MAX).collect()
+    let run = frame.input.run;
+    let mut doomed = Vec::new();
+    if !diagram.splits.is_empty() {
+        doomed.extend(run.messages().iter().filter(|message| message.lost).map(|message| message.id));
+    }
+    let placer = Placer { frame, diagram, senders: senders(past, diagram, run.now_us()), doomed };
+    let flights = past.flights(run, diagram.axis.start_us()..=run.now_us());
+    let visible = flights.into_iter().rev().filter(|flight| placer.is_in_view(flight));
+    visible.filter_map(|flight| placer.arrow(flight)).take(ARROWS_MAX).collect()
 }
 
 /// The messages that do not lead from one event in the picture to another.
@@ -93,144 +69,213 @@ pub(super) fn loose_ends(frame: &Frame<'_>, past: Past<'_>, diagram: &Diagram<'_
     all
 }
 
-/// The trace events whose messages start at a mark: its own event, and the disk write that its messages wait for.
-fn senders(past: Past<'_>, diagram: &Diagram<'_>, now_us: u64) -> Vec<(Event, Point)> {
+/// The senders at each mark: its own event, and the disk write that its messages wait for.
+fn senders(past: Past<'_>, diagram: &Diagram<'_>, now_us: u64) -> Vec<Sender> {
     let mut senders = Vec::new();
     past.visit(diagram.axis.start_us()..=now_us, |event, _| {
         let own = if event.kind == EventKind::Persisted { event.cause } else { event.id };
-        senders.extend(diagram.marks.iter().find(|mark| mark.entry.event == own).map(|mark| (*event, mark.at)));
+        if let Some(mark) = diagram.marks.iter().find(|mark| mark.entry.event == own) {
+            senders.push(Sender { event: *event, at: mark.at });
+        }
     });
     senders
+}
+
+impl Sender {
+    /// A message in flight does not know the event that sent it, so its node and time have to do.
+    fn has_sent(&self, flight: &Flight) -> bool {
+        match flight.fate {
+            Fate::InFlight => self.event.node() == Some(flight.from) && self.event.at_us == flight.sent_us,
+            _ => self.event.id == flight.sent_by,
+        }
+    }
+}
+
+impl Placer<'_> {
+    fn is_in_view(&self, flight: &Flight) -> bool {
+        let axis = &self.diagram.axis;
+        let is_between_servers = flight.from.index().max(flight.to.index()) < self.frame.servers();
+        if !is_between_servers || flight.end_us <= axis.start_us() || axis.ends_before(flight.sent_us) {
+            return false;
+        }
+        // Steady traffic piles up at a paused process, and would hide all other messages.
+        let has_piled_up = self.is_overdue(flight) && flight.sent_us <= axis.start_us();
+        !(has_piled_up && self.frame.run.world().plan().is_playground())
+    }
+
+    fn is_overdue(&self, flight: &Flight) -> bool {
+        flight.fate == Fate::InFlight && flight.end_us as f64 <= self.frame.input.now_us
+    }
+
+    /// `None` for background traffic, unless an event in the picture has sent or received it.
+    fn arrow(&self, flight: Flight) -> Option<Arrow> {
+        let diagram = self.diagram;
+        let sender = self.senders.iter().find(|sender| sender.has_sent(&flight));
+        let target = match flight.fate {
+            Fate::Delivered(event) => diagram.marks.iter().position(|mark| mark.entry.event == event.id),
+            _ => None,
+        };
+        let is_background = matches!(Kind::of(flight.kind), Some(Kind::Gossip | Kind::Sync));
+        if is_background && sender.is_none() && target.is_none() {
+            return None;
+        }
+
+        let rift_y = self.rift_y(&flight);
+        let from = match sender {
+            Some(sender) => sender.at,
+            None => {
+                let y = self.y_at(&flight, rift_y, diagram.axis.start_us() as f64);
+                Point::new(diagram.axis.x(flight.sent_us as f64), y)
+            }
+        };
+        let to = match target {
+            Some(target) => diagram.marks[target].at,
+            None => self.loose_tip(&flight, from, rift_y),
+        };
+        Some(Arrow { flight, from, to, target, ends_at_rift: rift_y.is_some() })
+    }
+
+    /// The y of the rift's edge at which a message is lost, or will be.
+    fn rift_y(&self, flight: &Flight) -> Option<f64> {
+        let is_cut = match flight.fate {
+            Fate::InFlight => self.doomed.contains(&flight.id),
+            fate => fate == Fate::Lost(Loss::Cut),
+        };
+        if !is_cut {
+            return None;
+        }
+        self.diagram.splits.iter().find_map(|split| split.edge_for(flight, self.diagram))
+    }
+
+    /// The y of a message at a time, on its way to its receiver's lane or to a rift.
+    fn y_at(&self, flight: &Flight, rift_y: Option<f64>, at_us: f64) -> f64 {
+        let from_y = self.diagram.y(flight.from);
+        let to_y = rift_y.unwrap_or(self.diagram.y(flight.to));
+        let duration_us = flight.end_us.saturating_sub(flight.sent_us).max(1);
+        let progress = (at_us - flight.sent_us as f64) / duration_us as f64;
+        from_y + (to_y - from_y) * progress.clamp(0.0, 1.0)
+    }
+
+    /// The end of a message that no event in the picture has received.
+    fn loose_tip(&self, flight: &Flight, from: Point, rift_y: Option<f64>) -> Point {
+        let diagram = self.diagram;
+        let now_us = self.frame.input.now_us;
+        let to_y = rift_y.unwrap_or(diagram.y(flight.to));
+        let lane_backward = (diagram.y(flight.from) - to_y).signum() * diagram.pitch;
+        let end_x = diagram.axis.x(flight.end_us as f64).max(from.x);
+        match flight.fate {
+            // An overdue message waits beside its receiver.
+            Fate::InFlight if self.is_overdue(flight) => Point::new(diagram.axis.x(now_us), to_y + lane_backward / 5.0),
+            Fate::InFlight => Point::new(diagram.axis.x(now_us), self.y_at(flight, rift_y, now_us)),
+            // It ends half a lane before its receiver, so that the burst is not on a lane.
+            Fate::Lost(_) if rift_y.is_none() => Point::new(end_x, to_y + lane_backward / 2.0),
+            Fate::Lost(_) | Fate::Delivered(_) => Point::new(end_x, to_y),
+        }
+    }
 }
 
 /// Draws the messages. Those in flight can be selected, for example to drop them.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) {
     let width = diagram.sized(1.4, 2.4);
     for arrow in &diagram.arrows {
-        let Arrow { flight, from, to, target, ends_at_rift } = *arrow;
-        let ink = frame.ink_of(flight.from);
-        sheet.room.arrows.push((from, to));
-        let id = || Selectable::Message(flight.id).id();
-        let text = |key| frame.say(key, &[("from", &frame.name(flight.from)), ("to", &frame.name(flight.to))]);
-        match (flight.fate, target.map(|target| &diagram.marks[target])) {
-            (Fate::Lost(_), _) => {
-                let (arm, lane_y) = (2.0 + 3.5 * width, diagram.y(flight.to));
-                let end_x = to.x + (to.x - from.x) * diagram.pitch / 2.0 / (to.y - from.y).abs().max(diagram.pitch / 2.0);
-                let end = Point::new(end_x.min(diagram.axis.cursor()), lane_y);
-                sheet.push(Shape::line(from, to.along(to.direction(from), arm + 3.0)).outlined(ink, width));
-                if !ends_at_rift {
-                    sheet.push(Shape::line(to, end).stroked(Role::Line, 1.5, Dash::Dotted));
-                }
-                let burst = sheet.emblem(Emblem::Burst, to, arm + 2.0, ink);
-                sheet.describe(burst, id, || text("spoken.lost"));
-            }
-            (Fate::InFlight, _) => {
-                sheet.arrow(from, to, ink, width, Head::Filled);
-                let tip = Area::around(to, 12.0, 12.0);
-                if let Some((role, width)) = frame.actors().highlight(id) {
-                    sheet.push(Shape::circle(to, 13.0).outlined(role, width));
-                }
-                sheet.describe(tip, id, || text("spoken.in-flight"));
-            }
-            (Fate::Delivered(_), Some(mark)) => {
-                let is_about_message =
-                    mark.entry.activity != Activity::DropCopy && matches!(mark.entry.subject, Subject::Message { .. });
-                let role = mark.letter.filter(|_| is_about_message).map_or(ink, |letter| frame.hues[letter]);
-                let tip = to.along(to.direction(from), mark.radius + 2.0);
-                sheet.arrow(from, tip, role, width, Head::Filled);
-                if frame.has_heads {
-                    sheet.reserve(Area::around(tip.along(to.direction(from), 5.0), 3.0, 3.0));
-                }
-            }
-            (Fate::Delivered(_), None) => sheet.arrow(from, to, Role::Line, width * 0.7, Head::Hollow),
+        sheet.room.arrows.push((arrow.from, arrow.to));
+        match (arrow.flight.fate, arrow.target) {
+            (Fate::Lost(_), _) => arrow.draw_lost(sheet, frame, diagram, width),
+            (Fate::InFlight, _) => arrow.draw_in_flight(sheet, frame, width),
+            (Fate::Delivered(_), Some(target)) => arrow.draw_received(sheet, frame, &diagram.marks[target], width),
+            (Fate::Delivered(_), None) => sheet.arrow(arrow.from, arrow.to, Role::Line, width * 0.7, Head::Hollow),
         }
     }
 }
 
 /// Labels the latest lost messages with the reason, unless a rift shows it.
 pub(super) fn label_losses(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) {
-    let losses = diagram.arrows.iter().filter_map(|arrow| match arrow.flight.fate {
-        Fate::Lost(loss) if !arrow.ends_at_rift => Some((arrow, loss)),
-        _ => None,
-    });
-    for (arrow, loss) in losses.take(LOSS_LABELS) {
-        let why = match loss {
-            Loss::Hand => "lost.dropped",
-            Loss::Cut => "lost.cut",
-            Loss::ReceiverDown => "lost.down",
-            Loss::Chance | Loss::QueueFull => "",
-        };
-        let lost = frame.say("lost", &[("to", &frame.name(arrow.flight.to))]);
-        let why = if why.is_empty() { String::new() } else { frame.word(why) };
-        let full =
-            Label::new(lost, diagram.sized(12.0, 15.0), Role::Ink).bold().line(why, diagram.sized(12.0, 13.0), Role::Muted);
-        let short = Label::new(frame.word("lost.short"), 12.0, Role::Ink).bold();
-        [(&full, 0), (&short, usize::MAX)].into_iter().any(|(label, most_lines)| {
-            let (aside, up) = (diagram.sized(11.0, 18.0) + label.width() / 2.0, label.height() / 2.0);
-            let mut places = [-up, 0.0, up].map(|dy| [aside, -aside].map(|dx| arrow.to.by(dx, dy))).concat();
-            places.retain(|at| sheet.room.covered(Area::around(*at, label.width() / 2.0, up)) <= most_lines);
-            sheet.label_clear(label, &places)
-        });
-    }
-}
-
-/// The visible causal past of A or B: stretches of lanes, newest first, and messages.
-fn seen(frame: &Frame<'_>, diagram: &Diagram<'_>, letter: usize) -> [Vec<(Point, Point)>; 2] {
-    let (index, entry) = frame.compared[letter];
-    if matches!(entry.subject, Subject::Version { .. }) {
-        return Default::default();
-    }
-    let has_seen = frame.log.causal_past(index, frame.log.indexes().start);
-    let stretch = |mark: &Mark<'_>| {
-        let previous = mark.entry.previous.filter(|_| has_seen(mark.index))?;
-        let earlier = diagram.marks.iter().find(|earlier| earlier.index == previous);
-        Some((earlier.map_or(Point::new(diagram.plot.left, mark.at.y), |earlier| earlier.at), mark.at))
-    };
-    let message = |arrow: &Arrow| {
-        let mark = &diagram.marks[arrow.target?];
-        let has_learned = mark.entry.activity != Activity::DropCopy && has_seen(mark.entry.source?);
-        (has_learned && has_seen(mark.index)).then_some((arrow.from, arrow.to))
-    };
-    [diagram.marks.iter().rev().filter_map(stretch).collect(), diagram.arrows.iter().filter_map(message).collect()]
-}
-
-/// Draws the bands. A's is narrower, so that both show where they overlap.
-pub(super) fn draw_bands(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) {
-    for letter in (0..frame.compared.len()).rev() {
-        let width = diagram.sized(14.0, 28.0).min(diagram.pitch) * if letter == 0 { 0.65 } else { 1.0 };
-        let mut lines = seen(frame, diagram, letter).concat();
-        // Four short strokes make an octagon, which rounds a joint. One path keeps the tint even.
-        let joint = |at: Point| {
-            [0.0, 0.125, 0.25, 0.375]
-                .map(|turns| (at.along(direction_at(turns), -width * 0.207), at.along(direction_at(turns), width * 0.207)))
-        };
-        lines.extend(lines.clone().into_iter().flat_map(|(from, _)| joint(from)));
-        if lines.is_empty() {
+    let lost = diagram.arrows.iter().filter(|arrow| matches!(arrow.flight.fate, Fate::Lost(_)) && !arrow.ends_at_rift);
+    for arrow in lost.take(LOSS_LABELS) {
+        let full = arrow.loss_label(frame, diagram);
+        let mut places = arrow.places_beside_tip(diagram, &full);
+        places.retain(|at| sheet.room.covered(full.area(*at, Anchor::Middle)) == 0);
+        if sheet.label_clear(&full, &places) {
             continue;
         }
-        let band = Shape::hatch(lines).outlined(frame.hues[letter], width).faded(0.24);
-        if frame.only.is_some() {
-            let text = frame.say("seen", &[("letter", frame.letters[letter])]);
-            name_detail(sheet, frame.input.options, band.area().inset(-width / 2.0), "chain", letter, &text);
-        }
-        sheet.push(band);
+        // A single word may lie on other arrows.
+        let short = Label::new(frame.word("lost.short"), 12.0, Role::Ink).bold();
+        sheet.label_clear(&short, &arrow.places_beside_tip(diagram, &short));
     }
 }
 
-/// Labels each band beside one of its stretches.
-pub(super) fn label_bands(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>) {
-    for (letter, name) in frame.letters.into_iter().enumerate().take(frame.compared.len()) {
-        let label = Label::new(frame.say("seen", &[("letter", name)]), diagram.sized(12.0, 14.0), frame.hues[letter]).bold();
-        let [stretches, _] = seen(frame, diagram, letter);
-        let aside = diagram.sized(18.0, 28.0);
-        let beside = |(from, to): &(Point, Point)| {
-            [0.5, 0.7, 0.3].map(|part| [aside, -aside].map(|dy| from.towards(*to, part).by(0.0, dy))).concat()
+impl Arrow {
+    /// Draws a line to a burst. Unless a rift has stopped the message, dots show the rest of its way.
+    fn draw_lost(&self, sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>, width: f64) {
+        let Arrow { flight, from, to, .. } = *self;
+        let ink = frame.ink_of(flight.from);
+        let burst_radius = 4.0 + 3.5 * width;
+        sheet.push(Shape::line(from, self.before_tip(burst_radius + 1.0)).outlined(ink, width));
+        if !self.ends_at_rift {
+            let half_lane = diagram.pitch / 2.0;
+            let arrival_x = to.x + (to.x - from.x) * half_lane / (to.y - from.y).abs().max(half_lane);
+            let arrival = Point::new(arrival_x.min(diagram.axis.cursor()), diagram.y(flight.to));
+            sheet.push(Shape::line(to, arrival).stroked(Role::Line, 1.5, Dash::Dotted));
+        }
+        let burst = sheet.emblem(Emblem::Burst, to, burst_radius, ink);
+        sheet.describe(burst, || self.id(), || self.spoken(frame, "spoken.lost"));
+    }
+
+    fn draw_in_flight(&self, sheet: &mut Sheet, frame: &Frame<'_>, width: f64) {
+        sheet.arrow(self.from, self.to, frame.ink_of(self.flight.from), width, Head::Filled);
+        if let Some((role, width)) = frame.actors().highlight(|| self.id()) {
+            sheet.push(Shape::circle(self.to, 13.0).outlined(role, width));
+        }
+        sheet.describe(Area::around(self.to, 12.0, 12.0), || self.id(), || self.spoken(frame, "spoken.in-flight"));
+    }
+
+    /// Draws an arrow up to the rim of its receipt. If the message is A or B, it has that letter's hue.
+    fn draw_received(&self, sheet: &mut Sheet, frame: &Frame<'_>, receipt: &Mark<'_>, width: f64) {
+        let entry = receipt.entry;
+        let is_about_message = entry.activity != Activity::DropCopy && matches!(entry.subject, Subject::Message { .. });
+        let role = match receipt.letter {
+            Some(letter) if is_about_message => frame.hues[letter],
+            _ => frame.ink_of(self.flight.from),
         };
-        let mut places: Vec<Point> = stretches.iter().take(6).flat_map(beside).collect();
-        let beyond = |(_, to): &(Point, Point)| [0.0, 0.25, 0.5].map(|shift| to.by(shift * label.width(), aside + 2.0));
-        places.extend(stretches.first().into_iter().flat_map(beyond));
-        let area = |at: &Point| Area::around(*at, label.width() / 2.0, label.height() / 2.0);
-        places.retain(|at| sheet.room.covered(area(at)) == 0);
-        sheet.label_clear(&label, &places);
+        sheet.arrow(self.from, self.before_tip(receipt.radius + 2.0), role, width, Head::Filled);
+        if frame.has_heads {
+            // No clock may cover the arrow's head.
+            sheet.reserve(Area::around(self.before_tip(receipt.radius + 7.0), 3.0, 3.0));
+        }
+    }
+
+    fn loss_label(&self, frame: &Frame<'_>, diagram: &Diagram<'_>) -> Label {
+        let reason = match self.flight.fate {
+            Fate::Lost(Loss::Hand) => frame.word("lost.dropped"),
+            Fate::Lost(Loss::Cut) => frame.word("lost.cut"),
+            Fate::Lost(Loss::ReceiverDown) => frame.word("lost.down"),
+            _ => String::new(),
+        };
+        let lost = frame.say("lost", &[("to", &frame.name(self.flight.to))]);
+        Label::new(lost, diagram.sized(12.0, 15.0), Role::Ink).bold().line(reason, diagram.sized(12.0, 13.0), Role::Muted)
+    }
+
+    /// The middles for a label right and left of the tip, from the top down.
+    fn places_beside_tip(&self, diagram: &Diagram<'_>, label: &Label) -> Vec<Point> {
+        let dx = diagram.sized(11.0, 18.0) + label.width() / 2.0;
+        let half_height = label.height() / 2.0;
+        let mut places = Vec::new();
+        for dy in [-half_height, 0.0, half_height] {
+            places.extend([self.to.by(dx, dy), self.to.by(-dx, dy)]);
+        }
+        places
+    }
+
+    /// The point of the arrow at this distance from its tip.
+    fn before_tip(&self, distance: f64) -> Point {
+        self.to.along(self.to.direction(self.from), distance)
+    }
+
+    fn id(&self) -> String {
+        Selectable::Message(self.flight.id).id()
+    }
+
+    fn spoken(&self, frame: &Frame<'_>, key: &str) -> String {
+        frame.say(key, &[("from", &frame.name(self.flight.from)), ("to", &frame.name(self.flight.to))])
     }
 }

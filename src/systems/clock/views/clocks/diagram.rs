@@ -7,7 +7,7 @@ use super::comparison::Comparison;
 use super::heads::{self, Heads};
 use super::order_axis::{OrderAxis, Stop};
 use super::rifts::{self, Split};
-use super::{ClockKind, EVENTS_MAX, Frame, selection};
+use super::{ClockKind, EVENTS_MAX, Frame, bands, selection};
 use crate::given::events::name_of;
 use crate::journal::event_log::{Activity, LogEntry, Subject};
 use netsplit_base::NodeId;
@@ -79,7 +79,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>, compari
     }
     diagram.arrows = arrows::arrows(frame, past, &diagram);
     let mut partitions = Vec::from_iter(diagram.splits.iter().filter_map(|split| split.draw(sheet, frame, &diagram, area)));
-    arrows::draw_bands(sheet, frame, &diagram);
+    bands::draw(sheet, frame, &diagram);
     if frame.has_heads {
         Heads::new(frame, area).draw(sheet, frame, &diagram);
     } else {
@@ -111,7 +111,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>, compari
     for (mark, chip) in chips {
         diagram.draw_tag(sheet, frame, mark, chip);
     }
-    arrows::label_bands(sheet, frame, &diagram);
+    bands::label(sheet, frame, &diagram);
 }
 
 impl<'a> Diagram<'a> {

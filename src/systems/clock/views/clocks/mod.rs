@@ -10,6 +10,7 @@
 //! Three more views show the same events with one kind of clock each. Their card explains the latest timestamp, unless it compares.
 
 mod arrows;
+mod bands;
 mod card;
 pub(super) mod chips;
 mod comparison;

@@ -12,19 +12,22 @@ const RECENT: usize = 24;
 /// The number of latest entries among which local events are preferred. In a busy run, older ones are out of view.
 const NEAR: usize = 12;
 
+/// An entry with its index in the log.
 type Indexed<'a> = (usize, &'a LogEntry);
 
 /// The shape id of an entry: its event, and its position among the entries of that event.
 pub(super) fn id(log: &EventLog, (index, entry): Indexed<'_>) -> String {
-    let is_same = |earlier: &usize| log.get(*earlier).is_some_and(|earlier| earlier.event == entry.event);
-    format!("{PICK}{}.{}", entry.event, (0..index).rev().take_while(is_same).count())
+    let earlier = (0..index).rev().map_while(|earlier| log.get(earlier));
+    let position = earlier.take_while(|earlier| earlier.event == entry.event).count();
+    format!("{PICK}{}.{position}", entry.event)
 }
 
 /// The entry with this shape id.
 pub(super) fn find<'a>(log: &'a EventLog, id: &str) -> Option<Indexed<'a>> {
-    let (event, part) = id.strip_prefix(PICK)?.rsplit_once('.')?;
+    let (event, position) = id.strip_prefix(PICK)?.rsplit_once('.')?;
     let event: EventId = event.parse().ok()?;
-    log.since(0).filter(|(_, entry)| entry.event == event).nth(part.parse().ok()?)
+    let position: usize = position.parse().ok()?;
+    log.since(0).filter(|(_, entry)| entry.event == event).nth(position)
 }
 
 /// Whether two entries are about the same event, message or version.
@@ -55,41 +58,30 @@ pub(super) fn compared<'a>(
     if let Some(pair) = action_us.and_then(|at_us| of_action(log, at_us)) {
         return pair;
     }
-    let recent = log.indexes().end.saturating_sub(RECENT);
-    let entries = |evidence: &&ViolationEvidence| -> Vec<Indexed<'a>> {
-        let is_recent = log.since(recent).any(|(_, entry)| Some(entry.event) == evidence.event);
-        log.since(0).filter(|(_, entry)| is_recent && evidence.events.contains(&entry.event)).collect()
-    };
-    let evidence = evidence.iter().map(entries).rev().max_by_key(Vec::len).unwrap_or_default();
-    let Some(last) = evidence.last().copied().or_else(|| latest(log)) else { return Vec::new() };
-    let shown = origins(log, evidence.into_iter());
+    let violation = recent_violation(log, evidence);
+    let Some(last) = violation.last().copied().or_else(|| latest(log)) else { return Vec::new() };
+    let shown = origins(log, violation);
     // The evidence about a broadcast may be a single message.
-    if shown.len() == 2 || shown.len() == 1 && matches!(last.1.subject, Subject::Message { .. }) {
+    let (_, last_entry) = last;
+    let is_one_message = shown.len() == 1 && matches!(last_entry.subject, Subject::Message { .. });
+    if shown.len() == 2 || is_one_message {
         return shown;
     }
-    let first = partner(log, last);
-    if first.is_none() && matches!(last.1.activity, Activity::Send | Activity::Receive) {
-        return Vec::new();
-    }
-    let mut pair = origins(log, first.into_iter().chain([last]));
-    sorted::sort_by_key(&mut pair, |(index, _)| *index);
-    pair
+    with_partner(log, last)
 }
 
 /// The playground's A and B: the reader's. If the reader has picked none and the run `is_quiet`, they are the latest event and
 /// the latest one that is concurrent with it, or else its send.
 pub(super) fn in_playground<'a>(log: &'a EventLog, selected: Option<&str>, is_quiet: bool) -> Vec<Indexed<'a>> {
     let picked = picked(log, selected);
-    let Some((index, last)) = log.since(0).next_back().filter(|_| is_quiet && picked.is_empty()) else { return picked };
-    let near = index.saturating_sub(NEAR);
-    let has_seen = log.causal_past(index, near);
-    let concurrent = log.since(near).rfind(|(other, _)| !has_seen(*other));
-    let send = last.source.and_then(|source| Some((source, log.get(source)?)));
-    concurrent.or(send).map_or(Vec::new(), |first| vec![first, (index, last)])
-}
-
-fn picked<'a>(log: &'a EventLog, selected: Option<&str>) -> Vec<Indexed<'a>> {
-    origins(log, selected.into_iter().flat_map(|ids| ids.split(',')).filter_map(|id| find(log, id)))
+    if !picked.is_empty() || !is_quiet {
+        return picked;
+    }
+    let Some(last) = log.since(0).next_back() else { return Vec::new() };
+    match latest_concurrent(log, last).or_else(|| send_of(log, last)) {
+        Some(first) => vec![first, last],
+        None => Vec::new(),
+    }
 }
 
 /// Whether there are two entries, of which B is a local event and the latest of all.
@@ -98,20 +90,58 @@ pub(super) fn is_new_local_pair(log: &EventLog, compared: &[Indexed<'_>]) -> boo
     entry.activity == Activity::Local && index + 1 == log.indexes().end
 }
 
+/// The entries that the reader has selected. `selected` has their ids, separated by commas.
+fn picked<'a>(log: &'a EventLog, selected: Option<&str>) -> Vec<Indexed<'a>> {
+    let ids = selected.unwrap_or_default().split(',');
+    origins(log, ids.filter_map(|id| find(log, id)))
+}
+
 /// The event that the reader has caused, while it is near. It is compared with its receipt, or else with an earlier event.
 fn of_action(log: &EventLog, at_us: u64) -> Option<Vec<Indexed<'_>>> {
     let near = log.indexes().end.saturating_sub(NEAR);
     let own = log.since(near).rfind(|(_, entry)| entry.at_us == at_us && entry.source.is_none())?;
-    let receipt = log.since(near).find(|(_, entry)| entry.source == Some(own.0) && entry.activity == Activity::Receive);
-    let pair = if receipt.is_some() { [Some(own), receipt] } else { [partner(log, own), Some(own)] };
-    Some(origins(log, pair.into_iter().flatten()))
+    let (own_index, _) = own;
+    let receipt = log.since(near).find(|(_, entry)| entry.source == Some(own_index) && entry.activity == Activity::Receive);
+    if let Some(receipt) = receipt {
+        return Some(origins(log, [own, receipt]));
+    }
+    Some(origins(log, partner(log, own).into_iter().chain([own])))
+}
+
+/// The entries in the evidence of a recent violation. Of several violations, the first with the most entries wins.
+fn recent_violation<'a>(log: &'a EventLog, violations: &[&ViolationEvidence]) -> Vec<Indexed<'a>> {
+    let recent = log.indexes().end.saturating_sub(RECENT);
+    let mut fullest = Vec::new();
+    for evidence in violations {
+        if !log.since(recent).any(|(_, entry)| Some(entry.event) == evidence.event) {
+            continue;
+        }
+        let entries = Vec::from_iter(log.since(0).filter(|(_, entry)| evidence.events.contains(&entry.event)));
+        if entries.len() > fullest.len() {
+            fullest = entries;
+        }
+    }
+    fullest
+}
+
+/// An entry and its partner, the older one first. A send or a receipt is not shown alone.
+fn with_partner<'a>(log: &'a EventLog, last: Indexed<'a>) -> Vec<Indexed<'a>> {
+    let (_, entry) = last;
+    let first = partner(log, last);
+    if first.is_none() && matches!(entry.activity, Activity::Send | Activity::Receive) {
+        return Vec::new();
+    }
+    let mut pair = origins(log, first.into_iter().chain([last]));
+    sorted::sort_by_key(&mut pair, |(index, _)| *index);
+    pair
 }
 
 /// The first entries of the last two different subjects.
-fn origins<'a>(log: &'a EventLog, entries: impl Iterator<Item = Indexed<'a>>) -> Vec<Indexed<'a>> {
+fn origins<'a>(log: &'a EventLog, entries: impl IntoIterator<Item = Indexed<'a>>) -> Vec<Indexed<'a>> {
     let mut origins: Vec<Indexed<'a>> = Vec::new();
     for (_, entry) in entries {
-        if !origins.iter().any(|(_, known)| has_same_subject(known, entry)) {
+        let is_known = origins.iter().any(|(_, known)| has_same_subject(known, entry));
+        if !is_known {
             origins.extend(log.since(0).find(|(_, first)| has_same_subject(first, entry)));
         }
     }
@@ -120,33 +150,61 @@ fn origins<'a>(log: &'a EventLog, entries: impl Iterator<Item = Indexed<'a>>) ->
 
 /// The latest broadcast, write or nearby local event; without any, the latest event.
 fn latest(log: &EventLog) -> Option<Indexed<'_>> {
-    let is_own = |(index, entry): &Indexed<'_>| match entry.activity {
-        Activity::Local => index + NEAR >= log.indexes().end,
-        other => matches!(other, Activity::Broadcast | Activity::Write(_)),
-    };
-    log.since(0).rfind(is_own).or_else(|| log.since(0).next_back())
+    let near = log.indexes().end.saturating_sub(NEAR);
+    let preferred = log.since(0).rfind(|(index, entry)| match entry.activity {
+        Activity::Local => *index >= near,
+        Activity::Broadcast | Activity::Write(_) => true,
+        _ => false,
+    });
+    preferred.or_else(|| log.since(0).next_back())
+}
+
+/// The latest nearby entry that the newest of all has not seen.
+fn latest_concurrent<'a>(log: &'a EventLog, (newest, _): Indexed<'a>) -> Option<Indexed<'a>> {
+    let near = newest.saturating_sub(NEAR);
+    let has_seen = log.causal_past(newest, near);
+    log.since(near).rfind(|(other, _)| !has_seen(*other))
+}
+
+fn send_of<'a>(log: &'a EventLog, (_, receipt): Indexed<'a>) -> Option<Indexed<'a>> {
+    let index = receipt.source?;
+    Some((index, log.get(index)?))
 }
 
 /// The earlier entry to compare with: an event of another process, the previous broadcast, or a sibling or older version.
-fn partner<'a>(log: &'a EventLog, (index, last): Indexed<'a>) -> Option<Indexed<'a>> {
-    let find = |fits: &dyn Fn(&LogEntry) -> bool| {
-        log.since(0).rfind(|(earlier, entry)| *earlier < index && !has_same_subject(entry, last) && fits(entry))
-    };
-    match &last.subject {
-        Subject::Event { .. } => {
-            let any = || find(&|entry| entry.node != last.node);
-            if last.activity != Activity::Local {
-                return any();
-            }
-            let local = find(&|entry| entry.node != last.node && entry.activity == Activity::Local);
-            let is_busy = index >= NEAR;
-            local.filter(|(earlier, _)| earlier + NEAR >= index).or_else(|| any().filter(|_| is_busy))
-        }
-        Subject::Message { .. } => find(&|entry| entry.activity == Activity::Broadcast),
+fn partner<'a>(log: &'a EventLog, last: Indexed<'a>) -> Option<Indexed<'a>> {
+    let (_, last_entry) = last;
+    match &last_entry.subject {
+        Subject::Event { .. } => event_elsewhere(log, last),
+        Subject::Message { .. } => latest_before(log, last, &|entry| entry.activity == Activity::Broadcast),
         Subject::Version { key, object, .. } => {
-            let is_sibling = |entry: &LogEntry| object.iter().any(|(sibling, _)| is_version(entry, *key, sibling));
-            let has_key = |entry: &LogEntry| matches!(entry.subject, Subject::Version { key: other, .. } if other == *key);
-            find(&is_sibling).or_else(|| find(&has_key))
+            let sibling = latest_before(log, last, &|entry| object.iter().any(|(version, _)| is_version(entry, *key, version)));
+            sibling.or_else(|| latest_before(log, last, &|entry| has_key(entry, *key)))
         }
     }
+}
+
+/// The latest earlier event of another process. A local event gets a nearby local one, and any other only in a busy run.
+fn event_elsewhere<'a>(log: &'a EventLog, last: Indexed<'a>) -> Option<Indexed<'a>> {
+    let (index, own) = last;
+    if own.activity == Activity::Local {
+        let local = latest_before(log, last, &|entry| entry.node != own.node && entry.activity == Activity::Local);
+        if local.is_some_and(|(earlier, _)| earlier + NEAR >= index) {
+            return local;
+        }
+        let is_busy = index >= NEAR;
+        if !is_busy {
+            return None;
+        }
+    }
+    latest_before(log, last, &|entry| entry.node != own.node)
+}
+
+/// The latest entry before another that fits and has a different subject.
+fn latest_before<'a>(log: &'a EventLog, (index, last): Indexed<'a>, fits: &dyn Fn(&LogEntry) -> bool) -> Option<Indexed<'a>> {
+    log.since(0).rfind(|(earlier, entry)| *earlier < index && !has_same_subject(entry, last) && fits(entry))
+}
+
+fn has_key(entry: &LogEntry, wanted: u32) -> bool {
+    matches!(entry.subject, Subject::Version { key, .. } if key == wanted)
 }
