@@ -34,7 +34,7 @@ fn a_message_carries_its_stamp_and_marks_what_it_raises() {
     let cases = [
         ("vector", "2 0 0", "S1: 2 (was 0), S2: 1, S3: 0"),
         ("lamport", "2", "counter: 3 (raised from 0)"),
-        ("hybrid", "0.700 s 0", "time: 0.700 s (raised from 0.360 s), counter: 1, 300 ms ahead of its clock"),
+        ("hybrid", "0.700 s 0", "time: 0.700 s (from S1), counter: 1, wall clock 0.400 s"),
         ("itc", "2 0 0", "1/4: 2 (raised from 0)"),
     ];
     for (clock, stamp, merged) in cases {
@@ -47,7 +47,24 @@ fn a_message_carries_its_stamp_and_marks_what_it_raises() {
         assert!(label_of(&scene, "node:1").contains(merged), "{}", label_of(&scene, "node:1"));
         assert_shows(&scene, &["S2 has heard from S1."]);
         wait(&mut lab, 101_000);
-        assert!(!label_of(&picture(&lab), "node:1").contains("raised"), "{clock}");
+        let scene = picture(&lab);
+        let later = label_of(&scene, "node:1");
+        assert!(!later.contains("raised") && !later.contains("(from"), "{later}");
+    }
+}
+
+#[test]
+fn a_process_shows_its_wall_clock_and_how_far_it_is_off() {
+    let hybrid = one_message("hybrid");
+    for (plan, skewed, exact) in [
+        (with(hybrid.clone(), "wall", 1), "wall clock: 0.550 s, 400 ms ahead", "wall clock: 0.150 s"),
+        (hybrid, "wall clock 0.550 s, 400 ms ahead", "wall clock 0.150 s"),
+    ] {
+        let scene = picture(&lab_at(plan, 150_000));
+        let first = label_of(&scene, "node:0");
+        assert!(first.contains(skewed), "{first}");
+        let second = label_of(&scene, "node:1");
+        assert!(second.contains(exact) && !second.contains("ms ahead") && !second.contains("counter:"), "{second}");
     }
 }
 

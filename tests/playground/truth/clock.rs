@@ -49,7 +49,7 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "cluster.merged" => known[node.index()][sender.index()] > 0,
         "cluster.merged.hybrid" => is_on("hybrid"),
         "cluster.merged.lamport" => is_on("lamport"),
-        "cluster.reversed" | "cluster.reversed.count" => all.iter().any(|one| run.number(*one, "reversed") > 0),
+        "cluster.reversed" => all.iter().any(|one| run.number(*one, "reversed") > 0),
         "cluster.reversed.why" => said.duration_us("received") <= said.duration_us("sent"),
         _ => return None,
     })

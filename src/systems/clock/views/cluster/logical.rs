@@ -1,11 +1,12 @@
 //! Reads the clocks of processes. Of several clocks, the most telling one is large and the others are remarks.
 
 use super::reading::{Cell, Reader, Reading};
+use super::wall;
 use crate::core::Vector;
 use crate::core::process::Process;
 use crate::core::stamp::{Actor, Stamp};
 use crate::journal::event_log::{LogEntry, Subject};
-use crate::views::clocks::chips::parts;
+use crate::views::clocks::chips::{Part, parts};
 use netsplit_base::NodeId;
 use netsplit_base::time::MS;
 use netsplit_drawing::frame::ViewFrame;
@@ -14,6 +15,20 @@ use netsplit_drawing::frame::ViewFrame;
 const MARKED_US: u64 = 60 * MS;
 /// After this long, the event of any process ends that mark.
 const STALE_US: u64 = 150 * MS;
+/// The most restarts that a count's primes tell apart.
+const PRIMES_MAX: u32 = 3;
+
+/// The latest events of a process, whose effect on its clock is marked.
+#[derive(Default)]
+struct RecentEvents<'a> {
+    /// Its stamp before them; `None` if they are its first.
+    before: Option<&'a Stamp>,
+    count: u64,
+    /// Its wall clock at the first of them.
+    wall_us: u64,
+    /// The sends of the messages that it received in them, newest first.
+    sends: Vec<&'a LogEntry>,
+}
 
 pub(super) fn process(reader: &Reader<'_>, id: NodeId, process: &Process) -> Reading {
     let stamp = process.stamp();
@@ -23,11 +38,11 @@ pub(super) fn process(reader: &Reader<'_>, id: NodeId, process: &Process) -> Rea
         annotate_vector(reader, &mut reading, vector, &recent);
     } else if stamp.itc.is_some() {
         annotate_tree(reader, &mut reading, stamp, &recent);
-    } else if let Some(first) = reading.cells.first_mut() {
-        if let Some(before) = recent.jumped_from(reader, stamp) {
-            reader.mark_raised(first, &before);
-        }
-        reading.remarks.extend(lead(reader, id, stamp));
+    } else if let Some(clock) = stamp.hybrid {
+        annotate_hybrid(reader, &mut reading, clock.l, &recent);
+        reading.remarks.extend(wall::remarks(reader, id));
+    } else if let Some(clock) = stamp.lamport {
+        annotate_lamport(reader, &mut reading, clock.0, &recent);
     }
     if process.carried().itc && stamp.itc.is_none() {
         reading.remarks.insert(0, reader.word("no-share"));
@@ -36,54 +51,58 @@ pub(super) fn process(reader: &Reader<'_>, id: NodeId, process: &Process) -> Rea
     reading
 }
 
-/// The most telling clock of a stamp.
+/// The most telling clock of a stamp. A hybrid clock has no cells before its first event, because its time of zero means nothing.
 pub(super) fn cells(reader: &Reader<'_>, owner: NodeId, stamp: &Stamp) -> Vec<Cell> {
     let mut cells = Vec::new();
     if let Some(vector) = &stamp.vector {
         for source in reader.servers() {
-            cells.push(reader.entry(owner, source, entry_text(vector, newest_actor(vector, source))));
+            let count = entry_text(vector, newest_actor(vector, source));
+            cells.push(reader.entry(owner, source, count));
         }
     } else if let Some(tree) = &stamp.itc {
         for part in parts(&[&tree.event], &tree.id) {
-            let size = format!("1/{}", 1u32 << part.depth);
-            let notes = Vec::from_iter(part.is_owned.then(|| reader.say("owns", &[("part", &size)])));
-            cells.push(Cell { is_own: part.is_owned, notes, ..Cell::new(size, part.counts[0].to_string(), owner) });
+            cells.push(tree_cell(reader, owner, &part));
         }
     } else if let Some(clock) = stamp.hybrid {
-        cells.push(Cell::own(reader.word("time"), reader.time(clock.l), owner));
-        cells.push(Cell::new(reader.word("counter"), clock.c.to_string(), owner));
+        if clock.l > 0 || clock.c > 0 {
+            cells.push(Cell::own(reader.word("time"), reader.time(clock.l), owner));
+            cells.push(Cell::new(reader.word("counter"), clock.c.to_string(), owner));
+        }
     } else if let Some(clock) = stamp.lamport {
         cells.push(Cell::own(reader.word("counter"), clock.0.to_string(), owner));
     }
     cells
 }
 
-/// The latest events of a process.
-#[derive(Default)]
-struct RecentEvents<'a> {
-    /// Its stamp before them; `None` if they are its first.
-    before: Option<&'a Stamp>,
-    count: u64,
-    /// Its wall clock at the first of them.
-    wall_us: u64,
-    /// The stamps of the messages that it received in them.
-    received: Vec<&'a Stamp>,
+/// The count in one part of an interval tree, named by the part's size.
+fn tree_cell(reader: &Reader<'_>, owner: NodeId, part: &Part) -> Cell {
+    let size = format!("1/{}", 1u32 << part.depth);
+    let count = part.counts[0].to_string();
+    if !part.is_owned {
+        return Cell::new(size, count, owner);
+    }
+    let note = reader.say("owns", &[("part", &size)]);
+    Cell { notes: vec![note], ..Cell::own(size, count, owner) }
 }
 
 impl<'a> RecentEvents<'a> {
+    /// The process's last event, and all within [`MARKED_US`] of the cursor. There are none if that event is stale.
     fn of(reader: &Reader<'a>, id: NodeId, process: &Process) -> RecentEvents<'a> {
         let log = reader.log;
-        let mut recent = RecentEvents::default();
         let last = log.latest(|entry| entry.node == id).and_then(|index| log.get(index));
-        let Some(mut entry) = last.filter(|_| process.events() > 0) else { return recent };
-        if log.since(0).next_back().is_some_and(|(_, newest)| newest.at_us > entry.at_us + STALE_US) {
-            return recent;
+        let Some(mut entry) = last else { return RecentEvents::default() };
+        let is_stale = log.since(0).next_back().is_some_and(|(_, newest)| newest.at_us > entry.at_us + STALE_US);
+        let has_restarted_since = process.events() == 0;
+        if is_stale || has_restarted_since {
+            return RecentEvents::default();
         }
+
         let since_us = entry.at_us.min(reader.now_us.saturating_sub(MARKED_US));
+        let mut recent = RecentEvents::default();
         while entry.at_us >= since_us {
             recent.count += 1;
             recent.wall_us = entry.wall_stamp_us();
-            recent.received.extend(entry.source.and_then(|index| log.get(index)).and_then(stamp_of));
+            recent.sends.extend(entry.source.and_then(|index| log.get(index)));
             let Some(index) = entry.previous else { return recent };
             // The log no longer has the stamp to compare with.
             let Some(previous) = log.get(index) else { return RecentEvents::default() };
@@ -92,16 +111,8 @@ impl<'a> RecentEvents<'a> {
         RecentEvents { before: stamp_of(entry), ..recent }
     }
 
-    /// The earlier value of a Lamport clock, or the time that a hybrid clock would have had, if a message made it jump.
-    fn jumped_from(&self, reader: &Reader<'_>, stamp: &Stamp) -> Option<String> {
-        if let Some(clock) = stamp.hybrid {
-            let before = self.before.and_then(|stamp| stamp.hybrid).unwrap_or_default();
-            let own_us = before.l.max(self.wall_us);
-            let is_adopted = self.received.iter().filter_map(|stamp| stamp.hybrid).any(|theirs| theirs.l == clock.l);
-            return (is_adopted && clock.l > own_us).then(|| reader.time(own_us));
-        }
-        let before = self.before.and_then(|stamp| stamp.lamport).unwrap_or_default();
-        (!self.received.is_empty() && stamp.lamport?.0 > before.0 + self.count).then(|| before.0.to_string())
+    fn has_receipt(&self) -> bool {
+        !self.sends.is_empty()
     }
 }
 
@@ -120,53 +131,97 @@ pub(super) fn newest_actor(vector: &Vector<Actor>, node: NodeId) -> Actor {
 
 /// A count with a prime for each of up to three restarts, like the id that it belongs to.
 pub(super) fn entry_text(vector: &Vector<Actor>, actor: Actor) -> String {
-    format!("{}{}", vector.get(&actor), "'".repeat(actor.incarnation.min(3) as usize))
+    format!("{}{}", vector.get(&actor), "'".repeat(actor.incarnation.min(PRIMES_MAX) as usize))
 }
 
+/// Marks the entries that a message has raised, and lists the counts from before a restart.
 fn annotate_vector(reader: &Reader<'_>, reading: &mut Reading, vector: &Vector<Actor>, recent: &RecentEvents<'_>) {
     let empty = Vector::new();
     let before = recent.before.and_then(|stamp| stamp.vector.as_deref()).unwrap_or(&empty);
-    for (source, cell) in reader.servers().zip(&mut reading.cells).filter(|(_, cell)| !cell.is_own) {
+    for (source, cell) in reader.servers().zip(&mut reading.cells) {
         let actor = newest_actor(vector, source);
-        if !recent.received.is_empty() && vector.get(&actor) > before.get(&actor) {
+        let has_grown = vector.get(&actor) > before.get(&actor);
+        if has_grown && !cell.is_own && recent.has_receipt() {
             reader.mark_entry_raised(cell, &entry_text(before, actor));
         }
     }
-    let older = vector.iter().filter(|(actor, _)| **actor != newest_actor(vector, actor.node));
-    let older: Vec<String> = older.map(|(actor, count)| format!("{actor} = {count}")).collect();
+    let mut older = Vec::new();
+    for (actor, count) in vector.iter() {
+        if *actor != newest_actor(vector, actor.node) {
+            older.push(format!("{actor} = {count}"));
+        }
+    }
     if !older.is_empty() {
         reading.remarks.push(reader.say("before-restart", &[("entries", &older.join(", "))]));
     }
 }
 
-/// Marks the parts of others in which the event tree has grown.
+/// Marks the parts of others in which a message has made the event tree grow.
 fn annotate_tree(reader: &Reader<'_>, reading: &mut Reading, stamp: &Stamp, recent: &RecentEvents<'_>) {
-    let Some(tree) = stamp.itc.as_ref().filter(|_| !recent.received.is_empty()) else { return };
-    let mut trees = vec![&tree.event];
-    trees.extend(recent.before.and_then(|stamp| stamp.itc.as_ref()).map(|before| &before.event));
-    let pieces = parts(&trees, &tree.id);
+    let Some(tree) = &stamp.itc else { return };
+    if !recent.has_receipt() {
+        return;
+    }
+    let mut now_and_before = vec![&tree.event];
+    if let Some(before) = recent.before.and_then(|stamp| stamp.itc.as_ref()) {
+        now_and_before.push(&before.event);
+    }
+    // The earlier tree may divide a part into smaller pieces. Their second count is the earlier one.
+    let pieces = parts(&now_and_before, &tree.id);
     for (part, cell) in parts(&[&tree.event], &tree.id).iter().zip(&mut reading.cells) {
-        let within =
-            pieces.iter().filter(|piece| piece.depth >= part.depth && piece.index >> (piece.depth - part.depth) == part.index);
-        let before = within.filter_map(|piece| piece.counts.get(1).copied()).min().unwrap_or(0);
+        let own_pieces = pieces.iter().filter(|piece| lies_within(piece, part));
+        let before = own_pieces.filter_map(|piece| piece.counts.get(1).copied()).min().unwrap_or(0);
         if !cell.is_own && before < part.counts[0] {
             reader.mark_raised(cell, &before.to_string());
         }
     }
 }
 
-/// Says how far a hybrid time is ahead of its process's wall clock.
-fn lead(reader: &Reader<'_>, id: NodeId, stamp: &Stamp) -> Option<String> {
-    let lead_us = stamp.hybrid?.l.saturating_sub(u64::try_from(reader.local_time(id).wall_us).unwrap_or(0));
-    (lead_us >= MS).then(|| reader.say("ahead", &[("time", &reader.duration(lead_us / MS * MS))]))
+fn lies_within(piece: &Part, part: &Part) -> bool {
+    piece.depth >= part.depth && piece.index >> (piece.depth - part.depth) == part.index
+}
+
+/// Marks a hybrid clock's time with the sender that it was taken from, if the process had no such time of its own.
+fn annotate_hybrid(reader: &Reader<'_>, reading: &mut Reading, time_us: u64, recent: &RecentEvents<'_>) {
+    let before = recent.before.and_then(|stamp| stamp.hybrid).unwrap_or_default();
+    if time_us <= before.l.max(recent.wall_us) {
+        return;
+    }
+    let source = recent.sends.iter().rfind(|send| hybrid_time_us(send) == Some(time_us));
+    if let (Some(send), Some(cell)) = (source, reading.cells.first_mut()) {
+        cell.is_raised = true;
+        cell.notes = vec![reader.say("taken", &[("node", &reader.name(send.node))])];
+    }
+}
+
+fn hybrid_time_us(entry: &LogEntry) -> Option<u64> {
+    Some(stamp_of(entry)?.hybrid?.l)
+}
+
+/// Marks a Lamport clock that a message has raised by more than one for each event.
+fn annotate_lamport(reader: &Reader<'_>, reading: &mut Reading, counter: u64, recent: &RecentEvents<'_>) {
+    let before = recent.before.and_then(|stamp| stamp.lamport).unwrap_or_default().0;
+    let has_jumped = recent.has_receipt() && counter > before + recent.count;
+    if has_jumped && let Some(cell) = reading.cells.first_mut() {
+        reader.mark_raised(cell, &before.to_string());
+    }
 }
 
 /// The clocks of a stamp that [`cells`] leaves out.
 fn lesser_clocks(reader: &Reader<'_>, stamp: &Stamp) -> Vec<String> {
-    let clocks = [
-        stamp.itc.as_ref().map(|tree| reader.say("tree", &[("clock", &tree.to_string())])),
-        stamp.hybrid.map(|clock| reader.say("hybrid", &[("time", &reader.time(clock.l)), ("n", &clock.c.to_string())])),
-        stamp.lamport.map(|clock| reader.numbered("lamport", clock.0)),
-    ];
-    clocks.into_iter().flatten().skip(usize::from(stamp.vector.is_none())).collect()
+    let mut clocks = Vec::new();
+    if let Some(tree) = &stamp.itc {
+        clocks.push(reader.say("tree", &[("clock", &tree.to_string())]));
+    }
+    if let Some(clock) = stamp.hybrid {
+        clocks.push(reader.say("hybrid", &[("time", &reader.time(clock.l)), ("n", &clock.c.to_string())]));
+    }
+    if let Some(clock) = stamp.lamport {
+        clocks.push(reader.numbered("lamport", clock.0));
+    }
+    // Without a vector, the cells show the first of them.
+    if stamp.vector.is_none() && !clocks.is_empty() {
+        clocks.remove(0);
+    }
+    clocks
 }
