@@ -9,6 +9,16 @@ pub(super) fn labels(lang: Lang, region: &RegionTraffic) -> Vec<String> {
     conditions(region).map(|name| words::format(lang, &format!("router.map.{name}"), &[])).collect()
 }
 
+/// The same with the share of requests that a failing region fails.
+pub(super) fn long_labels(lang: Lang, region: &RegionTraffic) -> Vec<String> {
+    let percent = region.fails_percent.to_string();
+    let label = |name| match name {
+        "erring" => words::format(lang, "router.map.erring.share", &[("percent", &percent)]),
+        _ => words::format(lang, &format!("router.map.{name}"), &[]),
+    };
+    conditions(region).map(label).collect()
+}
+
 /// The same as sentences with their figures, about the region with this name.
 pub(super) fn sentences(lang: Lang, region: &RegionTraffic, name: &str) -> Vec<String> {
     let (percent, by) = (region.fails_percent.to_string(), words::duration(lang, region.slower_us));

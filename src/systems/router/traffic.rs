@@ -76,15 +76,23 @@ pub struct RegionTraffic {
     pub trouble: Trouble,
 }
 
+impl Traffic {
+    /// Whether no checker votes for any region.
+    pub(super) fn has_no_healthy_vote(&self) -> bool {
+        self.regions.iter().all(|region| region.votes() == 0)
+    }
+}
+
 impl RegionTraffic {
     /// How many checkers vote for it.
     pub(super) fn votes(&self) -> usize {
         self.health.iter().filter(|healthy| **healthy).count()
     }
 
-    /// Its requests as a share of its capacity, percent.
+    /// Its requests as a share of its capacity, rounded to the nearest percent.
     pub(super) fn load_percent(&self) -> u64 {
-        u64::from(self.rate.requests) * 100 / u64::from(self.capacity.max(1))
+        let capacity = u64::from(self.capacity.max(1));
+        (u64::from(self.rate.requests) * 100 + capacity / 2) / capacity
     }
 
     /// It runs, and gets more requests than it can serve.

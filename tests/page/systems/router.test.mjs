@@ -52,15 +52,14 @@ test("the answer is in view on a phone, and a board does not cover it", async (t
   assert(sheet.y >= stage.y + 0.8 * stage.height, `the sheet begins at ${sheet.y}`);
 });
 
-test("the time bar shows an outage with its phases and failed requests, and hours as h:min:s", async (t) => {
+test("the time bar shows an outage's phases with one row of labels inside the track, and hours as h:min:s", async (t) => {
   const { page } = await lab.visit(t, { path: "#router/always-passes", calm: true });
   const seek = (us) => page.evaluate((us) => document.querySelector("netsplit-lab").app.time.seekTime(us), us);
   await page.locator("[data-key=step]").click();
   await pause(page);
   await seek(100e6);
   await page.locator(".marks .phase", { hasText: /DNS has not noticed: \d+\ss/ }).waitFor();
-  await page.locator(".marks .curve").waitFor();
-  await page.locator(".marks text", { hasText: /failed requests: up to 3\d\d/ }).waitFor();
+  assert.equal(await page.locator(".scrubber .marks text:not(.inside)").count(), 0);
   await seek(3_665.5e6);
   await page.locator(".now", { hasText: "1:01:05.500" }).waitFor();
 });

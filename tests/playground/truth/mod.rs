@@ -356,6 +356,8 @@ fn plausible_but_false_sentences_fail() {
         (ROUTER, 0, false, "DNS has dropped Virginia, but some users still have it cached."),
         (ROUTER, 0, false, "DNS has dropped Virginia, but open connections still keep users there."),
         (ROUTER, 3, true, "DNS removed Virginia."),
+        (ROUTER, 3, false, "All regions are down."),
+        (ROUTER, 1, false, "2 regions fail requests."),
         (ROUTER, 1, false, "30 % of all requests fail."),
         (RAFT, 0, false, "S3 gets no vote from S2. An older log could lack committed writes."),
         (RAFT, 3, false, "S3 has a fast clock and keeps starting elections."),

@@ -31,6 +31,15 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
     let is_cached_late = |region: &RegionTraffic| resolvers(run, region.node).iter().any(|it| it.has_it && it.is_late);
     let drained = regions.iter().filter(|region| region.is_drained).count();
     let is_cut_off = |region: &RegionTraffic| traffic.users.iter().any(|users| !run.reaches(users.node, region.node));
+    // A request that cannot be answered has failed, although its timeout is still running.
+    let fails_requests = |region: &RegionTraffic| {
+        let index = regions.iter().position(|one| one.node == region.node);
+        let mut senders = traffic
+            .users
+            .iter()
+            .filter(|users| users.flows.iter().any(|(to, rate)| Some(usize::from(*to)) == index && rate.requests > 0));
+        region.rate.errors > 0 || senders.any(|users| !run.runs(region.node) || !run.reaches(users.node, region.node))
+    };
     let requests: u32 = traffic.users.iter().map(|users| users.rate().requests).sum();
     let failed: u32 = traffic.users.iter().map(|users| users.rate().errors).sum();
     // A request that cannot arrive counts as failed only once it has timed out.
@@ -46,13 +55,13 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "service.rate.partial" => (percent(failed)..=percent(failed + doomed) + 1).contains(&said.number("percent")),
         "service.rate.down" => failed + doomed >= requests || regions.iter().all(|region| !region.runs),
         "service.waiting" => requests == 0,
-        "service.no-region" => regions.iter().all(|region| !run.runs(region.node)),
+        "service.no-region" | "headline.all-down" => regions.iter().all(|region| !run.runs(region.node)),
         "service.no-dns" => {
             !run.runs(traffic.dns) && (!keeps_connections || failed > 0 || regions.iter().any(is_cached) || requests == 0)
         }
         "service.no-dns.connected" => !run.runs(traffic.dns) && regions.iter().any(is_connected),
         "service.unresolved" | "headline.unresolved" => is_unresolved,
-        "service.all-healthy" => regions.iter().all(is_offered),
+        "service.all-healthy" | "headline.all-kept" => regions.iter().all(is_offered),
         "service.none-healthy" => !has_offer && fails_closed,
         "service.fails-open" => regions.iter().all(|one| !one.is_healthy) && drained == 0 && !fails_closed,
         "service.fails-open.drained" => !has_offer && (1..regions.len()).contains(&drained) && !fails_closed,
@@ -97,10 +106,9 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         },
         "meaning.overloaded" => region.queue.0 > 0 || region.rate.requests > region.capacity,
         "headline.no-failures" => failed == 0,
-        // A request that cannot be answered has failed, although its timeout is still running.
-        "headline.errors-in" => {
-            region.rate.errors > 0 || (region.rate.requests > 0 && (!run.runs(region.node) || is_cut_off(region)))
-        }
+        "headline.errors-in" => fails_requests(region),
+        "headline.errors-in-several" => regions.iter().filter(|one| fails_requests(one)).count() == said.number("n"),
+        "headline.new-fault" => region.fails_percent > 0,
         "headline.lossy" => run.run.links().iter().any(|link| link.loss_ppm != [0; 3]),
         "headline.moving" => failover.is_some_and(|failover| !failover.is_over),
         "headline.moved" => is_removed && failover.is_some_and(|failover| failover.is_over),

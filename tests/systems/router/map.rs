@@ -233,6 +233,31 @@ fn dns_shows_a_dropped_region_and_its_users_how_long_they_keep_it() {
     assert!(texts(&map(&*run, &ViewOptions::sized(360.0, 400.0))).contains(&"3 of 4 regions"));
 }
 
+#[test]
+fn a_checkers_dot_is_hollow_while_it_votes_against_a_region() {
+    let mut run = run(4, 12, 0, &[Action::Crash(NodeId(2))]);
+    let options = ViewOptions::sized(1140.0, 600.0);
+    let hollow = |scene: &Scene| {
+        let dots = (6..22).map(|checker| scene.find(&format!("node:{checker}")).expect("a checker"));
+        dots.filter(|dot| dot.fill == Some(Role::Paper)).count()
+    };
+    assert_eq!(hollow(&map(&*run, &options)), 0);
+    while run.next_due_us().is_some_and(|due| due <= 150 * SECOND) {
+        run.step(&mut NoTrace);
+    }
+    let noticed = map(&*run, &options);
+    assert_eq!(hollow(&noticed), 16);
+    assert!(texts(&noticed).contains(&"16 find Virginia unhealthy"), "{:?}", texts(&noticed));
+}
+
+#[test]
+fn no_single_region_is_blamed_while_all_are_down() {
+    let run = run(4, 12, 0, &[2, 3, 4, 5].map(|region| Action::Crash(NodeId(region))));
+    let scene = map(&*run, &ViewOptions::sized(1066.0, 450.0));
+    assert!(scene.label.contains("All regions are down. DNS has dropped none yet."), "{}", scene.label);
+    assert!(texts(&scene).contains(&"London"), "{:?}", texts(&scene));
+}
+
 /// The lines that are drawn for links, each with its id.
 fn lines(scene: &Scene) -> Vec<(&str, &Shape)> {
     let lines = scene.shapes.iter().filter(|shape| matches!(shape.form, Form::Line { .. }));

@@ -189,7 +189,7 @@ fn every_fault_is_named_on_its_card_and_in_the_list() {
         ]
     );
     let map = view("map", &*run(&plan, 5 * SECOND), Lang::En);
-    for line in ["crashed", "failing, overloaded", "slow, overloaded", "125 % of capacity", "drained"] {
+    for line in ["crashed", "fails 100 % of requests, overloaded", "slow, overloaded", "capacity 160 /s", "drained"] {
         assert!(texts(&map).contains(&line), "{line}: {:?}", texts(&map));
     }
     let mut split = world(&[]);
@@ -305,7 +305,4 @@ fn the_time_bar_shows_an_outage_as_the_map_measures_it_also_after_seeking_back()
     assert_eq!(cached.labels[0], format!("users still try Virginia: {} s", wait.caches_s));
     assert_eq!((unnoticed.from_us, left.to_us, distrusted.from_us), (60 * SECOND, Some(240 * SECOND), 240 * SECOND));
     assert!(overlay.phases.windows(2).all(|pair| pair[0].to_us == Some(pair[1].from_us)) && distrusted.to_us.is_some());
-    let (first, last) = (overlay.curve[0], overlay.curve[overlay.curve.len() - 1]);
-    assert!((60 * SECOND..64 * SECOND).contains(&first.0) && overlay.curve.iter().any(|(_, errors)| *errors == 300), "{first:?}");
-    assert!(last.1 == 0 && last.0.abs_diff(left.from_us) <= SECOND, "{last:?}");
 }

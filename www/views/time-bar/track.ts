@@ -1,7 +1,8 @@
 /**
  * Draws the time bar's track. Leaders and lock holders are bands in their hues, stacked where they coincide, and outages cover them.
  * Their labels stand inside the track. Partitions, faults and violations stand above it, and have hints instead of labels.
- * A system may add phases as bands, moments and a curve. Their labels may use the free room between the marks.
+ * A system may add phases as bands, which no outage covers, and moments and a curve. The labels of moments, of a curve and of the
+ * phases beneath it use the free room between the marks.
  */
 
 import type { OpenRun } from "../../app/run/run.ts";
@@ -30,7 +31,7 @@ export const TOP = 18;
 const HEIGHT = 14;
 /** The height of the bands if a curve shares the track with them. */
 const THIN = 5;
-/** The place of a band that an outage covers, and of an outage if a curve takes the track. */
+/** The place of a band that an outage covers, and of an outage if a curve or a phase takes the track. */
 const BELOW = { top: TOP + HEIGHT + 1, height: 3 };
 const GAP = 4;
 export const MARK_RADIUS = 6;
@@ -68,7 +69,8 @@ export const timeMarks = (run: OpenRun): [Mark["shape"], string][] => [
  */
 export function track(bar: TimeBar, scale: Scale, width: number, lift: number, flags: Flag[], outages: Outage[]) {
   const { from, to, x } = scale;
-  const bandHeight = bar.overlay?.curve_label && lift === 0 ? THIN : HEIGHT;
+  const hasCurve = Boolean(bar.overlay?.curve_label);
+  const bandHeight = hasCurve && lift === 0 ? THIN : HEIGHT;
   const bandStrip = { top: TOP + HEIGHT - bandHeight, height: bandHeight };
   const curve = drawCurve(bar.overlay?.curve ?? [], scale, { top: TOP - lift, height: bandStrip.top - TOP + lift });
   const visible = (us: number) => us >= from && us <= to;
@@ -102,7 +104,9 @@ export function track(bar: TimeBar, scale: Scale, width: number, lift: number, f
     .filter((band, n, bands) => band.right - band.left > 1 || bands[n - 1]?.left !== band.left);
   const commits = new Set(bar.commits_us.filter(visible).map((us) => Math.round(x(us))));
   const gaps = outages.flatMap((outage) => clip(outage.from_us, outage.to_us).map((extent) => ({ ...outage, ...extent })));
-  const covers = bar.overlay?.curve_label ? [] : gaps;
+  const meetsPhase = (gap: Extent) =>
+    bands.some((band) => band.kind === "phase" && band.left < gap.right && gap.left < band.right);
+  const covers = hasCurve ? [] : gaps.filter((gap) => !meetsPhase(gap));
   const labelAt = (mark: (typeof marks)[number]) => {
     const near = all.filter((other) => other.shape === mark.shape && Math.abs(other.x - mark.x) < 2 * MARK_RADIUS);
     return near.length > 1 ? `${mark.label} (+${near.length - 1})` : mark.label;
@@ -123,11 +127,11 @@ export function track(bar: TimeBar, scale: Scale, width: number, lift: number, f
     // The track has no bands while a flag is in hand.
     ...placed.flatMap((flag) => (flag.look === "was" ? row.beside(flag, flag.label, flag.look) : [])),
     ...(curve && bar.overlay ? row.over(curve, [bar.overlay.curve_label], "") : []),
-    ...drawBands(stack(bands, covers), bandStrip, row),
+    ...drawBands(stack(bands, covers), bandStrip, hasCurve ? row : null),
     ...(commits.size > 0
       ? [s("path", { class: "commit", d: [...commits].map((at) => `M${at} ${TOP + HEIGHT + 1}v4`).join("") })]
       : []),
-    ...gaps.map((outage) => drawOutage(outage, covers.length > 0)),
+    ...gaps.map((outage) => drawOutage(outage, covers.includes(outage))),
   ];
   const hints = [
     ...marks.map((mark) => hintAt(mark, true, labelAt(mark))),
@@ -198,7 +202,7 @@ function stack(bands: Band[], outages: Extent[]): Map<Band, Piece[]> {
 }
 
 /** Bands of one kind and hue share a path. A busy lock has a thousand pieces, and an element for each would cost frames. */
-function drawBands(bands: Map<Band, Piece[]>, strip: Strip, row: Row) {
+function drawBands(bands: Map<Band, Piece[]>, strip: Strip, row: Row | null) {
   const groups = new Map<string, { pieces: Piece[]; labels: SVGElement[] }>();
   for (const [band, pieces] of bands) {
     const look = `${band.kind} hue-${band.hue ?? "none"}`;
@@ -228,11 +232,11 @@ function outline({ left, right, lane, lanes, isCovered }: Piece, strip: Strip) {
   return `M${left} ${top + lane * step}H${right}v${Math.max(1, step - 1)}H${left}Z`;
 }
 
-/** The label goes inside the band if it fits. Otherwise that of a phase goes above it. */
-function labelBand(band: Band, pieces: Piece[], { height }: Strip, row: Row) {
+/** The label goes inside the band if it fits. Otherwise that of a phase goes into the `row` above it, if there is one. */
+function labelBand(band: Band, pieces: Piece[], { height }: Strip, row: Row | null) {
   const rooms = pieces.filter(({ lanes, isCovered }) => lanes === 1 && !isCovered && height === HEIGHT);
   const inside = labelInside(rooms, band.labels, "inside");
-  return inside.length === 0 && band.kind === "phase" ? row.over(band, band.labels, "above") : inside;
+  return row && inside.length === 0 && band.kind === "phase" ? row.over(band, band.labels, "above") : inside;
 }
 
 /** Hands out the space above the track, first come, first served. */

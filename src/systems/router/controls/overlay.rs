@@ -1,4 +1,4 @@
-//! The router's part of the time bar: the phases of outages, and the failed requests.
+//! The router's part of the time bar: the phases of outages.
 
 use super::place_name;
 use crate::Router;
@@ -16,9 +16,7 @@ pub(crate) fn overlay(run: &dyn Run, lang: Lang) -> Option<Overlay> {
     let (config, seconds) = (live.world().deployment().config(), live.checks().seconds());
     let name = |period: &Period| place_name(lang, config.regions[usize::from(period.region)].place);
     let phases = seconds.outages().periods().flat_map(|period| phases(period, name(period), run.now_us(), lang)).collect();
-    let curve: Vec<(u64, u32)> = seconds.failures().map(|(second, errors)| (second * SECOND, errors)).collect();
-    let most = count(lang, curve.iter().map(|(_, errors)| *errors).max().unwrap_or(0).into());
-    Some(Overlay { phases, curve, curve_label: words::format(lang, "router.overlay.failures", &[("errors", &most)]) })
+    Some(Overlay { phases, ..Overlay::default() })
 }
 
 /// The phases of a period. After DNS has noticed an outage there are two: while users still try the region, and afterward.

@@ -109,8 +109,6 @@ pub struct Seconds {
     /// The regions that fail every health check.
     failing: Regions,
     outages: Outages,
-    /// See [`Seconds::failures`].
-    failures: Chunked<(u64, u32)>,
 }
 
 impl Seconds {
@@ -135,7 +133,6 @@ impl Seconds {
             tallies: vec![Tally::default(); config.regions.len()],
             failing: Regions::default(),
             outages: Outages::new(config.regions.len()),
-            failures: Chunked::new(),
             places,
         }
     }
@@ -207,11 +204,6 @@ impl Seconds {
         self.flows.get(users * self.rates.len() + usize::from(region))?.latency_us
     }
 
-    /// Each second in which the number of failing requests changed, with that number. They are counted as in [`Seconds::flow`].
-    pub(crate) fn failures(&self) -> impl Iterator<Item = (u64, u32)> {
-        self.failures.iter().copied()
-    }
-
     pub(crate) fn outages(&self) -> &Outages {
         &self.outages
     }
@@ -236,11 +228,6 @@ impl Seconds {
         self.flows.iter_mut().for_each(|flow| flow.end(self.now));
         self.unresolved.swap(0, 1);
         self.unresolved[0].fill(0);
-        let errors = self.flows.iter().map(|flow| &flow.last.errors).chain(&self.unresolved[1]);
-        let errors = errors.fold(0, |sum: u32, errors| sum.saturating_add(*errors));
-        if errors != self.failures.last().map_or(0, |(_, errors)| *errors) {
-            self.failures.push((self.now, errors));
-        }
     }
 
     /// Users did something.

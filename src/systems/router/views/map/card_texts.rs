@@ -94,7 +94,7 @@ fn rim_color(frame: &Frame<'_>, region: &RegionTraffic) -> Role {
     }
 }
 
-/// The lines below a region's name: its conditions, errors, earlier rate, load, share, place code and health votes. Signs of
+/// The lines below a region's name: its state, errors, earlier rate, load, share, place code and health votes. Signs of
 /// trouble are always listed, and most others only with room or under the pointer. The cause of trouble comes first, because a
 /// small card loses the last lines.
 fn region_lines(frame: &Frame<'_>, region: &RegionTraffic) -> Vec<String> {
@@ -104,22 +104,21 @@ fn region_lines(frame: &Frame<'_>, region: &RegionTraffic) -> Vec<String> {
     let is_pointed = frame.points_at(Selectable::Node(region.node));
     let shows_all = is_pointed || (has_room && !input.options.is_short());
 
-    let mut lines = Vec::new();
-    let conditions = conditions::labels(input.lang(), region);
-    if !conditions.is_empty() {
-        lines.push(conditions.join(", "));
-    }
+    let mut lines = Vec::from_iter(state_line(frame, region, has_room));
     if errors > 0 {
         lines.push(counted(frame, "errors", errors));
-    }
-    if has_room
+    } else if has_room
         && let Some(before) = requests_before(frame, region)
         && before.abs_diff(requests) > before / NOTABLE_CHANGE_PARTS
     {
         lines.push(counted(frame, "was", before));
     }
-    if region.runs && requests > 0 && (shows_all || region.is_overloaded() || frame.is_subject(region)) {
-        lines.push(counted(frame, "percent", region.load_percent()));
+    // Beside a fault, the load would look like its measure.
+    let tells_load = is_pointed || (!frame.is_troubled(region) && (shows_all || frame.is_subject(region)));
+    if region.is_overloaded() {
+        lines.push(counted(frame, "capacity", region.capacity));
+    } else if region.runs && requests > 0 && tells_load {
+        lines.push(counted(frame, "load", region.load_percent()));
     }
     if has_room || is_pointed {
         lines.extend(says::share(input, "router.map.share", region));
@@ -127,10 +126,39 @@ fn region_lines(frame: &Frame<'_>, region: &RegionTraffic) -> Vec<String> {
     if shows_all {
         lines.push(PLACES[usize::from(region.place)].code.to_owned());
     }
-    let has_unhealthy_vote = region.votes() < region.voters;
-    let headline_compares_routes = !frame.headline.routes.is_empty();
-    if has_unhealthy_vote || (frame.is_subject(region) && !headline_compares_routes) {
-        lines.push(says::votes(input, region, frame.headline.votes_needed));
+    lines.extend(vote_lines(frame, region));
+    lines
+}
+
+/// A region's conditions. A region that has none and still counts as unhealthy is said to be running.
+fn state_line(frame: &Frame<'_>, region: &RegionTraffic, has_room: bool) -> Option<String> {
+    let lang = frame.input.lang();
+    let conditions = if has_room { conditions::long_labels(lang, region) } else { conditions::labels(lang, region) };
+    if !conditions.is_empty() {
+        return Some(conditions.join(", "));
+    }
+    let is_distrusted = region.runs && !region.is_healthy && region.rate.errors == 0;
+    (is_distrusted && has_room).then(|| frame.input.word("running"))
+}
+
+/// The checkers' votes, if some are against the region or all overlook the subject's fault. Split votes come with the number needed.
+fn vote_lines(frame: &Frame<'_>, region: &RegionTraffic) -> Vec<String> {
+    // The foot and the headline say this once for all regions.
+    let traffic = frame.input.traffic;
+    if traffic.regions.len() > 1 && traffic.has_no_healthy_vote() && !frame.points_at(Selectable::Node(region.node)) {
+        return Vec::new();
+    }
+    let votes = region.votes();
+    let has_fault = frame.is_troubled(region) && !region.is_overloaded();
+    // A headline that compares routes is not about health.
+    let is_explained = frame.is_subject(region) && has_fault && frame.headline.routes.is_empty();
+    if votes == region.voters && !is_explained {
+        return Vec::new();
+    }
+    let key = if votes > 0 && !region.runs { "health.still" } else { "health" };
+    let mut lines = vec![frame.input.say(key, &[("votes", &votes.to_string()), ("checkers", &region.voters.to_string())])];
+    if (1..region.voters).contains(&votes) {
+        lines.extend(frame.headline.votes_needed.map(|needed| counted(frame, "health.needed", needed)));
     }
     lines
 }

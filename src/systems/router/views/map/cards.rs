@@ -4,7 +4,6 @@ use super::Frame;
 use super::card_texts::{FEW_REGIONS, pointed_card, region_card, region_labels, users_card};
 use super::links::LinkName;
 use super::streams::Stream;
-use crate::failover::CHECKS_HUE;
 use crate::traffic::{RegionTraffic, UsersTraffic, place_name};
 use netsplit_base::{NodeId, sorted};
 use netsplit_drawing::card::Card;
@@ -22,6 +21,8 @@ const NAMED_USERS_MAX: usize = 8;
 const NAMED_USERS_MAX_IF_NARROW: usize = 4;
 /// The most routes whose users are named before the regions get their cards. More could leave no place for the subject's card.
 const EARLY_NAMES_MAX: usize = 2;
+/// The most routes that are kept free of labels. More would leave no place for the names of the users between them.
+const FREE_ROUTES_MAX: usize = 6;
 
 // Sizes, in pixels.
 const USUAL_GAP: f64 = 14.0;
@@ -41,14 +42,12 @@ const LARGE_CARD_FONT: f64 = 14.0;
 const LARGE_NAME_FONT: f64 = 13.0;
 /// The subject's font is this much larger than that of other regions.
 const SUBJECT_FONT_STEP: f64 = 2.0;
-/// The font size of the blank line that makes room for the votes.
-const VOTES_LINE_FONT: f64 = 15.0;
 
 /// The line from a node to its card.
 type Connector = (Point, Point);
 
 /// Draws the map's cards and names for which there is room, the most important first, and the lines from cards to their nodes.
-/// `routes` are the emphasized streams, which only the card of a node that is pointed at may cover. The lines are inserted
+/// `routes` are the emphasized streams. If they are few, only the card of a node that is pointed at may cover them. The lines are inserted
 /// among the shapes at the index `beneath_cards`.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, routes: &[Stream], link_names: Vec<LinkName>, beneath_cards: usize) {
     let traffic = frame.input.traffic;
@@ -57,8 +56,10 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, routes: &[Stream], link
     let mut named_places: Vec<u8> = traffic.regions.iter().map(|region| region.place).collect();
 
     draw_pointed_cards(sheet, frame, &mut connectors);
-    for point in routes.iter().flat_map(|stream| stream.way.points()) {
-        sheet.reserve(Area::around(point, MARGIN, MARGIN));
+    if routes.len() <= FREE_ROUTES_MAX {
+        for point in routes.iter().flat_map(|stream| stream.way.points()) {
+            sheet.reserve(Area::around(point, MARGIN, MARGIN));
+        }
     }
     // A few names may take their places before the cards. More could leave no room for the most important card.
     if routes.len() <= EARLY_NAMES_MAX {
@@ -177,21 +178,15 @@ fn draw_region_card(sheet: &mut Sheet, frame: &Frame<'_>, region: &RegionTraffic
     let gaps: &[f64] = if may_stand_apart { &GAPS } else { &[TIGHT_GAP] };
 
     let mut placed = None;
-    for (index, card) in card_forms(frame, region).enumerate() {
+    for card in card_forms(frame, region) {
         let Some(area) = sheet.room.near(spot, card.size(), gaps) else { continue };
-        placed = Some((index, card, area));
+        placed = Some((card, area));
         if sheet.room.strangers(spot.center, area) == 0 {
             break;
         }
     }
-    let (index, card, area) = placed?;
-
-    let connector = attach(sheet, &card, area, spot);
-    let is_fullest = index == 0;
-    if is_fullest && has_vote_dots(frame, region) {
-        draw_votes(sheet, region, area);
-    }
-    Some(connector)
+    let (card, area) = placed?;
+    Some(attach(sheet, &card, area, spot))
 }
 
 /// The forms of a region's card to try until one fits, from the fullest to the bare name. For the region that the headline is
@@ -199,40 +194,13 @@ fn draw_region_card(sheet: &mut Sheet, frame: &Frame<'_>, region: &RegionTraffic
 fn card_forms(frame: &Frame<'_>, region: &RegionTraffic) -> impl Iterator<Item = Card> + use<> {
     let font_size = region_font(frame);
     let is_enlarged = frame.is_subject(region) && !frame.stage.is_narrow();
-    let mut fullest = region_card(frame, region, if is_enlarged { font_size + SUBJECT_FONT_STEP } else { font_size });
-    if has_vote_dots(frame, region) {
-        // A blank line keeps room for the dots that `draw_votes` adds.
-        fullest.lines.push(Label::new(" ", VOTES_LINE_FONT, Role::Ink));
-    }
-
+    let fullest = region_card(frame, region, if is_enlarged { font_size + SUBJECT_FONT_STEP } else { font_size });
     let usual = region_card(frame, region, font_size);
     let name_only = Card::new(usual.fill, usual.title.clone());
     let value_below_name = Card { lines: vec![usual.value.clone()], ..name_only.clone() };
     let line_counts = (0..=usual.lines.len()).rev();
     let shortened = line_counts.map(move |count| Card { lines: usual.lines[..count].to_vec(), ..usual.clone() });
     [fullest].into_iter().chain(shortened).chain([value_below_name, name_only])
-}
-
-/// Whether a region's fullest card shows each checker's vote. A headline that compares routes is not about health.
-fn has_vote_dots(frame: &Frame<'_>, region: &RegionTraffic) -> bool {
-    frame.is_subject(region) && region.runs && frame.stage.is_large() && frame.headline.routes.is_empty()
-}
-
-/// Draws a dot for each checker in a card's last line, filled if it votes healthy.
-fn draw_votes(sheet: &mut Sheet, region: &RegionTraffic, card: Area) {
-    const PADDING: f64 = 7.0;
-    const ABOVE_BOTTOM: f64 = 13.0;
-    const PITCH_MAX: f64 = 14.0;
-    const RADIUS_PER_PITCH: f64 = 0.35;
-    const RIM_WIDTH: f64 = 1.2;
-
-    let hue = Role::epoch(CHECKS_HUE.into());
-    let pitch = ((card.width - 2.0 * PADDING) / region.health.len() as f64).min(PITCH_MAX);
-    for (index, is_healthy) in region.health.iter().enumerate() {
-        let center = Point::new(card.left + PADDING + pitch * (index as f64 + 0.5), card.bottom() - ABOVE_BOTTOM);
-        let fill = if *is_healthy { hue } else { Role::Paper };
-        sheet.push(Shape::circle(center, pitch * RADIUS_PER_PITCH).filled(fill).outlined(hue, RIM_WIDTH));
-    }
 }
 
 /// Names the places of the users on these routes, in bold. An outdated answer is written below the name.

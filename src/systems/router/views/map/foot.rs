@@ -3,7 +3,7 @@
 use super::nodes::{draw_highlight, draw_status};
 use super::{Frame, MapInput, land, says};
 use crate::failover::CHECKS_HUE;
-use crate::traffic::SOURCE;
+use crate::traffic::{SOURCE, Traffic};
 use netsplit_base::NodeId;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
@@ -56,6 +56,9 @@ impl Foot {
             foot.marks.push((checker.node, Placement { center: at.by(pitch / 2.0, 0.0), radius }));
             at.x += pitch;
         }
+        if let Some(doubts) = doubts(input).filter(|_| !foot.hides_checkers) {
+            foot.write(at.by(6.0, 0.0), doubts, end - 16.0);
+        }
         foot
     }
 
@@ -77,8 +80,22 @@ impl Foot {
     }
 }
 
-/// Draws the payment service as a diamond, and a checker as a dot that is filled while it runs. A slash marks a
-/// faulty link that has no line on the map.
+/// Explains the hollow dots: how many checkers vote against which region. `None` if none does.
+fn doubts(input: &MapInput<'_>) -> Option<String> {
+    let Traffic { regions, checkers, .. } = input.traffic;
+    let voters = (0..checkers.len()).filter(|at| checkers[*at].has_vote);
+    let doubters = voters.filter(|at| regions.iter().any(|region| !region.health[*at])).count().to_string();
+    let doubted = Vec::from_iter(regions.iter().filter(|region| region.votes() < region.voters));
+    match doubted[..] {
+        [] => None,
+        [region] => Some(input.say("doubt.one", &[("n", &doubters), ("region", &input.name(region.node))])),
+        _ if input.traffic.has_no_healthy_vote() => Some(input.say("doubt.all", &[("n", &doubters)])),
+        _ => Some(input.say("doubt.some", &[("n", &doubters)])),
+    }
+}
+
+/// Draws the payment service as a diamond, and a checker as a dot that is filled while it finds every region healthy. A slash
+/// marks a faulty link that has no line on the map.
 fn draw_mark(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId, hides_checkers: bool) {
     let (input, spot, status) = (frame.input, frame.spots[node.index()], frame.status(node));
     let checker = input.traffic.checkers.iter().position(|checker| checker.node == node);
@@ -90,7 +107,9 @@ fn draw_mark(sheet: &mut Sheet, frame: &Frame<'_>, node: NodeId, hides_checkers:
     };
     draw_highlight(sheet, frame.input.actors(), node, spot, &outline);
     let hue = Role::epoch(CHECKS_HUE.into());
-    let (fill, rim) = checker.map_or((Role::Paper, Role::Ink), |_| (if frame.runs(node) { hue } else { Role::Paper }, hue));
+    let finds_all_healthy = checker.is_some_and(|at| input.traffic.regions.iter().all(|region| region.health[at]));
+    let fill = if finds_all_healthy { hue } else { Role::Paper };
+    let rim = if checker.is_some() { hue } else { Role::Ink };
     let fault = frame.faults.mark_of(node);
     let label = || {
         let state = checker.map_or_else(|| says::service(input, node, status), |at| says::checker(input, at, status));

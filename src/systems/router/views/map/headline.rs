@@ -69,6 +69,7 @@ impl Headline {
             .or_else(|| writer.slowness(run))
             .or_else(|| writer.share())
             .or_else(|| writer.latency(run))
+            .or_else(|| writer.new_fault())
             .unwrap_or_else(|| writer.traffic());
         Headline { votes_needed, ..headline }
     }
@@ -217,24 +218,41 @@ impl Writer<'_> {
     /// The failures of all users, so that the figure has the same base as its bar and as the playground's card.
     fn failures(&self) -> Option<Headline> {
         let traffic = self.input.traffic;
-        let all = sum(traffic.users.iter().map(UsersTraffic::rate));
+        let errors = sum(traffic.users.iter().map(UsersTraffic::rate)).errors;
         let worst = traffic.regions.iter().max_by_key(|region| (region.rate.errors, region.fails_percent))?;
-        if all.errors == 0 {
+        if errors == 0 {
             return None;
         }
-        let none_healthy = traffic.regions.iter().all(|region| !region.is_healthy).then(|| self.word("none-healthy"));
-        let (finding, remark) = match none_healthy {
-            _ if traffic.users.iter().any(|users| users.unresolved > 0) => {
-                (self.word("unresolved"), none_healthy.unwrap_or_default())
-            }
-            Some(finding) => (finding, String::new()),
-            None if worst.is_overloaded() && worst.rate.errors > 0 && worst.fails_percent == 0 => {
-                return Some(Headline { subject: Some(worst.node), figure: self.load(worst), ..self.traffic() });
-            }
-            None => (self.about("errors-in", worst), says::votes(self.input, worst, self.votes_needed)),
-        };
-        let subject = (worst.rate.errors > 0).then_some(worst.node);
-        Some(Headline { subject, figure: self.figure("failures", self.count(all.errors), finding, remark), ..self.traffic() })
+        let headline =
+            |finding, remark| Headline { figure: self.figure("failures", self.count(errors), finding, remark), ..self.traffic() };
+        if traffic.users.iter().any(|users| users.unresolved > 0) {
+            let has_healthy = traffic.regions.iter().any(|region| region.is_healthy);
+            return Some(headline(self.word("unresolved"), if has_healthy { String::new() } else { self.word("none-healthy") }));
+        }
+        if traffic.regions.len() > 1 && traffic.regions.iter().all(|region| !region.runs) {
+            return Some(headline(self.word("all-down"), self.health_of_all()));
+        }
+        if worst.is_overloaded() && worst.rate.errors > 0 && worst.fails_percent == 0 {
+            return Some(Headline { subject: Some(worst.node), figure: self.load(worst), ..self.traffic() });
+        }
+        let failing = traffic.regions.iter().filter(|region| region.rate.errors > 0).count();
+        if failing > 1 {
+            return Some(headline(self.numbered("errors-in-several", failing as u64), self.health_of_all()));
+        }
+        let remark = if worst.is_healthy && !worst.is_drained { self.about("kept", worst) } else { self.health_of_all() };
+        Some(Headline { subject: Some(worst.node), ..headline(self.about("errors-in", worst), remark) })
+    }
+
+    /// What DNS thinks of the regions, if it is the same for all of them.
+    fn health_of_all(&self) -> String {
+        let regions = &self.input.traffic.regions;
+        if regions.iter().all(|region| !region.is_healthy) {
+            self.word("none-healthy")
+        } else if regions.iter().all(|region| region.is_healthy && !region.is_drained) {
+            self.word("all-kept")
+        } else {
+            String::new()
+        }
     }
 
     /// Without a healthy region DNS removes none, so what counts is that requests succeed.
@@ -322,6 +340,14 @@ impl Writer<'_> {
             users: Some(users),
             ..Headline::about(traffic.regions[usize::from(region)].node)
         })
+    }
+
+    /// A region that has begun to fail requests. Its errors show in the figures only after a full second.
+    fn new_fault(&self) -> Option<Headline> {
+        let region = self.input.traffic.regions.iter().find(|region| region.fails_percent > 0 && region.rate.requests > 0)?;
+        let mut headline = self.traffic();
+        headline.figure.finding = self.about("new-fault", region);
+        Some(headline)
     }
 
     fn traffic(&self) -> Headline {

@@ -74,7 +74,7 @@ pub(super) fn draw_lines(sheet: &mut Sheet, frame: &Frame<'_>, streams: &[Stream
         let to = line_end(frame, link.to);
         let way = draw_line(sheet, frame, link, from, to);
         let near = clearest_point(frame, &way, streams, None);
-        if link.cut && from.0.distance(to.0) > CROSSED_LINE_LENGTH_MIN {
+        if link.cut && from.point.distance(to.point) > CROSSED_LINE_LENGTH_MIN {
             crosses.push(near);
         }
         if let Some(checker) = input.traffic.checkers.iter().find(|checker| [link.from, link.to].contains(&checker.node)) {
@@ -102,10 +102,10 @@ fn joins(stream: &Stream, a: NodeId, b: NodeId) -> bool {
 fn line_end(frame: &Frame<'_>, node: NodeId) -> End {
     let place = frame.places[node.index()].unwrap_or_default();
     if frame.input.is_on_map(node) {
-        return (frame.spots[node.index()].center, place);
+        return End { point: frame.spots[node.index()].center, place };
     }
     // A checker's place may lie outside the cropped map.
-    (frame.stage.area.nearest(frame.stage.atlas.place(place)), place)
+    End { point: frame.stage.area.nearest(frame.stage.atlas.place(place)), place }
 }
 
 /// Draws the dashed line of a faulty link with a dot at each end, and lets labels avoid it. Returns its way.
@@ -114,12 +114,12 @@ fn draw_line(sheet: &mut Sheet, frame: &Frame<'_>, link: &LinkView, from: End, t
         frame.points_at(Selectable::Link(link.from, link.to)) || frame.points_at(Selectable::Link(link.to, link.from));
     let width = if is_pointed { POINTED_LINE_WIDTH } else { LINE_WIDTH };
     let way = Way::new(&frame.stage, from, to, BOW);
-    for line in &way.0 {
+    for line in &way.lines {
         let shape = Shape::polyline(line.clone()).stroked(Role::Ink, width, Dash::Dashed);
         sheet.push(named(frame, shape, link));
     }
     sheet.room.avoided.extend(way.points());
-    sheet.push(Shape::dots(vec![from.0, to.0], END_DOT_SIZE).filled(Role::Ink));
+    sheet.push(Shape::dots(vec![from.point, to.point], END_DOT_SIZE).filled(Role::Ink));
     way
 }
 

@@ -88,14 +88,6 @@ fn wait(input: &MapInput<'_>, key: &str, wait: Wait, cause: &str) -> String {
     words::format(input.options.lang, key, &[("checks", &*checks), ("caches", &*caches), ("total", &*total), ("cause", cause)])
 }
 
-/// A region's votes. Unless they are unanimous, the text says how many are needed.
-pub(super) fn votes(input: &MapInput<'_>, region: &RegionTraffic, needed: Option<u32>) -> String {
-    let is_split = (1..region.voters).contains(&region.votes());
-    let key = if is_split && needed.is_some() { "health.split" } else { "health" };
-    let [votes, checkers, needed] = [region.votes(), region.voters, needed.unwrap_or(0) as usize].map(|n| n.to_string());
-    input.say(key, &[("votes", &votes), ("checkers", &checkers), ("needed", &needed)])
-}
-
 /// Under weighted routing, a region's actual and expected share of requests.
 pub(super) fn shares(input: &MapInput<'_>, region: &RegionTraffic) -> Option<[String; 2]> {
     let all = sum(input.traffic.regions.iter().map(|region| region.rate)).requests;

@@ -1,7 +1,7 @@
 //! Traffic from users to regions: a thin line with flowing dots, and a burst where requests fail.
 
 use super::dots::Dots;
-use super::way::Way;
+use super::way::{End, Way};
 use super::{Frame, TRAFFIC, says};
 use crate::core::places::round_trip_us;
 use crate::traffic::{Rate, RegionTraffic, UsersTraffic};
@@ -76,7 +76,8 @@ fn is_diverted(frame: &Frame<'_>, users: &UsersTraffic, region: &RegionTraffic) 
 fn way(frame: &Frame<'_>, users: &UsersTraffic, region: &RegionTraffic) -> Way {
     let from = frame.spots[users.node.index()].center;
     let to = frame.spots[region.node.index()].center;
-    let bowed = |bow| Way::new(&frame.stage, (from, users.place), (to, region.place), bow);
+    let bowed =
+        |bow| Way::new(&frame.stage, End { point: from, place: users.place }, End { point: to, place: region.place }, bow);
     if is_sparse(frame) {
         for bow in BOWS {
             let way = bowed(bow);
@@ -110,7 +111,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, speed: f64) -> Vec<Stre
             // Labels that are placed later keep off these points if they can.
             sheet.room.avoided.extend(stream.way.points());
         }
-        for line in &stream.way.0 {
+        for line in &stream.way.lines {
             draw_line(sheet, frame, stream, line);
             dots.add(line, stream.rate, f64::from(stream.users.0) + f64::from(stream.region.0));
         }
@@ -137,7 +138,7 @@ pub(super) fn draw_idle(sheet: &mut Sheet, frame: &Frame<'_>) {
         }
         let way = way(frame, users, region);
         sheet.room.avoided.extend(way.points());
-        for line in way.0 {
+        for line in way.lines {
             sheet.push(Shape::polyline(line).stroked(Role::Muted, IDLE_WIDTH, Dash::Dashed));
         }
     }
