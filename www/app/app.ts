@@ -89,7 +89,7 @@ export class App {
   readonly time = new Time(this.settings, this.frames, this.run, this.caption);
   readonly actions = new Actions(this.settings, this.frames, this.run, this.caption, this.time);
   readonly walk = new Walk(this.settings, this.frames, this.run, this.caption, this.time, this.actions);
-  readonly presenter = new Presenter(this.settings, this.frames, this.run, this.time, this.actions, this.walk);
+  readonly presenter = new Presenter(this.settings, this.frames, this.run, this.caption, this.time, this.actions, this.walk);
   readonly look = new Look(this.settings, this.frames, this.run, this.caption, this.time);
   readonly address: AddressBar = new AddressBar(this.settings, this.run, this.look, (look) => showNotice(this, look));
   readonly runs = new Runs(this.settings, this.frames, this.run, this.caption, this.time, this.look, this.address, this.wasm);

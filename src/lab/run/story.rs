@@ -52,7 +52,7 @@ impl OpenRun {
     pub(crate) fn story(&mut self, replaced_branch: Option<BranchId>) -> Option<StoryRow> {
         let marks = self.session.step_marks();
         let next = self.session.next_move(replaced_branch);
-        let caption = self.story_caption(marks.len(), next);
+        let caption = self.story_caption(next);
         let view = self.lesson()?.view_at(marks.len()).to_owned();
         Some(StoryRow { marks, next, waits: self.session.waits_for_step(), caption, view, ending: self.ending() })
     }
@@ -108,7 +108,7 @@ impl OpenRun {
         are_steps_met && self.changes().iter().all(|change| change.featured)
     }
 
-    fn story_caption(&self, step: usize, next: NextMove) -> Option<String> {
+    fn story_caption(&self, next: NextMove) -> Option<String> {
         if let Some(place) = self.walkthrough() {
             return place.text;
         }
@@ -116,7 +116,20 @@ impl OpenRun {
         if next == NextMove::Stuck || self.is_at_outcome(scenario) {
             return Some(outcome(&Reading::here(&self.session, self.row_context().lang), &scenario.lesson).measured);
         }
-        self.written_caption(scenario, step)
+        self.written_caption(scenario, self.step_at_cursor()?)
+    }
+
+    /// The step whose turn began at the cursor. A reader who has gone back may stand at that of a step which is over.
+    pub(crate) fn step_at_cursor(&self) -> Option<usize> {
+        (0..=self.session.step_marks().len()).rfind(|step| self.is_at_turn(*step))
+    }
+
+    /// Whether the cursor is where a step's turn began. A seek to that time would include the step's action, so the page returns
+    /// to the microsecond before.
+    fn is_at_turn(&self, step: usize) -> bool {
+        let cursor = self.session.point();
+        let Some(turn) = self.session.findings().turn(step) else { return false };
+        turn.position == cursor.position && (cursor.at_us..=cursor.at_us + 1).contains(&turn.at_us)
     }
 
     /// Whether the cursor is at the ending of a lesson that has words for its outcomes.
@@ -129,11 +142,10 @@ impl OpenRun {
         self.session.completed_at() == Some(self.session.point())
     }
 
-    /// The author's caption after this many steps, with measured values filled in. It is verified only for one moment of the
-    /// unchanged, scripted run, so the result is `None` anywhere else.
+    /// The author's caption after this many steps, with measured values filled in, for a cursor at that step's turn. It is
+    /// verified only for the unchanged, scripted run, so the result is `None` in any other.
     pub(crate) fn written_caption(&self, scenario: &Compiled, step: usize) -> Option<String> {
-        let is_at_step = self.session.findings().turn(step) == Some(self.session.point());
-        if !is_at_step || !scenario.is_verified_run(&self.session) {
+        if !scenario.is_verified_run(&self.session) {
             return None;
         }
         let template = scenario.lesson.story.written.captions.get(step)?;

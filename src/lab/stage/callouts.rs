@@ -180,7 +180,7 @@ impl Stage<'_> {
         if self.playing || self.run.is_at_outcome(scenario) {
             return None;
         }
-        let step = self.run.session().step_marks().len();
+        let step = self.run.step_at_cursor()?;
         let (run, subject) = split_run(scenario.lesson.story.written.subjects.get(step)?.trim());
         if run != self.run.focus() || subject.is_empty() {
             return None;

@@ -9,6 +9,7 @@ import type { SearchLesson } from "../explorer/lesson.ts";
 import type { Frames } from "../frames.ts";
 import type { Actions } from "../run/actions.ts";
 import { currentBranchOf } from "../run/branches.ts";
+import type { Captions } from "../run/caption.ts";
 import type { OpenRun } from "../run/run.ts";
 import type { Time } from "../run/time.ts";
 import { stepsUntilPrediction } from "./prediction.ts";
@@ -47,6 +48,7 @@ export class Presenter {
     private readonly settings: Settings,
     private readonly frames: Frames,
     private readonly run: OpenRun,
+    private readonly caption: Captions,
     private readonly time: Time,
     private readonly actions: Actions,
     private readonly walk: Walk,
@@ -240,7 +242,9 @@ export class Presenter {
     this.time.pause();
     // A seek to a time includes the actions at that time.
     await this.time.seekEvent(event, this.#recorded.some((done) => done.at_us === at_us) ? at_us - 1 : at_us);
-    if (this.run.lab) this.#stop = { step, state: "next", place: this.#place };
+    if (!this.run.lab) return;
+    this.#stop = { step, state: "next", place: this.#place };
+    this.caption.tell("picture");
     this.frames.changed("moment");
   }
 

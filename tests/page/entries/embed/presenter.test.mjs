@@ -120,6 +120,28 @@ test("presentation mode names each step, ends with the takeaway and then the exp
   await page.locator("netsplit-step", { hasText: "Three servers survive one crash" }).waitFor();
 });
 
+test("Page Up returns to each stop's own caption, also where stops share a time, and Page Down repeats them", async (t) => {
+  const { page } = await lab.visit(t, { path: "?present=1#raft/acknowledged-write", size: HALL, calm: true });
+  const caption = () => page.evaluate(() => document.querySelector("netsplit-lab").app.caption.current.text);
+  const opening = await paused(page);
+  await hurry(page);
+  const captions = [await caption()];
+  assert.equal((await press(page)).at_us, opening.at_us);
+  captions.push(await caption());
+  await press(page);
+  captions.push(await caption());
+  await press(page);
+  assert.equal(new Set(captions).size, 3);
+  for (const expected of captions.toReversed()) {
+    await press(page, "PageUp");
+    assert.equal(await caption(), expected);
+  }
+  for (const expected of captions.slice(1)) {
+    await press(page);
+    assert.equal(await caption(), expected);
+  }
+});
+
 test("presentation mode shows its controls for the pointer, a touch and the keyboard, over a picture that stays", async (t) => {
   const { page } = await lab.visit(t, {
     path: "?present=1#raft/acknowledged-write",
