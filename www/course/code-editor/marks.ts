@@ -5,13 +5,14 @@ import { t } from "../../base/language.ts";
 import { list } from "../../base/words.ts";
 import type { ProgramError, ProgramMessage } from "../../netsplit.js";
 import type { Clue } from "./clues.ts";
+import { withTranslatedComments } from "./comments.ts";
 
 type App = Parts<"run" | "look" | "code">;
 
 /** `line` counts from 1, in the editor's text. */
 export type Mark = { kind: "clue" | "sent" | "error"; line: number; text: string };
 
-const linesOf = (text: string) => text.split(/\r\n?|\n/);
+const linesOf = (text: string) => withTranslatedComments(text).split(/\r\n?|\n/);
 
 /** Whether the editor's text differs from the code of the open run. */
 export const isEdited = ({ code }: App) => code.text !== code.program?.code;

@@ -16,6 +16,7 @@ import { tighten } from "../../ui/fit.ts";
 import { button } from "../../ui/templates.ts";
 import { apiTab } from "./api.ts";
 import { Clues } from "./clues.ts";
+import { acceptEdit, shownText } from "./comments.ts";
 import { Editor } from "./editor.ts";
 import { openCodeFile, openFileMenu } from "./file-menu.ts";
 import { consoleOf, errorLine } from "./log.ts";
@@ -32,7 +33,7 @@ const TABS: CodeTab[] = ["code", "task", "api", "console"];
 let editor: Editor | null = null;
 
 /** The page's one editor. It outlives the workbench, and so does its undo history. */
-const editorOf = (app: App) => (editor ??= new Editor((text) => app.code.edit(text)));
+const editorOf = (app: App) => (editor ??= new Editor((text) => acceptEdit(app, text)));
 
 class Workbench extends TabPart<keyof App> {
   #task: TaskPane | null = null;
@@ -114,7 +115,7 @@ class Workbench extends TabPart<keyof App> {
       this,
     );
     if (drawTask(app, task.text, scenario, exercise)) task.restorePosition();
-    editor.show(app.code.drafts.document, app.code.text);
+    editor.show(app.code.drafts.document, shownText(app));
     editor.mark(marks);
     if (toFollow) editor.scrollTo(toFollow.line);
     if (hadFocus && document.activeElement?.matches("body, [inert] *")) this.#focusTab(tab);

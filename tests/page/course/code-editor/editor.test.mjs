@@ -51,6 +51,23 @@ async function fromFileMenu(page, name) {
   await settled(page);
 }
 
+test("the first exercise has German comments in German, which count as an edit only once the reader types", async (t) => {
+  const { page } = await open(t, "?lang=de#own/echo");
+  await page.getByRole("tab", { name: "Code", exact: true }).last().click();
+  const text = page.locator(".cm-content");
+  const starting = await code(page);
+  const comments = (await text.innerText()).match(/\/\/.*/g);
+  assert.equal(comments[0], "// Jeder Server führt diesen Code aus.");
+  assert.deepEqual(
+    comments.filter((comment) => starting.includes(comment)),
+    [],
+  );
+  assert.match(starting, /^\/\/ Every server/);
+  await text.press("Control+End");
+  await page.keyboard.insertText("// meins");
+  assert.match(await code(page), /^\/\/ Jeder Server.*meins$/s);
+});
+
 test("a student finds the lost message and its line, repairs the code and solves the broadcast exercise", async (t) => {
   const visit = await open(t, "#scenarios");
   const { page } = visit;
