@@ -62,10 +62,19 @@ test("the time bar has one row of labels, and a flag explains itself on hover an
   await page.locator(".description", { hasText: "Restart S3" }).waitFor();
 });
 
-test("a phone has the track in sight, also on the opening page", async (t) => {
-  for (const path of ["", "#raft/play"]) {
+test("a phone has the track, the speed and Undo in sight, also on the opening page", async (t) => {
+  // The opening page has a row of buttons more.
+  for (const [path, stageHeight] of [
+    ["", 300],
+    ["#raft/play", 345],
+  ]) {
     const { page } = await lab.visit(t, { path, size: { width: 360, height: 740 }, touch: true, calm: true });
     await settled(page);
-    assert.ok((await boxOf(page.locator(".scrubber"))).bottom <= 740, path);
+    await page.getByRole("button", { name: "Crash the leader" }).tap();
+    await page.locator("netsplit-time [data-key=undo]:enabled").waitFor();
+    assert.equal(await page.evaluate(() => scrollY), 0);
+    for (const part of [".scrubber", "> select", "[data-key=undo]"])
+      assert.ok((await boxOf(page.locator(`netsplit-time ${part}`))).bottom <= 740, `${path} ${part}`);
+    assert.ok((await boxOf(page.locator("#stage"))).height >= stageHeight, path);
   }
 });
