@@ -10,18 +10,18 @@ type App = Parts<"code">;
 
 const translations = () =>
   [
-    ["Every server runs this code.", t("Every server runs this code.")],
-    ["The handler gets the message and its sender.", t("The handler gets the message and its sender.")],
-    ["The object that it returns is the reply.", t("The object that it returns is the reply.")],
-    ["The picture shows this beside the server.", t("The picture shows this beside the server.")],
+    ["// Every server runs this code.", t("Every server runs this code.")],
+    ["// The handler gets the message and its sender.", t("The handler gets the message and its sender.")],
+    ["// The object that it returns is the reply.", t("The object that it returns is the reply.")],
+    ["// The picture shows this beside the server.", t("The picture shows this beside the server.")],
   ] as const;
 
 /** Code that lacks one of the comments stays as it is, so that it never has two languages. */
 export function withTranslatedComments(code: string) {
   let translated = code;
   for (const [english, translation] of translations()) {
-    if (!code.includes(`// ${english}`)) return code;
-    translated = translated.replace(`// ${english}`, `// ${translation}`);
+    if (!code.includes(english)) return code;
+    translated = translated.replace(english, `// ${translation}`);
   }
   return translated;
 }

@@ -180,8 +180,8 @@ test("a projector gives the picture half of the screen beside the open board, an
 test("a phone shows the card, the picture, the caption, the buttons and Play together", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.phone, touch: true, calm: true });
   await settled(page);
-  // The grid of logs needs this height.
-  assert.ok((await box(page, "#stage")).height >= 370);
+  // The grid of logs and the timers need this height.
+  assert.ok((await box(page, "#stage")).height >= 345);
   for (const id of CORES) {
     await go(page, id);
     await opens(page, id);
