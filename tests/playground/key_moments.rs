@@ -282,7 +282,7 @@ fn the_slides_of_a_regions_errors_show_them_begin_and_end() {
     let deck = lab.slides(&DeckOptions::default()).expect("the run has slides");
     let shows_errors = |title: &str| {
         let slide = deck.slides.iter().find(|slide| slide.title == title).expect(title);
-        slide.picture.svg.contains("failing")
+        slide.picture.svg.contains("of requests")
     };
     assert!(shows_errors("Ireland starts to return errors"));
     assert!(!shows_errors("Everything is repaired"));

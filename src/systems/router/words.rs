@@ -656,7 +656,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Broken rules
     ("router.mutant.weight_zero_as_one.name", "Weight 0 counts as 1"),
     ("router.mutant.weight_zero_as_one", "A region with weight 0 still gets users, although it should get none."),
-    ("router.mutant.fails_closed.name", "No healthy region, no answer"),
+    ("router.mutant.fails_closed.name", "DNS fails closed"),
     ("router.mutant.fails_closed", "If no region is healthy, DNS returns nothing instead of treating all as healthy."),
     ("router.mutant.first_listed.name", "Fall back to the first region"),
     ("router.mutant.first_listed", "Users who match no geolocation record are sent to the first region in the list."),

@@ -278,7 +278,7 @@ fn the_headline_names_what_matters_most() {
     for (settings, fault, wanted) in [
         (&[][..], None, "Requests per second: 1200. No request fails."),
         (&[("capacity", 500)], None, "Load: 120 %. Ireland is overloaded. Capacity: 500 /s."),
-        (&[("deep_check", 0)], Some(order("fail", "Tokyo", &[100])), "Tokyo fails requests. 16 of 16 vote healthy."),
+        (&[("deep_check", 0)], Some(order("fail", "Tokyo", &[100])), "Tokyo fails requests. DNS keeps Tokyo."),
         (&fast, Some(one_checker), "15/16. DNS keeps Ireland. The region itself works."),
         (&fast, Some(Action::Crash(VIRGINIA)), "Users have left Virginia. Planned worst case: 20 s."),
         (&[("policy", 2)], None, "Cape Town to Ireland."),

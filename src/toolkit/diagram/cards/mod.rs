@@ -103,15 +103,14 @@ impl Content for Cards<'_> {
         Some(if self.has_rows { routes::DOWN } else { routes::RIGHT })
     }
 
-    fn draw_attachment(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body, area: Area) {
-        if let Some(card) = self.card(body) {
-            paint::card(sheet, body, area, card, diagram.is_down(body));
-        }
+    fn draw_attachment(&self, sheet: &mut Sheet, _diagram: &Diagram<'_>, body: &Body, area: Area) {
+        paint::ground(sheet, area, body.nodes.len());
     }
 
     fn draw_body(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, body: &Body) {
-        if let Some(card) = self.card(body) {
+        if let (Some(card), Some(area)) = (self.card(body), body.attachment) {
             head::draw(sheet, body, card, diagram.is_down(body));
+            paint::contents(sheet, body, area, card, diagram.is_down(body));
         }
     }
 

@@ -16,14 +16,18 @@ const GAP: f64 = 4.0;
 const STACKED_FROM: f64 = 58.0;
 const VALUE_HEIGHT_MIN: f64 = 16.0;
 
-pub(super) fn card(sheet: &mut Sheet, body: &Body, area: Area, card: &NodeCard, is_down: bool) {
-    let ground = rounded(area, 8.0).filled(Role::Raised);
-    for behind in (0..body.nodes.len().min(3)).rev() {
+/// Draws an empty card. That of several nodes is a stack.
+pub(super) fn ground(sheet: &mut Sheet, area: Area, nodes: usize) {
+    for behind in (0..nodes.min(3)).rev() {
         let offset = 2.5 * behind as f64;
-        sheet.push(ground.clone().moved(offset, -offset));
-        sheet.push(rounded(area, 8.0).outlined(Role::Line, 1.0).faded(0.45).moved(offset, -offset));
+        let card = rounded(area, 8.0).moved(offset, -offset);
+        sheet.push(card.clone().filled(Role::Raised));
+        sheet.push(card.outlined(Role::Line, 1.0).faded(0.45));
     }
     sheet.reserve(area);
+}
+
+pub(super) fn contents(sheet: &mut Sheet, body: &Body, area: Area, card: &NodeCard, is_down: bool) {
     let area = free_part(area, body.area);
     let name = if head::holds_name(body, card) { Label::default() } else { name(&card.name, area, ink(is_down)) };
     let is_low = name.width() > 0.0 && area.height < STACKED_FROM && area.width > 1.8 * area.height;

@@ -110,13 +110,15 @@ fn with_bodies(mut grid: Grid, tiers: &[Tier], columns: &[Column], cards: &[Vec<
 fn body_in(room: Area, nodes: &[NodeId], contour: Contour, name_width: f64) -> Body {
     const RADIUS_MIN: f64 = 6.0;
     const RADIUS_MAX: f64 = 20.0;
+    const TWO_LINES: f64 = 33.0;
     let radius_beside = (room.height / 2.0).min((room.width - name_width) / 2.0).min(room.width * 0.12).min(RADIUS_MAX);
     let is_low = room.height < UPRIGHT_FROM && room.width > 1.7 * room.height;
     let (area, card) = if is_low && radius_beside >= RADIUS_MIN + 3.0 {
         let area = Area::around(Point::new(room.left + radius_beside, room.middle().y), radius_beside, radius_beside);
         (area, room.split_left(radius_beside).1)
     } else {
-        let radius = (room.height * 0.17).clamp(RADIUS_MIN, RADIUS_MAX).min(room.width / 2.0);
+        let radius =
+            (room.height * 0.17).min((room.height - TWO_LINES) / 2.0).clamp(RADIUS_MIN, RADIUS_MAX).min(room.width / 2.0);
         let half_width = if contour == Contour::Capsule { (room.width * 0.4).max(radius) } else { radius };
         (Area::around(Point::new(room.middle().x, room.top + radius), half_width, radius), room.split_top(radius).1)
     };
@@ -127,7 +129,7 @@ fn body_in(room: Area, nodes: &[NodeId], contour: Contour, name_width: f64) -> B
 fn room(grid: &Grid, column: &Column, cell: &columns::Cell) -> Area {
     let (width, height) = smallest_cell(grid, cell.column);
     let (width, height) = if grid.has_rows {
-        ((width * 0.8).max(column.least.0).max(130.0).min(width - 4.0), (height * 0.8).max(38.0).min(height - 4.0))
+        ((width * 0.8).max(column.least.0).max(130.0).min(width - 4.0), (height * 0.8).max(46.0).min(height - 4.0))
     } else {
         ((width * 0.76).max(column.least.0).min(width - 6.0), (height * 0.88).min(height - 4.0))
     };

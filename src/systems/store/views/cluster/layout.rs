@@ -23,6 +23,8 @@ const CLIENTS_MAX: u16 = 6;
 const PITCH_MIN: f64 = 36.0;
 /// The least width of a client with its outcome below it, pixels.
 const CELL_MIN: f64 = 62.0;
+/// The width of a client's name beside its circle, pixels.
+const CLIENT_NAME: f64 = 52.0;
 /// The width that a client takes, in replicas.
 const CLIENT: f64 = 1.4;
 /// The least width of a client with its outcome beside it, pixels.
@@ -251,7 +253,7 @@ impl Layout {
     pub(super) fn disc(&self, node: NodeId) -> Placement {
         let area = self.area(node);
         if self.is_client(node) {
-            return inscribed(area.split_left(area.height.min(area.width * 0.42)).0);
+            return inscribed(area.split_left(area.height.min((area.width - CLIENT_NAME).max(18.0))).0);
         }
         Placement { center: Point::new(area.middle().x, area.top - 7.0), radius: self.radius }
     }
