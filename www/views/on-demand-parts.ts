@@ -6,4 +6,6 @@ import "./stage/turn.ts";
 import "./time-bar/branch-tree.ts";
 
 export { openPatternEditor } from "./actions/pattern-editor.ts";
+export { openTraitor } from "./actions/traitor.ts";
+export { openWhy } from "./caption/why.ts";
 export { resumeComparison } from "./two-branches/compare.ts";

@@ -5,6 +5,7 @@
  */
 
 import { showsOpening } from "../../app/address/address-bar.ts";
+import type { Parts } from "../../app/app.ts";
 import { Part } from "../../app/elements/part.ts";
 import { isFirstLesson, isLesson, isQuiet } from "../../app/lesson/quiet.ts";
 import { BETRAYALS } from "../../app/run/limits.ts";
@@ -15,6 +16,7 @@ import type { Board } from "../../netsplit.js";
 import { itemFor, overflows } from "../../ui/fit.ts";
 import { icon } from "../../ui/icons.ts";
 import { type Item, isOffered, openMenu } from "../../ui/menu.ts";
+import { viewParts } from "../on-demand.ts";
 import { proofLabel, showProof } from "../stage/traitor-facts.ts";
 import { otherRunsItem } from "../time-bar/saved-runs.ts";
 import { heal, toggleByHand } from "./by-hand.ts";
@@ -30,7 +32,6 @@ import { type QuickButton, quickButtons } from "./quick.ts";
 import { openRequest, requestLabel } from "./request.ts";
 import { nextPick, openSend, pickToSend, sendingServers } from "./sending.ts";
 import { openBoard } from "./switches-drawer.ts";
-import { hasOwnLies, openTraitor } from "./traitor.ts";
 
 /** The greatest number of command groups that get a button. */
 const FEATURED_MAX = 2;
@@ -270,7 +271,7 @@ class Actions extends Part<
       this.#request(),
       hasOwnLies(this.app) &&
         this.#offers(...BETRAYALS) &&
-        this.#button("traitor", t("Choose a traitor…"), () => openTraitor(this.app)),
+        this.#button("traitor", t("Choose a traitor…"), () => viewParts.use(({ openTraitor }) => openTraitor(this.app))),
       this.#moreFaults(),
       hasMenu && this.#button("commands", `${title}…`, (at) => openMenu(title, commandItems(this.app), at)),
     ];
@@ -415,3 +416,6 @@ class Actions extends Part<
   }
 }
 customElements.define("netsplit-actions", Actions);
+
+/** Whether the system has more lies than the truth and silence. Its toolbar then offers the dialog of traitors. */
+const hasOwnLies = ({ lab }: Parts) => (lab?.lies()?.length ?? 0) > 2;

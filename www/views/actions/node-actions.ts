@@ -9,6 +9,7 @@ import { duration } from "../../base/words.ts";
 import type { Action, MessageRow, NodeRow } from "../../netsplit.js";
 import type { IconName } from "../../ui/icons.ts";
 import { type Item, isOffered, openBar, openMenu, type Picture } from "../../ui/menu.ts";
+import { viewParts } from "../on-demand.ts";
 import { actionItem } from "./action-item.ts";
 import { featuresJump, openJump } from "./clock-jump.ts";
 import { commandItems, featuresCommands } from "./commands.ts";
@@ -18,7 +19,6 @@ import { linkActions, linkOf, toldLink } from "./link-actions.ts";
 import { openRequest, requestLabel } from "./request.ts";
 import { localEventItem } from "./sending.ts";
 import { actOnAll } from "./several.ts";
-import { openTraitor } from "./traitor.ts";
 
 type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson">;
 
@@ -85,7 +85,8 @@ function cutActions(app: App, node: number): Item[] {
 function traitorActions(app: App, id: number): Item[] {
   if (!app.lab?.lies() || !app.run.limits.offers(...BETRAYALS)) return [];
   const isTraitor = app.lab.traitors().some(({ node }) => node === id);
-  return [{ label: isTraitor ? t("Change the traitor…") : t("Make it a traitor…"), run: () => openTraitor(app, id) }];
+  const run = () => void viewParts.use(({ openTraitor }) => openTraitor(app, id));
+  return [{ label: isTraitor ? t("Change the traitor…") : t("Make it a traitor…"), run }];
 }
 
 /** Layout actions, which do not affect the run. */

@@ -13,9 +13,6 @@ const TRUTH = "truth";
 
 export const lieLow = (node: number): Action => ({ traitor: { node, act: { behave: { lie: TRUTH, to: [] } } } });
 
-/** Whether the system has more lies than the truth and silence. Its toolbar then offers the dialog. */
-export const hasOwnLies = (app: App) => (app.lab?.lies()?.length ?? 0) > 2;
-
 /** @param server the server that is chosen at first */
 export function openTraitor(app: App, server?: number) {
   const lab = app.run.need();

@@ -9,9 +9,11 @@ import { t } from "../../base/language.ts";
 import { singleKey } from "../../base/preferences.ts";
 import { requestFrame } from "../../base/settled.ts";
 import { time, unbroken } from "../../base/words.ts";
+import type { EventRow } from "../../netsplit.js";
 import { tighten } from "../../ui/fit.ts";
+import { viewParts } from "../on-demand.ts";
+import { hasReason } from "./reason.ts";
 import { shortestRun } from "./shortest-run.ts";
-import { hasReason, openWhy } from "./why.ts";
 import "../../app/elements/download-status.ts";
 
 const SPOKEN_MS_MIN = 2000;
@@ -104,7 +106,7 @@ class CaptionBar extends Part<"run" | "caption" | "time" | "actions" | "look" | 
           { type: "button", key: "back", onclick: () => void this.app.time.seekEvent(from.event, from.at_us) },
           t("Back to {time}", { time: time(from.at_us) }),
         ),
-      why && h("button", { type: "button", class: "quiet", key: "why", onclick: () => openWhy(this.app, why) }, t("Why?")),
+      why && h("button", { type: "button", class: "quiet", key: "why", onclick: () => this.#openWhy(why) }, t("Why?")),
       seen &&
         h(
           "button",
@@ -132,6 +134,10 @@ class CaptionBar extends Part<"run" | "caption" | "time" | "actions" | "look" | 
     if (verdict) setText(this.#status, "");
     else if (wait > 0) this.#waits = setTimeout(() => this.#speak(), wait);
     else this.#speak();
+  }
+
+  #openWhy(event: EventRow) {
+    void viewParts.use(({ openWhy }) => openWhy(this.app, event));
   }
 
   #speak() {

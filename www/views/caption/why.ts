@@ -79,7 +79,3 @@ function tell(rule: Rule, source: string, broken: MutantRow[]) {
     ${wrong && html`<p>${t("The correct rule:")}</p>${ruleCode(rule)}`}
     <p class="muted">${t("{file}, line {n}", { file: source, n: rule.line })}</p>`;
 }
-
-/** Whether to offer *Why?* for an event. */
-export const hasReason = (event: EventRow) =>
-  event.rule !== null || event.cause_n !== null || event.notes.some((note) => note.text !== event.text);

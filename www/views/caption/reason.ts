@@ -1,0 +1,7 @@
+/** Which events have a reason for the dialog of `why.ts`, which loads on demand. */
+
+import type { EventRow } from "../../netsplit.js";
+
+/** Whether to offer *Why?* for an event. */
+export const hasReason = (event: EventRow) =>
+  event.rule !== null || event.cause_n !== null || event.notes.some((note) => note.text !== event.text);
