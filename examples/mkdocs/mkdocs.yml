@@ -1,4 +1,4 @@
-# Course notes with two lessons. In this folder, with Netsplit's npm package installed:
+# Course notes with two lessons and a figure. In this folder, with Netsplit's npm package installed:
 #   pip install -r requirements.txt
 #   npx --no -- netsplit-page copy docs/netsplit
 #   mkdocs serve

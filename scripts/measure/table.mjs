@@ -51,12 +51,11 @@ const PAGE = {
   phonePicture: ["Slow phone: time to the first picture", `first picture on ${PHONE}`],
   phoneReady: ["Slow phone: time until the simulation responds", `stage reacts on ${PHONE}`, "s", 1e3],
   phoneLink: ["Slow phone: the same for a shared link", `stage reacts on ${PHONE}, shared link`, "s", 1e3],
-  phoneFull: [
-    "Slow phone: the same with the full module, as for a lesson file",
-    `stage reacts on ${PHONE}, full module`,
-    "s",
-    1e3,
-  ],
+  figuresDownload: ["A page with figures of the four cores: download, with gzip", "figures, download", "MB", 1e6],
+  figuresUpload: ["Its copy of the lab", "figures, upload", "MB", 1e6],
+  figuresIdle: ["Its main-thread tasks in 5 s while they are out of view", "figures, tasks out of view"],
+  figuresLesson: ["Slow phone: time until the figure of a lesson file plays", "figures, lesson file", "s", 1e3],
+  phoneFull: ["Slow phone: the same with the full module", `stage reacts on ${PHONE}, full module`, "s", 1e3],
   phoneAgain: [
     "Slow phone, second visit: time until the simulation responds",
     `stage reacts on ${PHONE}, second visit`,

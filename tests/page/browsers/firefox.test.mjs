@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { SMALL, search } from "../support/explorer.mjs";
+import { crashLeaderByButton, MANUALS_PAGE, siteWith } from "../support/figures.mjs";
 import { launchFirefox } from "../support/firefox.mjs";
 import { serve, sizes } from "../support/harness.mjs";
 import { inPackage, inPage } from "../support/headless.mjs";
@@ -70,6 +71,20 @@ test("in Firefox, the buttons play the first lesson to its takeaway, and the sta
     return new Set(new Uint32Array(data.buffer)).size;
   });
   assert.ok(colors > 100, `the stage has ${colors} colors`);
+});
+
+test("in Firefox, a button of the manual's page crashes its figure's leader, at 360 pixels", async (t) => {
+  const { folder, remove } = siteWith({ "index.html": MANUALS_PAGE });
+  const notes = await serve(folder, "/", "no-store", { compresses: false });
+  const page = await browser.newPage();
+  t.after(async () => {
+    await page.close();
+    await notes.stop();
+    remove();
+  });
+  await page.setViewport(sizes.phone);
+  await page.goto(notes.url);
+  assert.deepEqual(await page.evaluate(crashLeaderByButton), { wasDisabled: true, hasNewLeader: true });
 });
 
 test("in Firefox, the explorer searches in workers", async (t) => {

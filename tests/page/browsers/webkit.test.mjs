@@ -4,6 +4,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
+import { crashLeaderByButton, MANUALS_PAGE } from "../support/figures.mjs";
 import { ROOT, serve } from "../support/harness.mjs";
 import { frame } from "../support/host-page.mjs";
 import { solution } from "../support/solutions.mjs";
@@ -151,6 +152,11 @@ describe("in WebKit", { skip }, () => {
     await page.shown("netsplit-stage canvas");
     await hurry();
     await page.shown("main", "An acknowledged write survives its leader.");
+  });
+
+  test("a button of the manual's page crashes its figure's leader", async () => {
+    await openCourse(MANUALS_PAGE.replace("netsplit/", site.url));
+    assert.deepEqual(await page.evaluate(crashLeaderByButton), { wasDisabled: true, hasNewLeader: true });
   });
 
   test("a clicker enters a lesson on a slide, performs its steps, and leaves it", async () => {

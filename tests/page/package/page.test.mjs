@@ -6,6 +6,7 @@ import { once } from "node:events";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { crashLeaderByButton, MANUALS_PAGE } from "../support/figures.mjs";
 import { closeVisitsTo, laboratory, ROOT, serve } from "../support/harness.mjs";
 import { installedPackage } from "../support/package.mjs";
 
@@ -88,6 +89,29 @@ test("copy writes the files of the worker's list, and an update touches only the
   assert.deepEqual(readdirSync(join(project, "notes")), ["index.html"]);
 });
 
+test("copy --only replaces a whole copy, runs the manual's figure and its lab, and explains what it leaves out", async (t) => {
+  const project = await installedPackage();
+  assert.match(command(project, "copy", "some/netsplit", "--only", "raft,locks").stderr, /no system "locks".*lock,/);
+  assert.equal(command(project, "copy", "some/netsplit").status, 0);
+  assert.equal(command(project, "copy", "some/netsplit", "--only", "Raft, lock").status, 0);
+  const copied = readdirSync(join(project, "some/netsplit"), { recursive: true });
+  assert.deepEqual(
+    copied.filter((path) => /\.wasm$|netsplit\.html|worker|paxos-/.test(path)),
+    ["modules/cores_bg.wasm"],
+  );
+  writeFileSync(join(project, "some/index.html"), `${MANUALS_PAGE}<link rel="icon" href="data:,">`);
+  const site = await serve(join(project, "some"), "/", "no-store", { compresses: false });
+  t.after(site.stop);
+  const visit = await lab.visit(t, { path: site.url, sites: [new URL(site.url).origin], started: false });
+  visit.expectComplaint(/favicon/);
+  assert.deepEqual(await visit.page.evaluate(crashLeaderByButton), { wasDisabled: true, hasNewLeader: true });
+
+  await visit.page.goto(`${site.url}netsplit/#lock/play`);
+  await visit.page.getByRole("button", { name: "Pause the holder" }).waitFor();
+  await visit.page.evaluate(() => (location.hash = "paxos/play"));
+  await visit.page.getByText("It only runs these systems: raft, lock.").waitFor();
+});
+
 test("the manual's lesson plays to its takeaway on a nested page of the MkDocs example", async (t) => {
   const project = await installedPackage();
   const example = join(ROOT, "examples/mkdocs");
@@ -116,4 +140,10 @@ test("the manual's lesson plays to its takeaway on a nested page of the MkDocs e
   await embed.locator(":root[data-settled]").waitFor({ state: "attached" });
   await embed.getByRole("button", { name: "Play to the next step" }).click();
   await embed.getByText("only while a majority is running").filter({ visible: true }).first().waitFor();
+
+  await visit.page.goto(`${site.url}raft/week-2/`);
+  const figure = visit.page.frameLocator("iframe");
+  await figure.getByRole("button", { name: "Pause" }).waitFor();
+  await visit.page.getByRole("button", { name: "Crash the leader" }).click();
+  await figure.getByRole("option", { name: /^S1\b.*crashed/i }).waitFor({ state: "attached" });
 });

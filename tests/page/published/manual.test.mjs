@@ -36,8 +36,27 @@ test("every scenario id is a link that opens its scenario", async (t) => {
   await opens(page, "lock/play");
 });
 
-test("every picture of the four cores runs its scenario when it is pressed, and loads nothing before", async (t) => {
+test("the four cores have three to five figures, which play and understand every button of the text", async (t) => {
   for (const system of ["raft", "lock", "clock", "router"]) {
+    const visit = await lab.visit(t, { path: `docs/systems/${system}.html`, size: sizes.laptop, started: false });
+    const { page } = visit;
+    const figures = await page.locator("netsplit-figure").all();
+    assert.ok(figures.length >= 3 && figures.length <= 5, system);
+    for (const figure of figures) {
+      await figure.evaluate((element) => element.scrollIntoView({ block: "center" }));
+      await figure.frameLocator("iframe").getByRole("button", { name: "Pause" }).waitFor();
+    }
+    await visit.assertAccessible();
+    for (const button of await page.locator("[data-netsplit]").all()) {
+      await button.click();
+      assert.equal(await page.getByRole("alert").count(), 0, system);
+    }
+    await visit.close();
+  }
+});
+
+test("a picture of any other system runs its scenario when it is pressed, and loads nothing before", async (t) => {
+  for (const system of ["paxos", "store"]) {
     const visit = await lab.visit(t, { path: `docs/systems/${system}.html`, size: sizes.laptop, started: false });
     const { page } = visit;
     const figures = await page.locator("figure").all();

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { inflateRawSync } from "node:zlib";
 import { transformSync } from "esbuild";
+import { CORES, LESSON } from "../support/figures.mjs";
 import { DIST, ROOT } from "../support/harness.mjs";
 
 const read = (path) => readFileSync(join(DIST, path));
@@ -55,6 +56,14 @@ for (const system of systems)
     for (const source of [{ system, free_play: true }, ...playgrounds, ...sources])
       assert.deepEqual(await told(small, source), await told(full, source), source.scenario ?? system);
   });
+
+test("the module of the cores has their playgrounds and reads a lesson file, as the full one does", async () => {
+  const cores = await start("modules/cores", "modules/cores.de.json");
+  const read = cores.readScenario("lesson.toml", LESSON);
+  assert.deepEqual(read, full.readScenario("lesson.toml", LESSON));
+  for (const source of [...CORES.map((system) => ({ scenario: `${system}/play` })), { plan: read.value.plan }])
+    assert.deepEqual(await told(cores, source), await told(full, source));
+});
 
 /** The links of all releases. */
 function releasedLinks() {

@@ -164,7 +164,7 @@ test("the explorer's workers start offline", async (t) => {
   assert.ok(state === "ended" && workers > 0);
 });
 
-test("one played embed makes the others of its system work offline, with their posters, and fetches no other module", async (t) => {
+test("one played embed makes the others of its system work offline, with their posters, and fetches nothing that it does not need", async (t) => {
   const site = await host(t);
   await site.deploy(OLD);
   const frame = `<iframe width="600" height="400" src="lab/embed.html#raft/leader-crash"></iframe>`;
@@ -181,7 +181,10 @@ test("one played embed makes the others of its system work offline, with their p
   await installed(second, 2);
   await cached(first, "data/pictures/raft-leader-crash.json");
   await cached(first, "modules/raft_bg.wasm");
-  assert.ok(!site.sent.includes("/lab/netsplit_bg.wasm"));
+  assert.deepEqual(
+    site.sent.filter((path) => /netsplit_bg|de\.json|pptx|quickjs|workbench/.test(path)),
+    [],
+  );
   await site.stop();
   await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
   await play(second);

@@ -13,9 +13,14 @@ const lab = laboratory();
 
 const POSTERS = join(DIST, "data/pictures");
 
-test("every scenario and playground has a poster, and the site has fewer than 1,000 files", async () => {
-  const { scenarios, course } = await headless();
-  const names = [...scenarios(), ...course().playgrounds].map(({ id }) => `${id.replace("/", "-")}.json`);
+test("every scenario, playground and film has a poster, and the site has fewer than 1,000 files", async () => {
+  const { scenarios, course, Lab } = await headless();
+  const ids = scenarios().map(({ id }) => id);
+  for (const { id } of course().playgrounds) {
+    const films = Lab.open({ scenario: id }).value.playground().demonstrations;
+    ids.push(id, `${id}.figure`, ...films.map((film) => `${id}.${film.id}`));
+  }
+  const names = ids.map((id) => `${id.replace("/", "-")}.json`);
   assert.deepEqual(readdirSync(POSTERS).sort(), names.sort());
   const files = readdirSync(DIST, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   assert.ok(files.length < 1000, `${files.length} files`);

@@ -8,6 +8,8 @@ import { restart } from "../../app/run/run-again.ts";
 import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { list, refusal } from "../../base/words.ts";
+import type { Lab } from "../../netsplit.js";
+import { Showing } from "../../panels/playground/showing.ts";
 import { icon } from "../../ui/icons.ts";
 import { connectStage } from "../common/regions.ts";
 import type { Figure } from "./figure.ts";
@@ -27,6 +29,7 @@ export function showFigure(root: LabRoot, figure: Figure) {
   // This comes before the stage's own listener.
   app.on(["open"], choosePainting);
   app.look.figure = {};
+  followFilms(app);
   app.presenter.hidesStory = true;
   root.append(
     h(
@@ -46,6 +49,23 @@ export function showFigure(root: LabRoot, figure: Figure) {
   if (hasTimeBar) root.append(h("footer", { class: "embed-foot" }, region("netsplit-time", "region", t("Time"))));
   document.body.append(root);
   connectStage(root);
+}
+
+/** Tells each film that opens, as the playground's panel does in the lab. */
+function followFilms(app: App) {
+  let showing: Showing | null = null;
+  let opened: Lab | null = null;
+  app.on(["open", "moment", "branches"], () => {
+    const { lab, run } = app;
+    if (!lab || run.failure || run.busy) return;
+    if (lab !== opened) {
+      opened = lab;
+      showing?.leave();
+      const rehearsal = run.playground?.film && lab.rehearse(...run.playground.film);
+      showing = rehearsal?.ok ? new Showing(app, rehearsal.value) : null;
+    }
+    if (showing?.state === "playing") showing.follow();
+  });
 }
 
 function buttons(app: App, figure: Figure) {

@@ -1,0 +1,66 @@
+/** What figures cost: a page with the four cores, a lesson file on a slow telephone, and figures that are out of view. */
+import { CORES, LESSON, pageWith, siteWith } from "../../tests/page/support/figures.mjs";
+import { launch, serve, sizes } from "../../tests/page/support/harness.mjs";
+import { slow, transfers } from "../../tests/page/support/network.mjs";
+
+const IDLE_MS = 5000;
+const GAP = '<p style="height: 200vh">Text</p>';
+
+const report = (name, value, unit) =>
+  console.log(JSON.stringify({ name: `page: figures, ${name}`, value, unit, peer: null, peer_value: null }));
+const figureOf = (src) => `<netsplit-figure src="${src}"></netsplit-figure>`;
+
+const { folder, labBytes, remove } = siteWith({
+  "cores.html": pageWith(CORES.map((system) => figureOf(`${system}/play`) + GAP).join("")),
+  "lesson.html": pageWith(figureOf("lesson.toml")),
+  "lesson.toml": LESSON,
+});
+// As on GitHub Pages, the browser may cache files for ten minutes.
+const site = await serve(folder, "/", "max-age=600");
+const browser = await launch();
+try {
+  report("upload", labBytes, "B");
+  await measureCores();
+  await measureLesson();
+} finally {
+  await browser.close();
+  await site.stop();
+  remove();
+}
+
+async function measureCores() {
+  const page = await browser.newPage({ viewport: sizes.desktop });
+  const transferred = await transfers(page);
+  await page.goto(`${site.url}cores.html`);
+  for (const figure of await page.locator("netsplit-figure").all()) await playing(figure);
+  const bytes = transferred().reduce((sum, { bytes }) => sum + bytes, 0);
+  report("download", bytes, "B");
+
+  await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
+  await page.waitForTimeout(1000);
+  const session = await page.context().newCDPSession(page);
+  await session.send("Performance.enable");
+  const before = await taskSeconds(session);
+  await page.waitForTimeout(IDLE_MS);
+  report("tasks out of view", Math.round(1000 * ((await taskSeconds(session)) - before)), "ms");
+  await page.close();
+}
+
+async function measureLesson() {
+  const page = await browser.newPage({ viewport: sizes.phone });
+  await slow(page);
+  await page.goto(`${site.url}lesson.html`);
+  await playing(page.locator("netsplit-figure"));
+  report("lesson file", Math.round(await page.evaluate(() => performance.now())), "ms");
+  await page.close();
+}
+
+async function playing(figure) {
+  await figure.evaluate((element) => element.scrollIntoView({ block: "center" }));
+  await figure.frameLocator("iframe").getByRole("button", { name: "Pause" }).waitFor({ timeout: 120_000 });
+}
+
+async function taskSeconds(session) {
+  const { metrics } = await session.send("Performance.getMetrics");
+  return metrics.find(({ name }) => name === "TaskDuration").value;
+}
