@@ -5,6 +5,7 @@ import "./actions/cut-bar.ts";
 import "./stage/turn.ts";
 import "./time-bar/branch-tree.ts";
 
+export { openJump } from "./actions/clock-jump.ts";
 export { openPatternEditor } from "./actions/pattern-editor.ts";
 export { openTraitor } from "./actions/traitor.ts";
 export { openWhy } from "./caption/why.ts";

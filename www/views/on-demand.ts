@@ -1,6 +1,6 @@
 import { OnDemand } from "../app/elements/on-demand.ts";
 
-/** The tree of branches, their comparison, the editors of partitions and event patterns, a traitor's forms, and *Why?*. */
+/** The tree of branches, their comparison, the editor of partitions, a traitor's turn, and the views' dialogs. */
 export const viewParts = new OnDemand(() => import("./on-demand-parts.ts"));
 
 /** The space-time diagram and the History view. */

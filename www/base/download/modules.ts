@@ -17,6 +17,9 @@ export const SMALL_BYTES: Record<string, number> = JSON.parse(meta?.content || "
 /** From the same script: the systems of the module `cores`. */
 export const CORES = meta?.dataset.cores?.split(" ") ?? [];
 
+/** Whether the address asks for that module in place of theirs. */
+export const SHARES_MODULE = /[?&]cores=1/.test(location.search);
+
 /** From `netsplit-page copy --only`: the systems of a copy that lacks the full module, in words. Undefined in a whole one. */
 export const ONLY = document.documentElement.dataset.only;
 
@@ -35,7 +38,7 @@ export async function moduleOf(hash: string): Promise<Module> {
   const own = Object.hasOwn(SMALL_BYTES, name) ? name : null;
   // Without the full module, that of the cores is the only hope for a link with a lesson.
   const mayBeCore = CORES.includes(name) || (name === "" && ONLY && CORES.length > 0);
-  return mayBeCore && (!own || /[?&]cores=1/.test(location.search)) ? "cores" : own;
+  return mayBeCore && (!own || SHARES_MODULE) ? "cores" : own;
 }
 
 function systemNamedBy(hash: string): string {

@@ -110,8 +110,8 @@ export class Embed {
 
   async #load() {
     this.poster.show(null);
-    // A shared run has no poster to look at meanwhile, and a figure should move soon.
-    if ((isLink(location.hash) || this.figure) && !this.#openFirst && !IS_ONE_FILE) void preloadFirstModule();
+    // A shared run has no poster to look at meanwhile.
+    if (isLink(location.hash) && !this.figure && !this.#openFirst && !IS_ONE_FILE) void preloadFirstModule();
     // Modules report no progress, so only their total time can tell of a stall.
     const stall = setTimeout(() => this.poster.show({ percent: 0, problem: "stalled" }), STALL_MS);
     let app: App;

@@ -4,6 +4,7 @@
  */
 
 import type { App } from "../../app/app.ts";
+import { preloadFirstModule, SHARES_MODULE } from "../../base/download/modules.ts";
 import type { Embed } from "./embed.ts";
 import type { FigureOptions } from "./figure-options.ts";
 
@@ -25,6 +26,7 @@ export class Figure {
   #due: "play" | "restart" | null = savesData() || isCalm() ? null : "play";
   /** The part of it that is in view, or null for none. */
   #visible: number | null = null;
+  #hasPreloaded = false;
   #isReady = false;
   #loopTimer = 0;
 
@@ -95,14 +97,20 @@ export class Figure {
       this.#due = "play";
       return app.time.pause();
     }
-    const hasSource = this.#address !== "" || this.#lesson !== null;
-    // The poster shows a failure.
-    if (!app && hasSource && !savesData()) void this.embed.load().catch(() => {});
+    if (!app && !savesData()) this.#load();
     if (!app?.lab || !this.#isReady || this.#visible < IN_SIGHT) return;
     const due = this.#due;
     this.#due = null;
     if (due === "restart") void this.restart();
     if (due === "play") void app.presenter.play();
+  }
+
+  /** The module loads beside the scripts, and even before a lesson file has arrived, if the address tells which one that needs. */
+  #load() {
+    if (!this.#hasPreloaded && (this.#address !== "" || SHARES_MODULE)) void preloadFirstModule();
+    this.#hasPreloaded = true;
+    // The poster shows a failure.
+    if (this.#address !== "" || this.#lesson !== null) void this.embed.load().catch(() => {});
   }
 
   #loop(app: App) {

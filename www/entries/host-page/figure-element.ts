@@ -94,8 +94,7 @@ export class FigureElement extends HTMLElement {
     const mistakes = this.#mistakes();
     if (mistakes.length > 0) return this.#explain(mistakes);
     try {
-      await requireLab(SCRIPT);
-      const lesson = isLessonFile(this.#source) ? await lessonAt(this.#source) : undefined;
+      const [, lesson] = await Promise.all([requireLab(SCRIPT), isLessonFile(this.#source) ? lessonAt(this.#source) : undefined]);
       if (start === this.#starts) this.#connect(lesson);
     } catch (error) {
       if (start === this.#starts) this.#refuse((error as Error).message);

@@ -20,14 +20,13 @@ import { viewParts } from "../on-demand.ts";
 import { proofLabel, showProof } from "../stage/traitor-facts.ts";
 import { otherRunsItem } from "../time-bar/saved-runs.ts";
 import { heal, toggleByHand } from "./by-hand.ts";
-import { featuresJump, openJump } from "./clock-jump.ts";
 import { commandItems, featuresCommands, groupLabel, groupsAt, runGroup } from "./commands.ts";
 import { openCrash, openRestart } from "./crash-menu.ts";
 import { startCut } from "./cutting.ts";
 import { boardsOf } from "./declared-switches.ts";
 import { needsFaultsTab } from "./fault-offers.ts";
 import { switchMenus } from "./lesson-switches.ts";
-import { openActions } from "./node-actions.ts";
+import { askForJump, featuresJump, openActions } from "./node-actions.ts";
 import { type QuickButton, quickButtons } from "./quick.ts";
 import { openRequest, requestLabel } from "./request.ts";
 import { nextPick, openSend, pickToSend, sendingServers } from "./sending.ts";
@@ -162,7 +161,7 @@ class Actions extends Part<
         hasQuickButtons && this.#split(),
         quick.filter(({ id }) => id !== "fault" && id !== "repair").map((each) => this.#quick(each)),
         hasQuickButtons ? this.#send() : this.#senders(),
-        featuresJump(this.app) && this.#button("jump", `${t("Make a clock jump")}…`, () => openJump(this.app)),
+        featuresJump(this.app) && this.#button("jump", `${t("Make a clock jump")}…`, () => askForJump(this.app)),
         boards.length > 0 ? this.#own(boards) : commands ? this.#commands(commands) : this.#common(hasMenu),
         byHand !== null && (isChallenge ? this.#waiting() : this.#offers(byHand ? "release" : "hold") && this.#byHand(byHand)),
         hurt && this.#offers("heal") && this.#button("heal", t("Heal the network"), () => heal(this.app)),
@@ -418,4 +417,6 @@ class Actions extends Part<
 customElements.define("netsplit-actions", Actions);
 
 /** Whether the system has more lies than the truth and silence. Its toolbar then offers the dialog of traitors. */
-const hasOwnLies = ({ lab }: Parts) => (lab?.lies()?.length ?? 0) > 2;
+function hasOwnLies({ lab }: Parts) {
+  return (lab?.lies()?.length ?? 0) > 2;
+}

@@ -8,9 +8,6 @@ import { field, select } from "../../ui/fields.ts";
 
 type App = Parts<"run" | "actions" | "look">;
 
-/** Among a few chosen actions, the jump has a button and a menu item. Otherwise it is only in the Faults tab. */
-export const featuresJump = ({ run: { limits } }: App) => !limits.offersAll && limits.offers("clock-jump");
-
 export function openJump(app: App, chosen = app.look.selectedNode) {
   const nodes = app.run.system?.nodes.map(({ id, name }): [string, string] => [String(id), name]) ?? [];
   const node = select("node", nodes, String(chosen));

@@ -11,7 +11,6 @@ import type { IconName } from "../../ui/icons.ts";
 import { type Item, isOffered, openBar, openMenu, type Picture } from "../../ui/menu.ts";
 import { viewParts } from "../on-demand.ts";
 import { actionItem } from "./action-item.ts";
-import { featuresJump, openJump } from "./clock-jump.ts";
 import { commandItems, featuresCommands } from "./commands.ts";
 import { RIFT } from "./cutting.ts";
 import { switchItems } from "./declared-switches.ts";
@@ -52,7 +51,7 @@ export function nodeActions(app: App, node: NodeRow, isBrief = false): Item[] {
     ...(status === "running" ? [pause] : []),
     ...(status === "paused" ? [{ ...item(t("Resume"), { resume: id }, "play"), run: () => resume(app, id) }] : []),
     ...cutActions(app, id),
-    { label: `${t("Make a clock jump")}…`, offered: featuresJump(app), run: () => openJump(app, id) },
+    { label: `${t("Make a clock jump")}…`, offered: featuresJump(app), run: () => askForJump(app, id) },
     ...(areFirst ? [] : later),
     ...(node.client ? [] : traitorActions(app, id)),
     ...(status === "running"
@@ -61,6 +60,15 @@ export function nodeActions(app: App, node: NodeRow, isBrief = false): Item[] {
     { label: t("Only events on {node}", { node: node.name }), run: () => onlyEventsOf(app, [id]) },
     ...(app.look.view === "cluster" ? placeActions(app, [id]) : []),
   ].filter(isOffered);
+}
+
+/** Among a few chosen actions, a clock's jump has a button and a menu item. Otherwise it is only in the Faults tab. */
+export function featuresJump({ run: { limits } }: App) {
+  return !limits.offersAll && limits.offers("clock-jump");
+}
+
+export function askForJump(app: App, node?: number) {
+  void viewParts.use(({ openJump }) => openJump(app, node));
 }
 
 /** The board's switch of a kind for a node. */
