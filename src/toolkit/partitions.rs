@@ -11,6 +11,8 @@ pub struct Partition {
     pub from_us: u64,
     /// `u64::MAX` if it lasts at the cursor.
     pub until_us: u64,
+    /// Empty if all nodes still reach each other somehow, as after a cut of one link.
+    pub sides: Vec<Vec<NodeId>>,
     /// The nodes outside the largest side or, without sides, one end of the cut links.
     pub apart: Vec<NodeId>,
     /// Its name: `S1 cut off`.
@@ -30,22 +32,29 @@ pub fn since(from_us: u64, past: Past<'_>, nodes: usize, lang: Lang, names: Name
             continue;
         }
         let cut: Vec<_> = change.state.iter().copied().filter(|(from, to)| from.index().max(to.index()) < nodes).collect();
-        if let Some((apart, text)) = describe(&cut, nodes, lang, names) {
-            partitions.push(Partition { from_us: change.at_us, until_us, apart, text });
+        let sides = sides_of(nodes, &cut, &[]);
+        if let Some((apart, text)) = describe(&cut, &sides, nodes, lang, names) {
+            partitions.push(Partition { from_us: change.at_us, until_us, sides, apart, text });
         }
     }
     partitions
 }
 
 /// Names the nodes outside the largest side, or else the node that all cut links share. `None` if no link is cut.
-fn describe(cut: &[(NodeId, NodeId)], count: usize, lang: Lang, names: Names) -> Option<(Vec<NodeId>, String)> {
+fn describe(
+    cut: &[(NodeId, NodeId)],
+    sides: &[Vec<NodeId>],
+    count: usize,
+    lang: Lang,
+    names: Names,
+) -> Option<(Vec<NodeId>, String)> {
     let &(from, to) = cut.first()?;
     let select = |keep: &dyn Fn(&NodeId) -> bool| (0..count as u16).map(NodeId).filter(keep).collect::<Vec<_>>();
     let say = |key: &str, node: NodeId, nodes: &[NodeId]| {
         let (node, nodes) = (words::node_name(lang, node, names.nodes), render::nodes(lang, nodes, names.nodes));
         render::capital(words::format(lang, key, &[("node", &node), ("nodes", &nodes)]))
     };
-    if let Some(largest) = sides_of(count, cut, &[]).iter().max_by_key(|side| side.len()) {
+    if let Some(largest) = sides.iter().max_by_key(|side| side.len()) {
         let apart = select(&|node| !largest.contains(node));
         let text = say("lanes.apart", from, &apart);
         return Some((apart, text));

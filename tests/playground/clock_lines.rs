@@ -5,12 +5,12 @@ use super::service::{wait, with};
 use crate::support::lab::lab_at;
 use crate::support::legibility::assert_legible;
 use crate::support::scenarios::plan_of;
-use crate::support::scenes::label_of;
+use crate::support::scenes::{assert_shows, label_of};
 use netsplit_base::NodeId;
 use netsplit_drawing::geometry::Area;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::rift;
-use netsplit_drawing::scene::Scene;
+use netsplit_drawing::scene::{Form, Role, Scene, Shape};
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::library;
 use netsplit_scenario::suggestion::{rehearse, suggestions};
@@ -53,6 +53,24 @@ fn a_rift_begins_at_its_cut_and_stops_the_messages_that_reach_it() {
     lab.act(Action::Heal(Vec::new())).expect("the network is split");
     wait(&mut lab, 100_000);
     assert!(picture(&lab).find(rift::ID).is_none(), "a healed rift cannot be pressed");
+}
+
+#[test]
+fn a_healed_rift_keeps_its_three_sides_and_one_cut_link_has_none() {
+    let is_crack = |shape: &&Shape| shape.fill == Some(Role::Ink) && matches!(shape.form, Form::Polygon { .. });
+    let mut lab = lab_at(plan_of("clock/play"), 600_000);
+    let usual = picture(&lab).shapes.iter().filter(is_crack).count();
+    lab.act(Action::Cut(Cut::Links(vec![(NodeId(1), NodeId(2)), (NodeId(2), NodeId(1))]))).expect("it applies");
+    wait(&mut lab, 1_000);
+    assert_eq!(picture(&lab).shapes.iter().filter(is_crack).count(), usual);
+    assert_shows(&picture(&lab), &["S2 cut off from S3"]);
+
+    let mut lab = lab_at(plan_of("clock/play"), 600_000);
+    for action in [Action::Cut(Cut::Islands(vec![vec![NodeId(0)], vec![NodeId(1)]])), Action::Heal(Vec::new())] {
+        lab.act(action).expect("it applies");
+        wait(&mut lab, 1_000);
+    }
+    assert_eq!(picture(&lab).shapes.iter().filter(is_crack).count(), usual + 2);
 }
 
 #[test]

@@ -136,10 +136,11 @@ fn words_name_nodes_as_people_do() {
     assert_eq!(refusal(&mut lab, "crash laeder", &Context::default()), "no-such-name");
     assert_eq!(refusal(&mut lab, "explode S1", &Context::default()), "no-such-intent");
     assert_eq!(refusal(&mut lab, "step 1", &Context::default()), "no-such-control");
+    assert_eq!(lab.check_press(Intent::Step(0), &Context::default()).map_err(|problem| problem.code), Err("no-such-control"));
     assert_eq!(refusal(&mut lab, "heal", &Context::default()), "cannot-now");
     press(&mut lab, "split S1, client 1");
     assert!(lab.run().node_counts().cut);
-    assert!(matches!(&press(&mut lab, "Put x 7").actions[..], [Action::Request { operation, .. }] if operation.args == [7]));
+    assert!(matches!(&press(&mut lab, "Put x=7").actions[..], [Action::Request { operation, .. }] if operation.args == [7]));
     assert_eq!(press(&mut lab, "repair").caption, "You repair every fault.");
     assert!(press(&mut lab, "undo").caption.starts_with("Undone: your last 2 actions."));
 }

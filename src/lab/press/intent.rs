@@ -134,9 +134,11 @@ pub fn named_node(name: &str, open: &OpenRun) -> Result<NodeId, Problem> {
     if let Some(node) = node_named(name, run) {
         return Ok(node);
     }
-    let problem = Problem::new(open.lang(), "no-such-name", "intent", &[("name", name)]);
-    let is_role = run.info().roles.iter().any(|role| role.name().eq_ignore_ascii_case(name));
-    Err(if is_role { Problem { code: "cannot-now", ..problem } } else { problem })
+    let roles = Vec::from_iter(run.info().roles.iter().map(|role| role.name()));
+    if roles.iter().any(|role| role.eq_ignore_ascii_case(name)) {
+        return Err(Problem { code: "cannot-now", ..Problem::new(open.lang(), "nobody-in-role", "intent", &[("name", name)]) });
+    }
+    Err(Problem::new(open.lang(), "no-such-name", "intent", &[("name", name), ("roles", &roles.join(", "))]))
 }
 
 fn request(text: &str, open: &OpenRun) -> Result<Intent, Problem> {
@@ -146,7 +148,7 @@ fn request(text: &str, open: &OpenRun) -> Result<Intent, Problem> {
     if !info.verbs.contains(&verb.as_str()) {
         return Err(Problem::new(open.lang(), "no-such-intent", "intent", &[("verbs", &info.verbs.join(", "))]));
     }
-    let operation = compile::operation(&format!("{verb} {rest}"), None, info)
+    let operation = compile::operation(&format!("{verb} {}", rest.replace('=', " ")), None, info)
         .map_err(|wrong| Problem::of_text("bad-data", "intent", &wrong))?;
     Ok(Intent::Ask(None, operation))
 }

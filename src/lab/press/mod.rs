@@ -83,7 +83,10 @@ impl Playback {
     /// Says why a press would be refused at the cursor, and changes nothing.
     pub fn check_press(&mut self, intent: Intent, context: &Context) -> Result<(), Problem> {
         let is_possible = match intent {
-            Intent::Step(step) => self.run.lesson().is_some() && step == self.run.steps().done().len(),
+            Intent::Step(step) if self.run.lesson().is_none_or(|lesson| step >= lesson.steps.len()) => {
+                return Err(self.refusal("no-such-control"));
+            }
+            Intent::Step(step) => self.story().is_some_and(|story| story.marks.len() == step),
             Intent::Undo | Intent::UndoExperiment => self.can_undo(&context.limits),
             Intent::Film(id, with_remedy) => return self.check_film(&id, with_remedy),
             Intent::StartOver => true,

@@ -5,6 +5,7 @@ use super::diagram::Diagram;
 use netsplit_base::NodeId;
 use netsplit_drawing::actors::Actors;
 use netsplit_drawing::arrangement::Panel;
+use netsplit_drawing::chip::Fill;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Area;
 use netsplit_drawing::labels::Labels;
@@ -21,25 +22,23 @@ const WIDTH_MIN: f64 = 12.0;
 /// A partition in the picture.
 pub(super) struct Split {
     partition: Partition,
-    /// By process, the number of its side.
+    /// By process, the number of its side. If only some links are cut, all are on one side.
     sides: Vec<usize>,
 }
 
 /// The partitions in view, oldest first, or else the one that the reader is preparing.
 pub(super) fn in_view(frame: &Frame<'_>, past: Past<'_>, diagram: &Diagram<'_>) -> Vec<Split> {
     let input = frame.input;
-    let current = frame.actors().sides(input.run);
     let mut all = partitions::since(diagram.axis.start_us(), past, frame.servers(), frame.lang(), input.names);
     if input.options.draft.is_some() {
-        all = vec![Partition { from_us: input.now_us as u64, until_us: u64::MAX, apart: Vec::new(), text: String::new() }];
+        let sides = frame.actors().sides(input.run);
+        all = vec![Partition { from_us: input.now_us as u64, until_us: u64::MAX, sides, apart: Vec::new(), text: String::new() }];
     }
     let mut splits = Vec::new();
     for partition in all {
-        let side_of = |node: NodeId| match current.iter().position(|side| side.contains(&node)) {
-            Some(side) if partition.until_us == u64::MAX => side,
-            _ => usize::from(partition.apart.contains(&node)),
-        };
-        let sides = (0..frame.servers() as u16).map(NodeId).map(side_of).collect();
+        let side_of = |node: NodeId| partition.sides.iter().position(|side| side.contains(&node));
+        let sides: Option<Vec<usize>> = (0..frame.servers() as u16).map(NodeId).map(side_of).collect();
+        let sides = sides.unwrap_or_else(|| vec![0; frame.servers()]);
         splits.push(Split { partition, sides });
     }
     splits
@@ -70,7 +69,7 @@ impl Split {
         let right = if self.is_open() { area.right() } else { diagram.axis.x(self.partition.until_us as f64) };
         let period = Area { left, width: (right - left).max(WIDTH_MIN), ..area };
         let panels = self.panels(diagram, period);
-        let rift = Rift::between(&panels, Vec::new())?;
+        let Some(rift) = Rift::between(&panels, Vec::new()) else { return self.draw_cut_links(sheet, diagram, period) };
 
         let inert = ViewOptions { naming: Naming::None, selected: None, focus: None, hover: None, ..frame.input.options.clone() };
         let actors = if self.is_open() { frame.actors() } else { Actors { options: &inert, ..frame.actors() } };
@@ -82,6 +81,15 @@ impl Split {
 
         let height = 3.0 * half_gap(diagram);
         let strip = Area { top: panels[0].area.bottom() + half_gap(diagram) - height / 2.0, height, ..period };
+        Some((self.partition.text.clone(), strip))
+    }
+
+    /// A cut that leaves no sides has no rift, because messages would cross it. The line of a process that it affects is hatched.
+    fn draw_cut_links(&self, sheet: &mut Sheet, diagram: &Diagram<'_>, period: Area) -> Option<(String, Area)> {
+        let height = 2.0 * half_gap(diagram);
+        let top = diagram.y(*self.partition.apart.first()?) - height / 2.0;
+        let strip = Area { top, height, width: period.width.min(diagram.plot.right() - period.left).max(WIDTH_MIN), ..period };
+        sheet.panel(strip, Fill::Hatched);
         Some((self.partition.text.clone(), strip))
     }
 
