@@ -192,6 +192,26 @@ test("one played embed makes the others of its system work offline, with their p
   await play(later);
 });
 
+test("an update stores an embed's new scripts, but still no tool", async (t) => {
+  const site = await host(t);
+  await site.deploy(OLD);
+  const page = await site.open("lab/embed.html#raft/leader-crash");
+  await page.getByRole("button", { name: "Play" }).click();
+  await installed(page);
+  const [script] = /lab\/embed-\w+\.js/.exec(built.get("embed.html"));
+  const next = version("new");
+  next.set("lab/embed-NEWHASH0.js", next.get(script)).delete(script);
+  next.set("embed.html", Buffer.from(String(next.get("embed.html")).replace(script, "lab/embed-NEWHASH0.js")));
+  await site.deploy(await publish(next));
+  assert.equal(await update(page), "activated");
+  assert.ok(!site.sent.some((path) => /pptx|quickjs/.test(path)));
+  await site.stop();
+  await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
+  const later = await site.open("lab/embed.html#raft/leader-crash");
+  await later.getByRole("button", { name: "Play" }).click();
+  await ready(later);
+});
+
 test("an embed stores the full module when it needs it, and offers a reload if the host has another one by then", async (t) => {
   const site = await host(t);
   const other = version("new");

@@ -5,7 +5,7 @@
  * later worker. So a new worker can take over at once.
  */
 
-import { BASE, VersionCache } from "./version-cache.ts";
+import { BASE, isNeededByLab, VersionCache } from "./version-cache.ts";
 
 declare const self: ServiceWorkerGlobalScope;
 /** From `scripts/site/publish.mjs`: the version, the hash of `files.json`, and the site's top-level files and folders. */
@@ -36,13 +36,22 @@ function pathOf(url: string) {
 
 const isLab = (client: Client) => pathOf(client.url) === "index.html";
 
+/** Embeds need no tool that they have not loaded. A script's name has a hash, so all with the same name apart from that count. */
+function neededByEmbeds(stored: string[]) {
+  const withoutHash = (path: string) => path.replace(/-[A-Z0-9]{8}\.js$/, "");
+  const names = ["embed.html", ...stored.map(withoutHash)];
+  return (path: string) => isNeededByLab(path) && names.includes(withoutHash(path));
+}
+
 async function install() {
   // What worked offline before an update still does after it. The full module replaces the small ones.
   const stored = (await Promise.all((await VersionCache.all()).map((cache) => cache.files()))).flat();
   const isSmall = (path: string) => path.startsWith("modules/");
   const windows = await self.clients.matchAll({ includeUncontrolled: true });
-  const user = stored.includes("index.html") || windows.some(isLab) ? "lab" : "embed";
-  await current.install(BUILD.listHash, user, stored.includes(FULL) ? [FULL] : stored.filter(isSmall));
+  const isForLab = stored.includes("index.html") || windows.some(isLab);
+  const isNeeded = isForLab ? isNeededByLab : neededByEmbeds(stored);
+  const modules = stored.includes(FULL) ? [FULL] : stored.filter(isSmall);
+  await current.install(BUILD.listHash, (path) => isNeeded(path) || modules.includes(path));
   await current.keep(stored.filter((path) => !isSmall(path)));
   await self.skipWaiting();
 }
@@ -92,7 +101,7 @@ const isMissing = ({ ok, status, headers }: Response) =>
 async function welcome(client: Client, { version, loaded }: { version: string; loaded: string[] }) {
   const own = new VersionCache(version);
   // Restores a cache that the browser or another script has deleted.
-  if (version === current.version) await current.install(BUILD.listHash, isLab(client) ? "lab" : "embed");
+  if (version === current.version) await current.install(BUILD.listHash, isLab(client) ? isNeededByLab : neededByEmbeds([]));
   if (await own.isComplete()) {
     // The page's module is among these files.
     await own.keep(loaded.flatMap((url) => pathOf(url) ?? []));

@@ -6,9 +6,9 @@ type Hashes = Record<string, string>;
 /** Stored last, so a cache that has this list is complete. */
 const LIST = "files.json";
 /** Everything that the lab needs besides a wasm module. Other files are cached on first use. */
-const NEEDED = /^(index\.html|embed\.html|netsplit\.js|lab\/.*\.(js|wasm)|styles\/.*|data\/(words|course|search)\/.*)$/;
-/** An embed needs only a few of these, which it names when it has loaded. */
-const NEEDED_BY_EMBED = /^embed\.html$/;
+const NEEDED =
+  /^(index\.html|embed\.html|netsplit\.js|figure\.js|lab\/.*\.(js|wasm)|styles\/.*|data\/(words|course|search)\/.*)$/;
+export const isNeededByLab = (path: string) => NEEDED.test(path);
 /** Empty entries below this path record the tabs and frames that run this version. */
 const CLIENTS = "clients/";
 
@@ -34,14 +34,13 @@ export class VersionCache {
     return (await this.#stored(LIST)) !== undefined;
   }
 
-  /** Stores all needed files and these modules, or nothing. */
-  async install(listHash: string, user: "lab" | "embed", modules: string[] = []) {
+  /** Stores all needed files, or nothing. */
+  async install(listHash: string, isNeeded: (path: string) => boolean) {
     if (await this.isComplete()) return;
     try {
       const list = await download(LIST, listHash);
       const hashes: Hashes = await list.clone().json();
-      const pattern = user === "lab" ? NEEDED : NEEDED_BY_EMBED;
-      const needed = Object.entries(hashes).filter(([path]) => pattern.test(path) || modules.includes(path));
+      const needed = Object.entries(hashes).filter(([path]) => isNeeded(path));
       const files = await Promise.all(needed.map(async ([path, hash]) => [path, await download(path, hash)] as const));
       for (const [path, file] of files) await this.#store(path, file);
       await this.#store(LIST, list);
@@ -94,7 +93,7 @@ export class VersionCache {
 
   /** Caches what the full lab needs, after an embed has installed the version. */
   async keepNeeded() {
-    await this.keep(Object.keys(await this.#hashes()).filter((path) => NEEDED.test(path)));
+    await this.keep(Object.keys(await this.#hashes()).filter(isNeededByLab));
   }
 
   /** Caches a folder's files, as far as they are available. */
