@@ -7,7 +7,7 @@ import { dirname, extname, join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { hashOf, siteOf } from "./some-systems.js";
-import { recordWritten, wasChanged } from "./written.js";
+import { isReplaceable, recordWritten, wasChanged } from "./written.js";
 
 const USAGE = `Usage: npx --no -- netsplit-page COMMAND
 
@@ -94,9 +94,11 @@ function copy(folder, only) {
   const earlier = earlierHashes(folder);
   if (!earlier && readdirSync(folder).some((name) => !name.startsWith(".")))
     fail(`${folder} has other files. Give the lab a folder of its own, such as ${join(folder, "netsplit")}.`);
+  const wasWhole = Boolean(earlier?.["netsplit_bg.wasm"]);
   const isOurs = (path) => {
     if (!lstatSync(join(folder, path)).isFile()) return false;
-    if (MADE_FROM_LIST.includes(path)) return !wasChanged(join(folder, path));
+    // A whole copy always has these files, though an old one has no record of them. In any other copy, they may be the user's.
+    if (MADE_FROM_LIST.includes(path)) return wasWhole ? !wasChanged(join(folder, path)) : isReplaceable(join(folder, path));
     const content = readFileSync(join(folder, path));
     return path === LIST || hashOf(content) === earlier?.[path] || Boolean(files.get(path)?.equals(content));
   };

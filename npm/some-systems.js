@@ -30,16 +30,28 @@ export function siteOf(written, paths, read) {
   const kept = JSON.stringify(Object.fromEntries(modules.map((name) => [name, sizes[name]])));
   const meta = `<meta name="modules" content='${kept}'${cores.length > 0 ? ` data-cores="${cores.join(" ")}"` : ""} />`;
   for (const page of PAGES) {
-    const html = String(files.get(page))
-      .replace(MODULES, meta)
-      .replace("<html ", `<html data-only="${systems.join(", ")}" `);
-    files.set(page, Buffer.from(html));
+    const html = String(files.get(page)).replace(MODULES, meta).replace("<html ", `<html data-only="${systems.join()}" `);
+    files.set(page, Buffer.from(withHome(html, [...cores, ...systems])));
   }
   for (const path of paths.filter((path) => path.startsWith("data/words/"))) files.set(path, textsOf(path, modules, read));
+  for (const path of paths.filter((path) => path.startsWith("data/course/"))) files.set(path, courseOf(read(path), systems));
   return files;
 }
 
+/** The course with only these systems' playgrounds, from which the header makes its menu. @param {Buffer} file @param {string[]} systems */
+function courseOf(file, systems) {
+  const { cards, course } = JSON.parse(String(file));
+  const playgrounds = course.playgrounds.filter(({ system }) => systems.includes(system));
+  return Buffer.from(JSON.stringify({ cards, course: { ...course, playgrounds } }));
+}
+
 export const hashOf = (/** @type {Buffer} */ content) => createHash("sha256").update(content).digest("base64");
+
+/** A page opens with one of the kept systems. That also decides which module reads a lesson file. @param {string} html @param {string[]} systems */
+function withHome(html, systems) {
+  const [home, system] = /data-home="([a-z]+)\/.*?"/.exec(html);
+  return systems.includes(system) ? html : html.replace(home, `data-home="${systems[0]}/play"`);
+}
 
 /** @param {string} written @param {string[]} known */
 function systemsIn(written, known) {

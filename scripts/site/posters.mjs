@@ -63,7 +63,10 @@ async function figurePosters(lab, card, lang) {
     const { opens, film } = playground.press({ film: id }).value;
     const run = lab.Lab.open({ scenario: card.id, plan: opens }, { lang }).value;
     await run.seekTime(film.start_us);
-    all.push([id, poster({ id, title, question }, (theme) => run.svg(film.view, { ...FIGURE, theme }).value)]);
+    const draw = (theme) => run.svg(film.view, { ...FIGURE, theme }).value;
+    const opening = poster({ id, title, question }, draw);
+    await run.seekTime(film.end_us);
+    all.push([id, { ...opening, ending: withoutNames(draw("light")) }]);
     run.free();
   }
   playground.free();

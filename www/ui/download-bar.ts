@@ -19,6 +19,7 @@ export function progressIn(place: HTMLElement) {
     const problem = progress && problemOf(progress);
     place.hidden = progress === null;
     place.toggleAttribute("data-problem", problem !== null);
+    place.classList.toggle("left-out", progress?.problem === "left-out");
     if (problem === null) alert.remove();
     if (progress === null) return;
     if (!place.contains(bar)) place.prepend(bar, figure);
@@ -32,7 +33,9 @@ export function progressIn(place: HTMLElement) {
 }
 
 export const leftOut = () =>
-  t("This copy of the lab leaves that out. It only runs these systems: {systems}.", { systems: ONLY ?? "" });
+  t("This copy of the lab was made with --only {systems}. It lacks the other systems, and the tools that need them all.", {
+    systems: ONLY ?? "",
+  });
 
 function problemOf({ percent, problem }: Progress) {
   switch (problem) {

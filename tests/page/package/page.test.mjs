@@ -99,6 +99,9 @@ test("copy --only replaces a whole copy, runs the manual's figure and its lab, a
     copied.filter((path) => /\.wasm$|netsplit\.html|worker|paxos-/.test(path)),
     ["modules/cores_bg.wasm"],
   );
+  writeFileSync(join(project, "some/netsplit/netsplit.html"), "mine");
+  assert.equal(command(project, "copy", "some/netsplit", "--only", "raft,lock").status, 0);
+  assert.match(command(project, "copy", "some/netsplit").stderr, /nothing was copied.*\n {2}netsplit\.html\n$/);
   writeFileSync(join(project, "some/index.html"), `${MANUALS_PAGE}<link rel="icon" href="data:,">`);
   const site = await serve(join(project, "some"), "/", "no-store", { compresses: false });
   t.after(site.stop);
@@ -109,7 +112,7 @@ test("copy --only replaces a whole copy, runs the manual's figure and its lab, a
   await visit.page.goto(`${site.url}netsplit/#lock/play`);
   await visit.page.getByRole("button", { name: "Pause the holder" }).waitFor();
   await visit.page.evaluate(() => (location.hash = "paxos/play"));
-  await visit.page.getByText("It only runs these systems: raft, lock.").waitFor();
+  await visit.page.getByText("was made with --only raft,lock.").waitFor();
 });
 
 test("the manual's lesson plays to its takeaway on a nested page of the MkDocs example", async (t) => {
@@ -121,7 +124,7 @@ test("the manual's lesson plays to its takeaway on a nested page of the MkDocs e
     recursive: true,
     filter: (path) => !/^\/(site|docs\/netsplit|node_modules|package)/.test(path.slice(example.length)),
   });
-  assert.equal(command(project, "copy", "docs/netsplit").status, 0);
+  assert.equal(command(project, "copy", "docs/netsplit", "--only", "raft,lock,clock,router").status, 0);
   const built = spawnSync(join(ROOT, "scripts/testing/mkdocs"), ["build", "--strict"], { cwd: project, encoding: "utf8" });
   assert.equal(built.status, 0, built.stderr);
 

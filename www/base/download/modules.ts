@@ -20,7 +20,7 @@ export const CORES = meta?.dataset.cores?.split(" ") ?? [];
 /** Whether the address asks for that module in place of theirs. */
 export const SHARES_MODULE = /[?&]cores=1/.test(location.search);
 
-/** From `netsplit-page copy --only`: the systems of a copy that lacks the full module, in words. Undefined in a whole one. */
+/** From `netsplit-page copy --only`: the systems of a copy that lacks the full module. Undefined in a whole one. */
 export const ONLY = document.documentElement.dataset.only;
 
 /** The paths of a module's glue and wasm in the site. */

@@ -14,7 +14,8 @@ import type { Download } from "../../base/download/download.ts";
 import { IS_ONE_FILE } from "../../base/download/files.ts";
 import { preloadFirstModule } from "../../base/download/modules.ts";
 import { withoutPunctuation } from "../../base/link-punctuation.ts";
-import { Figure, IN_SIGHT } from "./figure.ts";
+import { leftOut } from "../../ui/download-bar.ts";
+import { Figure, THRESHOLDS } from "./figure.ts";
 import { readFigureOptions } from "./figure-options.ts";
 import { drawPoster } from "./poster.ts";
 import { followSlides } from "./slides.ts";
@@ -56,7 +57,7 @@ export class Embed {
         this.#look(entries.at(-1) as IntersectionObserverEntry);
         looked();
       };
-      new IntersectionObserver(look, { threshold: [0, IN_SIGHT] }).observe(document.documentElement);
+      new IntersectionObserver(look, { threshold: this.figure ? THRESHOLDS : 0 }).observe(document.documentElement);
     });
   }
 
@@ -151,6 +152,7 @@ export class Embed {
     this.poster.show(null);
     download.addEventListener("change", () => {
       this.poster.show(download.progress);
+      if (download.progress?.problem === "left-out") this.figure?.onRefusal(leftOut());
       if (!download.hasFailed) return;
       this.#failed.reject(new Error("the download failed"));
       this.#failed = nextFailure();

@@ -30,7 +30,9 @@ export function showFigure(root: LabRoot, figure: Figure) {
   app.on(["open"], choosePainting);
   app.look.figure = {};
   followFilms(app);
-  app.presenter.hidesStory = true;
+  // Steps that the figure does not perform have their buttons in the page, as if that were the story. Playback waits for them.
+  app.presenter.hidesStory = app.presenter.mayPerform;
+  app.presenter.mayPerform = true;
   root.append(
     h(
       "main",
@@ -38,6 +40,7 @@ export function showFigure(root: LabRoot, figure: Figure) {
       h("h1", { class: "hidden" }, "Netsplit"),
       part("netsplit-titles"),
       part("netsplit-stage"),
+      hint(app),
       buttons(app, figure),
       hidden(region("netsplit-cut-bar", "group", t("Partition the network"))),
       part("netsplit-caption"),
@@ -68,10 +71,19 @@ function followFilms(app: App) {
   });
 }
 
+/** Says what the reader can do in a playground's cluster, until the first action. */
+function hint(app: App) {
+  const line = h("p", { class: "figure-hint", hidden: true }, t("Click a server, or drag a line through the network."));
+  app.on(["open", "branches", "look"], () => {
+    const isCluster = app.lab !== null && app.run.traits.hasQuickButtons && app.look.view === "cluster";
+    line.hidden = !isCluster || app.actions.doneUntil(Infinity).length > 0;
+  });
+  return line;
+}
+
 function buttons(app: App, figure: Figure) {
   const toggle = h("button", {
     type: "button",
-    class: "play",
     onclick: () => (app.run.playing ? figure.pause() : figure.play()),
   });
   const draw = () => {
@@ -89,11 +101,13 @@ function buttons(app: App, figure: Figure) {
 /** Gives a run that has just opened the figure's cluster and view. Returns why it cannot be a figure, or else an empty text. */
 export async function arrangeRun(app: App, { servers, view }: FigureOptions): Promise<string> {
   if (!app.lab) return "";
-  if (app.address.problems.length > 0) return sentenceOf(app.address.problems);
+  const problems = app.address.problems.filter(({ name }) => name !== "view");
+  if (problems.length > 0) return sentenceOf(problems);
   if (app.run.awaitsRun) return t("A figure runs no code. Use an embed instead.");
   const problem = servers === null ? "" : resize(app, servers);
   await app.lab.arrive();
   const known = app.run.views.find((each) => each === view);
+  if (view && !known) return t('There is no view "{view}". This run has: {views}.', { view, views: app.run.views.join(", ") });
   if (known) app.look.setView(known);
   return problem;
 }

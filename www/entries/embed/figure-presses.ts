@@ -8,8 +8,16 @@ import type { Figure } from "./figure.ts";
 /** Why words are refused. Wrong ones are a mistake of the page's author, and others may be possible at another moment. */
 export type Obstacle = { message: string; isWrong: boolean };
 
-/** The refusals that no other moment of the run would change. */
-const MISTAKES = ["no-such-intent", "no-such-name", "no-such-control", "no-playground", "bad-data", "bad-choice"];
+/** The refusals that another moment of the run may change. */
+const PASSING = ["cannot-now", "nothing-to-do", "not-enabled", "refused"];
+
+/** The mistakes that only a press reveals, such as a request without its value, by their words. */
+const found = new Map<string, Obstacle>();
+
+const obstacleFrom = (error: { code: string; message: string; hint?: string }): Obstacle => ({
+  message: refusal(error),
+  isWrong: !PASSING.includes(error.code),
+});
 
 /** The words that act on the figure itself. All others are intents for the lab. */
 const OWN = new Map<string, (figure: Figure) => unknown>([
@@ -28,16 +36,20 @@ export async function press(app: App, figure: Figure, words: string): Promise<st
     return null;
   }
   const result = app.actions.pressForHost(words);
-  if (!result.ok) return refusal(result.error);
+  if (!result.ok) {
+    if (result.error.code === "bad-operation") found.set(words, obstacleFrom(result.error));
+    app.changed("branches");
+    return refusal(result.error);
+  }
   await playFilm(app, result.value, false);
   figure.play();
   return null;
 }
 
-export function obstacleOf({ run }: App, words: string): Obstacle | null {
+function obstacleOf({ run }: App, words: string): Obstacle | null {
   if (ownAction(words)) return null;
   const result = run.need().checkPress(words, { ...run.embedLimits.options, is_by_host: true });
-  return result.ok ? null : { message: refusal(result.error), isWrong: MISTAKES.includes(result.error.code) };
+  return result.ok ? (found.get(words) ?? null) : obstacleFrom(result.error);
 }
 
 /** Tells the obstacle of each of the page's intents, and again whenever one changes. Returns the function that names the intents. */

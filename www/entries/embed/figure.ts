@@ -1,5 +1,5 @@
 /**
- * Decides when a figure loads and plays. It loads as it comes into view, plays while half of it is in view, and rests otherwise.
+ * Decides when a figure loads and plays. It loads as it comes into view, begins once enough of it is in view, and rests out of view.
  * With reduced motion it waits for a press before it plays, and with data saving before it loads.
  */
 
@@ -8,8 +8,10 @@ import { preloadFirstModule, SHARES_MODULE } from "../../base/download/modules.t
 import type { Embed } from "./embed.ts";
 import type { FigureOptions } from "./figure-options.ts";
 
-/** The part of a figure that must be in view for it to begin. */
-export const IN_SIGHT = 0.5;
+/** The height of a figure that must be in view for it to begin by itself, in pixels. A part of it would not do for a tall one. */
+const IN_SIGHT = 180;
+/** The parts of a figure in view at which it is told so. */
+export const THRESHOLDS = [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7];
 /** How long a loop shows its ending. */
 const ENDING_MS = 4000;
 
@@ -24,8 +26,10 @@ export class Figure {
   #lesson: string | null = null;
   /** What the figure does as soon as it is in sight. */
   #due: "play" | "restart" | null = savesData() || isCalm() ? null : "play";
-  /** The part of it that is in view, or null for none. */
+  /** The height of it that is in view, or null for none. */
   #visible: number | null = null;
+  /** Whether the reader has pressed something, and so is looking at it. */
+  #isAskedFor = false;
   #hasPreloaded = false;
   #isReady = false;
   #loopTimer = 0;
@@ -43,8 +47,8 @@ export class Figure {
     for (const type of ["pointerdown", "keydown"]) addEventListener(type, () => clearTimeout(this.#loopTimer));
   }
 
-  look({ isIntersecting, intersectionRatio }: IntersectionObserverEntry) {
-    this.#visible = isIntersecting ? intersectionRatio : null;
+  look({ isIntersecting, intersectionRect }: IntersectionObserverEntry) {
+    this.#visible = isIntersecting ? intersectionRect.height : null;
     this.#follow();
   }
 
@@ -64,8 +68,9 @@ export class Figure {
     this.#follow();
   }
 
-  /** Plays now, or as soon as the figure is in sight. */
+  /** Plays now, or as soon as the figure is in view. */
   play() {
+    this.#isAskedFor = true;
     this.#due = "play";
     this.#follow();
   }
@@ -98,7 +103,7 @@ export class Figure {
       return app.time.pause();
     }
     if (!app && !savesData()) this.#load();
-    if (!app?.lab || !this.#isReady || this.#visible < IN_SIGHT) return;
+    if (!app?.lab || !this.#isReady || (this.#visible < IN_SIGHT && !this.#isAskedFor)) return;
     const due = this.#due;
     this.#due = null;
     if (due === "restart") void this.restart();

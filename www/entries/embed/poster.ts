@@ -10,9 +10,11 @@ import { icon } from "../../ui/icons.ts";
 
 /**
  * A scenario's poster in one language, from `scripts/site/posters.mjs`. `picture` describes the SVG, which has the light theme. `dark`
- * has the counterpart of each of its colors.
+ * has the counterpart of each of its colors. A film also has its last frame, for paper.
  */
-type Poster = { title: string; question: string; picture: string; light: string; dark: Record<string, string> };
+type Poster = { title: string; question: string; picture: string; light: string; dark: Record<string, string>; ending?: string };
+
+const urlOf = (svg: string) => `data:image/svg+xml,${encodeURIComponent(svg)}`;
 
 export function drawPoster(options: EmbedOptions, { play, retry }: { play(): void; retry(): void }) {
   const place = document.querySelector(".poster") as HTMLElement;
@@ -51,7 +53,15 @@ export function drawPoster(options: EmbedOptions, { play, retry }: { play(): voi
     const { light, dark } = sourcesOf(poster);
     const media = theme === "dark" ? "screen" : "screen and (prefers-color-scheme: dark)";
     const darkSource = theme !== "light" && h("source", { media, srcset: dark });
-    picture.replaceChildren(h("picture", null, darkSource, h("img", { alt: poster.picture, src: light })));
+    picture.replaceChildren(
+      h(
+        "picture",
+        null,
+        poster.ending && h("source", { media: "print", srcset: urlOf(poster.ending) }),
+        darkSource,
+        h("img", { alt: poster.picture, src: light }),
+      ),
+    );
   }
 
   /** Covers the question, which keeps its room so that the picture does not move. */
@@ -90,7 +100,7 @@ export function drawPoster(options: EmbedOptions, { play, retry }: { play(): voi
       }
       const focused = place.contains(document.activeElement);
       place.remove();
-      if (focused) (document.querySelector(":is(.figure-buttons, netsplit-time) .play") as HTMLElement | null)?.focus();
+      if (focused) (document.querySelector(".figure-buttons > button, netsplit-time .play") as HTMLElement | null)?.focus();
     },
   };
 }
@@ -99,8 +109,7 @@ export function drawPoster(options: EmbedOptions, { play, retry }: { play(): voi
 function sourcesOf({ light, dark }: Poster) {
   const svg = "figure" in document.documentElement.dataset ? light.replace(/<rect width=.*?>/, "") : light;
   const darkSvg = svg.replace(/(?<=(?:fill|stroke)=")#\w+/g, (color) => dark[color] ?? color);
-  const url = (text: string) => `data:image/svg+xml,${encodeURIComponent(text)}`;
-  return { light: url(svg), dark: url(darkSvg) };
+  return { light: urlOf(svg), dark: urlOf(darkSvg) };
 }
 
 async function posterOf(scenario: string): Promise<Poster | null> {

@@ -74,7 +74,7 @@ export class FigureElement extends HTMLElement {
     const rows = (this.#option("caption") === "1" ? CAPTION_HEIGHT : 0) + (this.#option("time") === "1" ? TIME_HEIGHT : 0);
     const height = Number(this.#option("height"));
     this.#place.replaceChildren();
-    this.#place.style.height = height ? `${height}px` : `calc(clamp(360px, 58cqw, 460px) + ${rows}px)`;
+    this.#place.style.height = height ? `${height}px` : `calc(clamp(380px, 58cqw, 460px) + ${rows}px)`;
   }
 
   /** An attribute without a value is a flag that is on. */

@@ -24,7 +24,7 @@ export function systemRow(app: App) {
   return html`
     <div class="systems" role="toolbar" aria-label=${t("Systems")} @keydown=${moveInRow} @focusin=${moveTabStop}>
       ${featured.map(link)}
-      <button type="button" class="quiet" tabindex="-1" aria-haspopup="menu"
+      <button type="button" class="quiet" tabindex="-1" aria-haspopup="menu" ?hidden=${others.length === 0}
         aria-current=${shown?.featured === false ? "true" : nothing}
         @click=${(event: Event) => offer(app, others, event)}><span>${t("More systems")}</span>${icon("down")}</button>
     </div>`;

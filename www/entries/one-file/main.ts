@@ -1,5 +1,6 @@
 /** Entry point of `netsplit.html`. The query decides which page of the site it becomes: the lab, an embed, or the manual. */
 
+import { h } from "../../base/dom.ts";
 import { isTooOld } from "../../base/too-old.ts";
 import { loadTypeface } from "../../base/typeface.ts";
 import { followMovedAddress } from "../manual/moved.ts";
@@ -58,6 +59,7 @@ function show(page: Document) {
 /** Shows a page of the manual, with its links and images pointing into this file. */
 async function showManual(path: string, leadsToLab: boolean) {
   const page = await parse(path);
+  replaceFigures(page);
   const resolve = (relative: string | null) => new URL(relative ?? "", `site:/${path}`);
   for (const link of page.querySelectorAll<HTMLAnchorElement>("a[href]:not([href^='#'])")) {
     const { protocol, pathname, hash } = resolve(link.getAttribute("href"));
@@ -77,6 +79,16 @@ async function showManual(path: string, leadsToLab: boolean) {
   followMovedAddress();
   followOutline();
   offerSearch({ fetchFile, pageUrl }, leadsToLab);
+}
+
+/** This file loads no frames. So a figure becomes its image and a link to its run, and the buttons for it become text. */
+function replaceFigures(page: Document) {
+  for (const button of page.querySelectorAll("[data-netsplit]")) button.replaceWith(button.textContent ?? "");
+  for (const figure of page.querySelectorAll("netsplit-figure")) {
+    const source = figure.getAttribute("src");
+    const link = h("a", { href: `/index.html#${source}` }, source);
+    figure.replaceWith(...figure.children, h("p", null, "Figure: ", h("code", null, link)));
+  }
 }
 
 /** The URL of a file in the archive. A missing image is empty, so its element reports an error as it does on the site. */

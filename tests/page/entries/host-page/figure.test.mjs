@@ -13,8 +13,8 @@ const GAP = '<p style="height: 200vh">Text</p>';
 const button = (words, more = "") => `<button data-netsplit="${words}" ${more}>${words}</button>`;
 
 /** Opens a page with this content. `options` are those of a visit, and `files` stand beside the page. */
-async function notes(t, body, { files = {}, ...options } = {}) {
-  const { folder, labBytes, remove } = siteWith({ "index.html": pageWith(body), ...files });
+async function notes(t, body, { files = {}, systems = CORES, ...options } = {}) {
+  const { folder, labBytes, remove } = siteWith({ "index.html": pageWith(body), ...files }, systems);
   const site = await serve(folder, "/notes/", "max-age=3600", { compresses: false });
   t.after(async () => {
     await site.stop();
@@ -186,26 +186,51 @@ test("a lesson file plays to its end, and a link opens at its run, both without 
   assert.deepEqual((await statusesIn(await loaded(page))).slice(0, 3), ["running", "crashed", "crashed"]);
 });
 
+test("a lesson that does not perform its steps waits for their buttons", async (t) => {
+  const body = `${button("step 1")}${button("step 2")}<netsplit-figure src="lesson.toml" perform="0"></netsplit-figure>`;
+  const { page } = await notes(t, body, { files: { "lesson.toml": LESSON } });
+  const frame = await loaded(page);
+  await page.locator("button:disabled", { hasText: "step 2" }).waitFor();
+  assert.ok(!(await statusesIn(frame)).includes("crashed"));
+  const completed = page.evaluate(() => new Promise((done) => addEventListener("netsplit-completed", () => done())));
+  await page.getByRole("button", { name: "step 1" }).click();
+  await page.getByRole("button", { name: "step 2" }).click();
+  await completed;
+});
+
+test("a copy without Raft opens a lesson file, and a figure taller than the window plays", async (t) => {
+  const lesson = 'system = "clock"\ntitle = "Two clocks"\n[plan]\ncluster = { servers = 2, clients = 0 }\nend = "60 s"';
+  const body = '<netsplit-figure src="clocks.toml" height="1600"></netsplit-figure>';
+  const { page } = await notes(t, body, { files: { "clocks.toml": lesson }, systems: ["lock", "clock"] });
+  const started = page.evaluate(
+    () => new Promise((done) => addEventListener("netsplit-state", ({ detail }) => detail.at_us > 0 && done())),
+  );
+  assert.equal((await statusesIn(await loaded(page))).length, 2);
+  await started;
+});
+
 test("each mistake is explained in its place, as text", async (t) => {
   const figures = [
     ['src="<b>raft</b>"', /src <b>raft<\/b>\nWrite a scenario's id/],
     ['src="raft/ply"', /There is no scenario raft\/ply/],
     ['src="lock/play?show=pause"', /options are: paused-holder/],
-    ['src="raft/play" view="logs"', /options are: cluster, .*log/],
+    ['src="raft/play" view="logs"', /no view "logs". This run has: cluster, .*log/],
     ['src="raft/play" loop="yes"', /loop yes\n.*loop="1"/],
     ['src="raft/play" servers="400"', /numbers of servers: /],
     ['src="wrong.toml"', /Line 11 of wrong\.toml: end = "<b>soon<\/b>"/],
+    ['src="paxos/play"', /src paxos\/play\n.*--only raft,lock,clock,router/],
   ];
-  const wrongButtons = `${button("crash <i>laeder</i>")}${button("explode")}${button("split", 'data-netsplit-for="none"')}`;
-  const others = [...figures.map(([written]) => written), 'src="paxos/play"'].map(
-    (written) => `<netsplit-figure ${written}></netsplit-figure>`,
-  );
+  const wrongButtons = `${button("crash <i>laeder</i>")}${button("explode")}${button("put x")}${button("remedy leader")}${button("split", 'data-netsplit-for="none"')}`;
+  const others = figures.map(([written]) => `<netsplit-figure ${written}></netsplit-figure>`);
   const files = { "wrong.toml": LESSON.replace('end = "450 ms"', 'end = "<b>soon</b>"') };
   const prepare = (page) =>
     page.route("**/pictures/{raft-ply,lock-play.pause,paxos-play.figure}.json", (route) => route.fulfill({ json: {} }));
   const { page } = await notes(t, `<p>${wrongButtons}</p>${RAFT}${others.join("")}`, { files, prepare });
   await page.getByText('"crash <i>laeder</i>": No node has the name').waitFor();
-  await page.getByText('"explode": These words are no action.').waitFor();
+  await page.getByText('"explode": These words name no action.').waitFor();
+  await page.getByRole("alert").filter({ hasText: '"remedy leader":' }).waitFor();
+  await page.getByRole("button", { name: "put x" }).click();
+  await page.getByRole("alert").filter({ hasText: '"put x":' }).waitFor();
   await page.getByRole("button", { name: "split" }).click();
   await page.getByText("The page has no figure for this button.").waitFor();
   for (const [n, [, pattern]] of figures.entries()) {
@@ -213,9 +238,6 @@ test("each mistake is explained in its place, as text", async (t) => {
     await figure.scrollIntoViewIfNeeded();
     assert.match(await figure.getByRole("alert").innerText(), pattern);
   }
-  const leftOut = page.locator("netsplit-figure").last();
-  await leftOut.scrollIntoViewIfNeeded();
-  await leftOut.frameLocator("iframe").getByText("It only runs these systems: raft, lock, clock, router.").waitFor();
 });
 
 test("a fence makes a figure, which follows the page's theme and language", async (t) => {
