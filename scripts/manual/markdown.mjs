@@ -8,9 +8,6 @@ const SCENARIO_ID = /(?<![\w/.-])([a-z]+\/[a-z0-9-]+)(?![\w/-]|\.\w)(\?seed=\d+)
 /** Links and headings are matched too, so that the code in them gets no second link. */
 const CODE = /<a href.*?<\/a>|<h\d>.*?<\/h\d>|<code.*?<\/code>/gs;
 
-/** A picture whose title names its scenario, and perhaps a view. */
-const LIVE_PICTURE = /<p>(<img [^>]*?) title="([a-z]+\/[a-z0-9-]+)(?: in the ([a-z-]+) view)?"><\/p>/g;
-
 /**
  * @param {string} path of the document in the repository
  * @param {string} markdown
@@ -30,19 +27,12 @@ export function render(path, markdown, scenarios) {
     },
   });
   const lab = linkFrom(path, "index.html");
-  const live = html.replaceAll(LIVE_PICTURE, livePicture);
-  const linked = live.replaceAll(CODE, (element) =>
+  const linked = html.replaceAll(CODE, (element) =>
     element.startsWith("<code") ? linkScenarios(element, scenarios, lab) : element,
   );
   const labeled = linked.replaceAll(/<table>.*?<\/table>/gs, labelCells);
   // Horizontally scrolling blocks must be reachable by keyboard.
   return { html: labeled.replaceAll(/<(pre|table)>/g, '<$1 tabindex="0">'), pictures };
-}
-
-/** `www/entries/manual/live.ts` adds the button that runs it. Its arguments are those of a match of `LIVE_PICTURE`. */
-function livePicture(_, image, scenario, view = "") {
-  const caption = `<figcaption><span>Scenario <code>${scenario}</code></span></figcaption>`;
-  return `<figure data-scenario="${scenario}" data-view="${view}">${image}>${caption}</figure>`;
 }
 
 /** @param {string} code as HTML @param {Set<string>} scenarios @param {string} lab the link to the lab */

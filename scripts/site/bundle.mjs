@@ -142,6 +142,7 @@ const SHEETS = {
   code: "course/code-editor/workbench.css",
   drag: "views/time-bar/flags/flags.css",
   "embed-lab": "entries/embed/lab.css",
+  figure: "entries/embed/figure-poster.css",
   given: "panels/playground/given-form.css",
   glossary: "course/glossary/glossary.css",
   "make-lesson": "share/make-lesson/make-lesson.css",

@@ -55,25 +55,6 @@ test("the four cores have three to five figures, which play and understand every
   }
 });
 
-test("a picture of any other system runs its scenario when it is pressed, and loads nothing before", async (t) => {
-  for (const system of ["paxos", "store"]) {
-    const visit = await lab.visit(t, { path: `docs/systems/${system}.html`, size: sizes.laptop, started: false });
-    const { page } = visit;
-    const figures = await page.locator("figure").all();
-    assert.equal(figures.length, await page.locator("main img").count());
-    assert.ok(!visit.requests.some((url) => /embed|\.wasm/.test(url)));
-    await visit.assertAccessible();
-    for (const [n, figure] of figures.entries()) {
-      await (n === 0 ? figure.getByRole("button", { name: "Run it here" }).press("Enter") : figure.getByRole("img").click());
-      assert.ok(await figure.locator("iframe").evaluate((frame) => frame === document.activeElement));
-      const embed = await (await figure.locator("iframe").elementHandle()).contentFrame();
-      await embed.waitForFunction(() => document.querySelector("netsplit-lab")?.app?.run.playing);
-      await opens(embed, await figure.getAttribute("data-scenario"));
-    }
-    await visit.close();
-  }
-});
-
 test("the search finds subjects, settings and mistyped words, by keyboard", async (t) => {
   const visit = await lab.visit(t, { path: "docs/systems/bus.html", size: sizes.laptop, started: false });
   const { page } = visit;

@@ -36,7 +36,10 @@ export async function crashLeaderByButton() {
   const figure = document.querySelector("netsplit-figure");
   const button = document.querySelector("button");
   const until = (type, isMet) =>
-    new Promise((met) => figure.addEventListener(type, ({ detail }) => isMet(detail) && met(detail)));
+    new Promise((met, failed) => {
+      figure.addEventListener(type, ({ detail }) => isMet(detail) && met(detail));
+      setTimeout(() => failed(new Error(`no ${type} was as expected`)), 120_000);
+    });
   await until("netsplit-state", ({ playing }) => playing);
   let wasDisabled = false;
   new MutationObserver(() => (wasDisabled ||= button.disabled)).observe(button, { attributes: true });

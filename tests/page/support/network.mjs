@@ -72,7 +72,9 @@ export async function hostByHand(t, site, { only } = {}) {
 /** @param {string} page @param {string} name @returns {string} the page's HTML, which lists only this small module */
 function withModule(page, name) {
   const html = readFileSync(join(DIST, page), "utf8");
-  return html.replace(/(?<=name="modules" content=')[^']+/, (sizes) => JSON.stringify(JSON.parse(sizes), [name]));
+  return html
+    .replace(/ data-cores=".*?"/, "")
+    .replace(/(?<=name="modules" content=')[^']+/, (sizes) => JSON.stringify(JSON.parse(sizes), [name]));
 }
 
 /** Fails a wait that would otherwise never end. */

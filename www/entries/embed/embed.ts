@@ -11,12 +11,11 @@ import { followWorker, keepOffline } from "../../app/wasm/offline.ts";
 import { isOutdated, reload } from "../../app/wasm/version.ts";
 import { STALL_MS } from "../../base/download/attempt.ts";
 import type { Download } from "../../base/download/download.ts";
-import { IS_ONE_FILE } from "../../base/download/files.ts";
+import { IS_ONE_FILE, loadStyles } from "../../base/download/files.ts";
 import { preloadFirstModule } from "../../base/download/modules.ts";
 import { withoutPunctuation } from "../../base/link-punctuation.ts";
 import { leftOut } from "../../ui/download-bar.ts";
-import { Figure, THRESHOLDS } from "./figure.ts";
-import { readFigureOptions } from "./figure-options.ts";
+import type { Figure } from "./figure.ts";
 import { drawPoster } from "./poster.ts";
 import { followSlides } from "./slides.ts";
 
@@ -45,19 +44,19 @@ export class Embed {
   /** Resolves once the embed's visibility is known. */
   #looked: Promise<void>;
 
-  constructor() {
+  /** @param Kind the class `Figure`, if the embed is one */
+  constructor(Kind: typeof Figure | null) {
     const { theme } = this.options;
     if (theme) document.documentElement.dataset.theme = theme;
-    const figureOptions = readFigureOptions(location.search, location.hash);
-    this.figure = figureOptions && new Figure(this, figureOptions);
-    if (figureOptions && this.options.picture !== null) this.options.picture = figureOptions.poster;
+    this.figure = Kind && new Kind(this);
+    if (this.figure && this.options.picture !== null) this.options.picture = this.figure.options.poster;
     this.poster = drawPoster(this.options, { play: () => void this.play(), retry: () => void this.#retry() });
     this.#looked = new Promise((looked) => {
       const look = (entries: IntersectionObserverEntry[]) => {
         this.#look(entries.at(-1) as IntersectionObserverEntry);
         looked();
       };
-      new IntersectionObserver(look, { threshold: this.figure ? THRESHOLDS : 0 }).observe(document.documentElement);
+      new IntersectionObserver(look, { threshold: this.figure?.thresholds ?? 0 }).observe(document.documentElement);
     });
   }
 
@@ -197,12 +196,22 @@ function nextFailure() {
   return { promise, reject };
 }
 
-const embed = new Embed();
-followWorker();
-void embed.loaded.then(keepOffline);
-followSlides(embed);
+function start(Kind: typeof Figure | null) {
+  const embed = new Embed(Kind);
+  followWorker();
+  void embed.loaded.then(keepOffline);
+  followSlides(embed);
+  return embed.options.parent ? import("./messages.ts").then(({ listen }) => listen(embed)) : null;
+}
+
+/** Other embeds do without a figure's code and styles. */
+async function startFigure() {
+  const [{ Figure }] = await Promise.all([import("./figure.ts"), loadStyles("styles/figure.css")]);
+  return start(Figure);
+}
+
 /** Resolves once the embed handles the host page's messages. */
-export const listening = embed.options.parent ? import("./messages.ts").then(({ listen }) => listen(embed)) : null;
+export const listening = new URLSearchParams(location.search).get("figure") === "1" ? startFigure() : start(null);
 
 // A page key that the embed has no use for returns the keyboard to the surrounding page.
 addEventListener("keydown", (event) => {

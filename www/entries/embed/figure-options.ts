@@ -17,10 +17,9 @@ export type FigureOptions = {
 
 export const FIGURE_NAMES = ["figure", "logs", "caption", "time", "loop", "servers"];
 
-/** Null for an embed that is no figure. The element has checked the values. */
-export function readFigureOptions(search: string, hash: string): FigureOptions | null {
+/** The element has checked the values. */
+export function readFigureOptions(search: string, hash: string): FigureOptions {
   const query = new URLSearchParams(search);
-  if (query.get("figure") !== "1") return null;
   const logs = query.has("logs") ? query.get("logs") === "1" : null;
   const servers = query.get("servers");
   const view = query.get("view");

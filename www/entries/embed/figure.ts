@@ -6,12 +6,10 @@
 import type { App } from "../../app/app.ts";
 import { preloadFirstModule, SHARES_MODULE } from "../../base/download/modules.ts";
 import type { Embed } from "./embed.ts";
-import type { FigureOptions } from "./figure-options.ts";
+import { readFigureOptions } from "./figure-options.ts";
 
 /** The height of a figure that must be in view for it to begin by itself, in pixels. A part of it would not do for a tall one. */
 const IN_SIGHT = 180;
-/** The parts of a figure in view at which it is told so. */
-export const THRESHOLDS = [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7];
 /** How long a loop shows its ending. */
 const ENDING_MS = 4000;
 
@@ -19,6 +17,9 @@ const savesData = () => Boolean(Reflect.get(navigator, "connection")?.saveData);
 const isCalm = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 export class Figure {
+  readonly options = readFigureOptions(location.search, location.hash);
+  /** The parts of it in view at which it must be told so. */
+  readonly thresholds = [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7];
   /** Tells the page why the figure cannot be shown. */
   onRefusal = (_message: string) => {};
   readonly #address = location.hash;
@@ -34,14 +35,11 @@ export class Figure {
   #isReady = false;
   #loopTimer = 0;
 
-  constructor(
-    private readonly embed: Embed,
-    readonly options: FigureOptions,
-  ) {
+  constructor(private readonly embed: Embed) {
     const root = document.documentElement;
     root.toggleAttribute("data-figure", true);
-    root.toggleAttribute("data-caption", options.hasCaption);
-    root.toggleAttribute("data-time", options.hasTimeBar);
+    root.toggleAttribute("data-caption", this.options.hasCaption);
+    root.toggleAttribute("data-time", this.options.hasTimeBar);
     document.addEventListener("visibilitychange", () => this.#follow());
     // A reader who turns to the ending keeps it.
     for (const type of ["pointerdown", "keydown"]) addEventListener(type, () => clearTimeout(this.#loopTimer));

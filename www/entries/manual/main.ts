@@ -1,7 +1,6 @@
 /** Entry point of the manual's pages, published as `docs/manual.js`. */
 
 import { loadTypeface } from "../../base/typeface.ts";
-import { offerLivePictures } from "./live.ts";
 import { followMovedAddress } from "./moved.ts";
 import { followOutline } from "./outline.ts";
 import { offerSearch } from "./search.ts";
@@ -13,5 +12,4 @@ const fetchFile = (path: string) => fetch(pageUrl(path));
 void loadTypeface(fetchFile);
 followMovedAddress();
 followOutline();
-offerLivePictures(pageUrl("embed.html"));
 offerSearch({ pageUrl, fetchFile });

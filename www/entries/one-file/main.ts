@@ -87,7 +87,7 @@ function replaceFigures(page: Document) {
   for (const figure of page.querySelectorAll("netsplit-figure")) {
     const source = figure.getAttribute("src");
     const link = h("a", { href: `/index.html#${source}` }, source);
-    figure.replaceWith(...figure.children, h("p", null, "Figure: ", h("code", null, link)));
+    figure.replaceWith(...figure.children, h("p", null, h("code", null, link)));
   }
 }
 

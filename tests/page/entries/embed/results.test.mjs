@@ -46,9 +46,10 @@ test("an exercise is completed only while the editor's code has passed all tests
 
 test("the host sets the theme before and after Play, gets the prediction, and keeps its run after a wrong lesson", async (t) => {
   const { page, embed } = await embedded(t, "&story=1&theme=light#raft/leader-crash");
-  const light = await embed.locator(".poster img").getAttribute("src");
+  const shown = () => embed.locator(".poster img").evaluate((image) => image.decode().then(() => image.currentSrc));
+  const light = await shown();
   assert.equal((await ask(page, { type: "theme", theme: "dark" })).state.loaded, false);
-  assert.notEqual(await embed.locator(".poster img").getAttribute("src"), light);
+  assert.notEqual(await shown(), light);
   assert.equal((await ask(page, { type: "theme", theme: "blue" })).code, "malformed");
 
   assert.equal((await ask(page, { type: "prediction" })).prediction, null);

@@ -9,12 +9,13 @@ import { laboratory, serve, sizes } from "../../support/harness.mjs";
 
 const lab = laboratory();
 const RAFT = '<netsplit-figure src="raft/play"></netsplit-figure>';
+const LISTENER = '<script>addEventListener("netsplit-completed", () => (window.hasCompleted = true))</script>';
 const GAP = '<p style="height: 200vh">Text</p>';
 const button = (words, more = "") => `<button data-netsplit="${words}" ${more}>${words}</button>`;
 
 /** Opens a page with this content. `options` are those of a visit, and `files` stand beside the page. */
 async function notes(t, body, { files = {}, systems = CORES, ...options } = {}) {
-  const { folder, labBytes, remove } = siteWith({ "index.html": pageWith(body), ...files }, systems);
+  const { folder, labBytes, remove } = siteWith({ "index.html": pageWith(LISTENER + body), ...files }, systems);
   const site = await serve(folder, "/notes/", "max-age=3600", { compresses: false });
   t.after(async () => {
     await site.stop();
@@ -56,6 +57,7 @@ const statusesIn = (frame) =>
   );
 const plays = (frame, wanted) =>
   frame.waitForFunction((wanted) => document.querySelector("netsplit-lab").app.run.playing === wanted, wanted, { polling: 50 });
+const completes = (page) => page.waitForFunction(() => window.hasCompleted);
 const hurry = (frame) => frame.evaluate(() => document.querySelector("netsplit-lab").app.time.setSpeed(20_000));
 const press = (page, words, n = 0) =>
   page
@@ -174,7 +176,7 @@ test("a lesson file plays to its end, and a link opens at its run, both without 
   const body = '<netsplit-figure src="my lesson.toml" caption></netsplit-figure>';
   const { page } = await notes(t, body, { files: { "my lesson.toml": LESSON } });
   const frame = await loaded(page);
-  await page.evaluate(() => new Promise((done) => addEventListener("netsplit-completed", () => done())));
+  await completes(page);
   assert.deepEqual((await statusesIn(frame)).slice(0, 3), ["running", "crashed", "crashed"]);
   const link = await frame.evaluate(async () => {
     const { textOf } = await import("./lab/link.js");
@@ -192,21 +194,18 @@ test("a lesson that does not perform its steps waits for their buttons", async (
   const frame = await loaded(page);
   await page.locator("button:disabled", { hasText: "step 2" }).waitFor();
   assert.ok(!(await statusesIn(frame)).includes("crashed"));
-  const completed = page.evaluate(() => new Promise((done) => addEventListener("netsplit-completed", () => done())));
   await page.getByRole("button", { name: "step 1" }).click();
   await page.getByRole("button", { name: "step 2" }).click();
-  await completed;
+  await completes(page);
 });
 
 test("a copy without Raft opens a lesson file, and a figure taller than the window plays", async (t) => {
   const lesson = 'system = "clock"\ntitle = "Two clocks"\n[plan]\ncluster = { servers = 2, clients = 0 }\nend = "60 s"';
   const body = '<netsplit-figure src="clocks.toml" height="1600"></netsplit-figure>';
   const { page } = await notes(t, body, { files: { "clocks.toml": lesson }, systems: ["lock", "clock"] });
-  const started = page.evaluate(
-    () => new Promise((done) => addEventListener("netsplit-state", ({ detail }) => detail.at_us > 0 && done())),
-  );
-  assert.equal((await statusesIn(await loaded(page))).length, 2);
-  await started;
+  const frame = await loaded(page);
+  assert.equal((await statusesIn(frame)).length, 2);
+  await frame.waitForFunction(() => document.querySelector("netsplit-lab").app.lab.cursor().at_us > 0);
 });
 
 test("each mistake is explained in its place, as text", async (t) => {

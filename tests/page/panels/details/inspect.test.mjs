@@ -177,7 +177,8 @@ test("what a click does something with has the pointer of what can be pressed", 
   await page.waitForFunction(() => getComputedStyle(document.querySelector("netsplit-stage")).cursor === "pointer");
   await page.mouse.move(box.x + 8, box.y + 8, { steps: 3 });
   await page.waitForFunction(() => getComputedStyle(document.querySelector("netsplit-stage")).cursor === "crosshair");
-  await page.mouse.move(x, y);
+  // Only the selected node moves.
+  await page.mouse.click(x, y);
   await page.mouse.down();
   await page.mouse.move(x + 40, y + 40, { steps: 4 });
   assert.equal(await pointer(page), "grabbing");
