@@ -2,8 +2,8 @@
 
 import { h, setText } from "../base/dom.ts";
 import type { Progress } from "../base/download/download.ts";
-import { ONLY } from "../base/download/modules.ts";
 import { t } from "../base/language.ts";
+import { ONLY } from "../base/published.ts";
 
 /**
  * Screen readers are told only of a problem. They can ask the bar for the percentage.

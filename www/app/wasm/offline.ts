@@ -1,8 +1,7 @@
 /** The page's side of the service worker in `entries/service-worker/`. Without one, the page loads everything from the host. */
 
 import { pageUrl } from "../../base/download/files.ts";
-import { ONLY } from "../../base/download/modules.ts";
-import { isPublished } from "../../base/published.ts";
+import { isPublished, ONLY } from "../../base/published.ts";
 import { ownVersion } from "./version.ts";
 
 /** Null in development builds, in the one-file copy, in a copy of some systems, and where the browser offers no service workers. */

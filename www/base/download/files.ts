@@ -4,8 +4,9 @@
  */
 
 import { h } from "../dom.ts";
+import { ONLY } from "../published.ts";
 import { type Attempt, DownloadError } from "./attempt.ts";
-import { filesOf, gluePath, type Module, ONLY, SMALL_BYTES } from "./modules.ts";
+import { filesOf, gluePath, type Module, SMALL_BYTES } from "./modules.ts";
 
 export type Glue = typeof import("../../netsplit.js");
 

@@ -5,6 +5,7 @@
 
 import { h } from "../dom.ts";
 import { withoutPunctuation } from "../link-punctuation.ts";
+import { ONLY } from "../published.ts";
 import { systemOfLink } from "./link-system.ts";
 
 export type Module = string | null;
@@ -19,9 +20,6 @@ export const CORES = meta?.dataset.cores?.split(" ") ?? [];
 
 /** Whether the address asks for that module in place of theirs. */
 export const SHARES_MODULE = /[?&]cores=1/.test(location.search);
-
-/** From `netsplit-page copy --only`: the systems of a copy that lacks the full module. Undefined in a whole one. */
-export const ONLY = document.documentElement.dataset.only;
 
 /** The paths of a module's glue and wasm in the site. */
 export function filesOf(module: Module) {

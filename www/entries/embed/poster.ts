@@ -1,18 +1,21 @@
 /** The poster an embed shows before Play: the opening picture, the question and the controls. */
 
 import { type EmbedOptions, fullLab, type Theme } from "../../app/address/embed-options.ts";
-import { h, setText } from "../../base/dom.ts";
+import { h, s, setText } from "../../base/dom.ts";
 import type { Progress } from "../../base/download/download.ts";
 import { fetchFile } from "../../base/download/files.ts";
 import { language, t } from "../../base/language.ts";
 import { progressIn } from "../../ui/download-bar.ts";
-import { icon } from "../../ui/icons.ts";
 
 /**
  * A scenario's poster in one language, from `scripts/site/posters.mjs`. `picture` describes the SVG, which has the light theme. `dark`
  * has the counterpart of each of its colors. A film also has its last frame, for paper.
  */
 type Poster = { title: string; question: string; picture: string; light: string; dark: Record<string, string>; ending?: string };
+
+/** A poster does without the download of the lab's other icons. */
+const playIcon = () =>
+  s("svg", { class: "icon", viewBox: "0 0 16 16", "aria-hidden": "true" }, s("path", { d: "M5 3 13 8 5 13Z" }));
 
 const urlOf = (svg: string) => `data:image/svg+xml,${encodeURIComponent(svg)}`;
 
@@ -25,7 +28,7 @@ export function drawPoster(options: EmbedOptions, { play, retry }: { play(): voi
   const showProgress = progressIn(download);
   const label = h("span", null, t("Play"));
   const press = () => (download.hasAttribute("data-problem") ? retry() : play());
-  const button = h("button", { type: "button", class: "poster-play", onclick: press }, icon("play"), label);
+  const button = h("button", { type: "button", class: "poster-play", onclick: press }, playIcon(), label);
   const beside = h("div", { class: "poster-words" }, question);
   const waiting = h("div", { class: "poster-waiting" }, status, download);
   const picture = h("div", { class: "poster-picture" });

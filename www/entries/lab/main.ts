@@ -18,7 +18,7 @@ import { branchRestorer } from "../../app/run/on-demand.ts";
 import { silenceStopped } from "../../app/wasm/core.ts";
 import { followWorker, keepOffline, onNewWorker } from "../../app/wasm/offline.ts";
 import { offerNewVersion } from "../../app/wasm/version.ts";
-import { ONLY } from "../../base/download/modules.ts";
+import { ONLY } from "../../base/published.ts";
 import { tracked } from "../../base/settled.ts";
 import { courseParts, glossaryLinks, walkthrough } from "../../course/on-demand.ts";
 import { followLessons } from "../../course/system-tabs/load.ts";

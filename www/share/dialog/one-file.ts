@@ -2,9 +2,8 @@
 
 import { html, render } from "lit-html";
 import { IS_ONE_FILE, pageUrl } from "../../base/download/files.ts";
-import { ONLY } from "../../base/download/modules.ts";
 import { t } from "../../base/language.ts";
-import { isPublished } from "../../base/published.ts";
+import { isPublished, ONLY } from "../../base/published.ts";
 import { isOnDisk } from "../../base/shared-url.ts";
 import { field, select } from "../../ui/fields.ts";
 

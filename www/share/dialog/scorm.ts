@@ -3,9 +3,8 @@
 import { html } from "lit-html";
 import type { Parts } from "../../app/app.ts";
 import { fetchFile, IS_ONE_FILE } from "../../base/download/files.ts";
-import { ONLY } from "../../base/download/modules.ts";
 import { language, t } from "../../base/language.ts";
-import { isPublished } from "../../base/published.ts";
+import { isPublished, ONLY } from "../../base/published.ts";
 import { save } from "../../base/run-file.ts";
 import { tracked } from "../../base/settled.ts";
 import { leftOut } from "../../ui/download-bar.ts";
