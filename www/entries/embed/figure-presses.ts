@@ -43,7 +43,19 @@ export async function press(app: App, figure: Figure, words: string): Promise<st
   }
   await playFilm(app, result.value, false);
   figure.play();
+  playOnAfterLastStep(app, figure);
   return null;
+}
+
+/** Playback stops at a step's result. After the last step, the page has no button that leads on to the lesson's goal. */
+function playOnAfterLastStep(app: App, figure: Figure) {
+  const stop = app.on(["moment"], () => {
+    if (app.run.playing || app.run.busy) return;
+    stop();
+    const steps = app.lab?.steps() ?? [];
+    const areAllDone = steps.length > 0 && steps.every(({ done }) => done);
+    if (areAllDone && !app.lab?.goal() && !app.time.isPausedByReader) figure.play();
+  });
 }
 
 function obstacleOf({ run }: App, words: string): Obstacle | null {
