@@ -1,8 +1,8 @@
 //! The Lab handle as a page uses it: through its JavaScript, in a browser.
 #![cfg(target_arch = "wasm32")]
 
-#[path = "sessions/panics.rs"]
-mod panics;
+#[path = "sessions/own_systems.rs"]
+mod own_systems;
 #[path = "programs/on_both_targets.rs"]
 mod programs;
 
