@@ -30,8 +30,8 @@ pub struct NodeKinds {
 
 impl NodeKinds {
     pub const NONE: NodeKinds = NodeKinds { kinds: &[], needs: &[], timed: "", unprompted: "", vectors: "", texts: &[] };
-    /// For a system that has declared nothing: each node can take every role, and gain every field.
-    pub(crate) const ANY: NodeKinds = NodeKinds { kinds: &[("*", "*")], ..NodeKinds::NONE };
+    /// For a system that has declared nothing: each node can take every role and gain every field, and any event can change them.
+    pub(crate) const ANY: NodeKinds = NodeKinds { kinds: &[("*", "*")], unprompted: "*", ..NodeKinds::NONE };
 
     /// Whether a node with this role can take another, in the single run of this plan.
     pub fn can_become(&self, role: &str, other: &str, plan: &Plan, info: &SystemInfo) -> bool {

@@ -1,4 +1,5 @@
-//! A panic in a user's Rust code fails a test at its own moment. `browser_lab.rs` runs these tests in wasm too, where nothing unwinds.
+//! A user's Rust code in a test: a panic fails it at its own moment, and a wait sees each change. `browser_lab.rs` runs these tests
+//! in wasm too, where nothing unwinds.
 
 use netsplit_base::random::Sequence;
 use netsplit_base::{Encoder, LocalTime, NodeId, Note, OpId, encode_fields};
@@ -8,6 +9,7 @@ use netsplit_contract::program::{Engine, Program, set_engine};
 use netsplit_contract::system::{NodeDisplay, System};
 use netsplit_contract::validate::OpenError;
 use netsplit_node::{Core, Effects, Input, Outcome, messages};
+use netsplit_sim::kernel::Process;
 use netsplit_sim::plan::{Cluster, Generator, Operation, Plan};
 use netsplit_sim::trace::{Event, EventKind};
 use netsplit_sim::{Deployment, World};
@@ -15,11 +17,15 @@ use netsplit_testing::{Options, simulate};
 use std::convert::Infallible;
 use std::rc::Rc;
 use std::sync::LazyLock;
+use std::time::Duration;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const SERVER: NodeId = NodeId(0);
-const ROLES: &[RoleView] = &[RoleView { key: "fragile.role.node", letter: 'N', fill: Fill::Solid }];
+const ROLES: &[RoleView] = &[
+    RoleView { key: "fragile.role.node", letter: 'N', fill: Fill::Solid },
+    RoleView { key: "fragile.role.orphan", letter: 'O', fill: Fill::Outline },
+];
 
 netsplit_base::note_kinds! {
     /// A server refuses to restart.
@@ -143,8 +149,9 @@ impl System for Fragile {
         self.clone()
     }
 
-    fn portray(_: &World<Fragile>, _: NodeId) -> NodeDisplay {
-        NodeDisplay::plain(ROLES[0], Vec::new(), None::<Infallible>)
+    fn portray(world: &World<Fragile>, id: NodeId) -> NodeDisplay {
+        let is_orphan = id != SERVER && world.process(SERVER) == Process::Crashed;
+        NodeDisplay::plain(ROLES[usize::from(is_orphan)], Vec::new(), None::<Infallible>)
     }
 
     fn request_text(_: &()) -> String {
@@ -166,6 +173,7 @@ generator = { from = "0 s", until = "10 s", every = "50 ms to 100 ms", keys = 1,
 
 const TEXTS: &[(&str, &str)] = &[
     ("fragile.role.node", "node"),
+    ("fragile.role.orphan", "orphan"),
     ("fragile.called.Ping", "a ping"),
     ("fragile.called.Pong", "a pong"),
     ("fragile.gives-up", "{me} refuses to restart."),
@@ -205,6 +213,24 @@ fn a_violation_that_a_node_reports_fails_the_test_although_no_checker_looks_for_
 #[should_panic(expected = "A checker panics.\n\nSeed 1 of your run of fragile, at 2.000 s.\nPanic: ")]
 fn a_panic_in_a_checker_has_its_moment_too() {
     simulate(SCENARIO, options(Flaw::CheckerPanics), restart_at_two_seconds);
+}
+
+const CRASH_BESIDE_AN_IDLE_SERVER: &str = r#"
+system = "fragile"
+[plan]
+cluster = { servers = 2, clients = 1 }
+end = "10 s"
+[[plan.faults]]
+at = "500 ms"
+do = { crash = "S1" }
+"#;
+
+#[test]
+fn a_wait_sees_a_role_change_through_an_event_at_another_node() {
+    simulate(CRASH_BESIDE_AN_IDLE_SERVER, options(Flaw::None), |cluster| {
+        cluster.run("100 ms");
+        assert_eq!(cluster.within("800 ms", "S2.role = orphan"), Duration::from_millis(400));
+    });
 }
 
 /// A program that panics when it is started for the second time.
