@@ -23,6 +23,7 @@ pub mod compare;
 pub mod halving;
 pub mod moving;
 pub mod outages;
+mod passing;
 pub mod player;
 pub mod predicate;
 pub mod replay;

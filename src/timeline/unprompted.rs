@@ -10,12 +10,10 @@ use netsplit_toolkit as systems;
 /// How far the search looks ahead in a run without events: one day.
 const QUIET_US_MAX: u64 = 86_400_000_000;
 
-/// The parts of a condition that can change without an event at their nodes.
+/// The parts of a condition that time alone can change.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Unprompted {
-    /// Whether any tested field can, be it through an event at another node.
-    pub(super) has_fields: bool,
-    /// The tests that time alone can change.
+    /// The tests of fields that depend on the time.
     nodes: Vec<NodeTests>,
     /// The runs whose service is tested.
     services: Vec<RunSide>,
@@ -61,7 +59,6 @@ impl Unprompted {
 
     fn add_nodes(&mut self, which: RunSide, mut of: Vec<NodeId>, mut tests: Vec<Test>, run: &dyn Run) {
         let kinds = systems::node_kinds(run.info().id);
-        self.has_fields |= tests.iter().any(|test| kinds.is_unprompted(&test.field, run.info()));
         tests.retain(|test| kinds.is_timed(&test.field, run.info()));
         if tests.is_empty() {
             return;

@@ -1,5 +1,6 @@
 //! Evaluation of predicates, event by event.
 
+use super::passing::{Passing, Scope};
 use super::predicate::{Compare, Count, MISSING, Operand, Predicate, SERVICE, Test};
 use super::text_values::{self, Part};
 use super::unprompted::Unprompted;
@@ -21,7 +22,7 @@ use std::cmp::Ordering;
 use std::ops::Range;
 
 /// A predicate being watched along a run. It counts what happened, event by event, and looks at a node only when something
-/// happened there, and once a second. If a tested field can change without an event at its node, it looks every time.
+/// happened there, and once a second. Only a field that can change without an event at its node is tested every time.
 #[derive(Clone, Debug)]
 pub struct Watch {
     predicate: Predicate,
@@ -40,12 +41,6 @@ pub struct Watch {
     unchanged_us: Range<u64>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-enum Scope {
-    All,
-    At(Vec<NodeId>),
-}
-
 /// A predicate with what is known so far.
 #[derive(Clone, Debug)]
 enum State {
@@ -53,7 +48,7 @@ enum State {
     Or(Vec<State>),
     Not(Box<State>),
     Second(Box<State>),
-    Nodes { of: Vec<NodeId>, count: Count, tests: Vec<Test>, pass: Vec<bool> },
+    Nodes { of: Vec<NodeId>, count: Count, tests: Vec<Test>, passing: Option<Passing> },
     Event { key: String, node: Option<NodeId>, times: Count, seen: u32 },
     Verdict { property: String, status: String },
     Consistency { model: Model, status: String },
@@ -106,9 +101,6 @@ impl Watch {
 
     /// True if the predicate holds now, at a time in microseconds, on this run.
     pub fn holds(&mut self, run: &dyn Run, now_us: u64) -> bool {
-        if self.unprompted(run).has_fields {
-            self.stale = Scope::All;
-        }
         let stale = std::mem::replace(&mut self.stale, Scope::At(Vec::new()));
         self.state.evaluate(run, &stale);
         self.state.holds(run, now_us)
@@ -181,7 +173,7 @@ impl State {
             Predicate::Or(parts) => State::Or(parts.iter().map(State::new).collect()),
             Predicate::Not(part) => State::Not(Box::new(State::new(part))),
             Predicate::Nodes { of, count, tests } => {
-                State::Nodes { of: of.clone(), count: *count, tests: tests.clone(), pass: Vec::new() }
+                State::Nodes { of: of.clone(), count: *count, tests: tests.clone(), passing: None }
             }
             Predicate::Event { key, node, times } => State::Event { key: key.clone(), node: *node, times: *times, seen: 0 },
             Predicate::Verdict { property, status } => match consistency::model(property) {
@@ -227,20 +219,12 @@ impl State {
 
     fn evaluate(&mut self, run: &dyn Run, stale: &Scope) {
         match self {
-            State::Nodes { of, tests, pass, .. } => {
-                // Events at other nodes convict a traitor, and its turn changes what its receivers were told.
-                if *stale == Scope::All
-                    || tests.iter().any(|test| matches!(&*test.field, "convicted" | "told-proposal" | "told-commit"))
-                {
-                    if of.is_empty() {
-                        of.extend((0..run.cluster().servers).map(NodeId));
-                    }
-                    *pass = of.iter().map(|id| passes(run, *id, tests)).collect();
-                } else if let Scope::At(nodes) = stale {
-                    for (id, pass) in of.iter().zip(pass).filter(|(id, _)| nodes.contains(id)) {
-                        *pass = passes(run, *id, tests);
-                    }
+            State::Nodes { passing: Some(passing), .. } => passing.update(run, stale),
+            State::Nodes { of, tests, passing, .. } => {
+                if of.is_empty() {
+                    of.extend((0..run.cluster().servers).map(NodeId));
                 }
+                *passing = Some(Passing::new(run, of, tests));
             }
             State::Second(part) => part.evaluate(pair::part(run, RunSide::Second), stale),
             _ => self.parts().iter_mut().for_each(|part| part.evaluate(run, stale)),
@@ -253,7 +237,7 @@ impl State {
             State::Or(parts) => parts.iter().any(|part| part.holds(run, now_us)),
             State::Not(part) => !part.holds(run, now_us),
             State::Second(part) => run.pair().is_some() && part.holds(pair::part(run, RunSide::Second), now_us),
-            State::Nodes { of, count, pass, .. } => count.holds(pass.iter().filter(|pass| **pass).count(), of.len()),
+            State::Nodes { of, count, passing, .. } => count.holds(passing.as_ref().map_or(0, Passing::count), of.len()),
             State::Event { times, seen, .. } => times.holds(*seen as usize, *seen as usize),
             State::Verdict { property, status } if property == SERVICE => {
                 systems::service_at(pair::part(run, RunSide::First), now_us).is_some_and(|service| service.state.name() == status)

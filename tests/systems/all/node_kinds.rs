@@ -8,9 +8,10 @@ use netsplit_contract::byzantine;
 use netsplit_contract::inspect::FieldValue;
 use netsplit_contract::run::Run;
 use netsplit_scenario::library;
+use netsplit_scenario::predicate::parse_in;
 use netsplit_sim::plan::Plan;
 use netsplit_sim::trace::{EventKind, NoTrace};
-use netsplit_timeline::watch::field_of;
+use netsplit_timeline::watch::{Watch, field_of};
 use netsplit_toolkit::node_kinds::STORED;
 use netsplit_toolkit::{self as systems, node_kinds};
 use std::collections::{BTreeMap, BTreeSet};
@@ -119,4 +120,27 @@ fn declarations_name_only_roles_and_fields_that_exist() {
         let unknown: Vec<&str> = lists.iter().flat_map(|list| list.split(' ')).filter(|name| !known.contains(name)).collect();
         assert!(unknown.is_empty(), "{}: {unknown:?}", entry.id);
     }
+}
+
+#[test]
+fn a_watch_of_both_sorts_of_fields_agrees_with_a_fresh_look_after_each_event() {
+    let compiled = library::compiled("raft/play").expect("built in").expect("it compiles");
+    let mut run = systems::open(&with_random_faults(&compiled.plan, 1)).expect("the plan opens");
+    // A role changes only with an event at its node, but a commit at the leader can leave a follower behind.
+    let condition = parse_in("1 server with role = follower, has-committed = no", &*run).expect("a valid condition");
+    let mut watch = Watch::new(condition.clone());
+    let mut held = false;
+    let mut changes_at_a_leader = 0;
+    while run.now_us() < 10 * SECOND {
+        let event = run.step(&mut NoTrace).expect("a playground never ends");
+        watch.event(&event, event.class().key);
+        let holds = watch.holds(&*run, run.now_us());
+        assert_eq!(holds, Watch::new(condition.clone()).holds(&*run, run.now_us()), "after {event:?}");
+        let is_at_leader = event.node().is_some_and(|node| fields_of(&*run, node)["role"] == "leader");
+        if holds != held && is_at_leader {
+            changes_at_a_leader += 1;
+        }
+        held = holds;
+    }
+    assert!(changes_at_a_leader > 0);
 }
