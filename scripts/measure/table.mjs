@@ -89,6 +89,10 @@ const PAGE = {
   run: ["A later *Run* with changed code, median", "own code, later run"],
   tests: ["Testing a solution of the slowest exercise before Raft", "own code, slowest tests", "s", 1e3],
   stages: ["Testing a solution of the slowest stage of Raft", "own code, slowest tests of Raft", "s", 1e3],
+  loader: ["The loader of program files: download, with gzip", "program file, loader", "kB", 1e3],
+  loading: ["In Node: loading the debug build of `examples/primary-backup/`, once", "program file, dev, loading"],
+  debugFile: ["Playing its playground for two minutes", "program file, dev, playing"],
+  releaseFile: ["The same with its release build", "program file, release, playing"],
   task: ["Longest main-thread task while changing views and tabs", "changing views and tabs, longest task over 50 ms"],
   headless: [
     "Without the page: `node --test` of the eight tests in `examples/node/`, ten seeds each, median of 5",
@@ -347,8 +351,8 @@ console.log(`# Performance
 - **Beside the crate \`raft\`,** with both tuned, the Raft core runs at ${factors(cores.map((row) => [row[0], row[1], row[3]]))} its speed.
 
 The last measurement ran on ${machine}, with headless Chromium and no GPU. See [Measuring](#measuring) for the commands.
-Each table comes from one shared machine of that kind, where the same build can be half as fast at another time. So the figures show magnitudes, and
-a smaller difference between two rows or columns may be noise.
+All tables come from that one machine. It is shared, so the same build can be half as fast at another time. The figures therefore show magnitudes,
+and a smaller difference between two rows or columns may be noise.
 
 ## The simulation
 
@@ -393,7 +397,8 @@ ${table([["Case", "Result"], ...Object.values(programs)])}
 
 \`benches/builds.mjs\` builds and runs the first test of [Testing](../testing.md#rust) in a new project, with that page's settings and runner.
 \`netsplit-testing\` has only the feature \`raft\`. The test of turmoil 0.7, which has no protocols of its own, sends one datagram.
-With \`opt-level = 1\` for the dependencies, the first column's edit takes half the time, but its first build takes 2.6 times the CPU time.
+The settings optimize the dependencies, because the wasm runner reads the whole binary after each edit. Without \`opt-level = 1\`, the first
+build is shorter, but edits and tests take longer.
 
 ${table([["Case", "`netsplit-testing`, wasm", "`netsplit`, wasm", "`netsplit-testing`, native", "turmoil, native"], ...Object.values(builds)])}
 

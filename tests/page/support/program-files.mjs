@@ -12,11 +12,14 @@ export const EXAMPLE = "primary_backup.wasm";
 let built;
 
 /** The debug build of `examples/primary-backup`. */
-export const example = () => (built ??= buildExample());
+export const example = () => (built ??= buildExample("dev"));
 
-async function buildExample() {
-  await promisify(execFile)("cargo", ["build", "--locked", "--package", "primary-backup", "--target", WASM], { cwd: ROOT });
-  return readFile(join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), WASM, "debug", EXAMPLE));
+/** @param {"dev" | "release"} profile */
+export async function buildExample(profile) {
+  const options = ["--locked", "--package", "primary-backup", "--target", WASM, "--profile", profile];
+  await promisify(execFile)("cargo", ["build", ...options], { cwd: ROOT });
+  const folder = profile === "dev" ? "debug" : profile;
+  return readFile(join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), WASM, folder, EXAMPLE));
 }
 
 /** @param {string} text a module */
