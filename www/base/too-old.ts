@@ -1,4 +1,4 @@
-/** Whether the browser lacks a feature without which the page cannot run. docs/reference/compatibility.md names the versions. */
+/** Whether the browser lacks a feature without which the page cannot run. docs/reference/browsers.md names the versions. */
 export const isTooOld = () =>
   // Safari has light-dark() from 17.5, Chrome has round() from 125, and Firefox has zoom from 126.
   !(
