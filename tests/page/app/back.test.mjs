@@ -1,6 +1,7 @@
 // The browser's Back button closes a menu or dialog, and returns from a playground to its walkthrough.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setTimeout } from "node:timers/promises";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { frame, hostPage } from "../support/host-page.mjs";
 import { boxOf, go, historyAtRest, opens, pressInHeader, settled } from "../support/reading.mjs";
@@ -8,6 +9,7 @@ import { boxOf, go, historyAtRest, opens, pressInHeader, settled } from "../supp
 const lab = laboratory();
 
 const [FIRST, SECOND] = ["raft/split-vote", "raft/leader-crash"];
+const SLOW_SERVER_MS = 500;
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const layers = (page) => page.locator("dialog[open], :popover-open");
@@ -173,4 +175,20 @@ test("a dialog's close button stays in sight while the dialog scrolls", async (t
       await dialog.waitFor({ state: "detached" });
     }
   }
+});
+
+test("a pasted link with a query opens from a slow server too, and Back returns to the course", async (t) => {
+  const { page } = await lab.visit(t, { path: "#scenarios", calm: true });
+  await page.route(/\?view=log$/, async (route) => {
+    // A step back that closes the dialog would cancel the request that is waiting here.
+    await setTimeout(SLOW_SERVER_MS);
+    await route.continue();
+  });
+  await button(page, "Open a link…").click();
+  await page.getByRole("textbox", { name: "Link", exact: true }).fill(`https://elsewhere.example/?view=log#${SECOND}`);
+  await page.keyboard.press("Enter");
+  await page.getByRole("tab", { name: "Log", selected: true }).waitFor();
+  await page.goBack();
+  await button(page, "Open a link…").waitFor();
+  assert.equal(new URL(page.url()).search, "");
 });

@@ -16,8 +16,7 @@ export function askForLink() {
       // A mail program may have wrapped the link.
       const [, search = "", hash] = /(\?[^#]+)?(#.+)$/.exec(input.value.replace(/\s/g, "")) ?? [];
       if (!hash) return setText(said, t("This is not a link of the lab, because it has no part after #."));
-      close();
-      open(search, withoutPunctuation(hash));
+      open(search, withoutPunctuation(hash), close);
     };
     return [h("form", { onsubmit }, field(t("Link"), input), said, h("button", { type: "submit" }, t("Open")))];
   });
@@ -25,7 +24,12 @@ export function askForLink() {
 }
 
 /** Only a page that loads applies all settings of a query, such as hidden answers. */
-function open(search: string, hash: string) {
-  if (search === "" || search === location.search) visitHash(hash);
-  else location.assign(search + hash);
+function open(search: string, hash: string, closeDialog: () => void) {
+  if (search === "" || search === location.search) {
+    closeDialog();
+    visitHash(hash);
+  } else {
+    // The dialog stays, because closing it steps back in the browser's history, which would cancel the loading.
+    location.assign(search + hash);
+  }
 }
