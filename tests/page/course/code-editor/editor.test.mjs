@@ -54,7 +54,8 @@ async function fromFileMenu(page, name) {
 test("the first exercise has German comments in German, which count as an edit only once the reader types", async (t) => {
   const { page } = await open(t, "?lang=de#own/echo");
   await page.getByRole("tab", { name: "Code", exact: true }).last().click();
-  const text = page.locator(".cm-content");
+  const text = page.locator("[role=tabpanel]:not([inert]) .cm-content");
+  await text.waitFor();
   const starting = await code(page);
   const comments = (await text.innerText()).match(/\/\/.*/g);
   assert.equal(comments[0], "// Jeder Server führt diesen Code aus.");
