@@ -69,6 +69,12 @@ export function visitHash(hash: string) {
   else location.hash = hash;
 }
 
+/** Loads another page in place of the extra entry, which would otherwise stand between the two pages and block Forward. */
+export function loadPage(url: string) {
+  if (extra) location.replace(url);
+  else location.assign(url);
+}
+
 /** Goes back by some of the page's own entries. */
 export function goBack(steps = 1) {
   if (!extra && !waiting) return stepBack(steps);

@@ -177,7 +177,7 @@ test("a dialog's close button stays in sight while the dialog scrolls", async (t
   }
 });
 
-test("a pasted link with a query opens from a slow server too, and Back returns to the course", async (t) => {
+test("a pasted link with a query opens from a slow server too, and Back and Forward go between it and the course", async (t) => {
   const { page } = await lab.visit(t, { path: "#scenarios", calm: true });
   await page.route(/\?view=log$/, async (route) => {
     // A step back that closes the dialog would cancel the request that is waiting here.
@@ -187,8 +187,12 @@ test("a pasted link with a query opens from a slow server too, and Back returns 
   await button(page, "Open a link…").click();
   await page.getByRole("textbox", { name: "Link", exact: true }).fill(`https://elsewhere.example/?view=log#${SECOND}`);
   await page.keyboard.press("Enter");
-  await page.getByRole("tab", { name: "Log", selected: true }).waitFor();
+  const log = page.getByRole("tab", { name: "Log", selected: true });
+  await log.waitFor();
   await page.goBack();
   await button(page, "Open a link…").waitFor();
+  await historyAtRest(page);
   assert.equal(new URL(page.url()).search, "");
+  await page.goForward();
+  await log.waitFor();
 });

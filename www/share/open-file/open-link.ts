@@ -4,7 +4,7 @@ import { openDialog } from "../../app/elements/dialog.ts";
 import { h, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { withoutPunctuation } from "../../base/link-punctuation.ts";
-import { visitHash } from "../../base/session-history.ts";
+import { loadPage, visitHash } from "../../base/session-history.ts";
 import { field } from "../../ui/fields.ts";
 
 export function askForLink() {
@@ -30,6 +30,6 @@ function open(search: string, hash: string, closeDialog: () => void) {
     visitHash(hash);
   } else {
     // The dialog stays, because closing it steps back in the browser's history, which would cancel the loading.
-    location.assign(search + hash);
+    loadPage(search + hash);
   }
 }
