@@ -13,7 +13,7 @@ pub trait Linked: Any + Sync {}
 // The name has the version, so that two versions that Cargo keeps apart, such as 0.1 and 0.2, can share a program.
 #[allow(unsafe_code, reason = "only `link!` defines the symbol, with this signature")]
 unsafe extern "Rust" {
-    safe fn netsplit_linked_table_0_2() -> &'static [&'static dyn Linked];
+    safe fn netsplit_linked_table_0_3() -> &'static [&'static dyn Linked];
 }
 
 /// Defines the table from a list of statics.
@@ -21,7 +21,7 @@ unsafe extern "Rust" {
 macro_rules! link {
     ($($(#[$condition:meta])? $row:path),* $(,)?) => {
         #[unsafe(no_mangle)]
-        fn netsplit_linked_table_0_2() -> &'static [&'static dyn $crate::linked::Linked] {
+        fn netsplit_linked_table_0_3() -> &'static [&'static dyn $crate::linked::Linked] {
             static TABLE: &[&dyn $crate::linked::Linked] = &[$($(#[$condition])? &$row),*];
             TABLE
         }
@@ -30,7 +30,7 @@ macro_rules! link {
 
 /// The rows of one type, in the table's order.
 pub fn all<T: Linked>() -> impl Iterator<Item = &'static T> {
-    netsplit_linked_table_0_2().iter().filter_map(|row| (*row as &dyn Any).downcast_ref())
+    netsplit_linked_table_0_3().iter().filter_map(|row| (*row as &dyn Any).downcast_ref())
 }
 
 /// The rows of systems from a user's crates, which no table names.
