@@ -35,9 +35,9 @@ fn every_help_page_still_lists_its_commands_flags_values_and_defaults() {
             |found: regex_lite::Captures<'_>| found.iter().skip(1).flatten().map(|it| it.as_str().to_owned()).collect::<Vec<_>>();
         listed.captures_iter(help).flat_map(groups).collect()
     };
-    let help = RELEASES.map(|release| read(release, "help.txt")).concat();
+    let help = RELEASES.map(|release| read(release, "help.txt")).concat() + &read("541399db", "help.txt");
     let pages: Vec<&str> = help.split("$ netsplit ").skip(1).collect();
-    assert_eq!(pages.len(), 13 + 15 + 3 + 2 + 9 + 2);
+    assert_eq!(pages.len(), 13 + 15 + 3 + 2 + 9 + 2 + 9);
     for page in pages {
         let (command, released) = page.split_once('\n').expect("a command and its help");
         let (released, now) = (items(released), items(&printed(command, 0)));
@@ -80,7 +80,7 @@ fn assert_kept(released: &str, now: &str, same: &[&str]) {
 fn scenarios_and_broken_rules_are_listed_as_they_were() {
     let scenarios = printed("scenarios --json", 0);
     let mutants: String = systems().iter().map(|system| printed(&format!("mutants --system {} --json", system.id), 0)).collect();
-    for release in RELEASES {
+    for release in RELEASES.into_iter().chain(["541399db"]) {
         assert_kept(&read(release, "scenarios.jsonl"), &scenarios, &["type", "id", "system"]);
     }
     for release in ["c7c1986", "b5056cd"] {
@@ -91,7 +91,7 @@ fn scenarios_and_broken_rules_are_listed_as_they_were() {
 #[test]
 fn a_solution_that_was_handed_in_still_solves_its_challenge() {
     let solved = read("b5056cd", "challenge.jsonl");
-    let tables = [("b5056cd", 10), ("1b2b049", 5), ("1ceee99", 3), ("cc01600", 1)]
+    let tables = [("b5056cd", 10), ("1b2b049", 5), ("1ceee99", 3), ("cc01600", 1), ("541399db", 1)]
         .map(|(release, count)| rows(release, "solutions.txt", count));
     for [challenge, link] in tables.concat() {
         let result = printed(&format!("run --challenge {challenge} --link {link} --json"), 0);

@@ -55,6 +55,8 @@ fn the_link_of_every_scenario_gives_its_run_and_its_story() {
         ("1ceee99", "playground-links.txt", 12),
         ("f137bcb", "links.txt", 9),
         ("cc01600", "links.txt", 31),
+        ("541399db", "links.txt", 186),
+        ("541399db", "playground-links.txt", 12),
     ] {
         for [scenario, fingerprint, events, text] in rows(release, table, count) {
             let name = &format!("{release}/{table} {scenario}");
@@ -80,6 +82,8 @@ fn every_lesson_walkthrough_and_playground_keeps_its_plan() {
         ("1ceee99", "playground-links.txt", 12),
         ("f137bcb", "links.txt", 9),
         ("cc01600", "links.txt", 31),
+        ("541399db", "links.txt", 186),
+        ("541399db", "playground-links.txt", 12),
     ];
     for [id, _, _, text] in tables.map(|(release, table, count)| rows(release, table, count)).concat() {
         let mut released = link(&id, &text).plan;
@@ -140,6 +144,7 @@ fn a_lesson_file_still_passes_and_its_link_gives_its_run_and_its_lesson() {
         ("4c4cfcd", "4c4cfcd", 1),
         ("1ceee99", "1ceee99", 5),
         ("cc01600", "cc01600", 3),
+        ("541399db", "cc01600", 1),
     ] {
         for [file, fingerprint, text] in rows(release, "lessons.txt", count) {
             let (name, row) = (&format!("{release}/{file}"), &format!("{release}/lessons.txt {file}"));
@@ -175,7 +180,7 @@ fn a_file_with_films_keeps_their_callouts_and_still_passes() {
 
 #[test]
 fn a_saved_run_gives_its_run() {
-    for (release, count) in [("c7c1986", 2), ("b5056cd", 4), ("1b2b049", 4), ("1ceee99", 4), ("cc01600", 1)] {
+    for (release, count) in [("c7c1986", 2), ("b5056cd", 4), ("1b2b049", 4), ("1ceee99", 4), ("cc01600", 1), ("541399db", 1)] {
         for [file, end_us, fingerprint] in rows(release, "saved-runs.txt", count) {
             let name = format!("{release}/{file}");
             let text = read(release, &file);

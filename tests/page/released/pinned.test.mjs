@@ -95,6 +95,8 @@ for (const table of [
   "1ceee99/playground-links.txt",
   "f137bcb/links.txt",
   "cc01600/links.txt",
+  "541399db/links.txt",
+  "541399db/playground-links.txt",
   "f137bcb/given-links.txt",
 ]) {
   for (const row of rowsOf(table)) {

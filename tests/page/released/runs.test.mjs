@@ -1,5 +1,6 @@
-// Free play and moved actions are as in 4c4cfcd, and playgrounds and walkthroughs as in 1ceee99.
+// Free play and moved actions are as in 4c4cfcd, playgrounds and walkthroughs as in 1ceee99, and presses and program files as in 541399db.
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { headless } from "../support/headless.mjs";
 import { linesOf, rowsOf } from "./files.mjs";
@@ -74,4 +75,37 @@ test("the link of a user's walkthrough opens at its stop, and keeps the name of 
   assert.deepEqual([stop, text], [3, "The write is acknowledged."]);
   assert.equal(lab.plan().interventions[0].action.request.operation.key, "balance");
   lab.free();
+});
+
+test("a link keeps its presses, so one Undo takes back a whole repair", async () => {
+  const { openLink, unwrap } = await headless();
+  const [, , , link] = rowsOf("541399db/playground-links.txt").find(([id]) => id === "raft/play");
+  const lab = unwrap(await openLink(link));
+  const actions = () => lab.plan().interventions.map(({ action }) => Object.keys(action)[0]);
+  assert.deepEqual(actions(), ["crash", "cut", "request", "heal", "restart"]);
+  unwrap(await lab.press("undo"));
+  assert.deepEqual(actions(), ["crash", "cut", "request"]);
+  lab.free();
+});
+
+test("a program file of version 1 gives its run, in the playground and from its link", async () => {
+  const { Lab, loadProgram, openLink, unwrap } = await headless();
+  const [[file, fingerprint, link]] = rowsOf("541399db/program-files.txt");
+  const plan = await loadProgram("node.wasm", await readFile(new URL(`../../released/541399db/${file}`, import.meta.url)));
+  const played = unwrap(Lab.open({ plan }));
+  await played.seekTime(3_000_000);
+  const followed = unwrap(await openLink(link));
+  assert.deepEqual([played.fingerprint(), followed.fingerprint()], [fingerprint, fingerprint]);
+  played.free();
+  followed.free();
+});
+
+test("the Lab has every member that the manual named", async () => {
+  const { Lab } = await headless();
+  const members = linesOf("541399db/members.txt");
+  assert.equal(members.length, 72);
+  assert.deepEqual(
+    members.filter((name) => !(name in Lab.prototype || name in Lab)),
+    [],
+  );
 });
