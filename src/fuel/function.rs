@@ -8,7 +8,7 @@
 
 use crate::Refusal;
 use wasm_encoder::{BlockType, Encode, Ieee32, Ieee64, InstructionSink};
-use wasmparser::{FuncValidator, FunctionBody, Operator, OperatorsReader, ValType, ValidatorResources};
+use wasmparser::{FuncValidator, FunctionBody, Operator, OperatorsReader, ValType, ValidatorResources, WasmModuleResources};
 
 /// The fuel of a check itself, so that an empty loop takes no longer to halt than a full one.
 const CHECK_FUEL: u64 = 10;
@@ -33,8 +33,8 @@ const NEW_LOCALS: [wasm_encoder::ValType; 4] =
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Counters {
     pub(crate) first_global: u32,
-    /// The limit of the counter of pages.
-    pub(crate) pages_max: u32,
+    /// The maximum that the file declares for its memory. The real memory has the lab's.
+    pub(crate) own_pages_max: u32,
 }
 
 impl Counters {
@@ -46,7 +46,7 @@ impl Counters {
         self.first_global + 1
     }
 
-    pub(crate) fn pages(self) -> u32 {
+    pub(crate) fn growth(self) -> u32 {
         self.first_global + 2
     }
 }
@@ -109,7 +109,7 @@ pub(crate) fn meter(
         let (operator, offset) = operators.read_with_offset()?;
         validator.op(offset, &operator)?;
         operands_max = operands_max.max(validator.operand_stack_height());
-        rewriter.add(&operator, &file[offset as usize..operators.original_position() as usize]);
+        rewriter.add(&operator, &file[offset as usize..operators.original_position() as usize], validator.resources());
         rewriter.count(&operator, validator.control_stack_height());
         if may_give_any_nan(&operator) {
             rewriter.replace_nan(validator.get_operand_type(0).flatten());
@@ -143,27 +143,18 @@ impl Rewriter {
     }
 
     /// Adds an instruction, whose encoding is `bytes`, or its replacement.
-    fn add(&mut self, operator: &Operator<'_>, bytes: &[u8]) {
-        let mut code = InstructionSink::new(&mut self.code);
-        match operator {
-            Operator::MemorySize { .. } => {
-                code.global_get(self.counters.pages());
-                return;
-            }
-            Operator::MemoryGrow { .. } => return self.grow_memory(),
+    fn add(&mut self, operator: &Operator<'_>, bytes: &[u8], module: &ValidatorResources) {
+        match *operator {
+            Operator::MemoryGrow { .. } => self.grow_memory(),
+            Operator::MemoryCopy { .. } | Operator::MemoryFill { .. } => self.copy_or_fill(bytes),
+            Operator::GlobalGet { global_index } => self.get_global(global_index, module),
+            Operator::GlobalSet { global_index } => self.set_global(global_index, module),
             Operator::Call { .. } | Operator::CallIndirect { .. } => {
-                code.local_get(self.locals.stack_left).global_set(self.counters.stack());
+                InstructionSink::new(&mut self.code).local_get(self.locals.stack_left).global_set(self.counters.stack());
+                self.code.extend(bytes);
             }
-            Operator::MemoryCopy { .. } | Operator::MemoryFill { .. } => {
-                code.local_tee(self.locals.operand);
-                code.global_get(self.counters.fuel());
-                code.local_get(self.locals.operand).i64_extend_i32_u().i64_const(BULK_FUEL).i64_add();
-                code.i64_sub().global_set(self.counters.fuel());
-                check_fuel(&mut code, self.counters);
-            }
-            _ => {}
+            _ => self.code.extend(bytes),
         }
-        self.code.extend(bytes);
     }
 
     /// Adds an instruction to the payment for it. `depth` blocks are open after it.
@@ -196,20 +187,49 @@ impl Rewriter {
         }
     }
 
-    /// Raises the counter of pages, and grows the real memory only once its spare pages are used up.
+    /// Beyond the file's own maximum, the result is -1. Beyond the lab's, the program halts.
     fn grow_memory(&mut self) {
-        let pages = self.counters.pages();
-        let added = self.locals.operand;
+        let growth = self.counters.growth();
+        let operand = self.locals.operand;
         let mut code = InstructionSink::new(&mut self.code);
-        code.local_tee(added).i32_const(self.counters.pages_max as i32).global_get(pages).i32_sub().i32_gt_u();
-        halt_if_true(&mut code, pages);
-        // The old size stays on the stack as the result.
-        code.global_get(pages);
-        code.global_get(pages).local_get(added).i32_add().global_set(pages);
-        code.global_get(pages).memory_size(0).i32_gt_u().if_(BlockType::Empty);
-        code.global_get(pages).memory_size(0).i32_sub().memory_grow(0).i32_const(-1).i32_eq();
-        halt_if_true(&mut code, pages);
-        code.end();
+        code.local_tee(operand).i32_const(self.counters.own_pages_max as i32).memory_size(0).i32_sub().i32_gt_u();
+        code.if_(BlockType::Result(wasm_encoder::ValType::I32));
+        code.i32_const(1).global_set(growth).i32_const(-1);
+        code.else_();
+        code.local_get(operand).memory_grow(0).local_tee(operand).i32_const(-1).i32_eq();
+        halt_if_true(&mut code, growth);
+        code.local_get(operand).end();
+    }
+
+    /// Pays afterward, so that a length beyond the memory traps as such.
+    fn copy_or_fill(&mut self, bytes: &[u8]) {
+        InstructionSink::new(&mut self.code).local_tee(self.locals.operand);
+        self.code.extend(bytes);
+        let mut code = InstructionSink::new(&mut self.code);
+        code.global_get(self.counters.fuel());
+        code.local_get(self.locals.operand).i64_extend_i32_u().i64_const(BULK_FUEL).i64_add();
+        code.i64_sub().global_set(self.counters.fuel());
+        check_fuel(&mut code, self.counters);
+    }
+
+    fn get_global(&mut self, index: u32, module: &ValidatorResources) {
+        let mut code = InstructionSink::new(&mut self.code);
+        code.global_get(index);
+        match mutable_type(index, module) {
+            Some(ValType::F32) => _ = code.f32_reinterpret_i32(),
+            Some(ValType::F64) => _ = code.f64_reinterpret_i64(),
+            _ => {}
+        }
+    }
+
+    fn set_global(&mut self, index: u32, module: &ValidatorResources) {
+        let mut code = InstructionSink::new(&mut self.code);
+        match mutable_type(index, module) {
+            Some(ValType::F32) => _ = code.i32_reinterpret_f32(),
+            Some(ValType::F64) => _ = code.i64_reinterpret_f64(),
+            _ => {}
+        }
+        code.global_set(index);
     }
 
     /// Replaces the last result if it is a NaN, which alone differs from itself.
@@ -251,6 +271,12 @@ impl Rewriter {
     }
 }
 
+/// The type that the file gives a global, if it is mutable.
+fn mutable_type(index: u32, module: &ValidatorResources) -> Option<ValType> {
+    let global = module.global_at(index)?;
+    global.mutable.then_some(global.content_type)
+}
+
 /// Whether the next instruction can be reached by a branch, or be left out by one.
 fn ends_stretch(operator: &Operator<'_>) -> bool {
     use Operator::*;
@@ -268,11 +294,11 @@ fn halt_if_true(code: &mut InstructionSink<'_>, counter: u32) {
     code.if_(BlockType::Empty).i32_const(-1).global_set(counter).unreachable().end();
 }
 
-/// Whether the bits of a NaN from this instruction may differ between browsers. The host's copy of a global may change them too.
+/// Whether the bits of a NaN from this instruction may differ between browsers.
 fn may_give_any_nan(operator: &Operator<'_>) -> bool {
     use Operator::*;
     let is_arithmetic = matches!(operator, F32Add | F32Sub | F32Mul | F32Div | F64Add | F64Sub | F64Mul | F64Div);
     let is_function = matches!(operator, F32Sqrt | F32Min | F32Max | F64Sqrt | F64Min | F64Max);
     let rounds = matches!(operator, F32Ceil | F32Floor | F32Trunc | F32Nearest | F64Ceil | F64Floor | F64Trunc | F64Nearest);
-    is_arithmetic || is_function || rounds || matches!(operator, F32DemoteF64 | F64PromoteF32 | GlobalGet { .. })
+    is_arithmetic || is_function || rounds || matches!(operator, F32DemoteF64 | F64PromoteF32)
 }

@@ -7,9 +7,10 @@
 //! |---|---|
 //! | `fuel` | The work that is left. The host sets it before each step |
 //! | `stack` | The bytes of the browser's stack that are left. The host sets it before each call |
-//! | `pages` | The size of the memory as the program sees it |
-//! | `global0`, … | The file's mutable globals |
+//! | `growth` | 1 once the file's own maximum has refused a `memory.grow` |
+//! | `global0`, … | The file's mutable globals. A float is an integer with the same bits, because JavaScript may change those of a NaN |
 //! | `start` | The file's start function, which no longer runs by itself |
+//! | `_initialize` | The file's export of this name, if it has one. The host calls it after `start` |
 //!
 //! At a limit, the program makes that counter negative and traps. Its whole state is in its memory and these globals, because no
 //! allowed instruction changes a table or a segment. So the host can save a program and restore it in another instance.

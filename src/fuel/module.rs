@@ -2,14 +2,15 @@
 
 use crate::function::{self, Counters};
 use crate::{FEATURES, Refusal};
-use wasm_encoder::{CodeSection, ConstExpr, Encode, ExportKind, ExportSection, MemorySection, Module, RawSection, SectionId};
+use wasm_encoder::{CodeSection, ConstExpr, ExportKind, ExportSection, GlobalSection, GlobalType};
+use wasm_encoder::{MemorySection, Module, RawSection, SectionId};
 use wasmparser::types::{EntityType, TypesRef};
-use wasmparser::{BinaryReader, ExternalKind, Parser, Payload, ValType, ValidPayload, Validator};
+use wasmparser::{BinaryReader, ExternalKind, Global, Operator, Parser, Payload, ValType, ValidPayload, Validator};
 
 /// 128 MiB, in pages of 64 KiB.
 const PAGES_MAX: u64 = 2048;
-/// The pages that a memory has from the start beside its own. A memory cannot shrink, so only one that has never grown can be reused.
-const SPARE_PAGES: u64 = 16;
+/// The maximum of a memory that declares none: 4 GiB.
+const ADDRESSABLE_PAGES: u64 = 1 << 16;
 /// Chrome instantiates no larger module without a promise.
 const MODULE_BYTES_MAX: usize = 8 << 20;
 const TABLE_MAX: u64 = 100_000;
@@ -18,8 +19,11 @@ const GLOBALS_MAX: u32 = 1_000;
 const NAME_MAX: usize = 80;
 
 const MEMORY: &str = "memory";
-/// The functions that a file must export, with their parameters and results.
-const FUNCTIONS: [(&str, &[ValType], &[ValType]); 3] = [
+/// The one optional export. The libraries of Go and C set up their runtime in it.
+const INITIALIZE: &str = "_initialize";
+/// The functions that the lab calls, with their parameters and results.
+const FUNCTIONS: [(&str, &[ValType], &[ValType]); 4] = [
+    (INITIALIZE, &[], &[]),
     ("netsplit_input", &[ValType::I32], &[ValType::I32]),
     ("netsplit_answer", &[], &[]),
     ("netsplit_output", &[], &[ValType::I32]),
@@ -59,7 +63,8 @@ struct Parts<'a> {
     functions: Vec<(&'a str, u32)>,
     start: Option<u32>,
     counters: Counters,
-    initial_pages: u32,
+    initial_pages: u64,
+    globals: GlobalSection,
     code: CodeSection,
 }
 
@@ -87,7 +92,13 @@ impl<'a> Parts<'a> {
                 }
             }
             Payload::GlobalSection(globals) if globals.count() > GLOBALS_MAX => return Err(Refusal::Size),
-            Payload::GlobalSection(globals) => self.counters.first_global = globals.count(),
+            Payload::GlobalSection(globals) => {
+                self.counters.first_global = globals.count();
+                for global in globals.into_iter_with_offsets() {
+                    let (offset, global) = global?;
+                    self.read_global(&global, &file[offset as usize..])?;
+                }
+            }
             Payload::ExportSection(exports) => {
                 for export in exports {
                     let export = export?;
@@ -106,8 +117,22 @@ impl<'a> Parts<'a> {
         if memory.initial > PAGES_MAX {
             return Err(Refusal::Memory);
         }
-        self.initial_pages = memory.initial as u32;
-        self.counters.pages_max = memory.maximum.unwrap_or(PAGES_MAX).min(PAGES_MAX) as u32;
+        self.initial_pages = memory.initial;
+        self.counters.own_pages_max = memory.maximum.unwrap_or(ADDRESSABLE_PAGES) as u32;
+        Ok(())
+    }
+
+    /// Keeps a global, whose encoding begins at `rest`. A mutable float becomes an integer.
+    fn read_global(&mut self, global: &Global<'_>, rest: &[u8]) -> Result<(), Refusal> {
+        match global.init_expr.get_operators_reader().read()? {
+            Operator::F32Const { value } if global.ty.mutable => add_i32(&mut self.globals, value.bits() as i32),
+            Operator::F64Const { value } if global.ty.mutable => add_i64(&mut self.globals, value.bits() as i64),
+            _ => {
+                let mut reader = BinaryReader::new(rest, 0);
+                reader.read::<Global<'_>>()?;
+                self.globals.raw(&rest[..reader.current_position()]);
+            }
+        }
         Ok(())
     }
 
@@ -118,7 +143,7 @@ impl<'a> Parts<'a> {
         self.copy(&mut module, SectionId::Function);
         self.copy(&mut module, SectionId::Table);
         module.section(&self.memory());
-        module.section(&RawSection { id: SectionId::Global.into(), data: &self.globals()? });
+        module.section(&self.globals_with_counters());
         module.section(&self.exports(types));
         self.copy(&mut module, SectionId::Element);
         module.section(&self.code);
@@ -139,10 +164,9 @@ impl<'a> Parts<'a> {
     }
 
     fn memory(&self) -> MemorySection {
-        let minimum = (u64::from(self.initial_pages) + SPARE_PAGES).min(PAGES_MAX);
         let mut section = MemorySection::new();
         section.memory(wasm_encoder::MemoryType {
-            minimum,
+            minimum: self.initial_pages,
             maximum: Some(PAGES_MAX),
             memory64: false,
             shared: false,
@@ -151,25 +175,13 @@ impl<'a> Parts<'a> {
         section
     }
 
-    /// The content of the global section: the file's globals, and then the counters in the order of [`Counters`].
-    fn globals(&self) -> Result<Vec<u8>, Refusal> {
-        let counters = [
-            (wasm_encoder::ValType::I64, ConstExpr::i64_const(0)),
-            (wasm_encoder::ValType::I32, ConstExpr::i32_const(0)),
-            (wasm_encoder::ValType::I32, ConstExpr::i32_const(self.initial_pages as i32)),
-        ];
-        let mut content = Vec::new();
-        (self.counters.first_global + counters.len() as u32).encode(&mut content);
-        if let Some(own) = self.content(SectionId::Global) {
-            let mut reader = BinaryReader::new(own, 0);
-            reader.read_var_u32()?;
-            content.extend(reader.read_bytes(reader.bytes_remaining())?);
-        }
-        for (val_type, value) in counters {
-            wasm_encoder::GlobalType { val_type, mutable: true, shared: false }.encode(&mut content);
-            value.encode(&mut content);
-        }
-        Ok(content)
+    /// The file's globals, and then the counters in the order of [`Counters`].
+    fn globals_with_counters(&self) -> GlobalSection {
+        let mut section = self.globals.clone();
+        add_i64(&mut section, 0);
+        add_i32(&mut section, 0);
+        add_i32(&mut section, 0);
+        section
     }
 
     /// The file's further exports are dropped, so none can have the name of a new one.
@@ -186,7 +198,7 @@ impl<'a> Parts<'a> {
         }
         section.export("fuel", ExportKind::Global, self.counters.fuel());
         section.export("stack", ExportKind::Global, self.counters.stack());
-        section.export("pages", ExportKind::Global, self.counters.pages());
+        section.export("growth", ExportKind::Global, self.counters.growth());
         for index in 0..types.global_count() {
             if types.global_at(index).mutable {
                 section.export(&format!("global{index}"), ExportKind::Global, index);
@@ -194,6 +206,16 @@ impl<'a> Parts<'a> {
         }
         section
     }
+}
+
+fn add_i32(section: &mut GlobalSection, value: i32) {
+    let mutable = GlobalType { val_type: wasm_encoder::ValType::I32, mutable: true, shared: false };
+    section.global(mutable, &ConstExpr::i32_const(value));
+}
+
+fn add_i64(section: &mut GlobalSection, value: i64) {
+    let mutable = GlobalType { val_type: wasm_encoder::ValType::I64, mutable: true, shared: false };
+    section.global(mutable, &ConstExpr::i64_const(value));
 }
 
 fn check_size(bytes: usize) -> Result<(), Refusal> {
@@ -218,7 +240,9 @@ fn check_exports(types: TypesRef<'_>) -> Result<(), Refusal> {
     }
     for (name, parameters, results) in FUNCTIONS {
         let Some(EntityType::Func(id)) = exported(name) else {
-            missing.push(name);
+            if name != INITIALIZE {
+                missing.push(name);
+            }
             continue;
         };
         let function = types[id].unwrap_func();

@@ -7,7 +7,7 @@ export const LIMITS = {
   stepFuel: 2_000_000_000,
   /** The further fuel for each byte of the step's input. A restart reads all records, and a debug build does so slowly. */
   byteFuel: 4_000,
-  /** The counted size of the calls' frames. A browser's own stack has at least twice as much. */
-  stackBytes: 256 << 10,
+  /** The counted size of the calls' frames. Chromium has the smallest stack, 984 KiB, and the lab's own calls need the rest. */
+  stackBytes: 864 << 10,
   answerBytes: 32 << 20,
 };

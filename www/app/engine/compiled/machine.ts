@@ -7,8 +7,9 @@ type Exports = {
   memory: WebAssembly.Memory;
   fuel: WebAssembly.Global;
   stack: WebAssembly.Global;
-  pages: WebAssembly.Global;
+  growth: WebAssembly.Global;
   start?: () => void;
+  _initialize?: () => void;
   netsplit_input(length: number): number;
   netsplit_answer(): void;
   netsplit_output(): number;
@@ -26,16 +27,17 @@ const OUT_OF_STACK: Failure = { kind: "stack", message: "The stack is full." };
 export const OUT_OF_MEMORY: Failure = { kind: "memory", message: "A server can have 128 MiB." };
 /** Each browser has its own words for a trap, so none of them is shown. */
 const TRAPPED: Failure = { kind: "thrown", message: "The program aborted, or accessed memory out of bounds." };
+const TRAPPED_AT_MAXIMUM: Failure = { kind: "memory", message: "It aborted after it had reached the file's own maximum." };
+const NOT_TEXT: Failure = { kind: "answer", message: "It is not valid UTF-8." };
 
 const encoder = new TextEncoder();
-const decoder = new TextDecoder();
+const decoder = new TextDecoder("utf-8", { fatal: true });
 
 export class Machine {
   readonly #exports: Exports;
   readonly #globals: WebAssembly.Global[];
   /** LLVM keeps a second stack in memory, and its pointer in the first global. That stack grows toward address 0. */
   readonly #stackPointer: WebAssembly.Global | undefined;
-  readonly #initialBytes: number;
 
   constructor(readonly module: WebAssembly.Module) {
     const { exports } = new WebAssembly.Instance(module);
@@ -43,23 +45,21 @@ export class Machine {
     this.#globals = Object.values(exports).filter((each) => each instanceof WebAssembly.Global);
     const first = exports.global0 as WebAssembly.Global | undefined;
     this.#stackPointer = first?.value >= PAGE_BYTES ? first : undefined;
-    this.#initialBytes = this.#bytes.length;
   }
 
   get #bytes() {
     return new Uint8Array(this.#exports.memory.buffer);
   }
 
-  /** A memory cannot shrink, so a machine that has grown cannot take the state of a new program. */
-  get hasGrown() {
-    return this.#bytes.length > this.#initialBytes;
+  /** A memory cannot shrink, and a program must not find more than it has asked for. */
+  canRestore({ memory }: Image) {
+    return this.#bytes.length <= memory.length;
   }
 
   image(): Image {
     return { memory: this.#bytes.slice(), globals: this.#globals.map(({ value }) => value) };
   }
 
-  /** Only a machine that has not grown may call this. */
   restore({ memory, globals }: Image) {
     const missingPages = (memory.length - this.#bytes.length) / PAGE_BYTES;
     if (missingPages > 0) this.#exports.memory.grow(missingPages);
@@ -69,21 +69,23 @@ export class Machine {
 
   /**
    * Handles one input, and returns the answer or the reason to halt.
-   * @param isFirst whether the file's start function has yet to run
+   * @param isFirst whether the file has yet to initialize itself
    */
   step(input: string, isFirst: boolean): string | Failure {
-    const { fuel, start, netsplit_input, netsplit_answer } = this.#exports;
+    const { fuel, growth, start, _initialize, netsplit_input, netsplit_answer } = this.#exports;
     const bytes = encoder.encode(input);
     fuel.value = BigInt(LIMITS.stepFuel + LIMITS.byteFuel * bytes.length);
+    growth.value = 0;
     try {
       if (isFirst && start) this.#call(start);
+      if (isFirst && _initialize) this.#call(_initialize);
       const address = this.#call(() => netsplit_input(bytes.length)) >>> 0;
       if (address + bytes.length > this.#bytes.length) return TRAPPED;
       this.#bytes.set(bytes, address);
       this.#call(netsplit_answer);
       return this.#output();
     } catch (error) {
-      return this.#exceededLimit(error) ?? this.#panic() ?? TRAPPED;
+      return this.#exceededLimit(error) ?? this.#panic() ?? (growth.value > 0 ? TRAPPED_AT_MAXIMUM : TRAPPED);
     }
   }
 
@@ -97,14 +99,19 @@ export class Machine {
     const rest = this.#bytes.subarray(address);
     const length = rest.indexOf(0);
     if (length < 0) return TRAPPED;
-    return length > LIMITS.answerBytes ? { kind: "size" } : decoder.decode(rest.subarray(0, length));
+    if (length > LIMITS.answerBytes) return { kind: "size" };
+    try {
+      return decoder.decode(rest.subarray(0, length));
+    } catch {
+      return NOT_TEXT;
+    }
   }
 
   #exceededLimit(error: unknown): Failure | null {
-    const { fuel, stack, pages } = this.#exports;
+    const { fuel, stack, growth } = this.#exports;
     if (fuel.value < 0) return OUT_OF_FUEL;
-    if (pages.value < 0) return OUT_OF_MEMORY;
-    // Only a huge frame can overflow the browser's own stack before the counter notices.
+    if (growth.value < 0) return OUT_OF_MEMORY;
+    // A huge frame, or the half-sized stack of Chromium's workers, can overflow before the counter notices.
     const hasOverflowed = error instanceof Error && ["RangeError", "InternalError"].includes(error.name);
     return stack.value < 0 || this.#stackPointer?.value < RED_ZONE_BYTES || hasOverflowed ? OUT_OF_STACK : null;
   }

@@ -8,7 +8,7 @@ const MACHINES_MAX = 10;
 /** A program's state. While the program has a machine, the image is out of date. */
 export type Guest = { module: WebAssembly.Module; image: Image };
 
-/** The machines that can take any program of their module, the oldest first. */
+/** The machines without a program, the oldest first. */
 const idle: Machine[] = [];
 /** The machines in use, the least recently used first. */
 const busy: Map<Guest, Machine> = new Map();
@@ -24,13 +24,13 @@ export function acquire(guest: Guest) {
 export function release(guest: Guest) {
   const machine = busy.get(guest);
   busy.delete(guest);
-  if (machine && !machine.hasGrown) idle.push(machine);
+  if (machine) idle.push(machine);
 }
 
-function restored({ module, image }: Guest) {
+function restored(guest: Guest) {
   if (busy.size >= MACHINES_MAX) evictOldest();
-  const machine = takeIdle(module) ?? new Machine(module);
-  machine.restore(image);
+  const machine = takeIdle(guest) ?? new Machine(guest.module);
+  machine.restore(guest.image);
   return machine;
 }
 
@@ -40,9 +40,9 @@ function evictOldest() {
   release(guest);
 }
 
-/** If the module has no idle machine, this makes room for a new one. */
-function takeIdle(module: WebAssembly.Module) {
-  const index = idle.findIndex((machine) => machine.module === module);
+/** If no idle machine fits, this makes room for a new one. */
+function takeIdle({ module, image }: Guest) {
+  const index = idle.findIndex((machine) => machine.module === module && machine.canRestore(image));
   if (index >= 0) return idle.splice(index, 1)[0];
   if (idle.length + busy.size >= MACHINES_MAX) idle.shift();
   return undefined;
