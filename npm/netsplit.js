@@ -40,9 +40,10 @@ export async function loadProgram(name, bytes) {
   const file = await compileFile(await fuel, name, content);
   const playground = unwrap(Lab.open({ scenario: "own/play" }));
   try {
-    const plan = unwrap(playground.planWithFile(name, file));
-    setProgramFile(name, file);
-    return plan;
+    const plan = playground.planWithFile(name, file);
+    if (plan.ok) setProgramFile(name, file);
+    else plan.error.message = `${name} cannot run: ${plan.error.message}`;
+    return unwrap(plan);
   } finally {
     playground.free();
   }

@@ -6,10 +6,13 @@ use netsplit_contract::program_file::{FILE, ProgramFile, name_in};
 use netsplit_json::Value;
 use netsplit_sim::plan::{Cluster, Plan};
 use netsplit_sim::resize::resized;
-use netsplit_toolkit::{playground_of, runs_programs};
+use netsplit_toolkit::{open, playground_of, runs_programs};
 
 /// The version of the inputs and answers that this lab speaks.
 const VERSION: u64 = 1;
+
+/// The keys of a program's answer to `describe`.
+const KEYS: [&str; 4] = ["version", "workload", "servers", "raft"];
 
 /// The plan with this file on its servers. It gets Raft's checks if the file asks for them. The playground that has no file yet
 /// also takes the file's workload and number of servers. This runs the file's code.
@@ -36,12 +39,14 @@ pub fn with_file(plan: &Plan, name: &str, file: &dyn ProgramFile) -> Result<Plan
     if let Some(setup) = playground_of(&plan.system).setup {
         (setup.adjust)(&mut plan);
     }
+    check_playground(&plan, &description)?;
     Ok(plan)
 }
 
 fn describe(file: &dyn ProgramFile) -> Result<Value, Diagnostic> {
     let description = netsplit_json::parse(&file.start().answer(r#"{"describe":true}"#)).unwrap_or_default();
     if description["version"].as_u64() == Some(VERSION) && description["workload"].as_str().is_some() {
+        check_keys(&description)?;
         return Ok(description);
     }
     let error = &description["error"];
@@ -50,6 +55,36 @@ fn describe(file: &dyn ProgramFile) -> Result<Value, Diagnostic> {
         None => format!("the program does not answer `describe` with version {VERSION} and a workload"),
     };
     Err(Diagnostic::at(FILE, message, "build it with `netsplit_program::export!`"))
+}
+
+fn check_keys(description: &Value) -> Result<(), Diagnostic> {
+    for (key, value) in description.as_object().into_iter().flatten() {
+        let hint = match key.as_str() {
+            "servers" if value.as_u64().is_none() && !value.is_null() => "a whole number".to_owned(),
+            "raft" if value.as_bool().is_none() && !value.is_null() => "true or false".to_owned(),
+            _ if KEYS.contains(&key.as_str()) => continue,
+            _ => format!("its keys are {}", KEYS.join(", ")),
+        };
+        return Err(wrong_key(description, key, hint));
+    }
+    Ok(())
+}
+
+/// Blames the file for a workload or a size that the system refuses.
+fn check_playground(plan: &Plan, description: &Value) -> Result<(), Diagnostic> {
+    match open(plan) {
+        Err(error) if error.place == "design.workload" => Err(wrong_key(description, "workload", error.hint)),
+        Err(error) if error.place == "cluster.servers" => Err(wrong_key(description, "servers", error.hint)),
+        _ => Ok(()),
+    }
+}
+
+fn wrong_key(description: &Value, key: &str, hint: String) -> Diagnostic {
+    Diagnostic::at(
+        FILE,
+        format!("the program answers `describe` with `\"{key}\": {}`, which is not valid", description[key]),
+        hint,
+    )
 }
 
 fn check_workload(design: &Value, description: &Value) -> Result<(), Diagnostic> {

@@ -11,7 +11,7 @@ use netsplit_contract::run::Run;
 use netsplit_json::{Value, json};
 use netsplit_sim::plan::{Action, ClockAct, DiskAct, Plan, PlannedAction};
 use netsplit_sim::trace::NoTrace;
-use netsplit_toolkit::open;
+use netsplit_toolkit::{open, program_facts};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -203,6 +203,27 @@ fn an_error_or_a_bad_answer_halts_the_server_and_sends_nothing() {
             (Some(reason), Some(NodeStatus::Halted), vec![]),
             "{answer:.80}"
         );
+    }
+}
+
+#[test]
+fn a_malformed_answer_is_named_by_its_key_or_its_position() {
+    for (answer, message) in [
+        (r#"{"send":[{"#, "It is not JSON: EOF while parsing an object at line 1 column 10."),
+        ("[]", "The answer must be an object, but is []."),
+        (r#"{"wake_us":-1}"#, "`wake_us` must be a whole number from 0, but is -1."),
+        (r#"{"sends":[]}"#, r#"The answer has the unknown key "sends"."#),
+        (r#"{"send":{}}"#, "`send` must be a list, but is {}."),
+        (r#"{"send":[{"to":"c1"}]}"#, r#"An item of `send` has the unknown key "to"."#),
+        (r#"{"persist":[{"record":1,"supersede":true}]}"#, r#"An item of `persist` has the unknown key "supersede"."#),
+        (r#"{"persist":[{"record":1,"supersedes":1}]}"#, "`supersedes` must be true or false, but is 1."),
+        (r#"{"entries":{"from":0,"list":[]}}"#, "`from` must be a whole number from 1, but is 0."),
+        (r#"{"log":[{}]}"#, "`text` must be a string, but is missing."),
+    ] {
+        text_engine(move || move |_| answer.to_owned());
+        let run = played(&plan("echo", 1, 1), 0);
+        let halt = &program_facts(&*run).expect("it runs code").halts()[0];
+        assert_eq!((halt.kind, halt.message.as_str()), ("answer", message));
     }
 }
 

@@ -38,13 +38,14 @@ const quoted = (json) => JSON.stringify(JSON.stringify(json));
  * @param {object} parts
  * @param {string} [parts.onN1] the instructions that only the server n1 runs, at each input
  * @param {string} [parts.fields] further fields of the module
+ * @param {string} [parts.pages] the initial size of the memory, and its maximum
  */
-export function program({ onN1 = "", fields = "", answer = {}, workload = "lin-kv", servers = 3 } = {}) {
+export function program({ onN1 = "", fields = "", pages = "1", answer = {}, workload = "lin-kv", ...described } = {}) {
   return assemble(`(module
     ${fields}
-    (memory (export "memory") 1)
+    (memory (export "memory") ${pages})
     (global $length (mut i32) (i32.const 0))
-    (data (i32.const 0) ${quoted({ version: 1, workload, servers })})
+    (data (i32.const 0) ${quoted({ version: 1, workload, servers: 3, ...described })})
     (data (i32.const 256) ${quoted(answer)})
     (func (export "netsplit_input") (param i32) (result i32) (global.set $length (local.get 0)) (i32.const 1024))
     ;; Only the inputs of n1 have the bytes :"n1
@@ -58,6 +59,27 @@ export function program({ onN1 = "", fields = "", answer = {}, workload = "lin-k
     ;; Only the key "describe" begins with a d.
     (func (export "netsplit_output") (result i32)
       (select (i32.const 0) (i32.const 256) (i32.eq (i32.load8_u (i32.const 1026)) (i32.const 100)))))`);
+}
+
+/**
+ * A program that answers every input with `start`, then so many times the letter x, and then `end`.
+ * @param {string} start
+ * @param {number} length
+ * @param {string} end
+ */
+export function talkative(start, length, end) {
+  const PAGE = 1 << 16;
+  return assemble(`(module
+    (memory (export "memory") ${Math.ceil(length / PAGE) + 2})
+    (data (i32.const 0) ${quoted({ version: 1, workload: "lin-kv", servers: 3 })})
+    (data (i32.const ${PAGE}) ${JSON.stringify(start)})
+    (data (i32.const ${PAGE + start.length + length}) ${JSON.stringify(end)})
+    (func $fill (memory.fill (i32.const ${PAGE + start.length}) (i32.const 120) (i32.const ${length})))
+    (start $fill)
+    (func (export "netsplit_input") (param i32) (result i32) (i32.const 1024))
+    (func (export "netsplit_answer"))
+    (func (export "netsplit_output") (result i32)
+      (select (i32.const 0) (i32.const ${PAGE}) (i32.eq (i32.load8_u (i32.const 1026)) (i32.const 100)))))`);
 }
 
 /** For each way to exceed a limit: its program, and the kind of the error. */

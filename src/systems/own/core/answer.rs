@@ -11,8 +11,14 @@ use std::rc::Rc;
 /// The characters that are kept of an error's message.
 const MESSAGE_MAX: usize = 1_000;
 
+/// The characters that a message quotes of a wrong value.
+const QUOTED_MAX: usize = 60;
+
 /// The greatest length of an answer, bytes.
-const LENGTH_MAX: usize = 32 << 20;
+pub(super) const LENGTH_MAX: usize = 32 << 20;
+
+/// Only the engine for JavaScript writes `save` and `line`.
+const ANSWER_KEYS: [&str; 9] = ["send", "wake_us", "show", "persist", "entries", "log", "error", "save", "line"];
 
 /// The names under which a server may show its vote.
 pub const VOTE_FIELDS: [&str; 2] = ["vote", "votedFor"];
@@ -111,72 +117,117 @@ impl StepResult {
         if json.len() > LENGTH_MAX {
             return Err(Failure::new(&notes::SIZE, None));
         }
-        well_formed(serde_json::from_str::<IgnoredAny>(json).ok())?;
-        let members = well_formed(Members::of(json))?;
-        for line in well_formed(members.list("log"))? {
-            self.log.push(well_formed(read_log_line(line))?);
+        if let Err(why) = serde_json::from_str::<IgnoredAny>(json) {
+            return Err(malformed(&format!("It is not JSON: {why}.")));
         }
-        self.shown = members.get("show").map(|json| well_formed(read_shown(json, line_of(&members), design))).transpose()?;
-        self.entries = members.get("entries").map(|json| well_formed(read_entries(json))).transpose()?;
-        if let Some(error) = members.get("error") {
-            return Err(well_formed(read_error(error))?);
+        let members = object(json, "The answer", &ANSWER_KEYS)?;
+        for line in list(&members, "log")? {
+            self.log.push(read_log_line(line)?);
         }
-        for send in well_formed(members.list("send"))? {
+        if let Some(json) = members.get("show") {
+            self.shown = Some(read_shown(json, line_of(&members), design)?);
+        }
+        if let Some(json) = members.get("entries") {
+            self.entries = Some(read_entries(json)?);
+        }
+        if let Some(json) = members.get("error") {
+            return Err(read_error(json)?);
+        }
+        for send in list(&members, "send")? {
             self.sends.push(read_send(send, design)?);
         }
-        self.saves = well_formed(members.list("save"))?.into_iter().map(Record::saved).collect();
-        for write in well_formed(members.list("persist"))? {
-            self.saves.push(well_formed(read_write(write))?);
+        self.saves = list(&members, "save")?.into_iter().map(Record::saved).collect();
+        for write in list(&members, "persist")? {
+            self.saves.push(read_write(write)?);
         }
-        self.wake_us = members.get("wake_us").map(|time| well_formed(time.parse().ok())).transpose()?;
+        if members.get("wake_us").is_some() {
+            let wake_us = members.number("wake_us");
+            self.wake_us = Some(wake_us.ok_or_else(|| wrong_member(&members, "wake_us", "a whole number from 0"))?);
+        }
         Ok(())
     }
 }
 
-fn well_formed<T>(part: Option<T>) -> Result<T, Failure> {
-    part.ok_or_else(|| Failure::new(&notes::ANSWER, None))
+fn malformed(message: &str) -> Failure {
+    Failure::new(&notes::ANSWER, None).saying(message)
+}
+
+fn wrong_value(subject: &str, expected: &str, json: &str) -> Failure {
+    let found: String = json.trim_ascii().chars().take(QUOTED_MAX).collect();
+    malformed(&format!("{subject} must be {expected}, but is {found}."))
+}
+
+fn wrong_member(members: &Members<'_>, key: &str, expected: &str) -> Failure {
+    wrong_value(&format!("`{key}`"), expected, members.get(key).unwrap_or("missing"))
+}
+
+/// The members of an object that has only these keys. A misspelled key would drop its effect without a trace.
+fn object<'a>(json: &'a str, subject: &str, keys: &[&str]) -> Result<Members<'a>, Failure> {
+    let members = Members::of(json).ok_or_else(|| wrong_value(subject, "an object", json))?;
+    if let Some(unknown) = members.key_outside(keys) {
+        return Err(malformed(&format!("{subject} has the unknown key {unknown}.")));
+    }
+    Ok(members)
+}
+
+fn list<'a>(members: &Members<'a>, key: &str) -> Result<Vec<&'a str>, Failure> {
+    members.list(key).ok_or_else(|| wrong_member(members, key, "a list"))
 }
 
 fn line_of(members: &Members<'_>) -> Option<u32> {
     members.number("line")?.try_into().ok().filter(|line| *line > 0)
 }
 
-fn read_log_line(json: &str) -> Option<LogLine> {
-    let members = Members::of(json)?;
-    Some(LogLine { text: members.text("text")?.into(), line: line_of(&members) })
+fn read_log_line(json: &str) -> Result<LogLine, Failure> {
+    let members = object(json, "An item of `log`", &["text", "line"])?;
+    let text = members.text("text").ok_or_else(|| wrong_member(&members, "text", "a string"))?;
+    Ok(LogLine { text: text.into(), line: line_of(&members) })
 }
 
-fn read_shown(json: &str, line: Option<u32>, design: &Design) -> Option<Shown> {
-    let members = Members::of(json)?;
+fn read_shown(json: &str, line: Option<u32>, design: &Design) -> Result<Shown, Failure> {
+    let members = Members::of(json).ok_or_else(|| wrong_value("`show`", "an object", json))?;
     let role = match members.text("role") {
         Some(role) if role.eq_ignore_ascii_case("leader") => Role::Leader,
         Some(role) if role.eq_ignore_ascii_case("candidate") => Role::Candidate,
         _ => Role::Other,
     };
     let vote = VOTE_FIELDS.iter().find_map(|field| design.node(&members.text(field)?)).filter(|node| node.0 < design.servers);
-    Some(Shown { json: json.into(), role, term: members.number("term"), vote, line })
+    Ok(Shown { json: json.into(), role, term: members.number("term"), vote, line })
 }
 
-fn read_entries(json: &str) -> Option<Entries> {
-    let members = Members::of(json)?;
-    let list = members.get("list").filter(|list| list.starts_with('['))?;
-    Some(Entries { from: members.number("from").filter(|from| *from > 0)?, list: list.to_owned() })
+fn read_entries(json: &str) -> Result<Entries, Failure> {
+    let members = object(json, "`entries`", &["from", "list"])?;
+    let Some(from @ 1..) = members.number("from") else {
+        return Err(wrong_member(&members, "from", "a whole number from 1"));
+    };
+    match members.get("list") {
+        Some(list) if list.starts_with('[') => Ok(Entries { from, list: list.to_owned() }),
+        _ => Err(wrong_member(&members, "list", "a list")),
+    }
 }
 
-fn read_write(json: &str) -> Option<Record> {
-    let members = Members::of(json)?;
-    Some(Record { json: members.get("record").unwrap_or("null").into(), supersedes: members.get("supersedes") == Some("true") })
+fn read_write(json: &str) -> Result<Record, Failure> {
+    let members = object(json, "An item of `persist`", &["record", "supersedes"])?;
+    let supersedes = match members.get("supersedes") {
+        Some("true") => true,
+        Some("false") | None => false,
+        Some(_) => return Err(wrong_member(&members, "supersedes", "true or false")),
+    };
+    Ok(Record { json: members.get("record").unwrap_or("null").into(), supersedes })
 }
 
-fn read_error(json: &str) -> Option<Failure> {
-    let members = Members::of(json)?;
-    let key = format!("own.halted.{}", members.text("kind")?);
-    let reason = notes::ALL.iter().find(|reason| reason.key == key)?;
-    Some(Failure::new(reason, line_of(&members)).saying(&members.text("message").unwrap_or_default()))
+fn read_error(json: &str) -> Result<Failure, Failure> {
+    let members = Members::of(json).ok_or_else(|| wrong_value("`error`", "an object", json))?;
+    let key = format!("own.halted.{}", members.text("kind").unwrap_or_default());
+    let Some(reason) = notes::ALL.iter().find(|reason| reason.key == key) else {
+        return Err(wrong_member(&members, "kind", "\"thrown\""));
+    };
+    Ok(Failure::new(reason, line_of(&members)).saying(&members.text("message").unwrap_or_default()))
 }
 
+/// A Maelstrom message also has `src`, which the lab knows anyway.
 fn read_send(json: &str, design: &Design) -> Result<(NodeId, Message), Failure> {
-    let members = well_formed(Members::of(json))?;
+    let members = object(json, "An item of `send`", &["dest", "body", "line", "src"])?;
     let (dest, line) = (members.text("dest").unwrap_or_default(), line_of(&members));
     let to = design.node(&dest).ok_or_else(|| Failure::new(&notes::DESTINATION, line).saying(&format!("dest: \"{dest}\"")))?;
     let message = Message::from_json(members.get("body").unwrap_or("null"), line);

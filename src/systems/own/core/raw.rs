@@ -56,6 +56,12 @@ impl<'a> Members<'a> {
         if pair[1] == "null" { None } else { Some(pair[1]) }
     }
 
+    /// The first key that is none of these, with its quotes.
+    pub fn key_outside(&self, known: &[&str]) -> Option<&'a str> {
+        let mut keys = self.0.iter().copied().step_by(2);
+        keys.find(|key| !known.contains(&unquoted(key).unwrap_or_default()))
+    }
+
     /// A member that is a string. One with half a surrogate pair keeps its escapes.
     pub fn text(&self, key: &str) -> Option<String> {
         let json = self.get(key)?;

@@ -179,7 +179,7 @@ impl Server {
         match input {
             Input::Started { disk } => {
                 self.starts += 1;
-                self.usage = self.usage.counting_from(now.monotonic_us);
+                self.usage = self.usage.restarted(now.monotonic_us);
                 let member = if self.design.policy.has_file { read_records(&disk, out) } else { self.read_saved(&disk, out) };
                 Some(self.start_member(&member))
             }

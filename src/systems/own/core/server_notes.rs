@@ -45,4 +45,6 @@ note_kinds! {
     AWAIT = "own.halted.await", ["node": Node] { is_major: true };
     /// One of a program file's records is corrupt at a start.
     RECORD_DAMAGED = "own.finds-damaged-record", [];
+    /// The answers have too many bytes in a short time.
+    BYTES = "own.halted.bytes", ["node": Node] { is_major: true };
 }

@@ -11,6 +11,8 @@ pub struct Step {
     pub id: Fingerprint,
     /// Its place in the tree, which only the tree reads. It keeps the earlier steps alive.
     pub place: Box<dyn Any>,
+    /// Whether it is a server's first after a start.
+    pub is_start: bool,
     pub input: String,
     pub answer: StepResult,
     /// The size that counts toward the server's limit. It is the same on all platforms.

@@ -9,8 +9,10 @@ use std::rc::Rc;
 const BYTES_MAX: usize = 128 << 20;
 /// The memory of a segment beside its texts.
 const SEGMENT_BYTES: usize = 250;
-/// The full segments that stay readable. A run that has fewer compresses nothing.
-const READABLE_MAX: usize = 128;
+/// The texts of the full segments that stay readable. A run that has less compresses nothing.
+const READABLE_BYTES: usize = 8 << 20;
+/// The full segments that stay readable whatever their size, so that each server of a run can read its own.
+const READABLE_MIN: usize = 9;
 
 #[derive(Default)]
 pub(super) struct Known {
@@ -18,6 +20,8 @@ pub(super) struct Known {
     segments: BTreeMap<Fingerprint, Rc<Segment>>,
     /// The full segments that are readable, the oldest first.
     readable: VecDeque<Rc<Segment>>,
+    /// The length of their texts.
+    readable_bytes: usize,
     bytes: usize,
 }
 
@@ -74,9 +78,12 @@ impl Known {
 
     fn keep_readable(&mut self, segment: &Rc<Segment>) {
         self.readable.push_back(segment.clone());
-        if self.readable.len() > READABLE_MAX
+        self.readable_bytes += segment.length();
+        while self.readable_bytes > READABLE_BYTES
+            && self.readable.len() > READABLE_MIN
             && let Some(oldest) = self.readable.pop_front()
         {
+            self.readable_bytes -= oldest.length();
             let before = oldest.bytes();
             oldest.pack();
             self.bytes = (self.bytes + oldest.bytes()).saturating_sub(before);

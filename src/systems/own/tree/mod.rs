@@ -111,7 +111,7 @@ impl Steps for Tree {
         };
         let outputs = answer.sends.len() + answer.saves.len() + answer.log.len();
         let bytes = (STEP_BYTES + outputs * OUTPUT_BYTES + input.len() + answer.length) as u64;
-        Step { id, place: Box::new(place), input, answer, bytes }
+        Step { id, place: Box::new(place), is_start: parent.is_none(), input, answer, bytes }
     }
 }
 

@@ -41,8 +41,13 @@ impl Segment {
         self.content.borrow().ends.len()
     }
 
+    /// The length of its texts, whether they are compressed or not.
+    pub(super) fn length(&self) -> usize {
+        self.content.borrow().ends.last().map_or(0, |[_, end]| *end as usize)
+    }
+
     pub(super) fn is_full(&self) -> bool {
-        self.content.borrow().ends.last().is_some_and(|[_, end]| *end as usize >= FULL_BYTES)
+        self.length() >= FULL_BYTES
     }
 
     pub(super) fn is_readable(&self) -> bool {

@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { writeModule } from "../../../../scripts/npm/module.mjs";
 import { DIST, ROOT } from "../../support/harness.mjs";
 import { headless } from "../../support/headless.mjs";
-import { assemble, EXAMPLE, example, HARMFUL, program } from "../../support/program-files.mjs";
+import { assemble, EXAMPLE, example, HARMFUL, program, talkative } from "../../support/program-files.mjs";
 
 const { Lab, loadProgram, unwrap } = await headless();
 
@@ -37,15 +37,120 @@ test("a server can have 128 MiB, and no more", async () => {
   assert.equal((await errorsOf(growTo(2049)))[0].kind, "memory");
 });
 
-test("the stack's limit counts frames by their size, long before the engine's own stack is full", async () => {
+test("the stack's limit counts frames by their size, before the engine's own stack is full", async () => {
   const recursion = (depth, locals) => ({
     fields: `(func $down (param i32) (local ${"i64 ".repeat(locals)})
       (if (local.get 0) (then (call $down (i32.sub (local.get 0) (i32.const 1))))))`,
     onN1: `(call $down (i32.const ${depth}))`,
   });
-  assert.deepEqual(await errorsOf(recursion(2_000, 1)), []);
-  assert.equal((await errorsOf(recursion(3_000, 1)))[0].kind, "stack");
-  assert.equal((await errorsOf(recursion(300, 100)))[0].kind, "stack");
+  assert.deepEqual(await errorsOf(recursion(10_000, 0)), []);
+  assert.equal((await errorsOf(recursion(10_100, 0)))[0].kind, "stack");
+  assert.deepEqual(await errorsOf(recursion(990, 100)), []);
+  assert.equal((await errorsOf(recursion(1_000, 100)))[0].kind, "stack");
+});
+
+const expect = (value, expected) => `(if (i32.ne ${value} (i32.const ${expected})) (then (unreachable)))`;
+
+/** For each rule of the specification: a program, and whether it traps. */
+const SPECIFIED = {
+  "a store to the last byte succeeds": [{ onN1: "(i32.store8 (i32.const 65535) (i32.const 1))" }, false],
+  "a store to the next byte traps": [{ onN1: "(i32.store8 (i32.const 65536) (i32.const 1))" }, true],
+  "a load across the end traps": [{ onN1: "(drop (i32.load (i32.const 65533)))" }, true],
+  "a fill across the end traps": [{ onN1: "(memory.fill (i32.const 65535) (i32.const 1) (i32.const 2))" }, true],
+  "a copy of 4 GiB traps": [{ onN1: "(memory.copy (i32.const 0) (i32.const 0) (i32.const -1))" }, true],
+  "growth up to the maximum gives the old size": [
+    {
+      pages: "1 3",
+      onN1: `(if (i32.eq (memory.size) (i32.const 1)) (then ${expect("(memory.grow (i32.const 2))", 1)}))
+        ${expect("(memory.size)", 3)}`,
+    },
+    false,
+  ],
+  "growth beyond the maximum gives -1": [
+    { pages: "1 2", onN1: `${expect("(memory.grow (i32.const 2))", -1)} ${expect("(memory.size)", 1)}` },
+    false,
+  ],
+  "growth beyond 4 GiB gives -1": [{ onN1: expect("(memory.grow (i32.const 65536))", -1) }, false],
+  "a global keeps the bits of a NaN": [
+    {
+      fields: "(global $single (mut f32) (f32.const 0)) (global $double (mut f64) (f64.const -nan:0x5))",
+      onN1: `(global.set $single (f32.reinterpret_i32 (i32.const 0x7f800005)))
+        ${expect("(i32.reinterpret_f32 (global.get $single))", 0x7f800005)}
+        ${expect("(i32.wrap_i64 (i64.reinterpret_f64 (global.get $double)))", 5)}`,
+    },
+    false,
+  ],
+};
+
+/** Whether the file traps at an input of n1, without the lab and its counters. */
+function trapsInPlainEngine(bytes) {
+  const { memory, netsplit_input, netsplit_answer } = new WebAssembly.Instance(new WebAssembly.Module(bytes)).exports;
+  const input = Buffer.from('{"start":{"id":"n1"}}');
+  new Uint8Array(memory.buffer).set(input, netsplit_input(input.length));
+  try {
+    netsplit_answer();
+    return false;
+  } catch (error) {
+    return error instanceof WebAssembly.RuntimeError;
+  }
+}
+
+for (const [rule, [parts, traps]] of Object.entries(SPECIFIED))
+  test(`${rule}, as in a plain engine`, async () => {
+    assert.equal(trapsInPlainEngine(program(parts)), traps);
+    const kinds = (await errorsOf(parts)).map(({ kind }) => kind);
+    assert.deepEqual(kinds, traps ? ["thrown"] : []);
+  });
+
+test("a new server finds nothing of an earlier one that has grown its memory", async () => {
+  const onN1 = `(if (i32.eqz (global.get $has_run)) (then
+    (global.set $has_run (i32.const 1))
+    ${expect("(memory.grow (i32.const 1))", 1)}
+    ${expect("(i32.load (i32.const 70000))", 0)}
+    (i32.store (i32.const 70000) (i32.const 7))))`;
+  const plan = await loadProgram("node.wasm", program({ fields: "(global $has_run (mut i32) (i32.const 0))", onN1 }));
+  for (let run = 0; run < 5; run++) assert.deepEqual((await played(plan)).errors, []);
+});
+
+test("a trap at the file's own maximum does not blame the lab's", async () => {
+  const [error] = await errorsOf({ pages: "1 2", onN1: expect("(memory.grow (i32.const 2))", 1) });
+  assert.equal(error.kind, "memory");
+  assert.match(error.text, /the file's own maximum\.$/);
+});
+
+test("`_initialize` runs once for each server, after the start function and before any other export", async () => {
+  const fields = `(global $stage (mut i32) (i32.const 0))
+    (func $begin (global.set $stage (i32.const 1)))
+    (start $begin)
+    (func (export "_initialize")
+      ${expect("(global.get $stage)", 1)}
+      ${expect("(global.get $length)", 0)}
+      (global.set $stage (i32.const 2)))`;
+  assert.deepEqual(await errorsOf({ fields, onN1: expect("(global.get $stage)", 2) }), []);
+});
+
+test("large answers halt a server long before they fill the lab's memory", async () => {
+  for (const [start, length, end] of [
+    ['{"log":[{"text":"', 5e6, '"}],"persist":[{}]}'],
+    ['{"persist":[{"record":"', 1e5, '"}]}'],
+    ['{"persist":[{"supersedes":true,"record":"', 1e5, '"}]}'],
+  ]) {
+    const { errors } = await played(await loadProgram("node.wasm", talkative(start, length, end)), 3e6);
+    assert.deepEqual(
+      errors.map(({ nodes, kind }) => [nodes.length, kind]),
+      [[3, "bytes"]],
+      start,
+    );
+  }
+});
+
+test("large answers below that rate halt a server at its share of 512 MiB", async () => {
+  const plan = await loadProgram("node.wasm", talkative('{"persist":[{"record":"', 5e6, '"}]}'));
+  const slowDisk = { ...plan.disk, fsync_us_min: 1e6, fsync_us_max: 1e6 };
+  const idle = { ...plan, disk: slowDisk, cluster: { servers: 9, clients: 0 }, workload: { operations: [], generator: null } };
+  const faults = [1, 2, 3, 4, 5, 6, 7, 8].map((crash) => ({ at_us: 1, action: { crash } }));
+  assert.deepEqual((await played({ ...idle, faults }, 10.5e6)).errors, []);
+  assert.equal((await played({ ...idle, faults }, 11.5e6)).errors[0].kind, "recording");
 });
 
 test("a NaN has the same bits on every processor", async () => {
@@ -74,10 +179,23 @@ test("a file that cannot run is refused with the reason", async () => {
     [program({ fields: "(table 1 funcref)", onN1: "(drop (table.grow (ref.null func) (i32.const 1)))" }), /reference types/],
     [program({ onN1: "(data.drop 0)" }), /bulk memory/],
     [program({ fields: "(func $forever (loop $again (br $again))) (start $forever)" }), /halted .* fuel/],
-    [program({ workload: "chess" }), /unknown name/],
+    [program({ fields: '(func (export "_initialize") (param i32))' }), /does not export _initialize/],
+    [program({ fields: '(data (i32.const 65536) "x")' }), /is not WebAssembly that the lab can run/],
     [new Uint8Array(200e6 + 1), /larger than 200 MB/],
   ];
   for (const [bytes, reason] of cases) await assert.rejects(loadProgram("bad.wasm", bytes), reason);
+});
+
+test("a wrong description is refused with its file, its key and what is allowed", async () => {
+  for (const [key, value, hint] of [
+    ["workload", "chess", /lin-kv/],
+    ["servers", 12, /1 to 9/],
+    ["raft", "yes", /true or false/],
+    ["server", 5, /servers/],
+  ]) {
+    const message = `bad.wasm cannot run: the program answers \`describe\` with \`"${key}": ${JSON.stringify(value)}\`, which is not valid`;
+    await assert.rejects(loadProgram("bad.wasm", program({ [key]: value })), { message, hint });
+  }
 });
 
 test("150 servers can take turns on a few memories, and each run stays as it is alone", async () => {
