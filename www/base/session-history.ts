@@ -1,5 +1,6 @@
 /**
- * Changes the browser's history. Safari throws after 100 changes within some seconds, which a held key can reach.
+ * Changes the browser's history. A held key can reach a browser's limit for some seconds. Safari then throws, and Chromium
+ * silently ignores each change and each step.
  *
  * While a menu or dialog is open, the page stands on an *extra entry*: a copy of the current one, which Back can use up. The rest
  * of the page does not know of it. Whatever it writes there is written again when the extra entry is left.
@@ -16,6 +17,8 @@ type Arrival = "back" | "navigation" | "itself";
 
 const RETRY_MS = 1000;
 
+/** The changes that the browser has refused, by their subject, with the oldest first. Each returns whether it is done. */
+const overdue = new Map<string, () => boolean>();
 let retry: ReturnType<typeof setTimeout> | undefined;
 /** The extra entry, while the page is on it. `entries` has the page's own entry, and those that it has pushed since. */
 let extra: { id: number; entries: Entry[] } | null = null;
@@ -31,14 +34,29 @@ export const isEmbed = () => "embed" in document.documentElement.dataset;
 
 const currentEntry = (): Entry => ({ state: { ...history.state, extraId: undefined }, url: location.href });
 
-function change(method: "pushState" | "replaceState", state: State, url?: string | URL) {
-  clearTimeout(retry);
+function change(method: "pushState" | "replaceState", state: State, url: string | URL = location.href) {
+  const before = history.state;
   try {
+    const { href } = new URL(url, location.href);
     history[method](state, "", url);
-    return true;
+    // An accepted state is a new copy.
+    return location.href === href && (state === null ? history.state === null : history.state !== before);
   } catch {
     return false;
   }
+}
+
+/** Calls `write` now, and again every second until it returns true or another one has the same subject. */
+export function keepTrying(subject: string, write: () => boolean) {
+  overdue.delete(subject);
+  overdue.set(subject, write);
+  catchUp();
+}
+
+function catchUp() {
+  for (const [subject, write] of overdue) if (write()) overdue.delete(subject);
+  clearTimeout(retry);
+  if (overdue.size > 0) retry = setTimeout(catchUp, RETRY_MS);
 }
 
 /** Returns false if the browser refuses. */
@@ -56,10 +74,15 @@ export function replaceEntry(state: State, url: string | URL): boolean {
   return isChanged;
 }
 
-/** For an address that follows what the page already shows. A refused change is repeated until another one replaces it. */
+/** For an address that follows what the page already shows. A refused change is repeated while the address stays the same. */
 export function updateEntry(state: State, url: string | URL) {
   const { href } = location;
-  if (!replaceEntry(state, url)) retry = setTimeout(() => location.href === href && updateEntry(state, url), RETRY_MS);
+  keepTrying("entry", () => location.href !== href || replaceEntry(state, url));
+}
+
+/** Changes only the query. `queryNow` starts from the address of the moment, because other changes may be overdue too. */
+export function updateQuery(subject: string, queryNow: () => string) {
+  keepTrying(subject, () => replaceEntry(history.state, location.pathname + queryNow() + location.hash));
 }
 
 /** Navigates to a hash, as a link does. */
@@ -84,7 +107,12 @@ export function goBack(steps = 1) {
 
 function stepBack(steps: number) {
   void tracked(new Promise<void>((arrived) => (waiting = [arrived])));
-  history.go(-steps);
+  keepTrying("step", () => {
+    // Only a change reveals whether the browser would ignore the step.
+    const isAccepted = change("replaceState", history.state);
+    if (isAccepted) history.go(-steps);
+    return isAccepted;
+  });
 }
 
 /** Removes the punctuation that a chat program has added to the address. */
@@ -126,6 +154,7 @@ export function followArrivals(onArrival: (arrival: Arrival) => void) {
   addEventListener("popstate", (event) => {
     const jobs = waiting;
     waiting = null;
+    overdue.delete("step");
     const arrival = arrive(event);
     // After a step of the page's own, a new entry does no harm.
     if (jobs) returnable = null;

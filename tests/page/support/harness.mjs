@@ -130,9 +130,11 @@ export async function stopHost(server) {
 /**
  * Starts a headless Chromium without background networking.
  * @param {string[]} [flags] further flags
+ * @param {{ without?: string[] }} [options] the flags of Playwright to leave out
  */
-export const launch = (flags = []) =>
+export const launch = (flags = [], { without = [] } = {}) =>
   chromium.launch({
+    ignoreDefaultArgs: without,
     executablePath: findBrowser("CHROMIUM"),
     args: [
       "--no-sandbox",

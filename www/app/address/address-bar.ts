@@ -2,7 +2,7 @@
 
 import { language } from "../../base/language.ts";
 import type { Settings } from "../../base/preferences.ts";
-import { isEmbed, pushEntry, replaceEntry, updateEntry } from "../../base/session-history.ts";
+import { isEmbed, keepTrying, pushEntry, replaceEntry, updateQuery } from "../../base/session-history.ts";
 import type { Lang } from "../../netsplit.js";
 import { isLinkable, type Look } from "../run/look.ts";
 import type { OpenRun } from "../run/run.ts";
@@ -19,6 +19,8 @@ export class AddressBar {
   opened: string = "";
   /** The open run's hash, saved with the run when the user leaves it. */
   hash = "";
+  /** The open run's link, while the browser refuses it as the address. */
+  overdue: string | null = null;
   /** The invalid parts of the URL. */
   problems: Problem[] = [];
   /** Query parameters that other modules read: `views/stage/second-view.ts`, an embed. */
@@ -58,33 +60,39 @@ export class AddressBar {
     return read;
   }
 
-  /** Writes the non-default view settings to the URL. */
-  writeLook() {
-    if (!this.lookRead) return;
+  /** The URL's query with the non-default view settings. The address itself may lag behind. */
+  get query() {
     const { theme, present } = this.settings.values;
-    const search = formatLook(location.search, {
+    const shown = this.run.scenario?.hides_answers ? "1" : null;
+    return formatLook(location.search, {
       view: this.look.view === this.run.scenario?.view ? null : this.look.view,
       tab: this.look.tab,
       level: this.look.level === "story" ? null : this.look.level,
       theme: theme === "system" ? null : theme,
       filter: this.look.filter || null,
       select: isLinkable(this.look.selection ?? "") ? this.look.selection : null,
-      answers: this.look.hidesAnswers ? "0" : null,
+      answers: this.look.hidesAnswers ? "0" : shown,
       model: this.look.model,
       present: present ? "1" : null,
     });
+  }
+
+  writeLook() {
+    if (this.lookRead) keepTrying("look", () => this.#enterLook());
+  }
+
+  #enterLook() {
+    const search = this.query;
     // Records which run these view settings belong to.
     const mark = this.addressed ? { run: this.run.n, since: performance.timeOrigin } : {};
     const state = { ...history.state, ...mark };
-    if (search === location.search && state.run === history.state?.run && state.since === history.state?.since) return;
-    updateEntry(state, `${location.pathname}${search}${location.hash}`);
+    if (search === location.search && state.run === history.state?.run && state.since === history.state?.since) return true;
+    return replaceEntry(state, `${location.pathname}${search}${location.hash}`);
   }
 
   /** Keeps the language in the URL: `?lang=de`. */
   writeLanguage(code: Lang) {
-    const url = new URL(location.href);
-    url.searchParams.set("lang", code);
-    updateEntry(history.state, url);
+    updateQuery("lang", () => formatLook(location.search, { lang: code }));
   }
 
   /** Gives the run that has just opened a new history entry. If it came from a walkthrough, Back returns to that stop. */
@@ -96,9 +104,19 @@ export class AddressBar {
   }
 
   /** Sets the URL to the open run's link. `push` creates a new history entry. */
-  enterLink(hash: string, { state = history.state, push = false }: { state?: object | null; push?: boolean } = {}) {
-    const address = location.pathname + location.search + hash;
-    // If the browser refuses, the next update catches up.
-    if ((push ? pushEntry : replaceEntry)(state, address)) this.hash = this.opened = hash;
+  enterLink(hash: string, { state, push = false }: { state?: object | null; push?: boolean } = {}) {
+    const { n } = this.run;
+    const before = location.hash;
+    this.overdue = hash;
+    keepTrying(push ? "new link" : "link", () => {
+      const isWanted = n === this.run.n && (location.hash === before || this.addressed);
+      if (isWanted) {
+        const enter = push ? pushEntry : replaceEntry;
+        if (!enter(state === undefined ? history.state : state, location.pathname + location.search + hash)) return false;
+        this.hash = this.opened = hash;
+      }
+      if (this.overdue === hash) this.overdue = null;
+      return true;
+    });
   }
 }

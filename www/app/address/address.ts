@@ -137,7 +137,10 @@ export function parseLook(search: string, elsewhere: string[] = []): { look: Loo
  * Updates the query's view settings and keeps unknown parameters.
  * @param look a null value restores the default
  */
-export function formatLook(search: string, look: Partial<LookQuery> | { compare: null } | { beside: string | null }) {
+export function formatLook(
+  search: string,
+  look: Partial<LookQuery> | Partial<Record<"compare" | "beside" | "lang", string | null>>,
+) {
   const query = new URLSearchParams(search);
   for (const [name, value] of Object.entries(look)) {
     // Delete first to get a stable parameter order.

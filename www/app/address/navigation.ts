@@ -136,7 +136,7 @@ export class Navigation {
 
   /** Applies the view settings that depend on the run. */
   async #lookAt(look: LookQuery, problems: Problem[] = []) {
-    this.look.hideAnswers(look.answers === "0");
+    this.look.hideAnswers(look.answers ? look.answers === "0" : Boolean(this.run.scenario?.hides_answers));
     const known = this.run.views.find((each) => each === look.view);
     await Promise.all([this.address.report(problems, look), known && this.look.setView(known)]);
   }
@@ -189,6 +189,7 @@ export class Navigation {
     const stored = leftAt(hash, ofEntry);
     if (stored?.recording && (await this.restore.recording(stored))) return;
     const left = stored?.recording ? null : stored;
+    if (left?.overdue && replaceEntry(history.state, left.overdue)) return this.openAddress({ ...left, overdue: null });
     if (isLink(hash)) return this.#openLink(hash, module, left);
     if (isTrackLink(hash)) return this.#openTrack(hash);
     const address = parseAddress(hash);

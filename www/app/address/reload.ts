@@ -16,6 +16,8 @@ type App = Parts<
 
 export type Left = {
   address: string;
+  /** The run's link, if the browser has refused it as the address. */
+  overdue?: string | null;
   event: number;
   at_us: number;
   playing: boolean;
@@ -75,6 +77,7 @@ function snapshot(app: App, kept: Kept): Left {
   const { event, at_us, playing } = lab.cursor();
   return {
     address: location.hash,
+    overdue: app.address.overdue,
     event,
     at_us,
     playing,
@@ -94,7 +97,7 @@ export function keepForBack(app: App) {
   const { kept, n, awaitsRun, awaitsBranches } = app.run;
   if (!kept?.link || awaitsRun || awaitsBranches) return;
   const mark = `${performance.timeOrigin} ${n}`;
-  const left = { ...snapshot(app, kept), address: textNow(kept.link), compared: undefined };
+  const left = { ...snapshot(app, kept), address: textNow(kept.link), overdue: null, compared: undefined };
   try {
     const others = leftRuns().filter(([other]) => other !== mark);
     sessionStorage.setItem(RUNS_KEY, JSON.stringify([...others.slice(1 - RUNS_MAX), [mark, left]]));

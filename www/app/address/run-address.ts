@@ -58,7 +58,7 @@ async function write(app: App) {
   const pair = pairOf(app);
   const text = comparing ? await linksOf(app) : link && (await textOf(link));
   if (!text || link !== written || run !== app.run.n || comparing !== app.run.comparing || !isNamed(app)) return;
-  if (text !== location.hash || (pair && !same(pair, history.state)))
+  if (text !== (app.address.overdue ?? location.hash) || (pair && !same(pair, history.state)))
     app.address.enterLink(text, pair ? { state: { ...history.state, ...pair } } : {});
 }
 

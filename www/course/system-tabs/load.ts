@@ -6,7 +6,7 @@ import { holdRun } from "../../app/elements/dialog.ts";
 import { notLoaded } from "../../app/elements/on-demand.ts";
 import type { LabRoot } from "../../app/elements/root.ts";
 import { t } from "../../base/language.ts";
-import { replaceEntry } from "../../base/session-history.ts";
+import { updateEntry } from "../../base/session-history.ts";
 import { courseParts } from "../on-demand.ts";
 import { listedSystem } from "./place.ts";
 
@@ -41,7 +41,7 @@ export function followLessons(root: LabRoot) {
 }
 
 function returnToRun(app: App) {
-  replaceEntry(null, location.pathname + location.search + app.address.opened);
+  updateEntry(null, location.pathname + location.search + app.address.opened);
   app.changed("open");
 }
 

@@ -8,7 +8,7 @@ import type { Parts } from "../../app/app.ts";
 import { Part } from "../../app/elements/part.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
-import { updateEntry } from "../../base/session-history.ts";
+import { updateQuery } from "../../base/session-history.ts";
 import type { ViewName } from "../../netsplit.js";
 import { addStage } from "./split.ts";
 
@@ -83,7 +83,7 @@ class SecondView extends Part<keyof App> {
   }
 
   #enter(view: ViewName | "") {
-    updateEntry(history.state, `${location.pathname}${formatLook(location.search, { [NAME]: view || null })}${location.hash}`);
+    updateQuery(NAME, () => formatLook(location.search, { [NAME]: view || null }));
   }
 }
 customElements.define("netsplit-second-view", SecondView);
