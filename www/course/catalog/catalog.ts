@@ -156,23 +156,24 @@ class Catalogue implements Host {
   #returnToRun() {
     const { opened } = this.app.address;
     if (history.state?.over === opened) goBack(cameFromCourse() ? 2 : 1);
-    else replaceEntry(null, `${location.pathname}${location.search}${opened}`);
+    else updateEntry(null, `${location.pathname}${location.search}${opened}`);
   }
 
   choose(event: MouseEvent, id: string) {
     if (isForBrowser(event)) return;
     event.preventDefault();
-    if (!cameFromCourse()) return this.#open(id);
+    if (!cameFromCourse() || formatAddress(id, null) !== this.app.address.opened) return this.#open(id);
     // Leave the section's history entry first.
     addEventListener("popstate", () => this.#open(id), { once: true });
     goBack();
   }
 
-  /** Replaces the catalog's history entry, so that Back returns to the previous run. A search keeps its entry. */
+  /** Replaces the catalog's history entry, so that Back returns to the previous run. A search and a section keep theirs. */
   #open(id: string) {
     focusNextRun(this.app);
     const address = formatAddress(id, null);
-    if (this.#query.get("search") && address !== this.app.address.opened) return visitHash(address);
+    const isList = this.#query.get("search") || this.#query.get("section");
+    if (isList && address !== this.app.address.opened) return visitHash(address);
     if (address !== this.app.address.opened) return location.replace(address);
     replaceEntry(null, address);
     this.close();

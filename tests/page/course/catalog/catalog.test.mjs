@@ -286,7 +286,7 @@ test("typing replaces the course with results that name their kind and track", a
   await focused(searchbox);
 });
 
-test("a card opens its scenario, and Back leads to the run that was there before, also from a section", async (t) => {
+test("a card opens its scenario, and Back leads through its section to the run that was there before", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/split-vote", ...calm });
   for (const section of [null, "All scenarios"]) {
     await page.getByRole("button", { name: "Course" }).click();
@@ -298,6 +298,11 @@ test("a card opens its scenario, and Back leads to the run that was there before
     await layer(page).waitFor({ state: "detached" });
     assert.match(page.url(), /#raft\/minority-partition$/);
     await page.goBack();
+    if (section) {
+      await layer(page).getByRole("heading", { name: section }).waitFor();
+      await page.goBack();
+      await page.goBack();
+    }
     await page.locator(".crumb", { hasText: "A split vote" }).waitFor();
     assert.equal(await layer(page).count(), 0);
   }

@@ -65,3 +65,18 @@ test("all answers fit a phone, in German", async (t) => {
   assert.equal(await page.getByRole("link", { name: "Experiment starten" }).count(), 16);
   assert.equal(await page.getByRole("dialog").evaluate((dialog) => dialog.scrollWidth - dialog.clientWidth), 0);
 });
+
+test("Back from an experiment returns to its unfolded question, then to the course and the previous run", async (t) => {
+  const { page } = await lab.visit(t, { calm: true });
+  await enter(page);
+  await questions(page).first().locator("summary").first().click();
+  await page.getByRole("link", { name: "Run the experiment" }).click();
+  await opened(page, "store/one-partition");
+  await page.goBack();
+  assert.ok(page.url().endsWith(SECTION), page.url());
+  await page.getByText("While a partition lasts").waitFor();
+  await page.goBack();
+  await page.getByRole("link", { name: "Interview questions" }).waitFor();
+  await page.goBack();
+  await opened(page, "raft/leader-crash");
+});
