@@ -8,7 +8,7 @@ use netsplit_testing::{Cluster, Faults, Options, simulate};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::Duration;
 
-/// The test of the manual for one of the four cores.
+/// The test of the manual for one system.
 struct Core {
     system: &'static str,
     faults_for: &'static str,
@@ -69,6 +69,18 @@ fn actions(cluster: &Cluster<'_>) -> Vec<Intervention> {
 fn the_four_correct_cores_survive() {
     for core in CORES {
         core.simulate(Options::new().seeds(case_count(5, 1_000)));
+    }
+}
+
+/// In HotStuff's seeds 35 and 42, a client's deadline passes soon after the last fault, while the view timeouts are still long.
+#[test]
+fn a_correct_protocol_of_consensus_passes_although_a_client_gave_up() {
+    for system in ["hotstuff", "pbft", "paxos"] {
+        let core = Core { system, faults_for: "10 s", recovers_within: "60 s", idle_rules: &[] };
+        for seed in [35, 42] {
+            core.simulate(Options::new().seed(seed));
+        }
+        core.simulate(Options::new().seeds(case_count(1, 500)));
     }
 }
 

@@ -54,10 +54,12 @@ impl Progress {
         *self = Progress { open_at_us: self.open_at_us, may_have_stalled: self.may_have_stalled, ..Progress::default() };
     }
 
-    /// Records that a client has stopped waiting for a request.
+    /// Records that a client has stopped waiting for a request. View timeouts double while nothing succeeds, so faults explain as
+    /// long a wait after their end as they caused before it.
     pub(super) fn give_up(&mut self, faulty: u64, group: &Group, world: &World<impl Deployment>) {
         self.has_given_up = true;
-        if self.unexcused_us() > group.settings.view_timeout_us && obstacle(faulty, group, world).is_none() {
+        let explained_us = self.excused_us + group.settings.view_timeout_us;
+        if self.unexcused_us() > explained_us && obstacle(faulty, group, world).is_none() {
             self.may_have_stalled = true;
         }
     }
