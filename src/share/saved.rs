@@ -8,7 +8,8 @@
 //! later version.
 //!
 //! A plan without `behaviour`, or with `"latest"`, gets the current version. The exception is a run that the first release saved,
-//! because that release wrote no version. Such a run has none of the later keys, and it has a reader's actions or a lesson's plan.
+//! because that release wrote no version. It could open only its lessons, and its reader could change only the seed, the broken
+//! rules and the actions. A plan that resembles such a run but is none may be old or new, so it is refused.
 //!
 //! A second run of another system has that system's version in `second.behaviour`. Without one, it has the current version.
 //!
@@ -29,9 +30,19 @@ const FIRST_RELEASE: [(&str, u32); 4] = [("raft", 1), ("clock", 2), ("lock", 2),
 /// The keys of a plan that the first release did not have.
 const LATER_KEYS: [&str; 5] = ["nodes", "pairs", "second", "design", "exact_keys"];
 
-/// Whether a plan is that of a lesson of the first release. It is a value, so that a small module can leave those plans out.
-pub type FirstLessons = fn(&Plan) -> bool;
-pub const FIRST_LESSONS: FirstLessons = crate::link::old::is_released_lesson;
+/// How much a plan has in common with a lesson of the first release.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Likeness {
+    Unlike,
+    /// It has the lesson's requests and faults.
+    SameScript,
+    /// It differs at most in its seed, its broken rules and its actions.
+    SameLesson,
+}
+
+/// Compares a plan with the lessons of the first release. It is a value, so that a small module can leave those plans out.
+pub type FirstLessons = fn(&Plan) -> Likeness;
+pub const FIRST_LESSONS: FirstLessons = crate::link::old::likeness;
 
 /// A plan with the version of its system's behavior.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -89,7 +100,7 @@ impl SavedRun {
         if from.get("behaviour").is_some() {
             return Ok(run.with_keys_of(from));
         }
-        if let Some(version) = first_release_version(from, &run.plan, first_lessons) {
+        if let Some(version) = first_release_version(from, &run.plan, first_lessons)? {
             run.behaviour = version;
             corrections::respell_keys(&mut run.plan);
         }
@@ -125,13 +136,28 @@ impl SavedRun {
 }
 
 /// The version that made a plan without `behaviour`, if the first release saved it. `None` if someone wrote the plan.
-fn first_release_version(from: &Value, plan: &Plan, first_lessons: Option<FirstLessons>) -> Option<u32> {
-    let (_, version) = FIRST_RELEASE.iter().find(|(system, _)| *system == plan.system)?;
+fn first_release_version(from: &Value, plan: &Plan, first_lessons: Option<FirstLessons>) -> Result<Option<u32>, DecodeError> {
+    let Some(&(_, version)) = FIRST_RELEASE.iter().find(|(system, _)| *system == plan.system) else { return Ok(None) };
     if LATER_KEYS.iter().any(|key| from.get(key).is_some()) {
-        return None;
+        return Ok(None);
     }
-    let was_played = !plan.interventions.is_empty() || first_lessons.is_some_and(|is_lesson| is_lesson(plan));
-    was_played.then_some(*version)
+    let likeness = first_lessons.map_or(Likeness::Unlike, |compare| compare(plan));
+    if likeness == Likeness::SameLesson {
+        return Ok(Some(version));
+    }
+    let may_be_saved = likeness == Likeness::SameScript || !plan.interventions.is_empty();
+    if may_be_saved && has_other_rules_in(plan, version) {
+        let why = format!(
+            "this plan names no version. Add \"behaviour\": \"latest\" for the current rules, \
+             or \"behaviour\": {version} if the first release saved it"
+        );
+        return Err(DecodeError { place: ".behaviour".into(), why });
+    }
+    Ok(None)
+}
+
+fn has_other_rules_in(plan: &Plan, version: u32) -> bool {
+    corrections::since(plan, version).next().is_some() || corrections::respell_keys(&mut plan.clone())
 }
 
 /// Refuses a version that is newer than this lab's. An unknown system is reported later, when the plan is opened.

@@ -293,20 +293,34 @@ fn a_plan_without_a_version_gets_old_rules_only_if_the_first_release_saved_it() 
     let read = |json: &Value| SavedRun::from_json(&json.to_string()).expect("it reads");
     let played: Value = netsplit_json::parse(include_str!("saved-run.json")).expect("JSON");
     let mut written = played.clone();
-    let put = json!({"verb": "put", "key": "k03", "args": [1], "target": null});
-    written["workload"] = json!({"operations": [{"at_us": 1_000_000, "client": 5, "operation": put}], "generator": null});
-    let first = read(&written);
-    assert_eq!((first.behaviour, first.plan.workload.operations[0].operation.key.as_str()), (1, "k3"));
+    (written["seed"], written["mutants"]) = (json!(99), json!(["no_self_vote"]));
+    assert_eq!(read(&written).behaviour, 1, "its reader could change both");
 
-    let mut with_later_key = written.clone();
-    with_later_key["nodes"] = json!([]);
-    written["interventions"] = json!([]);
-    for json in [written, with_later_key] {
-        let plan = read(&json).today().expect("it opens");
-        assert_eq!((plan.mutants.len(), plan.workload.operations[0].operation.key.as_str()), (0, "k03"));
+    let put = json!({"verb": "put", "key": "k03", "args": [1], "target": null});
+    let requests = json!({"operations": [{"at_us": 1_000_000, "client": 5, "operation": put}], "generator": null});
+    for (key, value) in
+        [("settings", json!([])), ("cluster", json!({"servers": 3, "clients": 1})), ("workload", requests.clone())]
+    {
+        let mut unclear = played.clone();
+        unclear[key] = value;
+        let refusal = SavedRun::from_value(&unclear).expect_err(key);
+        assert!(refusal.place == ".behaviour" && refusal.why.contains(r#""behaviour": "latest""#), "{refusal}");
     }
 
-    for line in include_str!("../../src/share/link/released.jsonl").lines().skip(1).step_by(15) {
+    let mut written = played;
+    written["workload"] = requests;
+    let with = |key: &str, value: Value| {
+        let mut changed = written.clone();
+        changed[key] = value;
+        let plan = read(&changed).today().expect("it opens");
+        (plan.mutants.len(), plan.workload.operations[0].operation.key.clone())
+    };
+    assert_eq!(with("behaviour", json!(1)), (1, "k3".to_owned()));
+    for (key, value) in [("behaviour", json!("latest")), ("nodes", json!([])), ("interventions", json!([]))] {
+        assert_eq!(with(key, value), (0, "k03".to_owned()), "{key}");
+    }
+
+    for line in include_str!("../../src/share/link/released.jsonl").lines().skip(1).step_by(netsplit_base::sample_or_all(15, 1)) {
         let mut lesson: Value = netsplit_json::parse(line).expect("JSON");
         let version = lesson.as_object_mut().and_then(|keys| keys.shift_remove("behaviour")).expect("a version");
         assert_eq!(version, read(&lesson).behaviour, "{}", lesson["scenario"]);

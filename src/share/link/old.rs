@@ -7,7 +7,7 @@
 //! scenario's id, oldest first. The file never changes, even if the scenarios do.
 
 use super::{HEAD, Link, LinkError, Marks};
-use crate::saved::SavedRun;
+use crate::saved::{Likeness, SavedRun};
 use netsplit_base::Fingerprint;
 use netsplit_scenario::diagnostic::nearest;
 use netsplit_sim::plan::{
@@ -127,17 +127,24 @@ fn released(id: &str) -> impl Iterator<Item = Plan> {
     lines.filter_map(|line| Some(SavedRun::from_json(line).ok()?.plan))
 }
 
-/// Whether a plan is a released one, or has the requests and faults of one. A reader may have changed the rest.
-pub(crate) fn is_released_lesson(plan: &Plan) -> bool {
+/// Compares a plan with the released plan that it resembles most.
+pub(crate) fn likeness(plan: &Plan) -> Likeness {
     let has_script = plan.workload != Workload::default() || !plan.faults.is_empty();
+    let mut likeness = Likeness::Unlike;
     for line in RELEASED.lines() {
         let Ok(SavedRun { plan: lesson, .. }) = SavedRun::from_json(line) else { continue };
-        let has_same_script = lesson.system == plan.system && lesson.workload == plan.workload && lesson.faults == plan.faults;
-        if lesson == *plan || (has_script && has_same_script) {
-            return true;
+        if lesson.system != plan.system || lesson.workload != plan.workload || lesson.faults != plan.faults {
+            continue;
+        }
+        let played = Plan { seed: plan.seed, mutants: plan.mutants.clone(), interventions: plan.interventions.clone(), ..lesson };
+        if played == *plan {
+            return Likeness::SameLesson;
+        }
+        if has_script {
+            likeness = Likeness::SameScript;
         }
     }
-    false
+    likeness
 }
 
 fn id_in(line: &'static str) -> Option<&'static str> {
