@@ -366,7 +366,8 @@ pub fn field_of<'a>(node: &'a NodeView, name: &str) -> Option<Cow<'a, FieldValue
     }))
 }
 
-fn satisfies(run: &dyn Run, value: &FieldValue, test: &Test) -> bool {
+/// Whether a field with this value passes a test that is not about its presence.
+pub fn satisfies(run: &dyn Run, value: &FieldValue, test: &Test) -> bool {
     let order = match (value, &test.with) {
         (FieldValue::Int(have), Operand::Int(want)) => have.cmp(want),
         (FieldValue::DurationUs(have), Operand::Int(want)) => signed(*have).cmp(want),

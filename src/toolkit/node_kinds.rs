@@ -13,7 +13,7 @@ pub const STORED: &str = "stored.*";
 /// The declaration of one system.
 #[derive(Debug)]
 pub struct NodeKinds {
-    /// For each kind of node, the roles that it can change between, and the fields that it lacks at its start but can gain.
+    /// For each kind of node, the roles that it can change between, and the fields that it can gain or lose.
     pub kinds: &'static [(&'static str, &'static str)],
     /// Those of these roles and fields that occur only if one of the conditions holds.
     pub needs: &'static [(&'static str, &'static [Condition])],
@@ -26,12 +26,15 @@ pub struct NodeKinds {
     /// Other fields that hold a text, and the sorts of parts that it can have: `0` for a number, `a` for a word, `x` for a word
     /// that begins with no letter, and each sign for itself. A field without an entry can hold any text.
     pub texts: &'static [(&'static str, &'static str)],
+    /// The fields whose number can be negative, or whose list of nodes can be longer than the list of all servers.
+    pub unbounded: &'static str,
 }
 
 impl NodeKinds {
-    pub const NONE: NodeKinds = NodeKinds { kinds: &[], needs: &[], timed: "", unprompted: "", vectors: "", texts: &[] };
+    pub const NONE: NodeKinds =
+        NodeKinds { kinds: &[], needs: &[], timed: "", unprompted: "", vectors: "", texts: &[], unbounded: "" };
     /// For a system that has declared nothing: each node can take every role and gain every field, and any event can change them.
-    pub(crate) const ANY: NodeKinds = NodeKinds { kinds: &[("*", "*")], unprompted: "*", ..NodeKinds::NONE };
+    pub(crate) const ANY: NodeKinds = NodeKinds { kinds: &[("*", "*")], unprompted: "*", unbounded: "*", ..NodeKinds::NONE };
 
     /// Whether a node with this role can take another, in the single run of this plan.
     pub fn can_become(&self, role: &str, other: &str, plan: &Plan, info: &SystemInfo) -> bool {
@@ -57,6 +60,10 @@ impl NodeKinds {
     pub fn is_timed(&self, field: &str, info: &SystemInfo) -> bool {
         let is_time = |(key, kind): &(&str, FieldKind)| *kind == FieldKind::Duration && key.rsplit('.').next() == Some(field);
         lists(self.timed, field) || info.fields.iter().any(is_time)
+    }
+
+    pub fn is_unbounded(&self, field: &str) -> bool {
+        lists(self.unbounded, field)
     }
 
     pub fn is_vector(&self, field: &str) -> bool {

@@ -250,7 +250,7 @@ fn a_condition_on_what_nodes_can_never_have_fails_also_when_negated() {
         ("clock/play", "not S1.vector = (1, 0)", "`vector` has 3 entries"),
         ("clock/play", "S1.vector != S2.vector", "compared as text"),
         ("clock/play", "not S1.vector = banana", "`vector` has 3 entries"),
-        ("commit/play", "all servers: role = coordinator", "Not true after 0 s"),
+        ("commit/play", "all servers: role = coordinator", "is false whatever the run does"),
         ("rpc/play", "no client with tries-again-in > 0 s", "no node of this run"),
         ("raft/play", "at most 9 servers with role = leader", "only 5 such nodes"),
         ("raft/play", "no server with stored.put = 1", "the key `put`"),
@@ -271,6 +271,58 @@ fn a_condition_on_what_nodes_can_never_have_fails_also_when_negated() {
         assert_has(&message, cause);
         followed(&message);
     }
+}
+
+#[test]
+fn a_condition_that_types_or_the_number_of_nodes_decide_is_refused() {
+    for (scenario, condition, result) in [
+        ("raft/play", "all servers: term >= 0", true),
+        ("raft/play", "no server with term < 0", true),
+        ("raft/play", "not S1.committed <= -1", true),
+        ("raft/play", "5 servers with term != -3, last > -1", true),
+        ("raft/play", "S1.term != missing", true),
+        ("raft/play", "at most 5 servers with role = leader", true),
+        ("raft/play", "at most 5 nodes with role = leader", true),
+        ("raft/play", "at most 2 of S1, S2 with term > 1", true),
+        ("commit/play", "at most 1 client with status = crashed", true),
+        ("raft/play", "no server with votes > 5", true),
+        ("raft/play", "no server with term > 3, term < 4", true),
+        ("raft/play", "no server with role = leader, role = follower", true),
+        ("raft/play", "no server with write-pause < 0 s", true),
+        ("raft/play", "S1.term > 3 or S1.term <= 3", true),
+        ("raft/play", "S1.role = leader or all servers: term >= 0", true),
+        ("raft/play", "at most 2 servers with term > 1 or 3 servers with term > 1", true),
+        ("raft/play", "service = up or not service = up", true),
+        ("raft/play", "no event world.crashed or event world.crashed", true),
+        ("lock/play", "client 1.believes <= 1", true),
+        ("store/play", "second no client with stale < 0", true),
+        ("raft/play", "1 server with term < 0", false),
+    ] {
+        let message = failure(scenario, Options::new(), |cluster| cluster.throughout("1 ms", condition));
+        assert_has(&message, &format!("`{condition}` is {result} whatever the run does"));
+    }
+}
+
+#[test]
+fn a_condition_that_could_be_false_is_accepted() {
+    simulate("raft/play", Options::new(), |cluster| {
+        for condition in [
+            "all servers: term >= 1",
+            "at most 4 servers with role = leader",
+            "no server with votes > 4, role = follower",
+            "1 server with role = leader, term >= 0",
+            "all running servers: term >= 0",
+            "no server with votes >= 0",
+            "S1.term >= 0 and S1.term < 50",
+            "S1.term > 3 or S2.term <= 3",
+            "at most 1 server with term > 50 or 3 servers with term > 50",
+        ] {
+            cluster.within("5 s", condition);
+        }
+    });
+    simulate("store/play", Options::new(), |cluster| cluster.throughout("1 ms", "no server with value < 0"));
+    // A participant that has lost its log has no such field.
+    simulate("commit/play", Options::new(), |cluster| cluster.throughout("1 ms", "P1.locks >= 0"));
 }
 
 #[test]

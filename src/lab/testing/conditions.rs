@@ -1,6 +1,6 @@
 //! Reads the condition of a test. It refuses one that would be true or false whatever the run does.
 
-use super::{Failure, Tested};
+use super::{Failure, Tested, decided};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::{FieldValue, NodeStatus, NodeView};
 use netsplit_contract::pair::systems_of;
@@ -28,7 +28,7 @@ pub struct Conditions {
 }
 
 #[derive(Debug)]
-struct RunFacts {
+pub(super) struct RunFacts {
     plan: Plan,
     /// The nodes before the first event.
     first_nodes: Vec<NodeView>,
@@ -79,7 +79,17 @@ impl Conditions {
             }
         }
         possible::check(&predicate, &session.plan(), session.whole()).map_err(mistake)?;
+        self.check_undecided(text, &predicate, session)?;
         Ok(Condition { predicate, is_all_new })
+    }
+
+    pub(super) fn check_undecided(&self, text: &str, condition: &Predicate, session: &Session) -> Tested<()> {
+        if self.runs.is_empty() {
+            return Ok(());
+        }
+        let Some(result) = decided::result_of(condition, session.whole(), &self.runs) else { return Ok(()) };
+        let hint = "Compare its bounds with the number of nodes, and with the values that its fields can have";
+        Err(Failure::mistake(&format!("`{text}` is {result} whatever the run does"), hint))
     }
 
     /// Checks a field or a role that a test reads outside a condition. One of the nodes must be able to have it.
@@ -221,6 +231,24 @@ impl RunFacts {
             (None, field) if byzantine::is_field(field) => run.lies().is_some(),
             (None, field) => field_of(first, field).is_some() || kinds.can_gain(first_role, field, &self.plan, info),
         }
+    }
+
+    /// The keys of the roles that a node has or can get.
+    pub(super) fn roles_of(&self, run: &dyn Run, id: NodeId) -> Vec<&'static str> {
+        let (info, kinds) = (run.info(), systems::node_kinds(run.info().id));
+        let Some(first) = self.first_nodes.get(id.index()) else { return Vec::new() };
+        let later = info.roles.iter().filter(|role| kinds.can_become(first.role.name(), role.name(), &self.plan, info));
+        std::iter::once(first.role.key).chain(later.map(|role| role.key)).collect()
+    }
+
+    /// Whether a node can be without a field at some time.
+    pub(super) fn may_lack(&self, run: &dyn Run, id: NodeId, field: &str) -> bool {
+        let Some(first) = self.first_nodes.get(id.index()) else { return true };
+        if matches!(field, "role" | "status") {
+            return false;
+        }
+        let kinds = systems::node_kinds(run.info().id);
+        field_of(first, field).is_none() || kinds.can_gain(first.role.name(), field, &self.plan, run.info())
     }
 
     fn never(&self, run: &dyn Run, lacking: &[NodeId], test: &Test) -> Diagnostic {

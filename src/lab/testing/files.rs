@@ -5,7 +5,7 @@ use super::{Conditions, Failure};
 use netsplit_contract::inspect::Status;
 use netsplit_contract::validate::OpenError;
 use netsplit_scenario::Report;
-use netsplit_scenario::predicate::possible;
+use netsplit_scenario::predicate::{parse_in, possible};
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::Session;
 use netsplit_timeline::predicate::{Predicate, SERVICE};
@@ -70,7 +70,11 @@ impl FileRun {
 /// Fails if a test of this plan would refuse the condition, as for a value or an event that cannot occur.
 pub(crate) fn check_condition(text: &str, plan: &Plan) -> Result<(), Failure> {
     let session = open(plan).map_err(|error| Failure::mistake(&error.message, &error.hint))?;
-    Conditions::open(&session).read(text, &session).map(drop)
+    let mut conditions = Conditions::open(&session);
+    conditions.read(text, &session)?;
+    // In a file, a role does not imply that its node is running.
+    let as_in_file = parse_in(text, session.whole())?;
+    conditions.check_undecided(text, &as_in_file, &session)
 }
 
 fn open(plan: &Plan) -> Result<Session, OpenError> {

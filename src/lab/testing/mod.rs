@@ -9,6 +9,7 @@
 
 mod case;
 mod conditions;
+mod decided;
 mod driver;
 mod ending;
 pub(crate) mod files;

@@ -50,7 +50,12 @@ netsplit_base::link![rows::ENGLISH];
 
 const TOTAL: Number = Number { key: "bus.ask.total", usual: DefaultValue::Is(80) };
 
-const NODE_KINDS: NodeKinds = NodeKinds { kinds: &[("service", "half-done")], unprompted: "sagas", ..NodeKinds::NONE };
+const NODE_KINDS: NodeKinds = NodeKinds {
+    kinds: &[("service", "half-done")],
+    unprompted: "sagas",
+    unbounded: "reserved charged shipped",
+    ..NodeKinds::NONE
+};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {

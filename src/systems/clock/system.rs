@@ -88,6 +88,7 @@ const NODE_KINDS: NodeKinds = NodeKinds {
         ("identity tree matrix", "0()"),
         ("newest open answer values versions has-read stamp stored.*", "0a:|(){}'±"),
     ],
+    ..NodeKinds::NONE
 };
 
 /// The system's registry entry.
@@ -126,6 +127,7 @@ pub static ENTRY: Entry = Entry {
         key_events: key_events::EVENTS,
         explanations: given::story::explanations,
         caption_facts: views::cluster::captions::facts,
+        rule_of: views::cluster::captions::rule_of,
         request_words: show::command_words,
         summary: summary::of,
         is_refusal: |key| {

@@ -41,7 +41,7 @@ netsplit_toolkit::rows!();
 netsplit_base::link![rows::ENGLISH];
 
 const NODE_KINDS: NodeKinds = NodeKinds {
-    kinds: &[("participant in-doubt", "stored.*")],
+    kinds: &[("coordinator", "open"), ("participant in-doubt", "stored.* locks")],
     unprompted: "decision",
     texts: &[("stored.*", "0")],
     ..NodeKinds::NONE

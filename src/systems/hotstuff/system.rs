@@ -41,7 +41,13 @@ netsplit_toolkit::rows!();
 netsplit_base::link![rows::ENGLISH];
 
 const NODE_KINDS: NodeKinds = NodeKinds {
-    kinds: &[("leader follower timed-out retired", "stored.* last-request order"), ("client", "outstanding replies")],
+    kinds: &[
+        (
+            "leader follower timed-out retired",
+            "stored.* last-request order epoch executed pending store leader last-voted certified locked committed-view",
+        ),
+        ("client", "outstanding replies"),
+    ],
     texts: &[("store outstanding last-request order stored.*", "0a:")],
     ..NodeKinds::NONE
 };

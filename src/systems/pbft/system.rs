@@ -44,7 +44,10 @@ netsplit_base::link![rows::ENGLISH];
 
 const NODE_KINDS: NodeKinds = NodeKinds {
     kinds: &[
-        ("primary backup changing retired", "stored.* last-request order told-proposal told-commit"),
+        (
+            "primary backup changing retired",
+            "stored.* last-request order told-proposal told-commit epoch executed pending prepared primary stable store",
+        ),
         ("client", "outstanding replies"),
     ],
     unprompted: "told-proposal told-commit",

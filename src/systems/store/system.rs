@@ -109,6 +109,7 @@ const NODE_KINDS: NodeKinds = NodeKinds {
     kinds: &[("replica", "stored.*"), ("client", "phase replied read stale waited lost")],
     needs: &[("phase replied", &[Condition::Is("mode", Mode::Cp as i64)])],
     unprompted: "lost",
+    unbounded: "value read",
     texts: &[("stored.*", "0a:|(){}")],
     ..NodeKinds::NONE
 };

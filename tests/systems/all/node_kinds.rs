@@ -40,6 +40,14 @@ fn all_fields(run: &dyn Run) -> Vec<Fields> {
     (0..run.cluster().nodes() as u16).map(|node| fields_of(run, NodeId(node))).collect()
 }
 
+fn is_out_of_bounds(run: &dyn Run, id: NodeId, name: &str) -> bool {
+    match field_of(&run.node(id).expect("a node"), name).as_deref() {
+        Some(FieldValue::Int(number)) => *number < 0,
+        Some(FieldValue::Nodes(nodes)) => nodes.len() > usize::from(run.cluster().servers),
+        _ => false,
+    }
+}
+
 /// Adds all that the plan's run does although its system's declaration rules it out.
 fn add_surprises(plan: &Plan, events: u64, surprises: &mut BTreeSet<String>) {
     let mut run = systems::open(plan).expect("the plan opens");
@@ -61,6 +69,11 @@ fn add_surprises(plan: &Plan, events: u64, surprises: &mut BTreeSet<String>) {
             if role != first_role && !kinds.can_become(first_role, role, plan, info) {
                 surprises.insert(format!("{}: {first_role} becomes {role}", info.id));
             }
+            for name in fields.keys().filter(|name| !kinds.is_unbounded(name)) {
+                if is_out_of_bounds(&*run, NodeId(index as u16), name) {
+                    surprises.insert(format!("{}: {name} is out of bounds", info.id));
+                }
+            }
             let is_prompted = event.is_some_and(|event| match event.node() {
                 Some(node) => node.index() == index,
                 None => event.kind == EventKind::Acted,
@@ -68,6 +81,10 @@ fn add_surprises(plan: &Plan, events: u64, surprises: &mut BTreeSet<String>) {
             for name in fields.keys().chain(before[index].keys()) {
                 if !first[index].contains_key(name) && !kinds.can_gain(first_role, name, plan, info) {
                     surprises.insert(format!("{}: {first_role} gains {name}", info.id));
+                }
+                if !fields.contains_key(name) && first[index].contains_key(name) && !kinds.can_gain(first_role, name, plan, info)
+                {
+                    surprises.insert(format!("{}: {first_role} loses {name}", info.id));
                 }
                 if !is_prompted && fields.get(name) != before[index].get(name) && !kinds.is_unprompted(name, info) {
                     surprises.insert(format!("{}: {name} changes unprompted", info.id));
@@ -113,7 +130,7 @@ fn declarations_name_only_roles_and_fields_that_exist() {
         let (info, kinds) = ((entry.info)(), node_kinds(entry.id));
         let fields = info.fields.iter().filter_map(|(key, _)| key.rsplit('.').next());
         let known: Vec<&str> = info.roles.iter().map(|role| role.name()).chain(fields).chain(["", "role", STORED]).collect();
-        let mut lists = vec![kinds.timed, kinds.unprompted, kinds.vectors];
+        let mut lists = vec![kinds.timed, kinds.unprompted, kinds.vectors, kinds.unbounded];
         lists.extend(kinds.kinds.iter().flat_map(|(roles, fields)| [*roles, *fields]));
         lists.extend(kinds.needs.iter().map(|(names, _)| *names));
         lists.extend(kinds.texts.iter().map(|(fields, _)| *fields));
