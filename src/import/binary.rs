@@ -30,9 +30,6 @@ pub fn check_text(start: &[u8]) -> Result<(), Finding> {
             return Err(Finding::error("packed", &[("what", name), ("command", command)]));
         }
     }
-    if matches!(start, [1..=127, 0, 1..=127, 0, ..] | [0, 1..=127, 0, 1..=127, ..]) {
-        return Err(Finding::error("unmarked-utf-16", &[]));
-    }
     let is_utf16 = matches!(start, [0xff, 0xfe, ..] | [0xfe, 0xff, ..]);
     let is_utf8 = std::str::from_utf8(start).err().is_none_or(|error| error.error_len().is_none());
     // Jepsen's own container begins with its name. In Fressian, these three codes begin the first use of a keyword.

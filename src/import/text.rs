@@ -1,7 +1,7 @@
 //! Decodes a file's bytes into text.
 //!
-//! Reads UTF-8, or UTF-16 with a byte order mark. Invalid bytes become U+FFFD and are reported. `encoding_rs` would do this in one
-//! call, but its tables for other encodings add 120 kB to the compressed module.
+//! Reads UTF-8, or UTF-16 with a byte order mark. A file with any other bytes is refused at the first of them. `encoding_rs`
+//! would do this in one call, but its tables for other encodings add 120 kB to the compressed module.
 //!
 //! `\r\n` becomes `\n`, so that patterns with `\n` also match files from Windows. A lone `\r` becomes `\n` only in a text without
 //! any `\n`, as old Macs wrote them.
@@ -36,14 +36,6 @@ pub(super) struct File {
 const HEAD_LINES: usize = 500;
 
 impl Text {
-    /// Indexes the lines of a decoded string.
-    pub fn new(text: String) -> Text {
-        let mut decoder = Decoder { mark: Some(Bom::Null), lines: vec![0], ..Decoder::default() };
-        decoder.text.reserve(text.len());
-        decoder.push(text.as_bytes());
-        decoder.finish().0
-    }
-
     /// The whole text.
     pub fn as_str(&self) -> &str {
         &self.text
@@ -112,6 +104,11 @@ impl Text {
         }
     }
 
+    /// The text of a file that was refused.
+    pub(super) fn empty() -> Text {
+        Text { lines: vec![0], ..Text::default() }
+    }
+
     /// Appends one of several files, starting on a new line.
     pub(super) fn append(&mut self, name: String, file: Text) {
         self.files.push((name, self.lines() + 1));
@@ -164,19 +161,30 @@ pub struct Decoder {
     sample: Vec<u8>,
     /// Bytes that cannot be decoded until more arrive.
     rest: Vec<u8>,
+    /// In UTF-16, the bytes since the last character of Latin-1. Text in UTF-8 that someone has appended would be among them.
+    wide: Vec<u8>,
     text: String,
     lines: Vec<u32>,
+    /// The line breaks that [`Decoder::take`] has removed, and the characters after the last of them.
+    taken: (u32, u32),
     /// True if the input ends in a `\r` that may be the start of `\r\n`.
     held_return: bool,
     carriage_returns: bool,
-    /// The offsets of the first [`LOST_MAX`] invalid sequences or unpaired surrogates; `lost_count` counts all of them.
-    lost: Vec<u32>,
-    lost_count: u64,
+    /// Why decoding has stopped at the end of `text`.
+    refusal: Option<Finding>,
     /// True if the input exceeded the size limit and was truncated.
     cut: bool,
 }
 
-const LOST_MAX: usize = 200;
+/// The fewest bytes of a UTF-16 file that are taken for UTF-8. A shorter stretch of Chinese may be valid UTF-8 by chance.
+const APPENDED_MIN: usize = 16;
+
+/// The text at the start of a file, up to any invalid byte. It serves to recognize the file's format.
+pub fn start_of(bytes: &[u8]) -> String {
+    let mut decoder = Decoder::default();
+    decoder.push(bytes);
+    decoder.take()
+}
 
 impl Decoder {
     /// Decodes the next chunk of the file.
@@ -194,20 +202,23 @@ impl Decoder {
         self.decode(bytes);
     }
 
-    /// Whether more bytes cannot change the result of [`Decoder::check_text`].
+    /// Whether enough bytes have arrived to tell a binary file from a text.
     pub(crate) fn has_sample(&self) -> bool {
         self.sample.len() == SAMPLE
     }
 
-    /// The error for a compressed or binary file.
-    pub(crate) fn check_text(&self) -> Result<(), Finding> {
-        check_text(&self.sample)
+    /// The error for a compressed or binary file, or for the first invalid bytes so far.
+    pub(crate) fn check(&self) -> Result<(), Finding> {
+        check_text(&self.sample)?;
+        let Some(refusal) = self.refusal.clone() else { return Ok(()) };
+        let (breaks, characters) = self.end();
+        Err(refusal.at(breaks.saturating_add(1), characters.saturating_add(1)))
     }
 
     /// Removes and returns the text decoded so far, for a streaming reader.
     pub(crate) fn take(&mut self) -> String {
+        self.taken = self.end();
         self.lines.truncate(1);
-        self.lost.clear();
         std::mem::take(&mut self.text)
     }
 
@@ -216,33 +227,25 @@ impl Decoder {
         self.text.reserve(bytes.min(BYTES_MAX));
     }
 
-    /// Ends the input. Returns the text and the findings about its encoding. A binary file has no text.
-    pub fn finish(mut self) -> (Text, Vec<Finding>) {
-        if let Err(finding) = self.check_text() {
-            return (Text { lines: vec![0], ..Text::default() }, vec![finding]);
-        }
+    /// Ends the input. Returns the text and the findings about its form, or the reason why the file is no text.
+    pub fn finish(mut self) -> Result<(Text, Vec<Finding>), Finding> {
         if self.mark.is_none() {
             let begin = std::mem::take(&mut self.rest);
             self.begin(&begin);
         }
-        if !self.rest.is_empty() {
-            self.lose();
+        if !self.cut {
+            self.end_input();
         }
-        self.put("");
         if self.held_return {
             self.text.push('\r');
-        }
-        if self.lines.is_empty() {
-            self.lines.push(0);
         }
         let returns_only = self.lines.len() == 1 && self.text.contains('\r');
         if returns_only {
             self.end_lines_at_returns();
         }
-        let utf16 = matches!(self.mark, Some(Bom::Utf16Le | Bom::Utf16Be));
-        let text = Text { text: self.text, lines: self.lines, files: Vec::new() };
+        self.check()?;
         let mut findings = Vec::new();
-        if utf16 {
+        if self.is_utf16() {
             findings.push(Finding::notice("utf-16", &[]));
         }
         if self.carriage_returns {
@@ -254,13 +257,22 @@ impl Decoder {
         if self.cut {
             findings.push(Finding::error("file-too-large", &[("max", &(BYTES_MAX >> 20).to_string())]));
         }
-        let expected = if utf16 { "UTF-16" } else { "UTF-8" };
-        findings.extend(self.lost.iter().map(|at| text.locate(Finding::error("not-utf-8", &[("encoding", expected)]), *at)));
-        let more = self.lost_count - self.lost.len() as u64;
-        if more > 0 {
-            findings.push(Finding::error("not-utf-8-more", &[("n", &more.to_string()), ("encoding", expected)]));
+        Ok((Text { text: self.text, lines: self.lines, files: Vec::new() }, findings))
+    }
+
+    /// The line breaks up to the end of the decoded text, and the characters after the last of them.
+    fn end(&self) -> (u32, u32) {
+        let last_line = &self.text[self.lines.last().map_or(0, |start| *start as usize)..];
+        let characters = last_line.chars().count() as u32;
+        let (taken_breaks, taken_characters) = self.taken;
+        match self.lines.len() as u32 {
+            0 | 1 => (taken_breaks, taken_characters.saturating_add(characters)),
+            lines => (taken_breaks.saturating_add(lines - 1), characters),
         }
-        (text, findings)
+    }
+
+    fn is_utf16(&self) -> bool {
+        matches!(self.mark, Some(Bom::Utf16Le | Bom::Utf16Be))
     }
 
     fn begin(&mut self, bytes: &[u8]) {
@@ -273,7 +285,10 @@ impl Decoder {
     }
 
     fn decode(&mut self, bytes: &[u8]) {
-        let room = BYTES_MAX.saturating_sub(self.text.len());
+        if self.refusal.is_some() {
+            return;
+        }
+        let room = BYTES_MAX.saturating_sub(self.text.len() + self.wide.len());
         self.cut |= bytes.len() > room;
         let mut bytes = &bytes[..bytes.len().min(room)];
         let mut joined = std::mem::take(&mut self.rest);
@@ -281,55 +296,81 @@ impl Decoder {
             joined.extend_from_slice(bytes);
             bytes = &joined;
         }
-        match self.mark {
-            Some(Bom::Utf16Le) => self.utf16(bytes, u16::from_le_bytes),
-            Some(Bom::Utf16Be) => self.utf16(bytes, u16::from_be_bytes),
-            _ => self.utf8(bytes),
+        if self.is_utf16() { self.utf16(bytes) } else { self.utf8(bytes) }
+    }
+
+    fn utf8(&mut self, bytes: &[u8]) {
+        let error = match std::str::from_utf8(bytes) {
+            Ok(text) => return self.accept(text),
+            Err(error) => error,
+        };
+        let (good, bad) = bytes.split_at(error.valid_up_to());
+        self.accept(std::str::from_utf8(good).unwrap_or_default());
+        match bad {
+            // Both byte order marks of UTF-16 begin like this.
+            [0xfe | 0xff, ..] => self.refuse("UTF-16"),
+            _ if error.error_len().is_some() => self.refuse("Windows-1252"),
+            _ => self.rest = bad.to_vec(),
         }
     }
 
-    fn utf8(&mut self, mut bytes: &[u8]) {
-        loop {
-            let error = match std::str::from_utf8(bytes) {
-                Ok(text) => return self.put(text),
-                Err(error) => error,
-            };
-            let (good, bad) = bytes.split_at(error.valid_up_to());
-            self.put(std::str::from_utf8(good).unwrap_or_default());
-            let Some(length) = error.error_len() else {
-                self.rest = bad.to_vec();
-                return;
-            };
-            self.lose();
-            bytes = &bad[length..];
-        }
-    }
-
-    fn utf16(&mut self, bytes: &[u8], unit: fn([u8; 2]) -> u16) {
-        let mut pairs = bytes.as_chunks().0;
-        // A high surrogate waits for its partner.
-        if let [before @ .., last] = pairs
-            && (0xd800..0xdc00).contains(&unit(*last))
-        {
-            pairs = before;
-        }
-        for letter in char::decode_utf16(pairs.iter().map(|pair| unit(*pair))) {
-            match letter {
-                Ok(letter) => self.put(letter.encode_utf8(&mut [0; 4])),
-                Err(_) => self.lose(),
+    fn utf16(&mut self, bytes: &[u8]) {
+        let (pairs, rest) = bytes.as_chunks();
+        for pair in pairs {
+            match u8::try_from(self.unit(*pair)) {
+                Ok(latin) => {
+                    self.end_wide(false);
+                    self.accept(char::from(latin).encode_utf8(&mut [0; 4]));
+                }
+                Err(_) => self.wide.extend_from_slice(pair),
             }
         }
-        self.rest = bytes[2 * pairs.len()..].to_vec();
+        self.rest = rest.to_vec();
     }
 
-    /// Appends U+FFFD for undecodable input and records its offset.
-    fn lose(&mut self) {
-        self.put("");
-        if self.lost.len() < LOST_MAX {
-            self.lost.push(self.text.len() as u32 + u32::from(self.held_return));
+    fn unit(&self, pair: [u8; 2]) -> u16 {
+        if self.mark == Some(Bom::Utf16Be) { u16::from_be_bytes(pair) } else { u16::from_le_bytes(pair) }
+    }
+
+    /// Decodes the bytes in `wide`. Lines in UTF-8 are refused there, although they are also valid UTF-16.
+    fn end_wide(&mut self, ends_file: bool) {
+        if self.wide.is_empty() {
+            return;
         }
-        self.lost_count += 1;
-        self.put("\u{fffd}");
+        let bytes = std::mem::take(&mut self.wide);
+        let has_line = bytes.len() >= APPENDED_MIN && (ends_file || bytes.contains(&b'\n'));
+        if has_line && std::str::from_utf8(&bytes).is_ok() {
+            return self.refuse("UTF-8");
+        }
+        let units: Vec<u16> = bytes.as_chunks().0.iter().map(|pair| self.unit(*pair)).collect();
+        match String::from_utf16(&units) {
+            Ok(text) => self.accept(&text),
+            Err(_) => self.refuse("UTF-8"),
+        }
+    }
+
+    fn end_input(&mut self) {
+        if self.rest.is_empty() {
+            self.end_wide(true);
+        } else {
+            self.refuse(if self.is_utf16() { "UTF-8" } else { "Windows-1252" });
+        }
+    }
+
+    /// Appends valid text, up to any zero. UTF-16 without its mark is valid UTF-8, in which every other character is a zero.
+    fn accept(&mut self, text: &str) {
+        if self.refusal.is_some() {
+            return;
+        }
+        let Some((before, _)) = text.split_once('\0') else { return self.put(text) };
+        self.put(before);
+        self.refusal = Some(Finding::error("unmarked-utf-16", &[]));
+    }
+
+    /// Stops at the end of the text so far, where the file probably has this other encoding.
+    fn refuse(&mut self, likely: &str) {
+        let encoding = if self.is_utf16() { "UTF-16" } else { "UTF-8" };
+        self.refusal.get_or_insert_with(|| Finding::error("not-utf-8", &[("encoding", encoding), ("likely", likely)]));
     }
 
     fn put(&mut self, text: &str) {
@@ -376,62 +417,23 @@ impl Decoder {
 mod tests {
     use super::*;
 
-    fn read(bytes: &[u8], piece: usize) -> (Text, Vec<Finding>) {
+    fn read(bytes: &[u8], piece: usize) -> Result<(Text, Vec<Finding>), Finding> {
         let mut decoder = Decoder::default();
         bytes.chunks(piece).for_each(|piece| decoder.push(piece));
         decoder.finish()
     }
 
     #[test]
-    fn any_chunk_size_gives_the_same_text() {
-        let crlf = "a\r\nb\rc\r\r\nñ🦀\r\n";
-        let utf16 = |big: bool, mark: bool| -> Vec<u8> {
-            let mark = if mark { "\u{feff}" } else { "" };
-            let units: Vec<u16> = format!("{mark}{crlf}").encode_utf16().collect();
-            units.iter().flat_map(|unit| if big { unit.to_be_bytes() } else { unit.to_le_bytes() }).collect()
-        };
-        let broken = b"good\nbad \xff\xc3( tail\xe2\x82";
-        let files: [Vec<u8>; 8] = [
-            crlf.into(),
-            crlf.replace('\n', "").into(),
-            format!("\u{feff}{crlf}").into(),
-            utf16(false, true),
-            utf16(true, true),
-            [vec![b'x', 0], utf16(false, false)].concat(),
-            broken.to_vec(),
-            Vec::new(),
-        ];
-        for file in files {
-            let whole = read(&file, usize::MAX);
-            for piece in [1, 2, 3, 5, 7] {
-                assert_eq!(read(&file, piece), whole, "{file:?}, {piece}");
-            }
-        }
-        assert_eq!(read(crlf.as_bytes(), 9).0.as_str(), "a\nb\rc\r\nñ🦀\n");
-        assert_eq!(read(&utf16(true, true), 9).0.as_str(), "a\nb\rc\r\nñ🦀\n");
-    }
-
-    #[test]
     fn carriage_returns_end_lines_only_without_line_feeds() {
-        let (text, findings) = read(b"a\rb\r\rc \xff\r", 2);
-        assert_eq!((text.as_str(), text.lines(), text.line(2), text.line(4)), ("a\nb\n\nc \u{fffd}\n", 5, "b", "c \u{fffd}"));
-        let places: Vec<_> = findings.iter().map(|finding| (finding.code, finding.line, finding.column)).collect();
-        assert_eq!(places, [("cr", 0, 0), ("not-utf-8", 4, 3)]);
-        let (text, findings) = read(b"a\rb\nc", 9);
+        let (text, findings) = read(b"a\rb\r\rc\r", 2).unwrap();
+        assert_eq!((text.as_str(), text.lines(), text.line(2), findings[0].code), ("a\nb\n\nc\n", 5, "b", "cr"));
+        let (text, findings) = read(b"a\rb\nc", 9).unwrap();
         assert_eq!((text.as_str(), text.lines(), findings.len()), ("a\rb\nc", 2, 0));
     }
 
     #[test]
-    fn invalid_bytes_are_replaced_and_reported_with_their_position() {
-        let (text, findings) = read(b"good\nbad \xff\xc3( tail\xe2\x82", 100);
-        assert_eq!(text.as_str(), "good\nbad \u{fffd}\u{fffd}( tail\u{fffd}");
-        let places: Vec<_> = findings.iter().map(|finding| (finding.code, finding.line, finding.column)).collect();
-        assert_eq!(places, [("not-utf-8", 2, 5), ("not-utf-8", 2, 6), ("not-utf-8", 2, 13)]);
-    }
-
-    #[test]
     fn lines_and_places_are_counted_from_one() {
-        let text = Text::new("äb\n\ncd".to_owned());
+        let (text, _) = read("äb\n\ncd".as_bytes(), 9).unwrap();
         assert_eq!((text.lines(), text.line(1), text.line(2), text.line(3), text.line(4)), (3, "äb", "", "cd", ""));
         assert_eq!([0, 2, 3, 4, 5, 6].map(|at| text.place(at)), [(1, 1), (1, 2), (1, 3), (2, 1), (3, 1), (3, 2)]);
         assert_eq!(text.locate(Finding::error("x", &[]), 6).excerpt, "cd");

@@ -4,7 +4,6 @@
 pub static TEXTS: &[(&str, &str)] = &[
     ("pattern.at-field", "Field {field}: {cause}"),
     ("pattern.at-text", "Line {line}, column {column}: {cause}"),
-    ("pattern.unreadable", "A byte here is not valid UTF-8 or UTF-16."),
     ("pattern.match", "The event matches."),
     ("pattern.match-fields", "The event matches in each of the {n} fields."),
     ("pattern.match-or", "The event matches one of the {n} combinations of $or."),

@@ -61,7 +61,7 @@ pub fn verdict(lang: Lang, trace: &Trace, wordings: &[Wording]) -> TraceVerdict 
     let mut verdicts = check(&reading);
     let no_leader = verdicts.iter().any(|(property, verdict)| *property == ELECTION_SAFETY && verdict.lines == 0);
     let count = |outcome| verdicts.iter().filter(|(_, verdict)| verdict.outcome == outcome).count();
-    let in_doubt = count(Outcome::Unread) + count(Outcome::Incomplete) + count(Outcome::Unclear) + count(Outcome::Suspect) > 0;
+    let in_doubt = verdicts.iter().any(|(_, verdict)| (Outcome::Unread..Outcome::Violated).contains(&verdict.outcome));
     let (status, reason, n) = match count(Outcome::Violated) {
         0 if no_leader => ("unknown", "no-leader", 0),
         0 if in_doubt => ("unknown", "in-doubt", 0),
@@ -98,6 +98,7 @@ fn row(lang: Lang, trace: &Trace, unread: Option<&Finding>, property: &'static s
         Outcome::Unclear => ("unknown", own("unclear")),
         Outcome::GuessedBorder => ("unknown", say("guessed-border")),
         Outcome::Passes => ("passes", say("passes")),
+        Outcome::Namesakes => ("unknown", say("namesakes")),
         Outcome::Suspect => ("unknown", format!("{} {}", own("conflict"), say("suspect"))),
         Outcome::Violated => ("violated", own("conflict")),
     };

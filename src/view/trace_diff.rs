@@ -2,7 +2,9 @@
 
 use super::findings;
 use netsplit_import::traces::Trace;
-use netsplit_import::traces::compare::{Comparison, Difference, Mark, Side, heard};
+use netsplit_import::traces::compare::{
+    Comparison, Difference, FieldDifference, Mark, Side, differing_field, heard, may_differ_unread,
+};
 use netsplit_words::Lang;
 use serde::Serialize;
 
@@ -32,7 +34,7 @@ pub struct TraceDiffRow {
     pub same: u64,
     /// For each side, the number of events that only it has.
     pub only: [u64; 2],
-    /// The number of events that are in both but depend on different events.
+    /// The number of events that are in both but have other fields or causes.
     pub otherwise: u64,
     /// For each side, the hosts that have events only there.
     pub hosts: [Vec<String>; 2],
@@ -50,7 +52,7 @@ pub struct DifferenceRow {
     pub text: String,
     /// The host at which the executions differ.
     pub host: String,
-    /// True if the event is in both executions but depends on different events.
+    /// True if the event is in both executions but has other fields or causes.
     pub otherwise: bool,
     /// The trace indexes of the difference's events on each side.
     pub events: [Vec<u32>; 2],
@@ -99,7 +101,8 @@ impl DifferenceRow {
 impl Sentences<'_> {
     /// A sentence about the first difference, or that there is none.
     pub fn first(&self, comparison: &Comparison, traces: [&Trace; 2]) -> String {
-        self.numbered(comparison, traces, 0).unwrap_or_else(|| self.say("diff.none", &[]))
+        let none = if may_differ_unread(traces) { "diff.undecided" } else { "diff.none" };
+        self.numbered(comparison, traces, 0).unwrap_or_else(|| self.say(none, &[]))
     }
 
     /// A difference, with its number from 0 among all.
@@ -122,9 +125,12 @@ impl Sentences<'_> {
         };
         match (own(Side::A), own(Side::B)) {
             (&[a], &[b]) if difference.otherwise => {
-                let [of_a, of_b] = [self.heard(traces[0], a), self.heard(traces[1], b)];
+                let (key, [of_a, of_b]) = match field_between(traces, [a, b]) {
+                    Some(field) => ("diff.field", field.values.map(|value| self.field(field.name, value))),
+                    None => ("diff.otherwise", [self.heard(traces[0], a), self.heard(traces[1], b)]),
+                };
                 let args = [("host", &host), ("event", &number(Side::A)), ("text", &text(Side::A)), ("a", &of_a), ("b", &of_b)];
-                self.say("diff.otherwise", &args.map(|(name, value)| (name, value.as_str())))
+                self.say(key, &args.map(|(name, value)| (name, value.as_str())))
             }
             (&[], &[]) => String::new(),
             (own, other) if own.is_empty() || other.is_empty() => {
@@ -143,9 +149,12 @@ impl Sentences<'_> {
     pub fn event(&self, comparison: &Comparison, traces: [&Trace; 2], side: Side, place: u32) -> String {
         let trace = traces[side as usize];
         let Some(event) = trace.events.get(place as usize) else { return String::new() };
+        let partner = comparison.partner(side, place).unwrap_or(u32::MAX);
+        let places = if side == Side::A { [place, partner] } else { [partner, place] };
         let key = match comparison.mark(side, place) {
             Mark::Same => "diff.event",
             Mark::Only => "diff.event-only",
+            Mark::Otherwise if field_between(traces, places).is_some() => "diff.event-field",
             Mark::Otherwise => "diff.event-otherwise",
         };
         let (side, other) = (side.letter(), side.other().letter());
@@ -171,6 +180,12 @@ impl Sentences<'_> {
         }
     }
 
+    /// A field with its value, or that an event lacks it.
+    fn field(&self, name: &str, value: &str) -> String {
+        let [name, value] = [name, value].map(|text| findings::isolated(&shortened(text)).into_owned());
+        if value.is_empty() { self.say("diff.no-field", &[("name", &name)]) } else { format!("{name} = {value}") }
+    }
+
     /// An event's direct predecessors at other hosts.
     fn heard(&self, trace: &Trace, event: u32) -> String {
         let Some(event) = trace.events.get(event as usize) else { return String::new() };
@@ -182,6 +197,11 @@ impl Sentences<'_> {
             false => of.join(", ") + &(if more > 0 { format!(" +{more}") } else { String::new() }),
         }
     }
+}
+
+/// The first field in which the events at these places of A and B differ.
+fn field_between(traces: [&Trace; 2], [a, b]: [u32; 2]) -> Option<FieldDifference<'_>> {
+    differing_field(traces, [traces[0].events.get(a as usize)?, traces[1].events.get(b as usize)?])
 }
 
 /// The host of a difference.

@@ -2191,6 +2191,8 @@ export type RunKind = {
 export interface RunSummary {
   /** Whether this is the first or the second run. */
   run: Which;
+  /** The id of its system. */
+  system: string;
   /** The heading above its stage, such as `CP store`. */
   title: string;
   /** The broken rules that are on. */
@@ -2350,6 +2352,8 @@ export interface ScenarioText {
   end_us: Microseconds;
   /** True if the run's broken rules differ from the scenario's, so that `happened` does not describe it. */
   other_rules: boolean;
+  /** Whether the scenario asks to be shown with `hideAnswers`. */
+  hides_answers: boolean;
 }
 
 /** The reason why a search ended. */
@@ -2927,7 +2931,7 @@ export interface TraceDiff {
   same: number;
   /** For each side, the number of events that only it has. */
   only: [number, number];
-  /** The number of events that are in both but depend on different events. */
+  /** The number of events that are in both but have other fields or causes. */
   otherwise: number;
   /** For each side, the hosts that have events only there. */
   hosts: [Array<string>, Array<string>];
@@ -2945,7 +2949,7 @@ export interface TraceDifference {
   text: string;
   /** The host at which the executions differ. */
   host: string;
-  /** True if the event is in both executions but depends on different events. */
+  /** True if the event is in both executions but has other fields or causes. */
   otherwise: boolean;
   /** The trace indexes of the difference's events on each side. */
   events: [Array<number>, Array<number>];

@@ -191,7 +191,7 @@ fn files_from_elsewhere_are_read_and_reported() {
     assert_eq!((events(&imported), imported.partial()), (2, false));
     let imported = read(Format::Shiviz, &[text.as_bytes(), b"a {\"a\":2}\nbad \xff byte\n"].concat());
     check(&imported, &[("not-utf-8", 8, 5)]);
-    assert_eq!((events(&imported), imported.partial()), (3, true));
+    assert_eq!((events(&imported), imported.partial()), (0, true));
     check(&read(Format::Shiviz, b" \n "), &[("empty", 0, 0)]);
 }
 

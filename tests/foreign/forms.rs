@@ -180,15 +180,6 @@ fn an_event_that_knows_lost_events_comes_after_the_captured_ones() {
     check(&open(&log), "a1 asks; a2 waits; b1 hears <a2", &["text-next-line", "out-of-range"]);
 }
 
-#[test]
-fn bytes_of_windows_1252_are_replaced_and_named() {
-    check(
-        &Importer::read(DETECT, b"{\"host\":\"K\xf6ln\",\"event\":\"5 \x80\"}"),
-        "K\u{fffd}ln1 5 \u{fffd}",
-        &["not-utf-8", "not-utf-8"],
-    );
-}
-
 /// A Jaeger trace. Each span has an id, perhaps a parent, a service and a start.
 fn jaeger(spans: &[(&str, Option<&str>, &str, u64)]) -> String {
     let span = |(id, parent, process, start): &(&str, Option<&str>, &str, u64)| {

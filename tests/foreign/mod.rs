@@ -1,6 +1,7 @@
 //! Traces of other programs: what is read, what is refused with its place, what is written.
 
 mod compare;
+mod encodings;
 mod faults;
 mod forms;
 mod hostile;

@@ -153,6 +153,40 @@ fn two_leaders_under_one_name_do_not_pass() {
 }
 
 #[test]
+fn a_log_whose_only_server_wins_a_term_twice_does_not_pass() {
+    for second in ["S1 becomes leader in term 5", "S1 is elected in term 5", "C1 waits | S1 wins term 5"] {
+        assert_eq!(judged(&[&log(WALL, 100, &format!("{} | {second}", wins(1, 5)))]), "unknown", "{second}");
+    }
+    let termless = "S1 becomes candidate in term 5 | S1 becomes leader";
+    assert_eq!(judged(&[&log(WALL, 100, &format!("{termless} | {termless}"))]), "unknown");
+    assert_eq!(judged(&[&log(WALL, 100, &format!("{} | {}", wins(1, 5), wins(1, 6)))]), "passes");
+    let etcd = |second: u32| format!("09:00:0{second} I | raft: 1a2b3c4d5e6f7081 became leader at term 2\n");
+    assert_eq!([judged(&[&(etcd(1) + &etcd(1))]), judged(&[&(etcd(1) + &etcd(2))])], ["passes", "unknown"]);
+}
+
+#[test]
+fn the_replicas_of_dragonboat_are_servers_and_its_shards_are_executions() {
+    for indexes in ["", "[f:1,l:9,t:2,c:9,a:9] "] {
+        let shown = |lines: &str| log(WALL, 100, lines).replace('[', &format!("I | raft: {indexes}["));
+        let election = "[00007:00001] t3 became candidate | [00007:00002] t3 cast vote from n00001 index 9 term 3, log term: 2 | \
+                        [00007:00003] t3 became follower | [00007:00001] t3 became leader";
+        let with = |line: &str| judged(&[&shown(&format!("{election} | {line}"))]);
+        let hosts = &import(&[&shown(election)], None).traces[0].hosts;
+        assert_eq!(Vec::from_iter(hosts.iter().map(|host| &host.name)), ["S1", "S2", "S3"]);
+        assert_eq!(with("[00007:00003] t4 became leader"), "passes");
+        assert_eq!(with("[00007:00003] t3 became leader"), "violated");
+        assert_eq!(with("[00007:00002] t3 cast vote from n00003 index 9 term 3, log term: 2"), "violated");
+        assert_eq!(with("[00008:00003] t3 became leader"), "passes passes");
+    }
+}
+
+#[test]
+fn a_file_that_is_no_text_keeps_the_others_from_passing() {
+    let wide: String = run(WALL, 1).chars().flat_map(|letter| [letter, '\0']).collect();
+    assert_eq!(judged(&[&run(WALL, 0), &format!("a remark\n{wide}")]), "unknown");
+}
+
+#[test]
 fn the_clocks_of_servers_do_not_decide_leader_completeness() {
     let old = log(WALL, 5_000, "S1 becomes leader in term 2 | S1 commitIndex=4 T2");
     for from_ms in [100, 9_000] {

@@ -229,7 +229,8 @@ fn told(trace: &Trace, plain: fn(&str) -> String) -> Vec<Told> {
 
 /// A text between tabs, on one line; without the space that a line has which would part executions.
 fn cell(text: &str) -> String {
-    let plain: String = text.chars().map(|letter| if "\n\r\u{2028}\u{2029}\t".contains(letter) { ' ' } else { letter }).collect();
+    let plain: String =
+        text.chars().map(|letter| if "\0\n\r\u{2028}\u{2029}\t".contains(letter) { ' ' } else { letter }).collect();
     plain.strip_prefix(' ').filter(|rest| rest.starts_with("=== ")).map_or(plain.clone(), str::to_owned)
 }
 

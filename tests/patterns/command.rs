@@ -41,7 +41,7 @@ fn an_unusable_file_is_named_with_its_cause() {
         ),
         (b"{\r\n\"city\" 1}", "p.json e.json", "e.json: Line 2, column 8: Invalid JSON."),
         (b"[]", "--json p.json e.json", "e.json: The top level must be a JSON object."),
-        (b"{\"city\": \"K\xf6ln\"}", "p.json e.json", "e.json:1:12: A byte here is not valid UTF-8"),
+        (b"{\"city\": \"K\xf6ln\"}", "p.json e.json", "e.json:1:12: The bytes here are not UTF-8"),
         (&huge, "p.json -", "-: The text is larger than 1 MB"),
         (b"{}", "p.json missing.json", "missing.json: "),
     ] {

@@ -9,6 +9,7 @@ use super::{Done, Failure, Language, json_line};
 use netsplit_drawing::palette::Theme;
 use netsplit_drawing::svg::to_svg;
 use netsplit_import::histories::{Loaded, Options, Question, Reader};
+use netsplit_import::text::start_of;
 use netsplit_import::traces::Finding;
 use netsplit_judge::{Budget, DataType, Isolation};
 use netsplit_scenario::diagnostic::did_you_mean;
@@ -76,7 +77,7 @@ enum Model {
 enum Content {
     /// With the isolation levels of the test that saved it.
     History(Box<Loaded>, Option<Isolation>),
-    Replies(Workload, Vec<u8>),
+    Replies(Workload, String),
 }
 
 #[derive(serde::Serialize)]
@@ -110,7 +111,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     arguments.check_outputs()?;
     let (judged, summary) = match arguments.read()? {
         Content::History(loaded, levels) => arguments.judge(*loaded, levels),
-        Content::Replies(workload, bytes) => return arguments.judge_replies(workload, &bytes, out),
+        Content::Replies(workload, text) => return arguments.judge_replies(workload, &text, out),
     };
     summary.notices.iter().for_each(|notice| warn(format_args!("notice: {notice}")));
     let status = match summary.report.status {
@@ -123,16 +124,12 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     if let Some(file) = arguments.picture().filter(|file| !is_dash(file)) {
         SingleFile::picture("check", file).write(&picture())?;
     }
-    let printed = match arguments.picture() {
-        Some(file) if is_dash(file) => out.write_all(picture().as_bytes()),
-        _ if arguments.json => json_line(out, "judgment", &summary),
-        _ => arguments.print(&summary, out),
-    };
-    match printed {
-        // A closed pipe must not turn a violation into a success.
-        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => Err(error.into()),
-        _ => status,
+    match arguments.picture() {
+        Some(file) if is_dash(file) => out.write_all(picture().as_bytes())?,
+        _ if arguments.json => json_line(out, "judgment", &summary)?,
+        _ => arguments.print(&summary, out)?,
     }
+    status
 }
 
 impl Arguments {
@@ -165,14 +162,14 @@ impl Arguments {
         }
     }
 
-    fn judge_replies(&self, workload: Workload, bytes: &[u8], out: &mut impl Write) -> Done {
+    fn judge_replies(&self, workload: Workload, text: &str, out: &mut impl Write) -> Done {
         let file = input::name(self.file());
         let shapes_history = self.initial.is_some() || self.keyed || self.by_time;
         if shapes_history || self.model.is_some() || self.consistency_models.is_some() || self.svg.is_some() {
             let message = format!("a history of {} has one check, and no picture", workload.name());
             return Err(Diagnostic::at(file, message, "use only --json and --lang").into());
         }
-        replies::run(workload, &file, &String::from_utf8_lossy(bytes), self.json, self.lang.lang, out)
+        replies::run(workload, &file, text, self.json, self.lang.lang, out)
     }
 
     fn judge(&self, loaded: Loaded, tested_levels: Option<Isolation>) -> (Judged, Summary) {
@@ -205,15 +202,15 @@ impl Arguments {
         let (mut workload, mut replies) = (None, Vec::new());
         let mut levels = None;
         input::stream(self.file(), Kind::History, |piece| {
-            levels.get_or_insert_with(|| tested_levels(piece));
-            if workload.get_or_insert_with(|| Workload::of(piece)).is_none() {
+            levels.get_or_insert_with(|| tested_levels(&start_of(piece)));
+            if workload.get_or_insert_with(|| Workload::of(&start_of(piece))).is_none() {
                 return reader.push(piece).map_err(|finding| self.diagnostic(&finding));
             }
             replies.extend_from_slice(piece);
             Ok(())
         })?;
         if let Some(workload) = workload.flatten() {
-            return Ok(Content::Replies(workload, replies));
+            return Ok(Content::Replies(workload, input::decode(self.file(), &replies, self.lang.lang)?));
         }
         let loaded = reader.finish().map_err(|finding| self.diagnostic(&finding))?;
         Ok(Content::History(Box::new(loaded), levels.flatten()))

@@ -71,13 +71,14 @@ pub(super) fn run(files: &[PathBuf], patterns: &Patterns, json: bool, lang: Lang
     let mut rows = verdicts
         .iter()
         .flat_map(|(trace, verdict)| verdict.rows.iter().map(|check| Row { execution: &trace.name, check, overall }));
-    let printed =
-        if json { rows.try_for_each(|row| json_line(out, "verdict", &row)) } else { print(&verdicts, overall, lang, out) };
-    match (printed, overall) {
-        // A closed pipe must not turn a violation into a success.
-        (Err(error), _) if error.kind() != io::ErrorKind::BrokenPipe => Err(error.into()),
-        (_, "violated") => Err(Failure::Failed),
-        (_, "passes") => Ok(()),
+    if json {
+        rows.try_for_each(|row| json_line(out, "verdict", &row))?;
+    } else {
+        print(&verdicts, overall, lang, out)?;
+    }
+    match overall {
+        "violated" => Err(Failure::Failed),
+        "passes" => Ok(()),
         _ => Err(Failure::Undecided),
     }
 }

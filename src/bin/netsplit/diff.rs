@@ -5,17 +5,18 @@ use super::traces::{Reading, named};
 use super::{Done, Failure, input, json_line};
 use netsplit_drawing::palette::Theme;
 use netsplit_drawing::svg::to_svg;
-use netsplit_import::traces::Trace;
-use netsplit_import::traces::compare::{Comparison, Side};
+use netsplit_import::traces::compare::{Comparison, Side, may_differ_unread};
+use netsplit_import::traces::{Imported, Trace};
 use netsplit_scenario::Diagnostic;
 use netsplit_view::findings::isolated;
 use netsplit_view::space_time::beside::picture;
 use netsplit_view::trace_diff::{DifferenceRow, Sentences, TraceDiffRow};
 use netsplit_words::exact_time;
 use std::io::Write;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 #[derive(clap::Args)]
+#[command(after_help = "Exit status: 0 no difference, 1 a difference, 2 unusable input, 3 part of a file was not read.")]
 pub(super) struct Arguments {
     #[command(flatten)]
     reading: Reading,
@@ -28,6 +29,9 @@ pub(super) struct Arguments {
     /// Second execution (default: 2, or 1 if a second file is given)
     #[arg(short, long)]
     b: Option<String>,
+    /// Do not compare this field, such as a process id; can be repeated
+    #[arg(long, value_name = "FIELD")]
+    ignore: Vec<String>,
     /// Trace file, or - for standard input
     file: PathBuf,
     /// File to take the second execution from (default: the same file)
@@ -44,10 +48,19 @@ enum Output {
     Svg,
 }
 
-/// Exit status 0: nothing differs; 1: something does, or a file is partial.
+impl Arguments {
+    fn import(&self, path: &Path) -> Result<Imported, Failure> {
+        let mut imported = self.reading.import(path)?;
+        for trace in &mut imported.traces {
+            self.ignore.iter().for_each(|field| trace.clear_field(field));
+        }
+        Ok(imported)
+    }
+}
+
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
-    let here = arguments.reading.import(&arguments.file)?;
-    let there = arguments.other.as_ref().map(|other| arguments.reading.import(other)).transpose()?;
+    let here = arguments.import(&arguments.file)?;
+    let there = arguments.other.as_ref().map(|other| arguments.import(other)).transpose()?;
     let b = arguments.b.as_deref().unwrap_or(if there.is_some() { "1" } else { "2" });
     let traces = [named(&here.traces, &arguments.a, "--a")?, named(&there.as_ref().unwrap_or(&here).traces, b, "--b")?];
     let files = [&arguments.file, arguments.other.as_ref().unwrap_or(&arguments.file)];
@@ -72,8 +85,14 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
             out.write_all(to_svg(&scene, Theme::Light.palette()).as_bytes())?;
         }
     }
-    let partial = here.partial() || there.is_some_and(|there| there.partial());
-    if comparison.differences().is_empty() && !partial { Ok(()) } else { Err(Failure::Failed) }
+    // In a partial file, even a difference may be only an event that was lost.
+    if here.partial() || there.as_ref().is_some_and(Imported::partial) {
+        return Err(Failure::Undecided);
+    }
+    if !comparison.differences().is_empty() {
+        return Err(Failure::Failed);
+    }
+    if may_differ_unread(traces) { Err(Failure::Undecided) } else { Ok(()) }
 }
 
 /// Maximum number of events printed for each side of a difference.

@@ -5,7 +5,7 @@ use super::output::one_line;
 use flate2::read::MultiGzDecoder;
 use netsplit_import::binary::{GZIP, check_text};
 use netsplit_import::text::{BYTES_MAX, Decoder};
-use netsplit_scenario::Diagnostic;
+use netsplit_scenario::{Diagnostic, Location};
 use netsplit_view::findings;
 use netsplit_words::Lang;
 use std::fs::File;
@@ -77,18 +77,22 @@ pub(super) fn read(path: &Path, kind: Kind) -> Result<Vec<u8>, Diagnostic> {
     Ok(bytes)
 }
 
-/// A whole file in UTF-8 or UTF-16, with `\n` as its line end. Warns of bytes that are neither.
+/// A whole file in UTF-8 or UTF-16, with `\n` as its line end.
 pub(super) fn text(path: &Path, kind: Kind) -> Result<String, Diagnostic> {
+    decode(path, &read(path, kind)?, Lang::En)
+}
+
+/// The text in a file's bytes. An error has the place of the first invalid ones.
+pub(super) fn decode(path: &Path, bytes: &[u8], lang: Lang) -> Result<String, Diagnostic> {
     let mut decoder = Decoder::default();
-    decoder.push(&read(path, kind)?);
-    let (text, _) = decoder.finish();
-    if let Some(at) = text.as_str().find(char::REPLACEMENT_CHARACTER) {
-        let mut notice = Diagnostic::at("", "notice: an unreadable character was replaced", "save the file as UTF-8");
-        notice.place.file = name(path);
-        (notice.place.line, notice.place.column) = text.place(at as u32);
-        super::output::warn(notice);
-    }
-    Ok(text.as_str().to_owned())
+    decoder.push(bytes);
+    let refusal = match decoder.finish() {
+        Ok((text, _)) => return Ok(text.as_str().to_owned()),
+        Err(refusal) => refusal,
+    };
+    let (message, hint) = findings::finding(lang, &refusal);
+    let place = Location { file: name(path), line: refusal.line, column: refusal.column, ..Location::default() };
+    Err(Diagnostic { place, message, hint })
 }
 
 /// Hands a file to `take` in pieces.

@@ -1,12 +1,10 @@
 //! `netsplit match`: tests an event against an event pattern.
 
 use super::input::{self, Kind};
-use super::output::{after_printing, warn};
+use super::output::warn;
 use super::{Done, Failure, Language, json_line, yaml};
-use netsplit_import::text::Decoder;
 use netsplit_pattern::{BYTES_MAX, Cause};
 use netsplit_scenario::Diagnostic;
-use netsplit_view::findings::finding;
 use netsplit_view::pattern_match::PatternMatch;
 use netsplit_words::{self as words, Lang};
 use std::io::Write;
@@ -33,18 +31,21 @@ pub(super) struct Arguments {
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let lang = arguments.lang.lang;
     let result = test(arguments, lang)?;
-    let printed = if arguments.json { json_line(out, "match", &result) } else { writeln!(out, "{}", result.text) };
+    if arguments.json {
+        json_line(out, "match", &result)?;
+    } else {
+        writeln!(out, "{}", result.text)?;
+    }
     for notice in result.notices.iter().flatten().filter(|_| !arguments.json) {
         let message = words::format(lang, "pattern.notice", &[("what", notice)]);
         warn(Diagnostic::at(input::name(&arguments.pattern), message, ""));
     }
-    let status = match result.reason {
+    match result.reason {
         "refused" => Err(Failure::Unusable(Vec::new())),
         "undecided" => Err(Failure::Undecided),
         _ if result.matches => Ok(()),
         _ => Err(Failure::Failed),
-    };
-    after_printing(printed, status)
+    }
 }
 
 fn test(arguments: &Arguments, lang: Lang) -> Result<PatternMatch, Diagnostic> {
@@ -65,20 +66,12 @@ fn test(arguments: &Arguments, lang: Lang) -> Result<PatternMatch, Diagnostic> {
     })
 }
 
-/// The text of a file. An unreadable byte is an error, because a replacement could change the answer.
 fn read(path: &Path, lang: Lang) -> Result<String, Diagnostic> {
-    let unusable = |message: &str| Diagnostic::at(input::name(path), message, "");
-    let (mut decoder, mut length) = (Decoder::default(), 0);
+    let too_large = || Diagnostic::at(input::name(path), words::word(lang, "pattern.refused.too-large"), "");
+    let mut bytes = Vec::new();
     input::stream(path, Kind::Json, |piece| {
-        decoder.push(piece);
-        length += piece.len();
-        if length > FILE_BYTES_MAX { Err(unusable(words::word(lang, "pattern.refused.too-large"))) } else { Ok(()) }
+        bytes.extend_from_slice(piece);
+        if bytes.len() > FILE_BYTES_MAX { Err(too_large()) } else { Ok(()) }
     })?;
-    let (text, findings) = decoder.finish();
-    if let Some(byte) = findings.iter().find(|found| found.code == "not-utf-8") {
-        let mut error = Diagnostic::at("", words::word(lang, "pattern.unreadable"), finding(lang, byte).1);
-        (error.place.file, error.place.line, error.place.column) = (input::name(path), byte.line, byte.column);
-        return Err(error);
-    }
-    Ok(text.as_str().to_owned())
+    input::decode(path, &bytes, lang)
 }

@@ -27,7 +27,7 @@ mod transactions;
 pub use guess::{Alternative, Guess};
 pub use question::Question;
 
-use super::text::Decoder;
+use super::text::{Decoder, start_of};
 use super::traces::Finding;
 use crate::traces::spans;
 use netsplit_judge::{DataType, History, Labels};
@@ -150,7 +150,7 @@ impl Reader {
             self.decoder.push(piece);
             if self.decoder.has_sample() {
                 self.status =
-                    self.decoder.check_text().and_then(|()| self.scanner.push(&self.decoder.take(), false, &mut self.pairing));
+                    self.decoder.check().and_then(|()| self.scanner.push(&self.decoder.take(), false, &mut self.pairing));
             }
         }
         self.status.clone()
@@ -159,8 +159,7 @@ impl Reader {
     /// Ends the input and returns the history.
     pub fn finish(mut self) -> Result<Loaded, Finding> {
         self.status?;
-        self.decoder.check_text()?;
-        self.scanner.push(self.decoder.finish().0.as_str(), true, &mut self.pairing)?;
+        self.scanner.push(self.decoder.finish()?.0.as_str(), true, &mut self.pairing)?;
         let draft = self.pairing.finish()?;
         if kafka::is_kafka(&draft) { kafka::translate(draft, &self.options) } else { calls::translate(draft, &self.options) }
     }
@@ -168,9 +167,7 @@ impl Reader {
 
 /// Whether a file's first bytes look like a history, even a malformed one, rather than a trace or a saved run.
 pub fn looks_like_history(start: &[u8]) -> bool {
-    let mut decoder = Decoder::default();
-    decoder.push(&start[..start.len().min(PIECE)]);
-    let text = decoder.take();
+    let text = start_of(&start[..start.len().min(PIECE)]);
     // The tags of spans can have the names of a history's fields.
     scan::looks_like_history(&text) && text.find('{').and_then(|at| spans::Layout::of(&text[at..])).is_none()
 }

@@ -78,7 +78,7 @@ impl Terms {
         if let Some(number) = Decimal::parse(form.source()) {
             return self.intern_as(Sort::Literal, &number.to_string());
         }
-        // Different invalid bytes would compare as equal.
+        // Values that another program has replaced with this character would compare as equal.
         let text = if form.kind() == Kind::String { form.unescaped() } else { Some(form.name().into()) };
         let text = text.filter(|_| !form.source().contains(char::REPLACEMENT_CHARACTER));
         self.intern(&text.ok_or_else(|| Finding::error("history-text", &[("what", form.source())]))?)

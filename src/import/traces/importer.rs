@@ -7,6 +7,9 @@ use crate::text::{BYTES_MAX, Decoder, Text};
 use netsplit_base::sorted;
 use std::sync::Arc;
 
+/// The codes of the notices about lines that belong to no event.
+const SKIPS: [&str; 4] = ["skipped", "passed-over", "raft-skipped", "raft-no-server"];
+
 /// The format of a trace file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
@@ -120,7 +123,7 @@ impl Importer {
 
     /// Adds a decoded file to the text. `name` is `None` if it is the only file.
     fn end_file(&mut self, decoder: Decoder, name: Option<String>) {
-        let (text, mut findings) = decoder.finish();
+        let (text, mut findings) = decoder.finish().unwrap_or_else(|refusal| (Text::empty(), vec![refusal]));
         match &name {
             None => self.text = text,
             Some(_) if self.text.as_str().len() + text.as_str().len() > BYTES_MAX => {
@@ -226,7 +229,13 @@ impl Importer {
     fn build(&mut self, executions: Executions) -> Stage {
         let Executions { mut drafts, texts, findings, .. } = executions;
         self.events = drafts.iter().map(|draft| draft.len() as u64).sum();
-        findings.into_iter().for_each(|finding| self.imported.findings.add(finding));
+        for finding in findings {
+            // A file that was refused has no text, but it is not empty.
+            let is_about_file = |earlier: &Finding| earlier.weight == Weight::Error && earlier.file() == finding.file();
+            if finding.code != "empty" || !self.imported.findings.listed.iter().any(is_about_file) {
+                self.imported.findings.add(finding);
+            }
+        }
         drafts.reverse();
         Stage::Building { waiting: drafts, build: None, texts: Arc::new(texts) }
     }
@@ -239,12 +248,14 @@ impl Importer {
         if full.is_empty() && self.imported.findings.errors == 0 {
             self.imported.findings.add(Finding::error("no-lines", &[]));
         }
-        // A damaged character costs no event, but any other error about a file may.
-        let loses_events = |finding: &Finding| finding.weight == Weight::Error && !finding.code.starts_with("not-utf-8");
-        if self.imported.findings.listed.iter().any(loses_events) {
-            for trace in &mut full {
-                trace.may_lack_events = true;
-            }
+        // An error about a file may have cost any execution an event.
+        let has_error = self.imported.findings.errors > 0;
+        let has_skips = |findings: &Findings| findings.listed.iter().any(|finding| SKIPS.contains(&finding.code));
+        let has_unread_text =
+            has_skips(&self.imported.findings) || full.iter().any(|trace| trace.partial() || has_skips(&trace.findings));
+        for trace in &mut full {
+            trace.may_lack_events |= has_error;
+            trace.has_unread_text = has_unread_text;
         }
         sorted::sort_by_key(&mut full, |trace| std::cmp::Reverse(trace.events.len()));
         self.imported.traces = full;

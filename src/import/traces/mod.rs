@@ -11,8 +11,8 @@
 //! `govec.go`. ShiViz accepts vectors that no run can have: it checks only that each host's counters run from 1 without gaps and
 //! refer to events that exist. Here, a vector must also equal the merge of its predecessors' vectors plus its own tick.
 //!
-//! Nothing here panics or gives up on a file. Each problem becomes a [`Finding`] with line and column, everything readable is
-//! read, and an incomplete trace is marked as partial.
+//! Nothing here panics. Each problem becomes a [`Finding`] with line and column, everything readable is
+//! read, and an incomplete trace is marked as partial. Only a file that is no valid text is refused as a whole.
 
 mod clock;
 mod clock_lines;

@@ -17,7 +17,7 @@ use std::ops::Range;
 pub(super) const SAME: u16 = 0;
 /// It is in one only.
 pub(super) const ONLY: u16 = 1;
-/// The event is in both executions but depends on different events.
+/// The event is in both executions but has other fields or causes.
 pub(super) const OTHERWISE: u16 = 2;
 
 /// The graph of two executions. It is built in slices: see [`work`](BesideGraph::work).

@@ -172,7 +172,7 @@ class Foreign extends Part<keyof App> {
     const listed = Math.min(this.#listed, diff.differences);
     const rows = Array.from({ length: listed }, (_, n) => diagram.diagram?.traceDifference(n)?.text ?? "");
     const summary = t(
-      "{same} {same|event is|events are} in both, {a} only in A, {b} only in B. Shared events with different causes: {n}.",
+      "{same} {same|event is|events are} in both, {a} only in A, {b} only in B. Shared events with different causes or fields: {n}.",
       { same: diff.same, a: count(diff.only[0]), b: count(diff.only[1]), n: count(diff.otherwise) },
     );
     const items = rows.map(

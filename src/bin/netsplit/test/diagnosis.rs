@@ -26,6 +26,7 @@ pub(super) enum Symptom {
         bytes: u64,
     },
     EndlessLine,
+    NotUtf8,
     Flood {
         volume: Volume,
         in_us: u64,
@@ -57,7 +58,7 @@ impl Symptom {
     fn depends_on_speed(&self) -> bool {
         match self {
             Symptom::Protocol(problem) => matches!(problem.kind, ProblemKind::NoReply(_) | ProblemKind::Flood),
-            other => !matches!(other, Symptom::Exited(_) | Symptom::EndlessLine),
+            other => !matches!(other, Symptom::Exited(_) | Symptom::EndlessLine | Symptom::NotUtf8),
         }
     }
 
@@ -91,6 +92,10 @@ impl Symptom {
             Symptom::EndlessLine => {
                 (format!("{name} printed {} without ending the line", megabytes(node.unfinished.len() as u64)), LINE_FEED_HINT)
             }
+            Symptom::NotUtf8 => (
+                format!("{name} printed bytes that are not UTF-8"),
+                "they are probably Windows-1252, so set the encoding of the program's standard output to UTF-8",
+            ),
             Symptom::Flood { volume, in_us } if *in_us > 2 * WINDOW_US => (
                 format!(
                     "the runner cannot keep up with the nodes; {name} printed most, {} lines in {}",

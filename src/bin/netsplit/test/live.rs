@@ -159,7 +159,13 @@ impl Live<'_> {
         if self.lag.is_notable() {
             process.excuse_stall(now_us);
         }
-        for line in String::from_utf8_lossy(&complete_lines(&mut node.unfinished, &chunk.bytes)).lines() {
+        let bytes = complete_lines(&mut node.unfinished, &chunk.bytes);
+        let Ok(text) = str::from_utf8(&bytes) else {
+            let line = bytes.split(|byte| *byte == b'\n').find(|line| str::from_utf8(line).is_err());
+            node.last_output = line.unwrap_or_default().escape_ascii().to_string();
+            return Err(Abort::Broken(chunk.node, Symptom::NotUtf8));
+        };
+        for line in text.lines() {
             if self.arguments.log_net_send {
                 echo(node, "sends", line);
             }

@@ -29,7 +29,6 @@ mod simulated;
 pub(super) use arguments::Arguments;
 pub(super) use save::tested_levels;
 
-use super::output::after_printing;
 use super::{Done, Failure, json_line, warn};
 use netsplit_contract::verdict::Status;
 use netsplit_json::json;
@@ -83,12 +82,13 @@ fn print_verdict(arguments: &Arguments, seed: u64, driver: &Driver, ending: &liv
         report::Context { seed, notices, saved: arguments.save.as_deref(), json: arguments.json, lag_us: lag.runner_us, stopped };
     let mut text = Vec::new();
     let status = report::print(driver.run(), &context, &mut text)?;
-    let result = match status {
+    out.write_all(&text)?;
+    out.flush()?;
+    match status {
         Status::Holds => Ok(()),
         Status::Violated => Err(Failure::Failed),
         Status::Unknown => Err(Failure::Undecided),
-    };
-    after_printing(out.write_all(&text).and_then(|()| out.flush()), result)
+    }
 }
 
 /// The ways in which the test differed from what the flags asked for.

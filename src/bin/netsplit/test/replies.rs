@@ -9,7 +9,7 @@ use netsplit_scenario::Diagnostic;
 use netsplit_view::findings;
 use netsplit_words::Lang;
 use std::collections::HashMap;
-use std::io::{self, Write};
+use std::io::Write;
 use std::rc::Rc;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -20,9 +20,9 @@ pub(crate) enum Workload {
 
 impl Workload {
     /// The workload of the first operation in the start of a file, if it is one of the two.
-    pub(crate) fn of(start: &[u8]) -> Option<Workload> {
-        for line in start.split(|byte| *byte == b'\n') {
-            let record = Record::read(std::str::from_utf8(line).ok()?)?;
+    pub(crate) fn of(start: &str) -> Option<Workload> {
+        for line in start.lines() {
+            let record = Record::read(line)?;
             if !record.is_fault() {
                 return record.workload();
             }
@@ -168,16 +168,15 @@ pub(crate) fn run(workload: Workload, file: &str, text: &str, json: bool, lang: 
         }
     }
     let judgment = replies.judgment(workload, lang);
-    let printed = if json {
-        json_line(out, "judgment", &judgment)
+    if json {
+        json_line(out, "judgment", &judgment)?;
     } else {
         let size = say(lang, "operations", &[("n", &judgment.operations.to_string())]);
-        writeln!(out, "{}: {} ({size})\n{}", say(lang, judgment.status, &[]), judgment.model, one_line(&judgment.sentence))
-    };
-    match (printed, judgment.status) {
-        (Err(error), _) if error.kind() != io::ErrorKind::BrokenPipe => Err(error.into()),
-        (_, "passes") => Ok(()),
-        (_, "violated") => Err(Failure::Failed),
+        writeln!(out, "{}: {} ({size})\n{}", say(lang, judgment.status, &[]), judgment.model, one_line(&judgment.sentence))?;
+    }
+    match judgment.status {
+        "passes" => Ok(()),
+        "violated" => Err(Failure::Failed),
         _ => Err(Failure::Undecided),
     }
 }

@@ -69,9 +69,9 @@ pub(super) fn save(arguments: &Arguments, mut folder: Folder<'_>, driver: Driver
 }
 
 /// The isolation levels that the start of a saved history names. They are in its first operation, which only faults precede.
-pub(crate) fn tested_levels(start: &[u8]) -> Option<Isolation> {
-    for line in start.split(|byte| *byte == b'\n') {
-        let record: netsplit_json::Value = serde_json::from_slice(line).ok()?;
+pub(crate) fn tested_levels(start: &str) -> Option<Isolation> {
+    for line in start.lines() {
+        let record: netsplit_json::Value = serde_json::from_str(line).ok()?;
         if record["process"] != "nemesis" {
             return Isolation::parse(record["consistency-models"].as_str()?).ok();
         }

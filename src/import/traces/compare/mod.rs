@@ -1,18 +1,20 @@
 //! Compares two executions: which events are in both, which in only one, and where they first diverge.
 //!
-//! Hosts are matched by name. Each host's events are aligned by their texts, leaving as few as possible unmatched. Times and
-//! other fields are ignored because they differ between any two executions. A matched event may still have *other parents*: its
-//! clock was merged from a different host, or from a different event of that host.
+//! Hosts are matched by name. Each host's events are aligned by their texts, leaving as few as possible unmatched. A matched
+//! event may still have other fields, or *other parents*: its clock was merged from a different host, or from a different event
+//! of that host. Times are ignored, because they differ between any two executions.
 //!
-//! A *difference* is a stretch of one host between two matched events, or an event with other parents. Differences are ordered
+//! A *difference* is a stretch of one host between two matched events, or a matched event that differs. Differences are ordered
 //! by Lamport time, so no other difference can have caused the first. ShiViz compares sets of texts per host instead, and so
 //! ignores repeated and reordered events.
 
 mod align;
+mod fields;
 mod order;
 
 use super::trace::{Event, Trace};
 use align::Align;
+pub use fields::{FieldDifference, differing_field};
 pub use order::Order;
 use std::collections::HashMap;
 use std::ops::Range;
@@ -48,7 +50,7 @@ pub enum Mark {
     Same,
     /// The event is only in this execution.
     Only,
-    /// The event is in both executions, but its parents differ.
+    /// The event is in both executions, but its fields or its parents differ.
     Otherwise,
 }
 
@@ -59,7 +61,7 @@ pub struct Difference {
     pub hosts: [Option<u32>; 2],
     /// The range in each execution, as positions among the host's events, from 0.
     pub events: [Range<u32>; 2],
-    /// True if the range is a single matched event whose parents differ.
+    /// True if the range is a single matched event whose fields or parents differ.
     pub otherwise: bool,
     /// The Lamport time of the difference's first event; the lower one if both sides have events.
     pub depth: u32,
@@ -218,7 +220,7 @@ impl Comparison {
         self.only[side as usize]
     }
 
-    /// The number of matched events, and the number of those whose parents differ.
+    /// The number of matched events, and the number of those whose fields or parents differ.
     pub fn shared(&self) -> (u64, u64) {
         let both = self.partners[0].len() as u64 - self.only[0];
         (both, self.otherwise.iter().filter(|otherwise| **otherwise).count() as u64)
@@ -272,7 +274,7 @@ impl Comparison {
         }
     }
 
-    /// Marks the matched events whose parents differ between the executions, for one slice of A's events.
+    /// Marks the matched events whose fields or parents differ between the executions, for one slice of A's events.
     fn compare_parents(&mut self, [a, b]: [&Trace; 2]) {
         let mut cost = 0;
         while self.at < a.events.len() && cost < SLICE {
@@ -295,7 +297,10 @@ impl Comparison {
                     (here, _) => here == Some(there),
                 })
             };
-            self.otherwise[at] = of_a.len() != of_b.len() || !of_a.iter().all(heard);
+            let has_other_parents = of_a.len() != of_b.len() || !of_a.iter().all(heard);
+            let events = [&a.events[at], &b.events[partner as usize]];
+            cost += a.details(events[0]).count();
+            self.otherwise[at] = has_other_parents || differing_field([a, b], events).is_some();
             for event in of_b {
                 self.parents_in_b[host(b, *event)] = NONE;
             }
@@ -366,6 +371,15 @@ impl Comparison {
         self.deepest = self.deepest.max(difference.depth);
         self.differences.push(difference);
     }
+}
+
+/// Whether two executions may differ in a part of their files that was not read.
+pub fn may_differ_unread([a, b]: [&Trace; 2]) -> bool {
+    if a.may_lack_events() || b.may_lack_events() {
+        return true;
+    }
+    let is_copy = a.name == b.name && a.file().as_str() == b.file().as_str();
+    (a.has_unread_text || b.has_unread_text) && !is_copy
 }
 
 /// An event's parents, each as its host's name and its position on that host, from 1.

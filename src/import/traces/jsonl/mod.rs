@@ -2,7 +2,7 @@
 
 mod record;
 
-pub(super) use record::names_host;
+pub(super) use record::{names_host, time_suffix};
 
 use super::format::{FormatReader, SLICE, Skipped};
 use super::trace::{Draft, Executions};

@@ -98,6 +98,12 @@ pub(in crate::traces) fn names_host(key: &str) -> bool {
     HOST.iter().any(|name| letters(key).eq(letters(name)))
 }
 
+/// The unit at the end of a key that can hold a time, such as `ms` in `time_ms`. It is empty for a key such as `ts`.
+pub(in crate::traces) fn time_suffix(key: &str) -> Option<&'static str> {
+    let fits = |suffix: &&str| TIME.iter().any(|name| letters(key).eq(name.bytes().chain(suffix.bytes())));
+    Unit::SUFFIXES.into_iter().map(|(suffix, _)| suffix).find(fits)
+}
+
 impl Member<'_> {
     fn is_name(&self) -> bool {
         matches!(self.first, b'"' | b'-' | b'0'..=b'9')

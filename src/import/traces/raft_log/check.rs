@@ -5,7 +5,7 @@ use super::wording::{Reading, SUBJECT};
 use super::{
     APPENDED, APPLIED, COMMAND, COMMIT, LAST_INDEX, LEADER, LIBRARY, MAYBE_LEADER, MAYBE_VOTE, RESTART, ROLE, TERM, VOTE, VOTER,
 };
-use super::{GUESSED_BORDER, has_facts, order};
+use super::{GUESSED_BORDER, order};
 use crate::traces::Trace;
 use std::collections::BTreeMap;
 
@@ -30,6 +30,8 @@ pub enum Outcome {
     Incomplete,
     /// Some lines look relevant, but their wording is unknown.
     Unclear,
+    /// The only server that takes a role wins a term twice, so its name may stand for several.
+    Namesakes,
     /// Two lines conflict, but a correct program could have logged them.
     Suspect,
     Violated,
@@ -160,6 +162,10 @@ struct Checker<'a> {
     last_indexes: Vec<(u64, u64, Source)>,
     /// Two lines in which one name wins the same term, and which two servers may have written.
     namesakes: Option<[u32; 2]>,
+    /// The first line of a library with each term and wording of a victory.
+    victories: BTreeMap<(u64, &'a str), u32>,
+    /// True if all lines of servers have the same host.
+    has_one_server: bool,
     /// The leader of each term.
     leaders: Unique<'a, u64>,
     /// The candidate of each term and voter.
@@ -189,7 +195,8 @@ pub fn check(reading: &Reading<'_>) -> [(&'static str, Verdict); 7] {
         || names_shard(&trace.name)
         || trace.fields.iter().any(|name| name == "region_id")
         || trace.events.iter().any(|event| names_shard(trace.message(event)));
-    let mut checker = Checker { sharded, unordered_terms: order::unordered_terms(trace), ..Checker::default() };
+    let has_one_server = trace.hosts.iter().filter(|host| !host.events.is_empty() && !is_client(&host.name)).count() == 1;
+    let mut checker = Checker { sharded, has_one_server, unordered_terms: order::unordered_terms(trace), ..Checker::default() };
     for n in order::of(trace) {
         if reading.field(n, LIBRARY).is_some() { checker.read_exact(reading, n) } else { checker.read(reading, n) }
     }
@@ -211,6 +218,10 @@ pub fn check(reading: &Reading<'_>) -> [(&'static str, Verdict); 7] {
         }
     }
     verdicts
+}
+
+fn is_client(host: &str) -> bool {
+    host.strip_prefix('C').is_some_and(|number| number.parse::<u64>().is_ok())
 }
 
 impl<'a> Checker<'a> {
@@ -295,6 +306,9 @@ impl<'a> Checker<'a> {
         let source = Source { event: n, cluster: self.resets.get(host).copied().unwrap_or(0), sure: true };
         if let Some(term) = term {
             self.terms.claim(host, term, source);
+            if text(ROLE) == Some("leader") && self.has_one_server {
+                self.look_for_second_victory(reading.trace, term, n);
+            }
         }
         if let Some(leader) = text(LEADER).or((text(ROLE) == Some("leader")).then_some(host)) {
             self.leaders.claim(term, leader, source);
@@ -337,11 +351,27 @@ impl<'a> Checker<'a> {
 
     /// Notes a second victory of one name in a term, if that name may be a port, a thread or a file that several servers share.
     fn look_for_namesake(&mut self, trace: &Trace, term: Option<u64>, n: u32) {
-        let Some((leader, first)) = term.and_then(|term| self.leaders.seen.get(&term)) else { return };
-        let (earlier, event) = (&trace.events[first.event as usize], &trace.events[n as usize]);
-        let is_name_in_doubt = trace.source(earlier).0 != trace.source(event).0 || (trace.hosts.len() == 1 && !has_facts(trace));
+        let event = &trace.events[n as usize];
+        let campaign = self.campaigns.get(trace.host(event)).copied().flatten();
+        let Some((leader, first)) = term.or(campaign).and_then(|term| self.leaders.seen.get(&term)) else { return };
+        let earlier = &trace.events[first.event as usize];
+        // Without a term, a line in other words is a remark on the same victory.
+        if term.is_none() && trace.message(earlier) != trace.message(event) {
+            return;
+        }
+        let is_name_in_doubt = trace.source(earlier).0 != trace.source(event).0 || self.has_one_server;
         if *leader == trace.host(event) && is_name_in_doubt {
             self.namesakes.get_or_insert([first.event, n]);
+        }
+    }
+
+    /// The same for a library, which may report one victory in two wordings. A line with the same time is a copy.
+    fn look_for_second_victory(&mut self, trace: &'a Trace, term: u64, n: u32) {
+        let event = &trace.events[n as usize];
+        let first = *self.victories.entry((term, trace.message(event))).or_insert(n);
+        let is_copy = event.at_us.is_some() && event.at_us == trace.events[first as usize].at_us;
+        if first != n && !is_copy {
+            self.namesakes.get_or_insert([first, n]);
         }
     }
 
@@ -367,8 +397,8 @@ impl<'a> Checker<'a> {
         let trace = reading.trace;
         self.check_completeness();
         // If other servers take roles too, the names do tell servers apart.
-        if let Some(lines) = self.namesakes.filter(|_| self.campaigns.len() == 1) {
-            self.leaders.verdict.record(Outcome::Suspect, &lines);
+        if let Some(lines) = self.namesakes.filter(|_| self.campaigns.len() <= 1) {
+            self.leaders.verdict.record(Outcome::Namesakes, &lines);
         }
         if reading.unread.is_some() {
             for verdict in [&mut self.leaders.verdict, &mut self.votes.verdict] {

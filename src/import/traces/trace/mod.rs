@@ -110,6 +110,8 @@ pub struct Trace {
     /// The text that belongs to no event.
     pub(super) skipped: Vec<Span>,
     pub(super) may_lack_events: bool,
+    /// True if some text of the imported files became no event of any execution.
+    pub(super) has_unread_text: bool,
     texts: Arc<Texts>,
     clocks: Vec<(u32, u32)>,
     details: Vec<(u32, Span)>,
@@ -172,6 +174,15 @@ impl Trace {
     /// Like [`details`](Trace::details), with indexes into [`fields`](Trace::fields) instead of names.
     pub fn numbered_details(&self, event: &Event) -> impl Iterator<Item = (usize, &str)> {
         self.details[range(event.details)].iter().map(|(field, span)| (*field as usize, self.texts.slice(*span)))
+    }
+
+    /// Empties a field in all events, so that a comparison ignores it.
+    pub fn clear_field(&mut self, name: &str) {
+        for (field, value) in &mut self.details {
+            if self.fields[*field as usize] == name {
+                *value = (0, 0);
+            }
+        }
     }
 
     /// The name of an event's host.

@@ -101,8 +101,9 @@ fn vector(trace: &Trace, event: &Event, names: &[String]) -> String {
     text
 }
 
+/// A text without line breaks, and without the zeros for which a reader would refuse the file.
 fn one_line(text: &str) -> String {
-    text.chars().map(|letter| if matches!(letter, '\n' | '\r' | '\u{2028}' | '\u{2029}') { ' ' } else { letter }).collect()
+    text.chars().map(|letter| if matches!(letter, '\0' | '\n' | '\r' | '\u{2028}' | '\u{2029}') { ' ' } else { letter }).collect()
 }
 
 /// A text without line breaks and tabs, for a tab-separated field.

@@ -1,7 +1,7 @@
 //! What only one of two executions has, and where they first differ.
 //!
 //! Shape and letter show an event's execution, in addition to hue. An upward triangle is only in A, and a downward one only in B.
-//! A diamond with a not-equal sign is in both but depends on different events.
+//! A diamond with a not-equal sign is in both but has other fields or causes.
 
 use super::super::Detail;
 use super::super::beside::{ONLY, OTHERWISE};

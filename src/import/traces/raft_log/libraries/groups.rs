@@ -1,4 +1,4 @@
-//! Decides which server and Raft group wrote each line of the crate `raft`. One process may run thousands of groups.
+//! Decides which server and Raft group wrote each line of dragonboat or the crate `raft`. One process may run thousands of groups.
 
 use super::{Record, Statement, Stream};
 use netsplit_base::sorted;

@@ -1,7 +1,8 @@
-//! Reads the logs of servers that use etcd's, HashiCorp's or TiKV's Raft library. See `docs/reference/raft-logs.md`.
+//! Reads the logs of servers that use dragonboat, or the Raft of etcd, HashiCorp or TiKV. See `docs/reference/raft-logs.md`.
 //!
 //! The wording is fixed, so the facts are exact. Servers have their own clocks, so nothing here compares times across servers.
 
+mod dragonboat;
 mod envelope;
 mod etcd;
 mod groups;
@@ -26,12 +27,13 @@ const SEARCH_MAX: usize = 4 << 20;
 /// Detection parses this many lines for each marker.
 const TRIES_MAX: usize = 200;
 /// Parts of the lines that detection parses.
-const MARKERS: [&str; 5] = [" at term ", "[term: ", "entering ", "lection won", "raft_id"];
+const MARKERS: [&str; 6] = [" at term ", "[term: ", "entering ", "lection won", "raft_id", "] t"];
 /// The number of lines at the start of a file in which JSON or a test's heading is looked for.
 const HEAD: usize = 20;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Library {
+    Dragonboat,
     Etcd,
     Hashicorp,
     RaftRs,
@@ -163,6 +165,7 @@ impl Reader {
         let opened = Envelope::open(&written);
         let (is_logged, envelope) = (opened.is_some(), opened.unwrap_or_else(|| Envelope::bare(&written)));
         let mut statement = match self.library {
+            Library::Dragonboat => dragonboat::read(&written).unwrap_or_default(),
             Library::Etcd => etcd::read(&envelope),
             Library::Hashicorp => hashicorp::read(&envelope),
             Library::RaftRs => {
@@ -198,7 +201,8 @@ impl Reader {
         let mut records = std::mem::take(&mut self.collected);
         date_remarks(records.iter_mut().rev());
         date_remarks(records.iter_mut());
-        let attribute = if self.library == Library::RaftRs { groups::attribute } else { servers::attribute };
+        let has_groups = matches!(self.library, Library::RaftRs | Library::Dragonboat);
+        let attribute = if has_groups { groups::attribute } else { servers::attribute };
         self.unread.extend(attribute(&mut records, &self.streams).into_iter().map(|line| (line, None)));
         let mut clusters: LiteMap<Option<String>, BTreeMap<String, Vec<Record>>> = LiteMap::new();
         for record in records {
@@ -287,6 +291,9 @@ impl FormatReader for Reader {
 impl Library {
     /// The library that has certainly written a line.
     fn of(line: &str, has_tests: bool) -> Option<Library> {
+        if dragonboat::read(line).is_some() {
+            return Some(Library::Dragonboat);
+        }
         match Envelope::open(line) {
             None => raft_rs::recognizes(line, &Envelope::bare(line)).then_some(Library::RaftRs),
             Some(envelope) if raft_rs::recognizes(line, &envelope) => Some(Library::RaftRs),
@@ -297,6 +304,7 @@ impl Library {
 
     fn name(self) -> &'static str {
         match self {
+            Library::Dragonboat => "dragonboat",
             Library::Etcd => "etcd",
             Library::Hashicorp => "hashicorp/raft",
             Library::RaftRs => "raft-rs",
@@ -307,6 +315,7 @@ impl Library {
     fn has_fact_in(self, line: &str) -> bool {
         let phrases: &[&str] = match self {
             Library::RaftRs => return raft_rs::has_fact_in(line),
+            Library::Dragonboat => &["became leader", "cast vote from"],
             Library::Etcd => &["became leader at term", "cast MsgVote for", "] voted for "],
             Library::Hashicorp => {
                 &["entering leader state", "entering Leader state", "lection won", " vote granted:", "Vote granted from"]

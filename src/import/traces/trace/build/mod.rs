@@ -151,6 +151,7 @@ impl Build {
             findings,
             left_out,
             skipped,
+            has_unread_text: false,
             may_lack_events,
             texts,
             clocks,
