@@ -6,3 +6,4 @@ mod files;
 mod own_questions;
 mod shell;
 mod status;
+mod verdicts;

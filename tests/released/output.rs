@@ -144,6 +144,6 @@ fn a_test_of_a_program_is_reported_as_it_was() {
 
 #[test]
 fn a_recording_replays_with_all_its_events_and_its_violation() {
-    let replay = printed("run tests/released/1b2b049/saved-run-recording.json --json", 0);
+    let replay = printed("run tests/released/1b2b049/saved-run-recording.json --json", 1);
     assert_kept(&read("1b2b049", "recording.jsonl"), &replay, &["type", "property", "status", "events", "end_us", "fingerprint"]);
 }

@@ -23,7 +23,10 @@ pub(super) fn judge(link: Link, challenge: &Path, lang: Lang, json: bool, out: &
     let hint = "name a scenario with a `[challenge]`; `netsplit scenarios` lists the built-in ones";
     let row =
         playback.run_mut().challenge().ok_or_else(|| Diagnostic::at("--challenge", "this scenario is not a challenge", hint))?;
-    let written = if json { json_line(out, "challenge", &row) } else { writeln!(out, "{}", row.sentence) };
-    // A closed pipe must not turn a failure into a success.
-    if row.status == "solved" { Ok(written?) } else { Err(Failure::Failed) }
+    if json {
+        json_line(out, "challenge", &row)?;
+    } else {
+        writeln!(out, "{}", row.sentence)?;
+    }
+    if row.status == "solved" { Ok(()) } else { Err(Failure::Failed) }
 }

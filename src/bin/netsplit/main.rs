@@ -41,7 +41,7 @@ use netsplit_share::{Link, LinkError};
 use netsplit_toolkit as systems;
 use netsplit_words::Lang;
 use notices::{Origin, print_notices, without_effect};
-use output::{Escaping, json_line, warn};
+use output::{Escaping, UntilClosed, json_line, warn};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -178,7 +178,7 @@ fn main() -> ExitCode {
         }
         Err(help) => help.exit(),
     };
-    let mut out = Escaping(io::BufWriter::new(io::stdout().lock()));
+    let mut out = Escaping(io::BufWriter::new(UntilClosed(io::stdout().lock())));
     let done = match cli.command {
         Command::Run(arguments) => run::run(&arguments, &mut out),
         Command::Link(arguments) => link::run(&arguments, &mut out),
@@ -198,8 +198,6 @@ fn main() -> ExitCode {
     };
     match done.and_then(|()| Ok(out.flush()?)) {
         Ok(()) => ExitCode::SUCCESS,
-        // It is not an error when a reader such as `head` closes the pipe early.
-        Err(Failure::Output(error)) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
         Err(Failure::Output(error)) => {
             warn(error);
             ExitCode::from(2)

@@ -1,6 +1,5 @@
 //! Everything that the commands print passes through here, so that no text from a file can control the terminal.
 
-use super::Done;
 use serde::Serialize;
 use std::fmt::Display;
 use std::io::{self, Write};
@@ -31,17 +30,29 @@ impl<W: Write> Write for Escaping<W> {
     }
 }
 
+/// Discards the output once a reader such as `head` has closed the pipe, so that the command still reaches its verdict.
+pub(super) struct UntilClosed<W>(pub(super) W);
+
+impl<W: Write> Write for UntilClosed<W> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        unless_closed(self.0.write(bytes), bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        unless_closed(self.0.flush(), ())
+    }
+}
+
+fn unless_closed<T>(result: io::Result<T>, discarded: T) -> io::Result<T> {
+    match result {
+        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(discarded),
+        other => other,
+    }
+}
+
 /// Prints an error or a notice to standard error. A closed pipe there does not end the command.
 pub(super) fn warn(message: impl Display) {
     let _ = Escaping(io::stderr().lock()).write_all(format!("netsplit: {message}\n").as_bytes());
-}
-
-/// The exit status of a command that has printed its result. A closed pipe must not turn that result into a success.
-pub(super) fn after_printing(printed: io::Result<()>, result: Done) -> Done {
-    match printed {
-        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => Err(error.into()),
-        _ => result,
-    }
 }
 
 /// `1 event` or `2 events`.

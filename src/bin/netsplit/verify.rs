@@ -5,7 +5,7 @@ use super::output::counted;
 use super::{Done, Failure, json_line, load_changed, programs};
 use netsplit_lab::verified_runs::VerifiedRuns;
 use netsplit_scenario::exercise::early_ends;
-use netsplit_scenario::{Check, Compiled, Report, library};
+use netsplit_scenario::{Check, Compiled, Diagnostic, Report, library};
 use serde::Serialize;
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -43,11 +43,13 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     }
     let (mut passed, mut skipped) = (true, Vec::new());
     let mut is_undecided = false;
+    let mut has_selected = false;
     for name in names {
         let (scenario, origin) = load_changed(&name, |_| ())?;
         if arguments.mutants && scenario.plan.all_mutants().is_empty() {
             continue;
         }
+        has_selected = true;
         if programs::needs_engine(&scenario.plan) {
             let errors = early_ends(&scenario);
             if !errors.is_empty() {
@@ -72,6 +74,9 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         }
         out.flush()?;
         print_notices(&origin, notices);
+    }
+    if !has_selected {
+        return Err(Diagnostic::at("--mutants", "none of these scenarios has a broken rule", "leave the option out").into());
     }
     programs::notice("checked the form and skipped the runs of", &skipped);
     match (passed, is_undecided) {

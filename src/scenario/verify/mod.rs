@@ -14,6 +14,7 @@
 //! So does a lesson that was made from a played run.
 
 mod claims;
+mod expected;
 mod flaws;
 mod parts;
 mod skipped;
@@ -41,6 +42,7 @@ use netsplit_timeline::{Predicate, Watch};
 use netsplit_toolkit::{self as systems, open};
 use netsplit_words::{self as words, Lang, Names};
 
+pub use expected::Expected;
 pub use skipped::skipped_steps;
 
 /// The beginning of a saved finding's id.
@@ -172,10 +174,7 @@ fn verify_with(scenario: &Compiled, flaws: &mut Flaws) -> Result<Report, OpenErr
         return Ok(reader.report(checks));
     }
     let plays_on = lesson.plays_on.iter().map(String::as_str).collect::<Vec<_>>();
-    let conditions = lesson.steps.iter().map(|step| &step.until).chain([&lesson.goal]).chain(conditions(&lesson.expect));
-    let expected: Vec<&str> =
-        conditions.flat_map(|condition| violations(condition, true)).chain(plays_on.iter().copied()).collect();
-    checks.extend(properties(&*reader.run, scenario, &scenario.plan, &expected));
+    checks.extend(properties(&*reader.run, scenario, &scenario.plan, &Expected::of(lesson)));
     checks.extend(check_violated(&reader.run.verdicts(), &plays_on));
     Ok(reader.report(checks))
 }
@@ -274,8 +273,7 @@ pub fn verify_twin(scenario: &Compiled) -> Result<Option<Report>, OpenError> {
     flaws.found.retain(|flaw| flaw.place.path.starts_with("expect"));
     let mut checks = reader.expected();
     let harmed = systems_of(&*reader.run).union(|info| info.falls_with(&twin.without));
-    let expected: Vec<&str> = conditions(&twin.expect).flat_map(|condition| violations(condition, true)).collect();
-    checks.extend(properties(&*reader.run, scenario, &plan, &expected));
+    checks.extend(properties(&*reader.run, scenario, &plan, &Expected::of_twin(twin)));
     let has_goal = scenario.lesson.goal != Predicate::Time { at_us: scenario.lesson.end_us };
     if has_goal && !twin.without.is_empty() && harmed.iter().all(|property| consistency::model(property).is_some()) {
         checks.push(reader.spared());
@@ -301,7 +299,7 @@ pub(super) fn violations(condition: &Predicate, wanted: bool) -> Vec<&str> {
 }
 
 /// Checks the properties of each run against its own broken rules and the violations that the scenario expects.
-fn properties(run: &dyn Run, scenario: &Compiled, plan: &Plan, expected: &[&str]) -> Vec<Check> {
+fn properties(run: &dyn Run, scenario: &Compiled, plan: &Plan, expected: &Expected) -> Vec<Check> {
     let mut checks = Vec::new();
     for &which in plan.runs() {
         let place = if plan.second.is_some() { [" in the first run", " in the second run"][which.index()] } else { "" };
@@ -309,7 +307,7 @@ fn properties(run: &dyn Run, scenario: &Compiled, plan: &Plan, expected: &[&str]
         let mut to_violate = part(run, which).info().falls_with(&plan.alone(which).mutants);
         if to_violate.iter().all(|property| consistency::model(property).is_some()) {
             let violated = verdicts.iter().filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.property);
-            let is_expected = |property: &&str| expected.iter().any(|name| RunSide::split(name) == (which, *property));
+            let is_expected = |property: &&str| expected.has(which, property);
             to_violate.extend(violated.filter(is_expected).filter(|property| !to_violate.contains(property)).collect::<Vec<_>>());
         }
         let has_broken_rule = !to_violate.iter().all(|property| consistency::model(property).is_some());

@@ -3,7 +3,6 @@
 use super::Arguments;
 use super::monitor::{Outcome, Stop};
 use super::values::NO_END;
-use crate::output::after_printing;
 use crate::{Done, Failure, json_line};
 use netsplit_search::{Bounds, End, Gap, Method, Progress, Seeds};
 use netsplit_words::Lang;
@@ -131,13 +130,13 @@ pub(super) struct Summary<'a> {
 impl Summary<'_> {
     /// Prints the result of a search without a finding, and returns its exit status. `nothing_found` names the goal.
     pub(super) fn conclude(&self, nothing_found: &str, arguments: &Arguments, out: &mut impl Write) -> Done {
-        let headline = match self.open_reason() {
-            _ if arguments.json => Ok(()),
-            Some(reason) => writeln!(out, "Undecided: {reason}."),
-            None => writeln!(out, "{nothing_found}"),
-        };
-        let printed = headline.and_then(|()| self.write(arguments.json, arguments.lang.lang, out));
-        after_printing(printed, if self.is_undecided { Err(Failure::Undecided) } else { Ok(()) })
+        match self.open_reason() {
+            _ if arguments.json => {}
+            Some(reason) => writeln!(out, "Undecided: {reason}.")?,
+            None => writeln!(out, "{nothing_found}")?,
+        }
+        self.write(arguments.json, arguments.lang.lang, out)?;
+        if self.is_undecided { Err(Failure::Undecided) } else { Ok(()) }
     }
 
     /// The reason why the search is undecided, if it is.

@@ -7,7 +7,6 @@ mod monitor;
 mod query;
 mod values;
 
-use super::output::after_printing;
 use super::overrides::setting;
 use super::run::which;
 use super::{Done, Failure, Language, memory};
@@ -160,12 +159,12 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let Some(found) = explorer.finding() else {
         return summary.conclude(&nothing_found(&query.goal), arguments, out);
     };
-    // The file comes first, because a reader such as `head` may close the pipe.
+    // The finding is printed even if it cannot be saved.
     let saved = finding::save(found, arguments);
-    let printed = finding::write(found, end.and(summary.coverage.last_seed()), arguments, out)
-        .and_then(|()| summary.write(arguments.json, arguments.lang.lang, out));
+    finding::write(found, end.and(summary.coverage.last_seed()), arguments, out)?;
+    summary.write(arguments.json, arguments.lang.lang, out)?;
     saved?;
-    after_printing(printed, Err(Failure::Failed))
+    Err(Failure::Failed)
 }
 
 fn nothing_found(goal: &Goal) -> String {

@@ -3,7 +3,6 @@
 use super::Arguments;
 use super::coverage::{Coverage, Levels, Summary};
 use super::monitor::Monitor;
-use crate::output::after_printing;
 use crate::{Done, Failure, json_line};
 use netsplit_json::json;
 use netsplit_scenario::Diagnostic;
@@ -54,8 +53,9 @@ fn search(subject: &str, model: impl Model<Step: Display> + Copy + Sync, argumen
     let Some(steps) = frontier.path().and_then(|path| replay(&model, path)) else {
         return summary.conclude("No violation found.", arguments, out);
     };
-    let printed = write_steps(&steps, arguments.json, out).and_then(|()| summary.write(arguments.json, arguments.lang.lang, out));
-    after_printing(printed, Err(Failure::Failed))
+    write_steps(&steps, arguments.json, out)?;
+    summary.write(arguments.json, arguments.lang.lang, out)?;
+    Err(Failure::Failed)
 }
 
 fn write_steps(steps: &[impl Display], json: bool, out: &mut impl Write) -> io::Result<()> {

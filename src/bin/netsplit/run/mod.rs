@@ -4,9 +4,11 @@ mod answer;
 mod folding;
 pub(super) mod measured;
 mod narrator;
+pub(super) mod surprise;
 mod teller;
 
 use self::narrator::Narrator;
+use self::surprise::Surprise;
 use self::teller::Teller;
 use super::convert::To;
 use super::files::SingleFile;
@@ -24,7 +26,7 @@ use netsplit_lab::playback::{DifferenceRow, Goals, Playback};
 use netsplit_lab::recorder::Recorder;
 use netsplit_lab::status::{Monitor, Status};
 use netsplit_scenario::schema::Scenario;
-use netsplit_scenario::verify::with_steps;
+use netsplit_scenario::verify::{Expected, with_steps};
 use netsplit_scenario::{Compiled, Diagnostic, library, write};
 use netsplit_share::Link;
 use netsplit_sim::plan::Plan;
@@ -40,6 +42,7 @@ use std::io::Write;
 use std::path::PathBuf;
 
 #[derive(clap::Args)]
+#[command(after_help = "Exit status: 0 no violation that the scenario does not expect, 1 such a violation, 2 unusable input.")]
 pub(super) struct Arguments {
     #[command(flatten)]
     source: Source,
@@ -212,6 +215,20 @@ impl Arguments {
         Ok(plan)
     }
 
+    /// The violations that the scenario asks for, in its twin if that is played.
+    fn expected(&self, scenario: &Compiled) -> Expected {
+        match &scenario.lesson.twin {
+            Some(twin) if self.twin => Expected::of_twin(twin),
+            _ => Expected::of(&scenario.lesson),
+        }
+    }
+
+    /// The same for the plan of a single command's run.
+    fn expected_in_plan(&self, scenario: &Compiled) -> Expected {
+        let expected = self.expected(scenario);
+        self.only.map(|which| expected.alone(which)).unwrap_or(expected)
+    }
+
     /// Names the actions and requests that did nothing. It plays the run again, which by now is known to fit in memory.
     fn print_skipped(&self, Loaded { scenario, origin, .. }: &Loaded) {
         let end_us = self.end_us(scenario);
@@ -231,6 +248,9 @@ struct Loaded {
     /// The scenario as it is written.
     story: Option<Scenario>,
 }
+
+/// The first unexpected violation of the runs that were played, if there is one.
+type Played = Result<Option<Surprise>, Failure>;
 
 /// The last line: which run it was.
 #[derive(Serialize)]
@@ -258,16 +278,16 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         };
     }
     let loaded = arguments.load()?;
-    match arguments.runs {
+    let surprise = match arguments.runs {
         Some(count) => run_many(&loaded.scenario, count, arguments, out)?,
         None => run_once(&loaded, arguments, out)?,
-    }
+    };
     out.flush()?;
     arguments.print_skipped(&loaded);
-    Ok(())
+    surprise::status(surprise)
 }
 
-fn run_many(scenario: &Compiled, count: u32, arguments: &Arguments, out: &mut impl Write) -> Done {
+fn run_many(scenario: &Compiled, count: u32, arguments: &Arguments, out: &mut impl Write) -> Played {
     if !scenario.plan.interventions.is_empty() {
         return Err(Diagnostic::at("plan.actions", "recorded actions belong to one seed", "move them to `plan.faults`").into());
     }
@@ -276,27 +296,29 @@ fn run_many(scenario: &Compiled, count: u32, arguments: &Arguments, out: &mut im
         end_us: arguments.end_us(scenario),
         performs_steps: arguments.performs_steps(),
         only: arguments.only,
+        expected: arguments.expected(scenario),
         json: arguments.json,
         lang: arguments.lang.lang,
     };
     runs::run(scenario.clone(), &series, out)
 }
 
-fn run_once(loaded: &Loaded, arguments: &Arguments, out: &mut impl Write) -> Done {
+fn run_once(loaded: &Loaded, arguments: &Arguments, out: &mut impl Write) -> Played {
     let mut scenario = loaded.scenario.clone();
     scenario.plan = arguments.plan(loaded)?;
     let lesson = arguments.lesson(loaded.story.as_ref());
     let end_us = arguments.end_us(&scenario);
     if scenario.plan.second.is_some() || !scenario.plan.interventions.is_empty() || is_recording(&scenario.plan) {
-        let mut playback = arguments.open(scenario.plan)?;
+        let mut playback = arguments.open(scenario.plan.clone())?;
         playback.seek_time(end_us);
-        return report(&mut playback, &scenario.lesson.id, lesson.as_ref(), arguments, out);
+        report(&mut playback, &scenario.lesson.id, lesson.as_ref(), arguments, out)?;
+        return surprise_in(&playback, &arguments.expected_in_plan(&scenario));
     }
     play(&scenario, lesson.as_ref(), end_us, arguments, out)
 }
 
 /// Plays and prints a plan without user actions, which needs no timeline.
-fn play(scenario: &Compiled, lesson: Option<&Compiled>, end_us: u64, arguments: &Arguments, out: &mut impl Write) -> Done {
+fn play(scenario: &Compiled, lesson: Option<&Compiled>, end_us: u64, arguments: &Arguments, out: &mut impl Write) -> Played {
     let (mut run, lang) = (netsplit_toolkit::open(&scenario.plan)?, arguments.lang.lang);
     let mut teller = Teller::new(lang, &*run, &scenario.plan, end_us);
     let mut narrator = arguments.begin(&scenario.plan, lesson, out)?;
@@ -313,30 +335,54 @@ fn play(scenario: &Compiled, lesson: Option<&Compiled>, end_us: u64, arguments: 
     let index = |id: EventId| teller.indexes.get(&id).copied();
     let verdicts = Vec::from_iter(run.verdicts().iter().map(|verdict| teller.row_context.verdict(verdict, &index)));
     let summary = summary(scenario, &*run, end_us, lang);
+    let surprise = Surprise::find(&arguments.expected_in_plan(scenario), &*run, &scenario.plan, &[RunSide::First])?;
     let Some(narrator) = narrator else {
         write_json(&verdicts, status.as_ref(), out)?;
-        return Ok(json_line(out, "summary", &summary)?);
+        json_line(out, "summary", &summary)?;
+        return Ok(surprise);
     };
     let mut ending = Vec::new();
     write_results(&verdicts, status.as_ref(), &*run, arguments, &mut ending)?;
     write_conclusion(lesson, &scenario.plan, &summary, lang, &mut ending)?;
-    Ok(narrator.finish(&[&*run], end_us, &ending, out)?)
+    narrator.finish(&[&*run], end_us, &ending, out)?;
+    Ok(surprise)
 }
 
 /// Plays a run up to its end, its moment or `--until`, and writes its events as a trace.
 fn trace(to: To, arguments: &Arguments, out: &mut impl Write) -> Done {
-    let recorder = match arguments.source.link()? {
-        Some((link, lesson)) => record(&mut arguments.open_link(&link, lesson.as_ref())?)?,
+    let (recorder, surprise) = match arguments.source.link()? {
+        Some((link, lesson)) => {
+            let mut playback = arguments.open_link(&link, lesson.as_ref())?;
+            (record(&mut playback)?, surprise_in(&playback, &expected_by_link(&link, lesson.as_ref()))?)
+        }
         None => {
             let loaded = arguments.load()?;
             let mut playback = arguments.open(arguments.plan(&loaded)?)?;
             playback.seek_time(arguments.end_us(&loaded.scenario));
             let recorder = record(&mut playback)?;
             arguments.print_skipped(&loaded);
-            recorder
+            (recorder, surprise_in(&playback, &arguments.expected_in_plan(&loaded.scenario))?)
         }
     };
-    to.write(&Vec::from_iter(recorder.trace()), out)
+    to.write(&Vec::from_iter(recorder.trace()), out)?;
+    out.flush()?;
+    surprise::status(surprise)
+}
+
+/// The first unexpected violation up to the cursor.
+fn surprise_in(playback: &Playback, expected: &Expected) -> Played {
+    let session = playback.run().session();
+    let plan = session.plan();
+    Surprise::find(expected, session.whole(), &plan, plan.runs())
+}
+
+/// The violations that a link's lesson asks for, whether the link carries that lesson or names it.
+fn expected_by_link(link: &Link, lesson: Option<&Scenario>) -> Expected {
+    let written = lesson.or_else(|| library::find(link.scenario.as_deref()?));
+    match written.map(super::compile) {
+        Some(Ok(scenario)) => Expected::of(&scenario.for_plan(&link.plan).lesson),
+        _ => Expected::default(),
+    }
 }
 
 /// Finishes the seek that is under way, and collects the events as a trace.
@@ -354,6 +400,7 @@ pub(super) fn record(playback: &mut Playback) -> Result<Recorder, Failure> {
 /// Plays a link's run up to its moment (or `--until`) and checks that it matches the sender's run.
 fn follow(link: &Link, lesson: Option<&Scenario>, arguments: &Arguments, out: &mut impl Write) -> Done {
     let mut playback = arguments.open_link(link, lesson)?;
+    let expected = expected_by_link(link, lesson);
     let id = link.scenario.as_deref().or(lesson.map(|lesson| lesson.id.as_str()));
     let lesson = arguments.lesson(lesson.or_else(|| library::find(id?)));
     report(&mut playback, id.unwrap_or_default(), lesson.map(|lesson| lesson.for_plan(&link.plan)).as_ref(), arguments, out)?;
@@ -367,16 +414,15 @@ fn follow(link: &Link, lesson: Option<&Scenario>, arguments: &Arguments, out: &m
         warn(keeps);
     }
     match provenance {
-        Some(found) if playback.run().differs_by_correction() => {
-            warn(found.text.unwrap_or_default());
-            Ok(())
-        }
+        Some(found) if playback.run().differs_by_correction() => warn(found.text.unwrap_or_default()),
         Some(found) if found.matches == Some(false) => {
             warn(format_args!("{}\n  expected fingerprint {}", found.text.unwrap_or_default(), found.expected));
-            Err(Failure::Failed)
+            return Err(Failure::Failed);
         }
-        _ => Ok(()),
+        _ => {}
     }
+    out.flush()?;
+    surprise::status(surprise_in(&playback, &expected)?)
 }
 
 /// Finishes the seek that is under way, and prints the run up to the cursor.

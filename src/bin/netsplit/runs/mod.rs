@@ -6,13 +6,14 @@ mod table;
 use self::sample::Sample;
 use self::table::Table;
 use super::output::counted;
-use super::{Done, json_line};
+use super::run::surprise::Surprise;
+use super::{Failure, json_line};
 use netsplit_base::RunSide;
 use netsplit_contract::pair::part;
 use netsplit_json::json;
 use netsplit_lab::status::Monitor;
 use netsplit_scenario::Compiled;
-use netsplit_scenario::verify::with_steps;
+use netsplit_scenario::verify::{Expected, with_steps};
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::player::Player;
 use netsplit_view::skipped::{self, Extent};
@@ -25,21 +26,27 @@ pub(super) struct Series {
     pub(super) end_us: u64,
     pub(super) performs_steps: bool,
     pub(super) only: Option<RunSide>,
+    pub(super) expected: Expected,
     pub(super) json: bool,
     pub(super) lang: Lang,
 }
 
-pub(super) fn run(mut scenario: Compiled, series: &Series, out: &mut impl Write) -> Done {
+/// Returns the first unexpected violation.
+pub(super) fn run(mut scenario: Compiled, series: &Series, out: &mut impl Write) -> Result<Option<Surprise>, Failure> {
     let first = scenario.plan.seed;
     let actions: usize = scenario.lesson.steps.iter().map(|step| step.action_count()).sum();
     let sides = series.only.map_or(scenario.plan.runs().to_vec(), |which| vec![which]);
     let mut tables = [Table::default(), Table::default()];
+    let mut surprise = None;
     for n in 0..series.count {
         let seed = first.wrapping_add(n.into());
         scenario.plan.seed = seed;
         let plan = if series.performs_steps { with_steps(&scenario)? } else { scenario.plan.clone() };
         let mut player = Player::new(netsplit_toolkit::open(&plan)?);
         let mut monitor = play(&mut player, &plan, series.end_us);
+        if surprise.is_none() {
+            surprise = Surprise::find(&series.expected, player.run(), &plan, &sides)?;
+        }
         let mut skips = skips(&plan, series);
         if series.performs_steps && plan.interventions.len() < actions {
             skips.push("Some of the lesson's actions did not become possible.".to_owned());
@@ -75,7 +82,7 @@ pub(super) fn run(mut scenario: Compiled, series: &Series, out: &mut impl Write)
         writeln!(out, "{}, seeds {first} to {}: mean ± standard error", counted(series.count, "run"), scenario.plan.seed)?;
         table.write_text(out)?;
     }
-    Ok(())
+    Ok(surprise)
 }
 
 fn play(player: &mut Player, plan: &Plan, end_us: u64) -> Monitor {
