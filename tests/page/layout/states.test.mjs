@@ -1,6 +1,7 @@
-// Every state of the page in three windows: nothing is out of place, and axe finds nothing.
+// Every state of the page in three windows: nothing is out of place or faint, and axe finds nothing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { faintControls } from "../support/contrast.mjs";
 import { laboratory, sizes } from "../support/harness.mjs";
 import { misplaced } from "../support/layout.mjs";
 import { drawn } from "../support/reading.mjs";
@@ -24,6 +25,7 @@ for (const { name, text = "", axe, ...window } of WINDOWS) {
       // What follows the size of another element takes a frame more.
       await drawn(page);
       found.push(...(await misplaced(page, window)).map((fault) => `${state}: ${fault}`));
+      if (axe) found.push(...(await faintControls(page)).map((fault) => `${state}: ${fault}`));
       if (axe) await visit.assertAccessible().catch((error) => found.push(`${state}: ${error.actual ?? error.message}`));
     };
     for (const state of states) {
