@@ -89,3 +89,23 @@ test("a phone keeps the picture below the explanation, and has the switch before
   await page.getByRole("button", { name: "What happened" }).tap();
   await assertTogether(page, "netsplit-story", 280);
 });
+
+test("a phone marks an explanation that goes on, and a short phone shows all of it", async (t) => {
+  const { page } = await lab.visit(t, { path: LESSON, size: sizes.phone, touch: true, calm: true });
+  await finish(page);
+  await page.getByRole("button", { name: "What happened" }).tap();
+  await settled(page);
+  const story = page.locator("netsplit-story");
+  const hasArrow = (wanted) => {
+    const { content, opacity } = getComputedStyle(document.querySelector(".story-foot > .primary"), "::before");
+    return (content !== "none" && opacity === "1") === wanted;
+  };
+  assert.ok(await page.evaluate(hasArrow, true));
+  await story.evaluate((pane) => pane.scrollTo(0, pane.scrollHeight));
+  await page.waitForFunction(hasArrow, false);
+
+  await page.setViewportSize({ width: 360, height: 640 });
+  await settled(page);
+  assert.equal(await story.evaluate((pane) => pane.scrollHeight - pane.clientHeight), 0);
+  await page.waitForFunction(hasArrow, false);
+});
