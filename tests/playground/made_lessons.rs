@@ -241,6 +241,17 @@ fn the_lesson_stops_where_playback_dwelt_and_names_the_outage() {
 }
 
 #[test]
+fn a_caption_without_a_key_moment_has_the_whole_card() {
+    let mut lab = lab_at(plan_of("lock/play"), 3_000_000);
+    lab.act(Action::Crash(NodeId(4))).unwrap();
+    seek(&mut lab, 9_000_000);
+    let made = lab.make_lesson(&LessonForm::default()).unwrap();
+    let card = lab.run().service(RunSide::First).unwrap();
+    assert!(card.reason.starts_with("It "), "{}", card.reason);
+    assert_eq!(made.stops.last().unwrap().caption, card.text());
+}
+
+#[test]
 fn a_reader_with_another_run_is_not_told_the_authors_outage() {
     let made = store_after_two_crashes().make_lesson(&LessonForm::default()).unwrap();
     let mut reader = follow(&made.file);
@@ -260,6 +271,19 @@ fn a_lesson_on_clocks_has_no_clients_and_tells_both_sides() {
     let told = format!("{} {} {:?}", made.question, made.expected, made.stops).to_lowercase();
     assert!(!told.contains("client") && !told.contains("service"), "{told}");
     assert!(made.stops.last().unwrap().caption.ends_with(&lab.run().service(RunSide::First).unwrap().reason), "{told}");
+}
+
+#[test]
+fn each_typed_line_of_an_explanation_is_a_paragraph() {
+    let mut form = LessonForm::default();
+    form.explanation = "1. R1 crashes.\r\n2. R2 crashes.\n\n\nOne is left.".to_owned();
+    let made = store_after_two_crashes().make_lesson(&form).unwrap();
+    assert_eq!(made.explanation, "1. R1 crashes.\n\n2. R2 crashes.\n\nOne is left.");
+
+    let mut written = file::read("", &made.file).unwrap().0;
+    written.happened = "An editor has\nwrapped this line.".to_owned();
+    form.explanation.clone_from(&written.happened);
+    assert_eq!(open(&made.file).revise_lesson(&written, Some(&form)).unwrap().explanation, written.happened);
 }
 
 #[test]

@@ -98,8 +98,9 @@ impl LessonForm {
         scenario.question = typed_or(&self.question, &scenario.question);
         scenario.prediction.clone_from(&self.prediction);
         scenario.takeaway = self.takeaway.trim().to_owned();
-        let (_, account) = split_ending(&scenario.happened);
-        scenario.happened = [self.explanation.as_str(), account].map(str::trim).join(PARAGRAPH_BREAK).trim().to_owned();
+        let (written, account) = split_ending(&scenario.happened);
+        let explanation = if self.explanation.trim() == written { written.to_owned() } else { as_paragraphs(&self.explanation) };
+        scenario.happened = [explanation.as_str(), account].map(str::trim).join(PARAGRAPH_BREAK).trim().to_owned();
         for (index, typed) in listed_steps(scenario).into_iter().zip(&self.steps) {
             scenario.steps[index].text = typed_or(typed, &scenario.steps[index].text);
         }
@@ -170,6 +171,12 @@ impl MadeLesson {
 /// The indexes of the steps that a form lists. The others only play on to the next stop.
 fn listed_steps(scenario: &Scenario) -> Vec<usize> {
     (0..scenario.steps.len()).filter(|index| *index == 0 || scenario.steps[*index].action.is_some()).collect()
+}
+
+/// Each typed line becomes a paragraph, because a single line break in a file only wraps its text.
+fn as_paragraphs(typed: &str) -> String {
+    let lines: Vec<&str> = typed.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
+    lines.join(PARAGRAPH_BREAK)
 }
 
 /// The author's explanation and the lab's account.
