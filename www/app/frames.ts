@@ -1,5 +1,6 @@
 /** Notifies listeners of changes, at most once per animation frame. An idle page requests no frames. */
 
+import { isEmbed } from "../base/session-history.ts";
 import { requestFrame } from "../base/settled.ts";
 
 /**
@@ -43,8 +44,26 @@ export class Frames {
   #frame = 0;
   #lastFrame = 0;
   #wasPlaying = false;
+  #isOutOfView = false;
+  /** Browsers give an embed out of view no frames and few timers. It must still open its run for printing, so messages stand in. */
+  readonly #standIn = new MessageChannel();
 
-  constructor(private readonly driver: Driver) {}
+  constructor(private readonly driver: Driver) {
+    if (isEmbed()) this.#followView();
+  }
+
+  #followView() {
+    const look = (entries: IntersectionObserverEntry[]) => {
+      this.#isOutOfView = !entries.at(-1)?.isIntersecting;
+      if (this.#isOutOfView) this.#standIn.port2.postMessage(null);
+    };
+    new IntersectionObserver(look).observe(document.documentElement);
+    this.#standIn.port1.onmessage = () => {
+      if (this.#frame === 0 || this.driver.playing()) return;
+      cancelAnimationFrame(this.#frame);
+      this.#draw(performance.now());
+    };
+  }
 
   /**
    * Calls `listener` in the frame after any of these changes. `slow` limits it to a few calls a second during playback.
@@ -66,7 +85,9 @@ export class Frames {
   }
 
   #ask() {
-    if (this.#frame === 0) this.#frame = requestFrame((now) => this.#draw(now));
+    if (this.#frame !== 0) return;
+    this.#frame = requestFrame((now) => this.#draw(now));
+    if (this.#isOutOfView) this.#standIn.port2.postMessage(null);
   }
 
   #draw(now: number) {

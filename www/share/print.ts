@@ -5,6 +5,7 @@ import type { OpenTrace } from "../app/run/runs.ts";
 import { h } from "../base/dom.ts";
 import { t } from "../base/language.ts";
 import { time } from "../base/words.ts";
+import type { Lab, Result } from "../netsplit.js";
 
 type App = Parts<"run" | "look" | "runs">;
 
@@ -12,6 +13,20 @@ type App = Parts<"run" | "look" | "runs">;
 const FRAMED = "embed" in document.documentElement.dataset;
 const SIZE = { width: 720, height: FRAMED ? 380 : 480, dpr: 1 };
 const ROWS = FRAMED ? 5 : 40;
+
+/** The picture that is printed in place of a run at one moment. */
+let substitute: { lab: Lab; at_us: number; svg: Result<string> } | null = null;
+
+/** Prints the picture of `other` for as long as the open run stays at its present moment. */
+export function printWhileUnmoved(app: App, other: Lab) {
+  const lab = app.run.need();
+  substitute = { lab, at_us: lab.cursor().at_us, svg: svgOf(app, other) };
+}
+
+function svgOf({ look }: App, lab: Lab) {
+  if (substitute?.lab === lab && substitute.at_us === lab.cursor().at_us) return substitute.svg;
+  return lab.svg(look.view, { ...look.paintOptions(SIZE), theme: "light", verdicts_elsewhere: false, both: true });
+}
 
 export function preparePrint(app: App) {
   let sheet: HTMLElement | null = null;
@@ -24,8 +39,7 @@ export function preparePrint(app: App) {
       return;
     }
     if (!lab || !scenario) return;
-    const options = { ...app.look.paintOptions(SIZE), theme: "light" as const, verdicts_elsewhere: false, both: true };
-    const svg = diagramSvg(app) ?? lab.svg(app.look.view, options);
+    const svg = diagramSvg(app) ?? svgOf(app, lab);
     const picture = svg.ok && drawn(svg.value);
     const events = app.look.hidesAnswers ? [] : lab.recentEvents("story", ROWS);
     sheet = h(

@@ -32,7 +32,7 @@ export type EmbedOptions = {
   performs: boolean;
   /** Offer links to the full lab and to other scenarios. */
   links: boolean;
-  /** The scenario shown on the poster, or `none` for an empty poster. With null, the lab loads as soon as it is in view. */
+  /** The scenario shown on the poster, or `none` for an empty poster. With null, the lab loads without a press. */
   picture: string | null;
   /** `light`, `dark`, or null for the system theme. */
   theme: "light" | "dark" | null;

@@ -1,6 +1,6 @@
 /**
  * An embed for other sites: a poster with a Play button, then a compact lab. Only the poster loads before Play. Out of view,
- * the embed pauses and does not start. A shared run has no poster, so the lab shows it, paused, as soon as it is in view.
+ * the embed pauses and does not start. A shared run has no poster, so the lab loads at once and shows it, paused.
  * A figure is an embed of the picture alone, which starts by itself.
  */
 
@@ -15,6 +15,7 @@ import { IS_ONE_FILE, loadStyles } from "../../base/download/files.ts";
 import { preloadFirstModule } from "../../base/download/modules.ts";
 import { withoutPunctuation } from "../../base/link-punctuation.ts";
 import { leftOut } from "../../ui/download-bar.ts";
+import { savesData } from "./data-saving.ts";
 import type { Figure } from "./figure.ts";
 import { drawPoster } from "./poster.ts";
 import { followSlides } from "./slides.ts";
@@ -64,10 +65,15 @@ export class Embed {
     this.#inView = entry.isIntersecting;
     if (this.figure) return this.figure.look(entry);
     if (!this.#inView && this.app?.run.playing) this.app.time.pause();
-    if (this.#inView && this.options.picture === null) void this.load().catch(() => {});
+    if (this.#inView ? this.options.picture === null : this.loadsForPrint) void this.load().catch(() => {});
   }
 
-  /** Whether the embed is in view. It loads and plays only then. */
+  /** Printing cannot wait for a download, so an embed without a poster also loads out of view. A hidden one has no width. */
+  get loadsForPrint() {
+    return this.options.picture === null && innerWidth > 0 && !savesData();
+  }
+
+  /** Whether the embed is in view. It plays only then. */
   async visible() {
     if (document.hidden) return false;
     await this.#looked;

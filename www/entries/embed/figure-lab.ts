@@ -1,6 +1,7 @@
 /** The lab of a figure: the stage with two small buttons, and the run as the figure's options ask for it. */
 
 import type { EmbedOptions } from "../../app/address/embed-options.ts";
+import { isAddressedFilm } from "../../app/address/film-address.ts";
 import type { App } from "../../app/app.ts";
 import { sentenceOf } from "../../app/elements/notice.ts";
 import type { LabRoot } from "../../app/elements/root.ts";
@@ -10,6 +11,7 @@ import { t } from "../../base/language.ts";
 import { list, refusal } from "../../base/words.ts";
 import type { Lab } from "../../netsplit.js";
 import { Showing } from "../../panels/playground/showing.ts";
+import { printWhileUnmoved } from "../../share/print.ts";
 import { icon } from "../../ui/icons.ts";
 import { programFiles } from "../../views/on-demand.ts";
 import { connectStage } from "../common/regions.ts";
@@ -113,6 +115,20 @@ export async function arrangeRun(app: App, options: FigureOptions): Promise<stri
   if (view && !known) return t('There is no view "{view}". This run has: {views}.', { view, views: app.run.views.join(", ") });
   if (known) app.look.setView(known);
   return problem;
+}
+
+/** A film that has not begun prints its result, as its poster does. */
+export async function prepareEnding(app: App) {
+  const { lab, run, wasm } = app;
+  const film = run.playground?.film;
+  if (!lab || !film || !run.scenario || !isAddressedFilm(app)) return;
+  const rehearsal = lab.rehearse(...film);
+  const copy = wasm.coreFor(run.module)?.open({ scenario: run.scenario.id, plan: lab.plan() });
+  if (!rehearsal.ok || !copy?.ok) return;
+  copy.value.hideAnswers(run.hidesAnswers);
+  await copy.value.seekTime(rehearsal.value.end_us);
+  if (lab === app.lab) printWhileUnmoved(app, copy.value);
+  copy.value.free();
 }
 
 /** A program file waits for the reader's *Run*, in a figure too. */

@@ -5,6 +5,7 @@
 
 import type { App } from "../../app/app.ts";
 import { preloadFirstModule, SHARES_MODULE } from "../../base/download/modules.ts";
+import { savesData } from "./data-saving.ts";
 import type { Embed } from "./embed.ts";
 import { readFigureOptions } from "./figure-options.ts";
 
@@ -13,7 +14,6 @@ const IN_SIGHT = 180;
 /** How long a loop shows its ending. */
 const ENDING_MS = 4000;
 
-const savesData = () => Boolean(Reflect.get(navigator, "connection")?.saveData);
 const isCalm = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 export class Figure {
@@ -58,12 +58,15 @@ export class Figure {
 
   /** Arranges the lab's first run, while the poster still covers it. */
   async begin(app: App) {
-    const { arrangeRun } = await import("./lab.ts");
+    const { arrangeRun, prepareEnding } = await import("./lab.ts");
     const problem = await arrangeRun(app, this.options);
     if (problem) return this.onRefusal(problem);
     this.#isReady = true;
+    // The run of given logs would answer their question.
+    if (app.run.given && app.run.hidesAnswers && !this.#isAskedFor) this.#due = null;
     if (this.options.loops && !isCalm()) this.#loop(app);
     this.#follow();
+    if (!app.run.playing) await prepareEnding(app);
   }
 
   /** Plays now, or as soon as the figure is in view. */
@@ -95,6 +98,7 @@ export class Figure {
   /** Brings the figure into the state that its place on the screen calls for. */
   #follow() {
     const { app } = this.embed;
+    if (!app && this.embed.loadsForPrint) this.#load();
     if (this.#visible === null || document.hidden) {
       if (!app?.run.playing) return;
       this.#due = "play";

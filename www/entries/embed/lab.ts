@@ -26,7 +26,7 @@ import "./prediction.ts";
 import "./takeaway.ts";
 
 // These load with the lab, in one bundle.
-export { arrangeRun, reopen } from "./figure-lab.ts";
+export { arrangeRun, prepareEnding, reopen } from "./figure-lab.ts";
 export { press, watchIntents } from "./figure-presses.ts";
 export { openForHost, pressForHost, takeProgram, toOpening } from "./host.ts";
 

@@ -56,15 +56,9 @@ export function drawPoster(options: EmbedOptions, { play, retry }: { play(): voi
     const { light, dark } = sourcesOf(poster);
     const media = theme === "dark" ? "screen" : "screen and (prefers-color-scheme: dark)";
     const darkSource = theme !== "light" && h("source", { media, srcset: dark });
-    picture.replaceChildren(
-      h(
-        "picture",
-        null,
-        poster.ending && h("source", { media: "print", srcset: urlOf(poster.ending) }),
-        darkSource,
-        h("img", { alt: poster.picture, src: light }),
-      ),
-    );
+    picture.replaceChildren(h("picture", null, darkSource, h("img", { alt: poster.picture, src: light })));
+    // A source for print would load too late for the printout.
+    if (poster.ending) picture.append(h("img", { class: "poster-ending", alt: "", src: urlOf(poster.ending) }));
   }
 
   /** Covers the question, which keeps its room so that the picture does not move. */
