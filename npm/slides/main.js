@@ -6,7 +6,7 @@ import { beamer } from "./beamer.js";
 import { writeFolder } from "./folder.js";
 import { markdown } from "./markdown.js";
 import { readOptions } from "./options.js";
-import { openRun } from "./run.js";
+import { asksToHideAnswers, openRun } from "./run.js";
 
 /**
  * @typedef {{ file: string, title: string, text: string, choices: string[], description: string, link: string | null }} WrittenSlide
@@ -17,6 +17,7 @@ import { openRun } from "./run.js";
 export async function writeSlides(source, folder, flags) {
   const options = readOptions(source, flags);
   const lab = await openRun(source, options.lang);
+  options.hidesAnswers ||= asksToHideAnswers(source, lab);
   if (options.hidesAnswers) hideAnswers(lab);
   const { view, model, from_us, to_us } = options;
   const made = await lab.slides({ view, from_us, to_us, paint: { history: { model } } });

@@ -17,9 +17,31 @@ export async function openRun(source, lang) {
   const fragment = source.slice(source.indexOf("#") + 1).trim();
   if (/^v\d+\./.test(fragment)) return unwrap(await openLink(ownBranch(fragment), { lang }));
   if (fragment.includes("://")) throw new Error(`${source} names no run. Copy the link from Share.`);
-  const opened = Lab.open(sourceNamedBy(fragment), { lang });
-  if (opened.error?.code === "unknown-scenario") opened.error.hint = suggestionFor(fragment) ?? opened.error.hint;
-  return unwrap(opened);
+  return openNamed(fragment, lang);
+}
+
+/** @param {string} fragment the id of a scenario or a system, perhaps with a seed or a film @param {string} lang */
+function openNamed(fragment, lang) {
+  const [name, ...query] = fragment.split("?");
+  const { seed, show, ...others } = Object.fromEntries(new URLSearchParams(query.join("?")));
+  const [unknown] = Object.keys(others);
+  if (unknown !== undefined) throw new Error(`${name} has no option "${unknown}". After an id, give only seed and show.`);
+
+  const isSystem = scenarios().some(({ system }) => system === name);
+  const opened = Lab.open(isSystem ? { system: name, free_play: true, seed } : { scenario: name, seed }, { lang });
+  if (opened.error?.code === "unknown-scenario") opened.error.hint = suggestionFor(name) ?? opened.error.hint;
+  const lab = unwrap(opened);
+  if (show === undefined) return lab;
+
+  const pressed = lab.press({ film: show });
+  if (!pressed.ok) throw new Error(`show=${show}: ${pressed.error.message}`);
+  return unwrap(Lab.open({ scenario: lab.scenario()?.id, plan: pressed.value.opens }, { lang }));
+}
+
+/** Whether a lesson or a saved run has `hide_answers`, and something to hide. @param {string} source @param {Lab} lab */
+export function asksToHideAnswers(source, lab) {
+  const isAsked = lab.scenario()?.hides_answers || (isFile(source) && planIn(source).hide_answers === true);
+  return isAsked && lab.questionViews().length > 0;
 }
 
 /** An error names the file and the key. @param {string} file @param {string} lang */
@@ -46,14 +68,6 @@ function ownBranch(links) {
   return links.endsWith("*") ? second : first;
 }
 
-/** @param {string} fragment the id of a scenario or a system, perhaps with a seed */
-function sourceNamedBy(fragment) {
-  const [name, query] = fragment.split("?");
-  const seed = new URLSearchParams(query).get("seed") ?? undefined;
-  const isSystem = scenarios().some(({ system }) => system === name);
-  return isSystem ? { system: name, free_play: true, seed } : { scenario: name, seed };
-}
-
 /** The saved run of a built-in exercise names it, and its links need that for the task and the tests. @param {string} file */
 function sourceIn(file) {
   const plan = planIn(file);
@@ -73,11 +87,20 @@ function isFile(path) {
 
 /** @param {string} file a saved run or a scenario */
 function planIn(file) {
-  const text = textIn(file);
+  const text = readText(file);
   if (text.trimStart().startsWith("{")) return savedRun(file, text);
   const { plan, diagnostics } = unwrap(readScenario(file, text));
   if (!plan) throw new Error(diagnostics.map(located).join("\n"));
   return plan;
+}
+
+/** An error names the file. @param {string} file */
+function readText(file) {
+  try {
+    return textIn(file);
+  } catch ({ message }) {
+    throw new Error(`${file}: ${message}`);
+  }
 }
 
 /** @param {string} file @param {string} text */

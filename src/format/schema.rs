@@ -113,6 +113,9 @@ pub struct Scenario {
     /// The task and the tests for code that the reader writes.
     #[serde(default)]
     pub exercise: Option<Exercise>,
+    /// Whether the run opens with *Hide the answers* turned on.
+    #[serde(default)]
+    pub hide_answers: bool,
 }
 
 /// A task for the reader's code, which replaces that of the plan's design.

@@ -60,6 +60,9 @@ pub struct Lesson {
     pub goal: Predicate,
     /// Ids of properties that are violated on the way to the goal. These violations do not pause playback.
     pub plays_on: Vec<String>,
+    /// Whether the run opens with its answers hidden.
+    #[serde(default)]
+    pub hides_answers: bool,
     /// A prediction that the reader makes before the run.
     pub prediction: Option<Prediction>,
     /// The explanation shown once the goal is reached.

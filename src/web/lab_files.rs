@@ -105,8 +105,8 @@ impl Lab {
     pub fn scenario_file(&self) -> JsValue {
         answer(self.with(|opened, _| {
             let story = opened.own.as_ref().map(|own| &own.scenario).or_else(|| library::find(opened.built_in_id()?));
-            let session = opened.playback.run().session();
-            let text = write::run(&session.plan(), story, session.cursor().moment.at_us);
+            let run = opened.playback.run();
+            let text = write::question(&run.session().plan(), story, run.session().cursor().moment.at_us, run.hides_answers());
             text.map(JsValue::from).map_err(|wrong| Problem::of_text("bad-scenario", "", &wrong))
         }))
     }

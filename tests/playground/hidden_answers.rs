@@ -1,6 +1,6 @@
 //! *Hide the answers* in the History view, around any picture, and on the command line.
 
-use crate::support::command::netsplit_command;
+use crate::support::command::{netsplit_command, output_for};
 use crate::support::lab::{lab_at, lab_of};
 use crate::support::legibility::assert_legible;
 use crate::support::scenarios::{plan_of, plan_with_steps};
@@ -10,6 +10,8 @@ use netsplit_drawing::palette::Theme;
 use netsplit_drawing::svg::to_svg;
 use netsplit_judge::Model;
 use netsplit_lab::playback::Playback;
+use netsplit_scenario::write;
+use netsplit_share::{SavedRun, link_text};
 use netsplit_view::history::Position;
 
 const STALE_READ: &str = "raft/local-leader-read";
@@ -84,4 +86,31 @@ fn the_command_line_draws_the_question_and_refuses_a_view_that_would_show_answer
     let refused = draw(&[STALE_READ, "--view", "cluster"]);
     assert_eq!(refused.status.code(), Some(2));
     assert!(String::from_utf8_lossy(&refused.stderr).contains("use --view history"));
+}
+
+#[test]
+fn the_command_line_draws_only_the_question_of_a_link_or_file_that_hides_its_answers() {
+    let draw = |arguments: &[&str], input: &str| {
+        let output = output_for(netsplit_command().args(["svg", "--at", "1s"]).args(arguments), input);
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        String::from_utf8(output.stdout).unwrap()
+    };
+    for id in ["raft/play", "clock/play"] {
+        let playground = lab_of(plan_of(id));
+        let plan = playground.run().given_plan(playground.run().given().unwrap().example).unwrap();
+
+        let link = link_text::write(&lab_of(plan.clone()).run_mut().link(None)).unwrap();
+        let question = draw(&["--link", &format!("https://course.example/?lang=en&answers=0{link}")], "");
+        assert_eq!(question, draw(&["--link", &link, "--hide-answers"], ""));
+        assert_ne!(question, draw(&["--link", &link], ""));
+
+        let toml = |hides| write::question(&plan, None, 0, hides).unwrap();
+        let json = serde_json::to_string(&SavedRun::new(plan.clone())).unwrap();
+        for (shown, hidden) in [(toml(false), toml(true)), (json.clone(), json.replacen('{', r#"{"hide_answers":true,"#, 1))] {
+            assert!(!shown.contains("hide_answers"));
+            let question = draw(&["-"], &hidden);
+            assert_eq!(question, draw(&["-", "--hide-answers"], &shown));
+            assert_ne!(question, draw(&["-"], &shown));
+        }
+    }
 }

@@ -32,7 +32,8 @@ pub(super) fn scenario_text(name: &str, text: &str) -> Result<String, Diagnostic
         return Err(error_in(name, "", "a recording cannot be read from a pipe".to_owned(), "name its file"));
     }
     programs::refuse(&plan)?;
-    write::run(&plan, None, last_us(&plan).saturating_add(AFTERMATH_US))
+    let hides_answers = netsplit_json::parse(text).is_ok_and(|json| json["hide_answers"] == true);
+    write::question(&plan, None, last_us(&plan).saturating_add(AFTERMATH_US), hides_answers)
 }
 
 fn last_us(plan: &Plan) -> u64 {

@@ -55,13 +55,16 @@ pub(super) struct Arguments {
 }
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
+    let mut asks_only = arguments.source.link.as_deref().is_some_and(hides_answers);
     let (plan, start, mut own_view, scenario) = match arguments.source.link()? {
         Some((link, lesson)) => {
+            asks_only |= lesson.as_ref().is_some_and(|own| own.hide_answers);
             old_version(&link.plan, arguments.lang.lang).iter().for_each(|notice| super::warn(&notice.text));
             (link.plan, Err(link.cursor), lesson.map(|own| own.view).filter(|view| !view.is_empty()), None)
         }
         None => {
             let (scenario, _) = arguments.source.load_changed(|_| ())?;
+            asks_only |= scenario.lesson.hides_answers;
             let scenario = if arguments.fix { super::fix_of(scenario)? } else { scenario };
             let (plan, at_us) = if arguments.steps || arguments.fix {
                 (with_steps(&scenario)?, ends_us(&scenario)?)
@@ -91,7 +94,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     if let Some(number) = arguments.stop {
         own_view = Some(go_to_stop(&mut playback, number)?);
     }
-    if arguments.hide_answers {
+    if arguments.hide_answers || (asks_only && !playback.stage().question_views().is_empty()) {
         own_view = Some(question_view(&playback, arguments.view.as_deref(), own_view.as_deref())?.to_owned());
         playback.hide_answers(true);
     }
@@ -105,6 +108,12 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         .ok_or_else(|| Diagnostic::at("--view", format!("unknown view `{view}`"), did_you_mean(&view, views.iter().copied())))?;
     out.write_all(to_svg(&scene, arguments.theme.palette()).as_bytes())?;
     Ok(())
+}
+
+/// Whether the query of a link's address has `answers=0`.
+fn hides_answers(link: &str) -> bool {
+    let (address, _) = link.split_once('#').unwrap_or_default();
+    address.split(['?', '&']).any(|parameter| parameter == "answers=0")
 }
 
 /// The view to draw without answers: the one that was `asked` for, the scenario's `own`, or else the first that can hide them.

@@ -186,6 +186,7 @@ pub const SCENARIO: Shape = Table(&[
     key("lanes", &List(&NODE), "The nodes that Lanes shows from the start, for `bus` and `region`. Default: the run decides."),
     key("pace", &PACE, "Speed of playback. Default: real time."),
     key("start_at", &TIME, "The moment at which the page opens. Default: 0 s."),
+    key("hide_answers", &Switch, "Whether the run opens with its answers hidden. Default: false."),
     key("plays_on", &List(&Text("election-safety")), "Properties that must be violated, and do not pause playback."),
     key("next", &List(&Text("raft/split-vote")), "Built-in scenarios to try next."),
     key("sources", &List(&PROSE), "Papers and reports."),

@@ -34,6 +34,7 @@ pub(crate) fn revise(open: &OpenRun, written: &Scenario, form: Option<&LessonFor
     let mut scenario = written.clone();
     if let Some(form) = form {
         form.write_texts(&mut scenario);
+        scenario.hide_answers = open.hides_answers();
     }
     revised_lesson(open, scenario).map_err(|obstacle| lesson_problem(open, obstacle))
 }
@@ -81,6 +82,7 @@ fn made_lesson(open: &OpenRun, form: &LessonForm, speed: f64) -> Result<MadeLess
         question: own_question(open, &played),
         lanes,
         story: Some(story),
+        hide_answers: open.hides_answers(),
         ..played.scenario(&labels, speed as u64)?
     };
     describe_ending(&account.replica, &played, &mut scenario);

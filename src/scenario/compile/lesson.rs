@@ -74,6 +74,7 @@ impl Compiler<'_> {
             steps,
             goal: goal.unwrap_or(Predicate::Time { at_us: end.us }),
             plays_on: scenario.plays_on.clone(),
+            hides_answers: scenario.hide_answers,
             prediction,
             happened: scenario.happened.clone(),
             next: scenario.next.clone(),

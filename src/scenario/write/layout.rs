@@ -135,6 +135,7 @@ fn tree<T: Serialize + ?Sized>(value: &T) -> Value {
 fn entries(table: &Value) -> impl Iterator<Item = (&String, &Value)> {
     table.as_object().into_iter().flatten().filter(|(key, value)| match value {
         Value::Null => false,
+        Value::Bool(is_on) if *key == "hide_answers" => *is_on,
         Value::String(text) if *key == "text" && table.get("verb").is_some() => !text.is_empty(),
         // A test's empty list replaces the plan's requests.
         _ if *key == "operations" && table.get("name").is_some() => true,

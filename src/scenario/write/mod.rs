@@ -36,6 +36,13 @@ fn unsolved(scenario: &Scenario) -> Scenario {
 /// It has the texts and steps of `story`. The parts that do not fit the run, such as the expectations after any change, follow as
 /// comments. Fails if the format cannot express the plan.
 pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<String, Diagnostic> {
+    question(plan, story, until_us, story.is_some_and(|story| story.hide_answers))
+}
+
+/// Like [`run`], but the caller decides whether the file opens with its answers hidden.
+pub fn question(plan: &Plan, story: Option<&Scenario>, until_us: u64, hide_answers: bool) -> Result<String, Diagnostic> {
+    let story = story.map(|story| Scenario { hide_answers, ..story.clone() });
+    let story = story.as_ref();
     let info = systems::info(&plan.system).ok_or_else(|| unwritable(&format!("unknown system `{}`", plan.system)))?;
     if !plan.design.as_deref().is_none_or(design::is_writable) {
         return Err(unwritable("its design has a value that TOML lacks, such as null"));
@@ -44,7 +51,8 @@ pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<Strin
     let template = story.or_else(|| library::find(systems::entry(&plan.system)?.template));
     let writer = Writer { plan, info, names: None };
     let end_us = last_us(plan).max(until_us).max(template.map_or(0, |template| template.plan.end.us));
-    let mut bare = Scenario { system: plan.system.clone(), plan: writer.plan(Time { us: end_us }), ..Scenario::default() };
+    let mut bare =
+        Scenario { system: plan.system.clone(), plan: writer.plan(Time { us: end_us }), hide_answers, ..Scenario::default() };
     if let Some(template) = template {
         bare.pace = template.pace;
     }

@@ -54,6 +54,8 @@ pub struct ScenarioText {
     pub end_us: u64,
     /// True if the run's broken rules differ from the scenario's, so that `happened` does not describe it.
     pub other_rules: bool,
+    /// Whether the scenario asks to be shown with `hideAnswers`.
+    pub hides_answers: bool,
 }
 
 /// A card for each built-in scenario, in catalog order.
@@ -142,6 +144,7 @@ impl ScenarioText {
             start_us: lesson.start_us,
             end_us: lesson.end_us,
             other_rules: lesson.other_rules,
+            hides_answers: lesson.hides_answers,
         }
     }
 }

@@ -149,7 +149,7 @@ export class Runs {
     const scenario = toldOf(opened.value);
     const kept = this.#leave();
     this.address.hash = this.address.opened;
-    this.#adopt(opened.value, scenario);
+    this.#adopt(opened.value, scenario, "hide_answers" in plan && plan.hide_answers === true ? { hidesAnswers: true } : {});
     this.#startNodes();
     this.run.hasNoAddress = true;
     this.run.file = name;
@@ -227,8 +227,9 @@ export class Runs {
     this.#plays = false;
   }
 
-  /** The URL decides for the first run and for a link. After that, only the same scenario keeps the answers hidden. */
-  #opensHidden(lab: Lab, { id, title }: ScenarioText) {
+  /** Unless the scenario hides its answers, the URL decides for the first run and for a link. The same scenario keeps the choice. */
+  #opensHidden(lab: Lab, { id, title, hides_answers }: ScenarioText) {
+    if (hides_answers) return true;
     const before = this.run.scenario;
     if (!before || lab.provenance()) return asksToHideAnswers();
     if (id === before.id && title === before.title) return this.look.hidesAnswers;
@@ -450,5 +451,6 @@ function untold(lab: Lab, kind: RunKind): ScenarioText {
     start_us: 0,
     end_us: lab.cursor().end_us,
     other_rules: false,
+    hides_answers: false,
   };
 }

@@ -197,8 +197,9 @@ class Story extends Part<
       back: !actions.due?.is_late && "act",
       play: run.playing && time.watched !== null && "stop",
     };
-    // A made lesson names a step without an action after its outcome, which would answer the prediction.
-    const secret = run.isMadeLesson && scenario.prediction && marks.length === 0 ? run.need().steps() : [];
+    // A made lesson names a step without an action after its outcome, which would answer the question.
+    const isAsking = run.hidesAnswers || (scenario.prediction && marks.length === 0);
+    const secret = run.isMadeLesson && isAsking ? run.need().steps() : [];
     const texts = scenario.steps.map((text, n) => (n > 0 && secret[n] && !secret[n].action ? t("Watch what happens") : text));
     return { texts, marks, move: special[next] || next };
   }

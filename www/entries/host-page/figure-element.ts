@@ -128,6 +128,7 @@ export class FigureElement extends HTMLElement {
   #frameAddress(lesson: string | undefined) {
     const url = new URL(lesson === undefined ? `embed.html#${addressIn(this.#source)}` : "embed.html?picture=none", SCRIPT);
     const query: Record<string, string> = { figure: "1", links: "0", theme: themeAround(this), lang: language };
+    Object.assign(query, questionIn(this.#source));
     for (const name of OF_FIGURES) {
       const value = this.#option(name);
       if (value !== undefined && name !== "height") query[name] = value;
@@ -202,6 +203,13 @@ const notShown = (): Pressed => ({ ok: false, message: t("This figure cannot be 
 function addressIn(source: string) {
   const address = source.replace(/^[^#]*#/, "");
   return SCENARIO.test(address) || /^v\d+\.[\w.*-]+$/.test(address) ? address : null;
+}
+
+/** The settings of a link that hides its answers, which say what it asks. */
+function questionIn(source: string) {
+  const query = new URLSearchParams(/\?([^#]*)#/.exec(source)?.[1]);
+  if (query.get("answers") !== "0") return {};
+  return Object.fromEntries([...query].filter(([name]) => ["answers", "view", "model"].includes(name)));
 }
 
 /** A promise with the function that resolves it. */

@@ -19,8 +19,8 @@ const RETRY_MS_MAX = 30_000;
 /** A hidden tab never learns that a report has arrived, so its retries become rarer. */
 const HIDDEN_RETRY_MS_MAX = 600_000;
 
-/** The start of the assignment, and its scenario's id. That of a lesson file is empty. */
-const { address = "", scenario = "" } = document.body.dataset;
+/** The start of the assignment, its scenario's id, which is empty for a lesson file, and its view settings. */
+const { address = "", scenario = "", query = "" } = document.body.dataset;
 let attempt: Attempt | null = null;
 let embed: ReturnType<typeof connect>;
 /** A problem with the saved work. It stays until the learner has saved other work. */
@@ -49,6 +49,7 @@ function start(database: Database) {
   resumedMs = attempt?.work?.savedMs ?? 0;
 
   const url = new URL(`netsplit.html?embed=1&story=1&links=0&picture=none&lang=${language}${address}`, location.href);
+  for (const [name, value] of new URLSearchParams(query)) url.searchParams.set(name, value);
   if (attempt) {
     url.searchParams.set("reader", attempt.reader);
     url.searchParams.set("storage", "0");

@@ -3,8 +3,8 @@
 import { strToU8, zipSync } from "fflate";
 import { nameFromTitle } from "../../base/run-file.ts";
 
-/** `address` opens its start, and `scenario` is its id, which is empty for a lesson file. */
-export type Assignment = { title: string; address: string; scenario: string; language: string };
+/** `address` opens its start, and `scenario` is its id, which is empty for a lesson file. `query` has view settings. */
+export type Assignment = { title: string; address: string; scenario: string; query?: string; language: string };
 
 /** The site's files that a package needs, at the same paths. */
 export const PACKED = ["netsplit.html", "lab/scorm.js", "styles/scorm.css"];
@@ -43,7 +43,7 @@ function manifestOf({ title }: Assignment) {
 `;
 }
 
-const pageOf = ({ title, address, scenario, language }: Assignment) => `<!doctype html>
+const pageOf = ({ title, address, scenario, query = "", language }: Assignment) => `<!doctype html>
 <html lang="${language}">
 <meta charset="utf-8" />
 <meta http-equiv="Content-Security-Policy" content="default-src 'self'; img-src data:; base-uri 'none'; form-action 'none'" />
@@ -52,7 +52,7 @@ const pageOf = ({ title, address, scenario, language }: Assignment) => `<!doctyp
 <link rel="icon" href="data:," />
 <link rel="stylesheet" href="styles/scorm.css" />
 <script defer src="lab/scorm.js"></script>
-<body data-address="${escaped(address)}" data-scenario="${escaped(scenario)}"></body>
+<body data-address="${escaped(address)}" data-scenario="${escaped(scenario)}" data-query="${escaped(query)}"></body>
 </html>
 `;
 

@@ -1,6 +1,7 @@
 /** The Share dialog's part that saves a scenario as a SCORM package. */
 
 import { html } from "lit-html";
+import { formatLook } from "../../app/address/address.ts";
 import type { Parts } from "../../app/app.ts";
 import { fetchFile, IS_ONE_FILE } from "../../base/download/files.ts";
 import { language, t } from "../../base/language.ts";
@@ -34,7 +35,9 @@ export function scormPart(app: App) {
 async function verifyAndSave(app: App, said: HTMLElement) {
   const { id = "", title = "" } = app.run.scenario ?? {};
   const { lesson } = app.run.need().plan();
-  const pack = async () => savePackage({ title, address: await addressOfStart(app), scenario: id }, said);
+  const { hidesAnswers, view, model } = app.look;
+  const query = hidesAnswers ? formatLook("", { answers: "0", view, model }) : "";
+  const pack = async () => savePackage({ title, address: await addressOfStart(app), scenario: id, query }, said);
   const anyway = { label: t("Save the package anyway"), run: () => tracked(pack()) };
   const verified = lesson ? verifyLesson(app, title, lesson, anyway) : null;
   if (verified?.passed === false) return;
@@ -65,7 +68,7 @@ export async function savePackage(assignment: Omit<Assignment, "language">, said
   );
 }
 
-async function writePackage({ title, address, scenario }: Omit<Assignment, "language">) {
+async function writePackage({ title, address, scenario, query = "" }: Omit<Assignment, "language">) {
   const { PACKED, packageName, scormPackage } = await import("./scorm-package.ts");
   if (address === "") throw new Error("the scenario does not fit in a link");
   const files = await Promise.all(
@@ -75,6 +78,6 @@ async function writePackage({ title, address, scenario }: Omit<Assignment, "lang
       return [path, new Uint8Array(await response.arrayBuffer())];
     }),
   );
-  const assignment = { title: title || "Netsplit", address, scenario, language: language() };
+  const assignment = { title: title || "Netsplit", address, scenario, query, language: language() };
   save(packageName(assignment), "application/zip", scormPackage(assignment, Object.fromEntries(files)));
 }

@@ -38,18 +38,20 @@ export async function openShare(app: App) {
   const text = link?.ok ? await textOf(link.value) : null;
   const name = fileName(app.run.scenario?.id ?? "");
   const exercise = (lab.exercise() && app.run.scenario?.id) || undefined;
+  const extras = { scenario: exercise, hide_answers: app.look.hidesAnswers || undefined };
   const { event } = lab.cursor();
   const dialog = openDialog(
     t("Share"),
     (close) => html`
+      ${app.look.hidesAnswers ? html`<p>${t("Everything that you share here hides the answers. A reader of a link or a file can show them.")}</p>` : ""}
       ${text === null ? tooLong(app) : linked(app, text, event)}
       ${app.run.traits.allowsActions ? lessonPart(app, close) : ""}
       ${app.run.awaitsRun ? "" : slidesPart(app, close)}
       ${picture(`${name}-${app.look.view}-${event}${examSuffix(app.look.hidesAnswers)}`, () => stillOfRun(app))}
       <h3>${t("File")}</h3>
       <div class="row">
-        ${button(t("Save the run (JSON)"), () => save(`${name}.json`, "application/json", runText({ scenario: exercise, ...lab.plan() })))}
-        ${traces(app, lab, name)}
+        ${button(t("Save the run (JSON)"), () => save(`${name}.json`, "application/json", runText({ ...extras, ...lab.plan() })))}
+        ${app.look.hidesAnswers ? "" : traces(app, lab, name)}
       </div>
       ${isSandboxed() ? html`<p>${t("This frame may block downloads. If nothing is saved, open the link in a tab of its own.")}</p>` : ""}
       ${scormPart(app)}
@@ -70,12 +72,17 @@ function linked(app: App, text: string, event: number) {
   const hasCommand = !app.run.program && !app.run.recording;
   return html`
     ${app.run.awaitsRun ? "" : html`<p>${about}</p>`}
-    ${app.look.hidesAnswers ? html`<p>${t("The link and the pictures hide the answers. A reader of the link can show them.")}</p>` : ""}
     ${app.run.program ? html`<p>${aboutCode(app)}</p>` : ""}
-    ${copyable(t("Link"), lineToCopy(sharedUrl(text)))}
+    ${copyable(t("Link"), lineToCopy(sharedUrl(location.pathname + app.address.query + text)))}
     ${linkHint()}
-    ${hasCommand ? copyable(t("Command"), lineToCopy(`netsplit run --link '${text}'`)) : ""}
+    ${hasCommand ? copyable(t("Command"), lineToCopy(commandOf(app, text))) : ""}
     ${embed(app, text)}`;
+}
+
+/** `netsplit run` would print the answers. */
+function commandOf({ look }: App, link: string) {
+  if (!look.hidesAnswers) return `netsplit run --link '${link}'`;
+  return `netsplit svg --hide-answers --view ${look.view} --link '${link}' > question.svg`;
 }
 
 function aboutCode({ code }: App) {
@@ -117,7 +124,7 @@ function slidesPart(app: App, close: () => void) {
     <div class="row">${button(t("Save as slides"), open)}<span class="muted">${t("For PowerPoint, or as a PDF.")}</span></div>`;
 }
 
-/** Exports the events up to the cursor for other tools. */
+/** Exports the events up to the cursor for other tools. A trace has timestamps and results, and cannot hide them. */
 function traces(app: App, lab: Lab, name: string) {
   const said = Object.assign(document.createElement("span"), { role: "status" });
   const write = async (format: "shiviz" | "jsonl", file: string) => {

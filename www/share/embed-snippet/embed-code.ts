@@ -83,6 +83,8 @@ export function embedOptions(app: App, link: string): HTMLElement {
   const hiding = check("answers", t("Hide the answers"));
   hiding.input.checked = app.look.hidesAnswers;
   hiding.label.hidden = !app.run.questionViews.includes(app.look.view);
+  const shown = scenario?.hides_answers ? "1" : "";
+  const answers = () => (hiding.input.checked ? "0" : shown);
   story.input.checked = isTask;
   story.label.hidden = app.run.traits.panel === "playground";
   const clicker = h("p", { class: "muted", hidden: isTask || !scenario?.steps.length });
@@ -107,7 +109,7 @@ export function embedOptions(app: App, link: string): HTMLElement {
       story: story.input.checked === isTask ? "" : String(Number(story.input.checked)),
       ...limits.query(),
       views: views.input.checked ? "1" : "",
-      answers: hiding.input.checked ? "0" : "",
+      answers: answers(),
       model: app.look.model,
       theme: theme.value,
       lang: language() === "en" ? "" : language(),
@@ -168,9 +170,11 @@ export function embedOptions(app: App, link: string): HTMLElement {
     const src = start.value === "here" ? hash.slice(1) : startOfFigure(app, hash);
     const view = app.look.view === scenario?.view ? "" : app.look.view;
     const lang = language() === "en" ? "" : language();
-    snippet.value = figureSnippet(published(pageUrl("figure.js").href), { src, view, theme: theme.value, lang });
+    const options = { view, answers: answers(), model: app.look.model ?? "", theme: theme.value, lang };
+    snippet.value = figureSnippet(published(pageUrl("figure.js").href), { src, ...options });
     const url = pageUrl("embed.html");
-    url.search = formatLook("?figure=1", { view: view || null, theme: (theme.value as "light" | "dark") || null });
+    url.searchParams.set("figure", "1");
+    for (const [name, value] of Object.entries(options)) if (value) url.searchParams.set(name, value);
     url.hash = src;
     showPreview(url.href, SIZES.medium[0], SIZES.medium[1]);
   };
@@ -198,7 +202,7 @@ export function embedOptions(app: App, link: string): HTMLElement {
       ofEmbed(source.field),
     ),
     ofEmbed(source.hint),
-    ofEmbed(h("div", { class: "row" }, story.label, views.label, hiding.label)),
+    h("div", { class: "row" }, ofEmbed(story.label), ofEmbed(views.label), hiding.label),
     ofEmbed(clicker),
     ofEmbed(limits.fields),
     ofEmbed(field(t("Origin of the page that controls the embed (optional)"), parent)),

@@ -34,6 +34,7 @@ export async function openLessonMaker(app: App) {
   if (!full) return;
   if (app.lab !== open) return full.release();
   if (full.lab !== open) full.lab.setSpeed(open.cursor().speed);
+  full.lab.hideAnswers(app.look.hidesAnswers);
   const maker = new LessonMaker(app, full.lab, full.tools);
   const dialog = openDialog(t("Make a lesson"), () => [maker.draw()]);
   dialog.classList.add("make-lesson");
