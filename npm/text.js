@@ -1,18 +1,20 @@
-// Turns a file's bytes into text.
+// Turns a file's bytes into text for the commands.
 
-import { legacyHookDecode } from "@exodus/bytes/encoding-lite.js";
+import { decode } from "../www/base/text.ts";
+
+/** Its message names the place and the likely encoding, but not the file. */
+export class NotText extends Error {}
 
 /**
- * Reads UTF-8, or UTF-16 with a byte order mark, with only line feeds between its lines. Other bytes are replaced, with a notice.
+ * The text, with only line feeds between its lines.
  * @param {Uint8Array} bytes
- * @param {string} name of the file, for the notice
+ * @throws {NotText}
  */
-export function decoded(bytes, name) {
-  const text = legacyHookDecode(bytes).replace(/\r\n?/g, "\n");
-  const line = unreadableLine(text);
-  if (line > 0) console.error(`${name}:${line}: notice: an unreadable character was replaced\n  hint: save the file as UTF-8`);
-  return text;
+export function decoded(bytes) {
+  const text = decode(bytes);
+  if (typeof text === "string") return text.replace(/\r\n?/g, "\n");
+  const { line, column, encoding, likely } = text;
+  throw new NotText(
+    `It is not ${encoding} at line ${line}, column ${column}. It is probably ${likely} there. Save the whole file as UTF-8.`,
+  );
 }
-
-/** The first line with a replaced character, or 0. @param {string} text */
-export const unreadableLine = (text) => text.split("\n").findIndex((each) => each.includes("\ufffd")) + 1;

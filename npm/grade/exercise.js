@@ -27,13 +27,13 @@ export async function openExercise(name) {
 }
 
 function readPlan(file) {
-  let bytes;
+  let text;
   try {
-    bytes = readFileSync(file);
+    text = decoded(readFileSync(file));
   } catch (error) {
     throw new Error(`cannot read ${file}: ${causeOf(error)}`);
   }
-  const { plan, diagnostics } = need(readScenario(file, decoded(bytes, file)));
+  const { plan, diagnostics } = need(readScenario(file, text));
   if (!plan) throw new Error(diagnostics.map(({ place, message }) => `${file}:${place.line}: ${message}`).join("\n"));
   return plan;
 }

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { isAbsolute, relative, sep } from "node:path";
 import { getSystemErrorMap } from "node:util";
 import { partsOf } from "../../www/app/engine/program-file.ts";
-import { decoded } from "../text.js";
+import { decoded, NotText } from "../text.js";
 
 /** The editor's limit, in bytes of JSON. */
 const CODE_MAX = 65_000;
@@ -102,6 +102,7 @@ function entriesIn(path, prefix, root) {
       if (child.isFolder) return entriesOfFolder(child, `${file}/`, root);
       return child.isLink ? entryOfLink(child, file, root) : entryOfFile(child, file);
     } catch (error) {
+      if (error instanceof NotText) return notGraded(file, error.message);
       const mayHaveCode = child.isFolder || isScript(child.name);
       return (mayHaveCode ? notGraded : skipped)(child.isFolder ? `${file}/` : file, `It cannot be read: ${causeOf(error)}.`);
     }
@@ -144,9 +145,7 @@ function entryOfFile({ path, name }, file) {
   }
   if (!stats.isFile()) return notGraded(file, "It is not a regular file.");
   if (stats.size > FILE_MAX) return tooLarge(file, stats.size);
-  const text = decoded(readFileSync(path), JSON.stringify(file));
-  if (text.includes("\0")) return notGraded(file, "It is not a text file.");
-  const code = codeOf(text);
+  const code = codeOf(decoded(readFileSync(path)));
   const bytes = Buffer.byteLength(JSON.stringify(code));
   if (bytes > CODE_MAX) return tooLarge(file, bytes);
   return code.trim() === "" ? notGraded(file, "It is empty.") : { file, code };

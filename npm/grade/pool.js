@@ -3,7 +3,6 @@
 import { once, setMaxListeners } from "node:events";
 import { Worker } from "node:worker_threads";
 import { passedCount } from "../../www/app/code/points.ts";
-import { unreadableLine } from "../text.js";
 
 /** The number of tests that the starting code passes with the solutions' seeds. It is 0 if there is a `problem`. */
 export async function measureBaseline({ source, code }, settings) {
@@ -31,10 +30,6 @@ export async function gradeAll(source, solutions, settings) {
 async function grade(thread, code, { firstSeed, base }) {
   const { passed, tests, problem } = await thread.ask({ code, firstSeed });
   if (problem) return { result: "not graded", reason: problem };
-  const line = unreadableLine(code);
-  // The failure may come from the replacement, and not from the student.
-  if (!passed && line > 0)
-    return { result: "not graded", reason: `Line ${line} is not UTF-8. Save it as UTF-8, and grade again.` };
   for (const [test, { failure }] of tests.entries()) {
     if (!failure) continue;
     const { link, ...shortest } = await thread.ask({ code, test, seed: failure.seed });

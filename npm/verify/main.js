@@ -42,5 +42,5 @@ export const located = ({ place, message, hint }) =>
 
 export function textIn(file) {
   const bytes = readFileSync(file);
-  return decoded(/\.gz$/i.test(file) ? gunzipSync(bytes, { maxOutputLength: UNPACKED_MAX }) : bytes, file);
+  return decoded(/\.gz$/i.test(file) ? gunzipSync(bytes, { maxOutputLength: UNPACKED_MAX }) : bytes);
 }

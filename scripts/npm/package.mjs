@@ -90,7 +90,6 @@ writeFileSync(join(folder, "netsplit.d.ts"), `/// <reference lib="esnext.disposa
 for (const license of ["LICENSE-APACHE", "LICENSE-MIT"]) cpSync(license, join(folder, license));
 cpSync("dist/lab/crate-licenses.txt", join(folder, "LICENSE-CRATES"));
 writeFileSync(join(folder, "LICENSE-ENGINE"), packageLicenses(".", ENGINE_PACKAGES));
-writeFileSync(join(folder, "LICENSE-COMMANDS"), packageLicenses(".", ["@exodus/bytes"]));
 const tarball = execFileSync("npm", ["pack", "--silent", "--pack-destination", "target", `./${folder}`], {
   encoding: "utf8",
 }).trim();

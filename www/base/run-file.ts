@@ -33,13 +33,3 @@ export function save(name: string, type: string, content: BlobPart) {
   h("a", { href, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(href), 10_000);
 }
-
-/** Reads UTF-8, or UTF-16 with a byte order mark. Other bytes are replaced. */
-export function textIn(file: Blob) {
-  return new Promise<string>((resolve, reject) => {
-    const reader = new FileReader();
-    reader.onload = () => resolve(reader.result as string);
-    reader.onerror = () => reject(reader.error);
-    reader.readAsText(file, "utf-8");
-  });
-}

@@ -1,10 +1,10 @@
-/** Names the bytes of a file that could not be read as text. */
+/** Says why a file could not be read as text. */
 
 import { t } from "./language.ts";
+import type { BadBytes } from "./text.ts";
 
-/** A sentence on the first replaced character, if there is one. */
-export function unreadableIn(file: string, text: string): string[] {
-  const line = text.split(/\r\n?|\n/).findIndex((each) => each.includes("\ufffd")) + 1;
-  if (line === 0) return [];
-  return [t("{file} has an unreadable character in line {line}. Save the file as UTF-8.", { file, line })];
-}
+export const whyUnreadable = (file: string, bad: BadBytes) =>
+  t("{file} is not {encoding} at line {line}, column {column}. It is probably {likely} there. Save the whole file as UTF-8.", {
+    file,
+    ...bad,
+  });

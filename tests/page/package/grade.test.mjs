@@ -66,7 +66,6 @@ test("every file and folder gets a row, every failure its reason and link, and e
     "Zoë Müller_12_assignsubmission_file_/src/Echo.JS": `\ufeff${RIGHT.replaceAll("\n", "\r\n")}`,
     "big-endian.cjs": utf16(`\ufeff${RIGHT}`).swap16(),
     "little-endian.mjs": utf16(`\ufeff${RIGHT}`),
-    "latin.js": Buffer.from(RIGHT, "latin1"),
     "downloaded.mjs": await programOf(RIGHT),
     "formatted.js": (await programOf(RIGHT)).replace("{ // Your code begins", "{\n  // Your code begins"),
     'quote ", and\nline.js': RIGHT,
@@ -75,7 +74,8 @@ test("every file and folder gets a row, every failure its reason and link, and e
     "throws.js": [THROWS, "failed", /Line 2: Error: \\u001b\[2J\\nforged;'=1\+1/],
     "downloaded-throws.mjs": [await programOf(THROWS), "failed", /Line 9: Error/],
     "empty.js": [" \n", "not graded", /empty/],
-    "binary.js": ["PK\x03\x04\0", "not graded", /not a text file/],
+    "binary.js": ["PK\x03\x04\0", "not graded", /not UTF-8 at line 1, column 5/],
+    "latin.js": [Buffer.from(RIGHT, "latin1"), "not graded", /line 1, column 6\. It is probably Windows-1252/],
     "huge.js": ["x".repeat(2e6), "not graded", /too large/],
     "long.js": [`//${"x".repeat(1e5)}`, "not graded", /the limit is 65,000/],
     "Ann/": ["", "not graded", /empty/],
@@ -101,9 +101,9 @@ test("every file and folder gets a row, every failure its reason and link, and e
   assert.equal(status, 1, stderr);
   assert.equal(readFileSync(join(project, "grades.csv"), "utf8"), "my notes");
   assert.doesNotMatch(stdout + stderr, /[^\n\P{Cc}]|^forged|^line/mu);
-  assert.match(stdout, /^latin\.js +passed +1\/1 +2\/2$/m);
+  assert.match(stdout, /^formatted\.js +passed +1\/1 +2\/2$/m);
   assert.match(stdout, /Passing is no proof/);
-  assert.match(stdout, /14 passed, 2 failed, 8 not graded, 5 skipped/);
+  assert.match(stdout, /13 passed, 2 failed, 9 not graded, 5 skipped/);
   assert.match(stderr, /\[24\/24\]/);
 
   const rows = rowsOf(project, "grades-2.csv");

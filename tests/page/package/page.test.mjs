@@ -46,6 +46,23 @@ test("verify passes the tutorial's lesson, and names the line of a false expecta
   assert.equal(command(project, "verify", "missing.toml").status, 2);
 });
 
+test("verify and slides refuse a lesson that is no valid text, and read one with a byte order mark", async () => {
+  const project = await installedPackage();
+  const lesson = 'system = "raft"\ntitle = "Drei Server wählen"\n[plan]\ncluster = { servers = 3 }\nend = "1 s"\n';
+  for (const [bytes, refusal] of [
+    [Buffer.from(lesson, "latin1"), /bad\.toml: .*line 2, column 23\. It is probably Windows-1252/],
+    [Buffer.concat([Buffer.from(lesson), Buffer.from("# more", "utf16le")]), /line 6, column 2\. It is probably UTF-16/],
+  ]) {
+    writeFileSync(join(project, "bad.toml"), bytes);
+    for (const { status, stderr } of [command(project, "verify", "bad.toml"), command(project, "slides", "bad.toml", "bad")]) {
+      assert.notEqual(status, 0);
+      assert.match(stderr, refusal);
+    }
+  }
+  writeFileSync(join(project, "marked.toml"), Buffer.from(`\ufeff${lesson}`, "utf16le").swap16());
+  assert.equal(command(project, "verify", "marked.toml").status, 0);
+});
+
 test("copy writes the files of the worker's list, and an update touches only the earlier copy's own", async () => {
   const project = await installedPackage();
   const inCopy = (path) => join(project, "public/lab", path);

@@ -70,6 +70,18 @@ test("both kinds of saved file keep the lesson and the user's actions", async (t
   }
 });
 
+test("a lesson or a run that is no valid text is refused with its place, and the open run stays", async (t) => {
+  const { page } = await lab.visit(t, { calm: true });
+  const before = await planOf(page);
+  await page.getByRole("button", { name: "Course" }).click();
+  const files = { "run.json": JSON.stringify({ ü: 1, ...before }), "drill.toml": `# ü\n${LESSON}` };
+  for (const [name, text] of Object.entries(files)) {
+    await page.locator(".open-file input").setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text, "latin1") });
+    await page.getByText(`${name} is not UTF-8 at line 1, column 3. It is probably Windows-1252 there.`).waitFor();
+  }
+  assert.deepEqual(await planOf(page), before);
+});
+
 test("all errors of a file are listed, and the open run stays; a failed check has its line too", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   const before = await planOf(page);

@@ -7,9 +7,10 @@ import { codeIn } from "../../app/engine/program-file.ts";
 import { imported, importedCode, setImportedCode } from "../../app/progress/imported-code.ts";
 import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
-import { fileName, save, textIn } from "../../base/run-file.ts";
+import { fileName, save } from "../../base/run-file.ts";
 import { tracked } from "../../base/settled.ts";
-import { unreadableIn } from "../../base/unreadable.ts";
+import { textIn } from "../../base/text.ts";
+import { whyUnreadable } from "../../base/unreadable.ts";
 import { copyable } from "../../ui/fields.ts";
 import { openMenu } from "../../ui/menu.ts";
 import { earlierDraft, labelOf, otherDrafts, previousTitle } from "./other-drafts.ts";
@@ -99,12 +100,13 @@ function chooseFile(app: App) {
 /** Puts a file's text into the editor, without running it. */
 export async function openCodeFile(app: App, file: File) {
   const text = file.size > FILE_BYTES_MAX ? null : await tracked(textIn(file)).catch(() => null);
-  if (text === null || text.includes("\0")) {
-    app.code.refusal = t("{file} is too large, or is not a text file.", { file: file.name });
+  if (typeof text !== "string") {
+    app.code.refusal = text
+      ? whyUnreadable(file.name, text)
+      : t("{file} is too large, or is not a text file.", { file: file.name });
     return app.changed("code");
   }
   replace(app, codeIn(text.replace(/\r\n?/g, "\n")));
-  for (const notice of unreadableIn(file.name, text)) app.caption.say(notice);
 }
 
 /** Replaces the editor's text, which stays restorable unless the File menu offers it anyway. */

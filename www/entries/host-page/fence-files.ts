@@ -1,6 +1,6 @@
 /** Finds the files that a code fence or a figure needs. Each error has a message for the page's author. */
 
-import { textIn } from "../../base/run-file.ts";
+import { type BadBytes, textIn } from "../../base/text.ts";
 import { t } from "./words.ts";
 
 /** Some hosts answer with a page of their own for a missing file. */
@@ -29,7 +29,7 @@ export async function lessonAt(path: string): Promise<string> {
     const response = await fetch(place, { cache: "no-cache" }).catch(() => null);
     if (!response || !isFile(response)) continue;
     const text = await textIn(await response.blob());
-    if (text.includes("\ufffd")) console.warn(`${path} has an unreadable character. Save the file as UTF-8.`);
+    if (typeof text !== "string") throw unreadable(path, text);
     texts.add(text);
     // A file in the page's own folder shows that the sources have that folder. A file above it shows nothing.
     if (place.startsWith(new URL(".", location.href).href)) break;
@@ -42,6 +42,14 @@ export async function lessonAt(path: string): Promise<string> {
   if (text === undefined) throw new Error(t("The lesson file could not be loaded from {places}.", { places: places.join(", ") }));
   return text;
 }
+
+const unreadable = (file: string, bad: BadBytes) =>
+  new Error(
+    t("{file} is not {encoding} at line {line}, column {column}. It is probably {likely} there. Save the whole file as UTF-8.", {
+      file,
+      ...bad,
+    }),
+  );
 
 /** The program file at a path, which starts at the Markdown file. */
 export async function programAt(path: string): Promise<{ name: string; file: Blob }> {

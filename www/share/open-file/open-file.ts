@@ -2,15 +2,15 @@
 
 import type { Parts } from "../../app/app.ts";
 import { openDialog } from "../../app/elements/dialog.ts";
-import { showFileNotice } from "../../app/elements/notice.ts";
 import { isProgress } from "../../app/progress/progress-file.ts";
 import { showRecording } from "../../app/run/recording.ts";
 import type { Tools } from "../../app/wasm/core.ts";
 import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
-import { SIZE_MAX, textIn } from "../../base/run-file.ts";
+import { SIZE_MAX } from "../../base/run-file.ts";
 import { tracked } from "../../base/settled.ts";
-import { unreadableIn } from "../../base/unreadable.ts";
+import { preview, textIn } from "../../base/text.ts";
+import { whyUnreadable } from "../../base/unreadable.ts";
 import { isHistory, openExampleHistory, openHistory } from "../../views/history/file.ts";
 import { openPatterns, openTrace } from "../../views/imported-traces/open.ts";
 import { programFiles } from "../../views/on-demand.ts";
@@ -107,7 +107,7 @@ async function openProgram(file: File, close: () => void) {
 }
 
 async function kindOf(tools: Tools, file: File) {
-  const head = await textIn(file.slice(0, HEAD));
+  const head = preview(new Uint8Array(await file.slice(0, HEAD).arrayBuffer()));
   if (isProgress(head)) return "progress";
   const history = await isHistory(tools, file);
   if (isScenario(file.name, head)) return "scenario";
@@ -127,6 +127,7 @@ async function openRun(app: App, file: File): Promise<(Node | string)[] | null> 
   if (file.size > SIZE_MAX)
     return [t("{file} is too large for a run. The limit is {n} MB.", { file: file.name, n: SIZE_MAX >> 20 })];
   const text = await textIn(file);
+  if (typeof text !== "string") return [whyUnreadable(file.name, text)];
   let plan: object;
   try {
     plan = JSON.parse(text);
@@ -136,7 +137,6 @@ async function openRun(app: App, file: File): Promise<(Node | string)[] | null> 
   const wrong = await app.runs.openPlan(plan, file.name);
   if (wrong !== null) return [`${file.name}: ${wrong}`];
   if (app.run.recording) void tracked(showRecording(app));
-  else showFileNotice(app, unreadableIn(file.name, text));
   await showSavedActions(app, file.name);
   return null;
 }

@@ -6,8 +6,10 @@ import { titleOf } from "../../app/progress/own-track.ts";
 import { mergeProgress, type Progress, progressText, readProgress } from "../../app/progress/progress-file.ts";
 import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
-import { save, textIn } from "../../base/run-file.ts";
+import { save } from "../../base/run-file.ts";
 import { tracked } from "../../base/settled.ts";
+import { textIn } from "../../base/text.ts";
+import { whyUnreadable } from "../../base/unreadable.ts";
 import { list } from "../../base/words.ts";
 
 type App = Parts<"wasm" | "code">;
@@ -30,13 +32,18 @@ export function progressChooser(app: App) {
 
 /** A dialog tells the result, or why the file was refused. */
 export async function importProgress(app: App, file: File) {
-  const read =
-    file.size > MB_MAX << 20
-      ? t("{file} is too large for progress and code. The limit is {n} MB.", { file: file.name, n: MB_MAX })
-      : readProgress(file.name, await textIn(file));
+  const read = await progressIn(file);
   const [title, sentences] =
     typeof read === "string" ? [t("This file cannot be opened"), [read]] : [t("Import progress and code"), merge(app, read)];
   openDialog(title, () => sentences.map((sentence) => h("p", null, sentence)));
+}
+
+/** Returns a sentence if the file is refused. */
+async function progressIn(file: File) {
+  if (file.size > MB_MAX << 20)
+    return t("{file} is too large for progress and code. The limit is {n} MB.", { file: file.name, n: MB_MAX });
+  const text = await textIn(file);
+  return typeof text === "string" ? readProgress(file.name, text) : whyUnreadable(file.name, text);
 }
 
 function merge(app: App, progress: Progress) {

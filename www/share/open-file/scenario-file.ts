@@ -5,8 +5,8 @@ import { manualLink, openDialog } from "../../app/elements/dialog.ts";
 import { showFileNotice } from "../../app/elements/notice.ts";
 import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
-import { textIn } from "../../base/run-file.ts";
-import { unreadableIn } from "../../base/unreadable.ts";
+import { textIn } from "../../base/text.ts";
+import { whyUnreadable } from "../../base/unreadable.ts";
 import { refusal } from "../../base/words.ts";
 import type { ScenarioFile } from "../../netsplit.js";
 import { findings } from "../../views/imported-traces/open.ts";
@@ -30,8 +30,7 @@ export async function openScenario(app: App, file: File) {
   const wrong = await app.runs.openPlan(read.plan, file.name);
   if (wrong !== null) return void refuse(`${file.name}: ${wrong}`);
   const verified = verifyLesson(app, file.name, read.text);
-  const notices = verified?.skipped ? unverified(app, file.name) : [];
-  showFileNotice(app, [...unreadableIn(file.name, read.text), ...notices]);
+  showFileNotice(app, verified?.skipped ? unverified(app, file.name) : []);
 }
 
 /** Says how to verify a lesson that the page has not played. An exercise has its tests instead. */
@@ -68,6 +67,7 @@ export async function readScenarioFile(app: App, file: File): Promise<{ plan: ob
   if (file.size > SIZE_MAX)
     return refuse(t("{file} is too large for a run. The limit is {n} MB.", { file: file.name, n: SIZE_MAX >> 20 }));
   const text = await textIn(file);
+  if (typeof text !== "string") return refuse(whyUnreadable(file.name, text));
   const read = app.wasm.tools?.readScenario(file.name, text);
   if (!read) return null;
   if (!read.ok) return refuse(`${file.name}: ${refusal(read.error)}`);

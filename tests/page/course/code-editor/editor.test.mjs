@@ -447,7 +447,7 @@ test("code is saved and opened as a file, and the starting code loses nothing", 
     await chooser.setFiles({ name: "mine.js", mimeType: "text/javascript", buffer: Buffer.from(text) });
   };
   await choose("\0");
-  await page.getByText("mine.js is too large, or is not a text file.").waitFor();
+  await page.getByText("mine.js is not UTF-8 at line 1, column 1.").waitFor();
   await choose("// Grüße\r\n");
   await editor(page).getByText("Grüße").waitFor();
   await fromFileMenu(page, "Back to the starting code");

@@ -80,10 +80,12 @@ test("each mistake shows in its place with its line, as text", async (t) => {
     "wrong.toml",
     "raft/leader-crsh",
     "../twice.toml",
+    "latin.toml",
   ];
   const visit = await notes(t, fences.map(mkdocs).join(""), {
     "wrong.toml": LESSON.replace('end = "450 ms"', 'end = "<b>soon</b>"').replaceAll("\n", "\r\n"),
     "twice.toml": LESSON,
+    "latin.toml": Buffer.from(`# Für Montag\n${LESSON}`, "latin1"),
     "/twice.toml": LESSON.replace("Two crashes", "Another lesson"),
   });
   const { page } = visit;
@@ -95,6 +97,7 @@ test("each mistake shows in its place with its line, as text", async (t) => {
     /Line 11 of wrong\.toml: end = "<b>soon<\/b>"/,
     /Line 1 of the netsplit block: raft\/leader-crsh\nThere is no scenario/,
     /two different files: \/notes\/twice\.toml, \/twice\.toml/,
+    /latin\.toml is not UTF-8 at line 1, column 4\. It is probably Windows-1252/,
   ];
   for (const [n, pattern] of expected.entries()) {
     const place = page.locator(".netsplit-embed").nth(n);
