@@ -24,7 +24,7 @@ pub mod visits;
 pub use chunked::Chunked;
 pub use encode::{Encode, Encoder, Fingerprint, RunHash, digest};
 pub use ids::{EventId, NoSuchId, NodeId, OpId, Place, WriteId};
-pub use note::{ArgType, Fill, Level, Milestone, NodesArg, Note, NoteKind};
+pub use note::{ArgType, Fill, Level, Milestone, NodesArg, Note, NoteKind, OrderBreak};
 pub use pair::RunSide;
 pub use sorted::NodeMap;
 pub use sorted::Sorted;

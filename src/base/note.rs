@@ -65,6 +65,15 @@ pub enum Milestone {
     Commit,
 }
 
+/// How an event departs from the usual happens-before order, in which it follows its node's previous event and its message's send.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OrderBreak {
+    /// The node ignores the message that has arrived. That is no receipt, so it orders nothing.
+    IgnoredMessage,
+    /// The node begins a new process, whose past has none of the node's earlier events.
+    NewProcess,
+}
+
 /// The kind of a note: its key in the catalog of sentences and the meaning of its arguments.
 #[derive(Debug)]
 pub struct NoteKind {
@@ -84,6 +93,8 @@ pub struct NoteKind {
     pub is_major: bool,
     /// Part of a leader election.
     pub elects: bool,
+    /// What it means for the happens-before order.
+    pub order: Option<OrderBreak>,
 }
 
 impl NoteKind {
@@ -94,7 +105,7 @@ impl NoteKind {
         rule: Option<&'static str>,
         args: &'static [(&'static str, ArgType)],
     ) -> NoteKind {
-        NoteKind { key, level, rule, args, role: None, mark: None, is_major: false, elects: false }
+        NoteKind { key, level, rule, args, role: None, mark: None, is_major: false, elects: false, order: None }
     }
 }
 

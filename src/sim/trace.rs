@@ -1,7 +1,7 @@
 //! The trace: one fixed-size record per executed event, with its notes.
 //!
 //! Two edges give true happens-before: the previous event at the same place, and the cause. Events at links, disks and the
-//! network impose no order between nodes. The trace is a cache: replay can rebuild any part.
+//! network impose no order between nodes, and a note's `OrderBreak` removes an edge. The trace is a cache: replay can rebuild any part.
 
 use super::plan::Action;
 use super::traitor::TraitorAct;

@@ -282,7 +282,8 @@ impl Cluster<'_> {
     }
 
     /// Whether event `a` happened `before` or `after` event `b`, is `concurrent` with it, or is the `same`. The answer comes from
-    /// the run's messages, whatever the nodes' clocks say.
+    /// the run's messages, whatever the nodes' clocks say. As in the clocks' checks, a rejected message orders nothing, and a
+    /// restarted process counts as a new one.
     #[track_caller]
     #[must_use]
     pub fn order(&self, a: u64, b: u64) -> &'static str {

@@ -283,7 +283,7 @@ macro_rules! diagram_calls {
                             lane: graph.lane_of(event),
                             text: texts.event(event),
                             place: diagram.place(graph, &look, event),
-                            stamp: cones.map(|cones| cones.past).unwrap_or_default(),
+                            stamp: cones.map(|cones| cones.stamp(graph)).unwrap_or_default(),
                             past,
                             future,
                             heard: graph.edges().incoming(event).filter_map(edge).map(|edge| edge.from).collect(),

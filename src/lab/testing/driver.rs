@@ -231,7 +231,7 @@ impl Driver<'_> {
         self.act_in_system("send", from, vec![receiver])
     }
 
-    /// The true causal relation of event `a` to event `b`, from the run's messages.
+    /// The true causal relation of event `a` to event `b`, as the space-time diagram has it.
     pub fn order(&mut self, a: u64, b: u64) -> Tested<&'static str> {
         let [first, second] = [a, b].map(|event| u32::try_from(event).unwrap_or(u32::MAX));
         self.playback.read_space_time_through(first.max(second));

@@ -77,7 +77,7 @@ impl Phase {
 impl Building {
     pub(super) fn new(given: Foreign) -> Building {
         let count = given.len();
-        let lane = |name: &String| Lane { name: name.clone(), kind: LaneKind::Process, events: Vec::new(), states: Vec::new() };
+        let lane = |name: &String| Lane::new(name.clone(), LaneKind::Process);
         let graph = CausalGraph { lanes: given.lanes.iter().map(lane).collect(), ..CausalGraph::default() };
         Building {
             phase: Phase::CountParents,

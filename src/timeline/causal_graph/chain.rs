@@ -16,8 +16,8 @@ pub struct Link {
 ///
 /// In time proportional to the events between the two.
 pub fn shortest(graph: &CausalGraph, from: u32, to: u32) -> Option<Vec<Link>> {
-    graph.lane_of(from)?;
-    graph.lane_of(to)?;
+    graph.process_of(from)?;
+    graph.process_of(to)?;
     if from > to {
         return None;
     }
@@ -32,11 +32,11 @@ pub fn shortest(graph: &CausalGraph, from: u32, to: u32) -> Option<Vec<Link>> {
     let mut number = edges.first_ending_at(from + 1);
     for event in from + 1..=to {
         let at = (event - from) as usize;
-        if let Some(before) = graph.before(event).filter(|before| *before >= from) {
+        if let Some(before) = graph.before(event).filter(|before| *before >= from && !graph.is_restart(event)) {
             cost[at] = cost[(before - from) as usize].saturating_add(1);
         }
         while let Some(edge) = edges.get(number).filter(|edge| edge.to == event) {
-            if edge.from >= from && graph.lane_of(event).is_some() {
+            if edge.from >= from && graph.process_of(event).is_some() {
                 let through = cost[(edge.from - from) as usize].saturating_add(MESSAGE + 1);
                 if through < cost[at] {
                     (cost[at], by[at]) = (through, number as u32);

@@ -16,18 +16,18 @@ pub fn through(graph: &CausalGraph, hidden: &[bool]) -> Edges {
 #[derive(Clone, Debug, Default)]
 pub struct HiddenPaths {
     hidden: Vec<bool>,
-    lanes: usize,
+    processes: usize,
     /// How many events are looked at in all: those that were there when it began. Messages of later ones are not all known yet.
     end: u32,
     /// The next event, and the next message.
     event: u32,
     number: usize,
-    /// For each hidden lane: the latest event of every visible lane that it has heard of, plus one.
-    heard: BTreeMap<u16, Vec<u32>>,
+    /// For each hidden process: the latest event of every visible process that it has heard of, plus one.
+    heard: BTreeMap<usize, Vec<u32>>,
     /// The same at each hidden event whose messages are still on their way, with how many these are.
     sent: BTreeMap<u32, (Vec<u32>, usize)>,
-    /// For (receiving lane, sending lane): the latest event that is known there, plus one.
-    known: BTreeMap<(u16, u16), u32>,
+    /// For (receiving process, sending process): the latest event that is known there, plus one.
+    known: BTreeMap<(usize, usize), u32>,
     /// What was found so far, by `to`.
     pub found: Edges,
 }
@@ -35,7 +35,7 @@ pub struct HiddenPaths {
 impl HiddenPaths {
     /// Starts a search with no edges found.
     pub fn new(graph: &CausalGraph, hidden: Vec<bool>) -> HiddenPaths {
-        HiddenPaths { hidden, lanes: graph.lanes().len(), end: graph.len(), ..HiddenPaths::default() }
+        HiddenPaths { hidden, processes: graph.process_count(), end: graph.len(), ..HiddenPaths::default() }
     }
 
     /// Processes a limited number of events, and at least one. True once all events that existed at the start are processed.
@@ -61,48 +61,47 @@ impl HiddenPaths {
         self.event
     }
 
-    fn hides(&self, lane: u16) -> bool {
-        self.hidden.get(lane as usize).copied().unwrap_or(false)
+    fn hides(&self, graph: &CausalGraph, event: u32) -> bool {
+        graph.lane_of(event).is_some_and(|lane| self.hidden.get(lane as usize) == Some(&true))
     }
 
     fn visit(&mut self, graph: &CausalGraph, event: u32) {
-        let lane = graph.lane_of(event);
         while let Some(edge) = graph.edges().get(self.number).filter(|edge| edge.to == event) {
             self.number += 1;
-            if let (Some(to), Some(from)) = (lane, graph.lane_of(edge.from)) {
-                self.arrive(edge.from, from, event, to);
-            }
+            self.arrive(graph, edge);
         }
-        if let Some(past) = lane.filter(|lane| self.hides(*lane)).and_then(|lane| self.heard.get(&lane)) {
-            let arrives = |number: &usize| graph.edges().get(*number).is_some_and(|edge| edge.fate != Fate::Lost);
-            let left = graph.edges().outgoing(event).filter(arrives).count();
+        if self.hides(graph, event)
+            && let Some(past) = graph.process_of(event).and_then(|process| self.heard.get(&process))
+        {
+            let is_received = |number: &usize| graph.edges().get(*number).is_some_and(|edge| graph.process_of(edge.to).is_some());
+            let left = graph.edges().outgoing(event).filter(is_received).count();
             if left > 0 {
                 self.sent.insert(event, (past.clone(), left));
             }
         }
     }
 
-    /// A message from an event on a lane arrives in another.
-    fn arrive(&mut self, sender: u32, from: u16, event: u32, to: u16) {
-        let lanes = self.lanes;
-        match (self.hides(from), self.hides(to)) {
+    fn arrive(&mut self, graph: &CausalGraph, Edge { from: sender, to: event, to_lane, .. }: Edge) {
+        let (Some(from), Some(to)) = (graph.process_of(sender), graph.process_of(event)) else { return };
+        let processes = self.processes;
+        match (self.hides(graph, sender), self.hides(graph, event)) {
             (false, false) => learn(&mut self.known, to, from, sender),
             (false, true) => {
-                let heard = &mut self.heard.entry(to).or_insert_with(|| vec![0; lanes])[from as usize];
+                let heard = &mut self.heard.entry(to).or_insert_with(|| vec![0; processes])[from];
                 *heard = (sender + 1).max(*heard);
             }
             (true, hides) => {
                 let Some((past, left)) = self.sent.get_mut(&sender) else { return };
                 *left -= 1;
                 if hides {
-                    let heard = self.heard.entry(to).or_insert_with(|| vec![0; lanes]);
+                    let heard = self.heard.entry(to).or_insert_with(|| vec![0; processes]);
                     heard.iter_mut().zip(past.iter()).for_each(|(heard, past)| *heard = (*past).max(*heard));
                 } else {
-                    for (from, past) in past.iter().enumerate().filter(|(from, past)| **past > 0 && *from != to as usize) {
-                        if self.known.get(&(to, from as u16)).is_none_or(|known| known < past) {
-                            let edge = Edge { from: past - 1, to: event, to_lane: to, fate: Fate::Arrived, label: 0 };
+                    for (from, past) in past.iter().enumerate().filter(|(from, past)| **past > 0 && *from != to) {
+                        if self.known.get(&(to, from)).is_none_or(|known| known < past) {
+                            let edge = Edge { from: past - 1, to: event, to_lane, fate: Fate::Arrived, label: 0 };
                             self.found.push(edge, event as usize);
-                            learn(&mut self.known, to, from as u16, past - 1);
+                            learn(&mut self.known, to, from, past - 1);
                         }
                     }
                 }
@@ -114,7 +113,7 @@ impl HiddenPaths {
     }
 }
 
-fn learn(known: &mut BTreeMap<(u16, u16), u32>, to: u16, from: u16, event: u32) {
+fn learn(known: &mut BTreeMap<(usize, usize), u32>, to: usize, from: usize, event: u32) {
     let latest = known.entry((to, from)).or_default();
     *latest = (event + 1).max(*latest);
 }

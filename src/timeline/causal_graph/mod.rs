@@ -4,6 +4,9 @@
 //! depth for an imported trace without times. Along every [`Axis`] the place of events never decreases with their number, so that
 //! a window of the axis is a range of numbers, and per lane a range of the lane's list.
 //!
+//! Happens-before runs along each process, and from a send to its receipt. A lane has one process, unless its system counts a
+//! restarted node as a new one. An ignored message has no receipt.
+//!
 //! A graph holds no text. The view asks for an event's sentence when it shows the event. `label` is a small number defined by the
 //! graph's builder (for runs, the message kind or timer).
 //!
@@ -51,6 +54,8 @@ pub enum Kind {
     Started,
     /// A message arrives.
     Delivered,
+    /// A message arrives, and its node ignores it. On a lane, but of no process.
+    Ignored,
     /// A timer runs out.
     Timer,
     /// A write is on disk, or failed.
@@ -119,9 +124,15 @@ pub struct Lane {
     pub kind: LaneKind,
     events: Vec<u32>,
     states: Vec<(u32, LaneState)>,
+    /// The events at which its processes after the first begin, in ascending order.
+    restarts: Vec<u32>,
 }
 
 impl Lane {
+    fn new(name: String, kind: LaneKind) -> Lane {
+        Lane { name, kind, events: Vec::new(), states: Vec::new(), restarts: Vec::new() }
+    }
+
     /// The lane's events, in ascending order.
     pub fn events(&self) -> &[u32] {
         &self.events
@@ -138,6 +149,14 @@ impl Lane {
         let to = from + self.events[from..].partition_point(|event| *event < numbers.end);
         from..to
     }
+}
+
+/// A part of a lane along which each event happened before the next.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Process {
+    pub lane: u16,
+    /// The positions of its events on the lane.
+    pub positions: Range<u32>,
 }
 
 /// An event to be added to a graph.
@@ -171,13 +190,15 @@ pub struct CausalGraph {
     edges: Edges,
     /// Events of the story, ascending.
     story: Vec<u32>,
+    /// The restarts of all lanes, ascending. Their processes are numbered after the lanes' first ones.
+    restarts: Vec<u32>,
     timed: bool,
 }
 
 impl CausalGraph {
     /// A graph with times and without events. Lanes beyond [`LANES_MAX`] are left out.
     pub fn new(lanes: impl IntoIterator<Item = (String, LaneKind)>) -> CausalGraph {
-        let lane = |(name, kind)| Lane { name, kind, events: Vec::new(), states: Vec::new() };
+        let lane = |(name, kind)| Lane::new(name, kind);
         CausalGraph { lanes: lanes.into_iter().take(LANES_MAX).map(lane).collect(), timed: true, ..CausalGraph::default() }
     }
 
@@ -215,6 +236,17 @@ impl CausalGraph {
         true
     }
 
+    /// Makes the last event the first of a new process on its lane.
+    pub fn begin_process(&mut self) {
+        let Some(number) = self.len().checked_sub(1) else { return };
+        if let Some(lane) = self.lane_of(number)
+            && self.before(number).is_some()
+        {
+            self.lanes[lane as usize].restarts.push(number);
+            self.restarts.push(number);
+        }
+    }
+
     /// Sets the state of the last event's lane from that event onward.
     pub fn set_state(&mut self, state: LaneState) {
         let Some(number) = (self.lane.len() as u32).checked_sub(1) else { return };
@@ -239,7 +271,9 @@ impl CausalGraph {
             lane.events.truncate(events);
             let states = lane.states.partition_point(|(event, _)| *event < number);
             lane.states.truncate(states);
+            lane.restarts.retain(|event| *event < number);
         }
+        self.restarts.retain(|event| *event < number);
         self.lane.truncate(keep);
         self.position.truncate(keep);
         self.kind.truncate(keep);
@@ -276,6 +310,40 @@ impl CausalGraph {
     /// How many events of its lane came before an event; `None` if it is on no lane.
     pub fn position_of(&self, event: u32) -> Option<u32> {
         self.position.get(event as usize).copied().filter(|position| *position != NONE)
+    }
+
+    /// The number of processes, which is at least that of the lanes.
+    pub fn process_count(&self) -> usize {
+        self.lanes.len() + self.restarts.len()
+    }
+
+    /// The number of an event's process; `None` if the event has no place in the happens-before order.
+    pub fn process_of(&self, event: u32) -> Option<usize> {
+        let lane = self.lane_of(event)? as usize;
+        if self.kind_of(event) == Kind::Ignored {
+            return None;
+        }
+        let restarts = &self.lanes[lane].restarts;
+        Some(match restarts[..restarts.partition_point(|restart| *restart <= event)].last() {
+            Some(own) => self.lanes.len() + self.restarts.partition_point(|restart| restart < own),
+            None => lane,
+        })
+    }
+
+    /// The process with a number below [`process_count`](Self::process_count).
+    pub fn process(&self, number: usize) -> Process {
+        let restart = number.checked_sub(self.lanes.len()).map(|index| self.restarts[index]);
+        let lane = restart.map_or(number as u16, |event| self.lane[event as usize]);
+        let Lane { events, restarts, .. } = &self.lanes[lane as usize];
+        let next = restarts.get(restarts.partition_point(|other| Some(*other) <= restart));
+        let start = restart.map_or(0, |event| self.position[event as usize]);
+        let end = next.map_or(events.len() as u32, |event| self.position[*event as usize]);
+        Process { lane, positions: start..end }
+    }
+
+    /// True if an event is the first of a process that has replaced another.
+    pub fn is_restart(&self, event: u32) -> bool {
+        self.restarts.binary_search(&event).is_ok()
     }
 
     /// The event with this position on a lane.

@@ -3,7 +3,7 @@
 use super::{CausalGraph, Fate, Kind, LaneKind, LaneState, NO_LANE, NONE, NewEvent};
 use crate::{BranchId, Session};
 use netsplit_base::ids::PlaceKind;
-use netsplit_base::{EventId, Level, NodeId, Note, RunSide};
+use netsplit_base::{EventId, Level, NodeId, Note, OrderBreak, RunSide};
 use netsplit_contract::inspect::{Fill, NodeStatus};
 use netsplit_sim::trace::{CrashCause, Event, EventKind};
 use netsplit_sim::traitor::notes::is_second_face;
@@ -98,8 +98,14 @@ impl RunGraph {
         let event = &Event { id: event.id.in_run(RunSide::First), ..*event };
         let level = if self.which == RunSide::Second { level.min(event.class().level) } else { level };
         let lane = event.node().map_or(NO_LANE, |node| node.0);
-        let (kind, label) = (kind_of(event.kind), u16::from(event.sub));
+        let label = u16::from(event.sub);
+        let order = notes.iter().find_map(|note| note.kind.order);
+        let is_ignored = event.kind == EventKind::Delivered && order == Some(OrderBreak::IgnoredMessage);
+        let kind = if is_ignored { Kind::Ignored } else { kind_of(event.kind) };
         self.graph.push(NewEvent { lane, at_us: event.at_us, kind, label, level });
+        if order == Some(OrderBreak::NewProcess) {
+            self.graph.begin_process();
+        }
         let sent = || self.number(event.cause);
         match event.kind {
             EventKind::Delivered if event.cause.place() != event.id.place() => {

@@ -105,20 +105,38 @@ fn graph_of(lanes: usize, events: &[(u16, Vec<u16>)]) -> CausalGraph {
     graph
 }
 
+/// Like [`graph_of`], with restarts and ignored messages.
+fn graph_with_breaks(lanes: usize, events: &[(u16, Vec<u16>)]) -> CausalGraph {
+    let plain = graph_of(lanes, events);
+    let mut graph = CausalGraph::new((0..lanes).map(|lane| (format!("P{lane}"), LaneKind::Process)));
+    for (number, (lane, back)) in events.iter().enumerate() {
+        let is_ignored = back.len() == 1 && number.is_multiple_of(3);
+        let kind = if is_ignored { Kind::Ignored } else { Kind::Foreign };
+        graph.push(NewEvent { lane: *lane, at_us: 0, kind, label: 0, level: Level::Protocol });
+        if back.is_empty() && number.is_multiple_of(2) {
+            graph.begin_process();
+        }
+        for edge in plain.edges().incoming(number as u32).filter_map(|edge| plain.edges().get(edge)) {
+            graph.push_edge(edge.from, *lane, Fate::Arrived, 0);
+        }
+    }
+    graph
+}
+
 /// Which event happened before which, by following single steps until nothing is new.
 pub(crate) fn slow_order(graph: &CausalGraph) -> Vec<BTreeSet<u32>> {
     let count = graph.len();
     let mut before: Vec<BTreeSet<u32>> = vec![BTreeSet::new(); count as usize];
     for event in 0..count {
         for other in 0..event {
-            if graph.lane_of(other) == graph.lane_of(event) && graph.lane_of(event).is_some() {
+            if graph.process_of(other) == graph.process_of(event) && graph.process_of(event).is_some() {
                 before[event as usize].insert(other);
             }
         }
     }
     for number in 0..graph.edges().len() {
         let edge = graph.edges().get(number).unwrap();
-        if graph.lane_of(edge.to).is_some() {
+        if graph.process_of(edge.to).is_some() && graph.process_of(edge.from).is_some() {
             before[edge.to as usize].insert(edge.from);
         }
     }
@@ -205,9 +223,9 @@ proptest! {
     #[test]
     fn a_graph_cut_short_is_the_graph_of_the_beginning((lanes, events) in traces(), keep in 0usize..60) {
         let keep = keep.min(events.len());
-        let mut graph = graph_of(lanes, &events);
+        let mut graph = graph_with_breaks(lanes, &events);
         graph.truncate(keep as u32);
-        let fresh = graph_of(lanes, &events[..keep]);
+        let fresh = graph_with_breaks(lanes, &events[..keep]);
         prop_assert_eq!(graph.len(), fresh.len());
         prop_assert_eq!(graph.edges().len(), fresh.edges().len());
         for event in 0..fresh.len() {
@@ -219,7 +237,7 @@ proptest! {
 
     #[test]
     fn hidden_lanes_leave_the_order_of_the_others_as_it_was((lanes, events) in traces(), hide in 0u8..32) {
-        let graph = graph_of(lanes, &events);
+        let graph = graph_with_breaks(lanes, &events);
         let hidden: Vec<bool> = (0..lanes).map(|lane| hide >> lane & 1 == 1).collect();
         let visible = |event: u32| !hidden[graph.lane_of(event).unwrap() as usize];
         let before = slow_order(&graph);
@@ -230,7 +248,10 @@ proptest! {
         let mut drawn = CausalGraph::new((0..lanes).map(|lane| (format!("P{lane}"), LaneKind::Process)));
         for event in &shown {
             let lane = graph.lane_of(*event).unwrap();
-            drawn.push(NewEvent { lane, at_us: 0, kind: Kind::Foreign, label: 0, level: Level::Protocol });
+            drawn.push(NewEvent { lane, at_us: 0, kind: graph.kind_of(*event), label: 0, level: Level::Protocol });
+            if graph.is_restart(*event) {
+                drawn.begin_process();
+            }
             let heard = graph.edges().incoming(*event).map(|number| graph.edges().get(number).unwrap().from);
             let heard: Vec<u32> = heard.filter(|from| visible(*from)).collect();
             let through: Vec<u32> = replaced.incoming(*event).map(|number| replaced.get(number).unwrap().from).collect();

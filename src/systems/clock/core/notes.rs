@@ -1,17 +1,20 @@
 //! The notes that nodes emit. Their sentences are in `words.rs`, under these keys.
 
-use netsplit_base::{Milestone, note_kinds};
+use netsplit_base::{Milestone, OrderBreak, note_kinds};
+
+const NEW_PROCESS: Option<OrderBreak> = Some(OrderBreak::NewProcess);
+const IGNORED: Option<OrderBreak> = Some(OrderBreak::IgnoredMessage);
 
 note_kinds! {
     // Processes
     /// Starts counting under a process id, after the given number of earlier starts.
-    BEGINS = "clock.begins", Everything, Some("actor"), [];
+    BEGINS = "clock.begins", Everything, Some("actor"), [] { order: NEW_PROCESS };
     /// Starts again without its memory: counts under a new name.
-    BEGINS_AGAIN = "clock.begins-again", Story, Some("actor"), ["starts": Int];
+    BEGINS_AGAIN = "clock.begins-again", Story, Some("actor"), ["starts": Int] { order: NEW_PROCESS };
     /// The same with an empty disk.
-    BEGINS_EMPTY = "clock.begins-empty", Story, Some("actor"), [];
+    BEGINS_EMPTY = "clock.begins-empty", Story, Some("actor"), [] { order: NEW_PROCESS };
     /// Restarts with a damaged record, and takes its name from its clock.
-    BEGINS_DAMAGED = "clock.begins-damaged", Story, Some("actor"), [];
+    BEGINS_DAMAGED = "clock.begins-damaged", Story, Some("actor"), [] { order: NEW_PROCESS };
     /// Does something of its own.
     ACTS = "clock.acts", Story, None, ["n": Int];
     /// Sends a message.
@@ -23,13 +26,13 @@ note_kinds! {
     /// Is told to join, but is a member.
     HAS_SHARE = "clock.has-share", Protocol, None, [];
     /// Ignores a message because its new process id is not saved yet.
-    NOT_READY = "clock.not-ready", Everything, None, ["from": Node];
+    NOT_READY = "clock.not-ready", Everything, None, ["from": Node] { order: IGNORED };
     /// Cannot have events: it owns no part of the interval.
-    OWNS_NOTHING = "clock.owns-nothing", Story, None, [];
+    OWNS_NOTHING = "clock.owns-nothing", Story, None, [] { order: IGNORED };
     /// Does not know whom to send to.
     NO_SUCH_PROCESS = "clock.no-such-process", Story, None, [];
     /// Ignores a message that is not for it, or not of this kind.
-    IGNORES_FOREIGN = "clock.ignores-foreign", Everything, None, ["from": Node];
+    IGNORES_FOREIGN = "clock.ignores-foreign", Everything, None, ["from": Node] { order: IGNORED };
 
     /// Shuts down because a disk write failed.
     CANNOT_WRITE = "clock.cannot-write", Story, None, [];
@@ -48,13 +51,14 @@ note_kinds! {
     /// Takes over the part of one that leaves.
     TAKES_OVER = "clock.takes-over", Story, None, ["n": Int, "from": Node];
     /// Ignores a share that is a duplicate or addressed to an earlier incarnation.
-    IGNORES_SHARE = "clock.ignores-share", Protocol, None, ["from": Node];
+    IGNORES_SHARE = "clock.ignores-share", Protocol, None, ["from": Node] { order: IGNORED };
 
     // Hybrid
     /// Its clock jumps ahead of its own physical time, to that of a message.
     PULLED_AHEAD = "clock.pulled-ahead", Story, Some("hybrid_time"), ["n": Int, "from": Node, "ahead": DurationUs];
     /// Refuses a message: its time is too far ahead.
-    REFUSES_TIME = "clock.refuses-time", Story, Some("hybrid_accepts"), ["from": Node, "ahead": DurationUs, "most": DurationUs];
+    REFUSES_TIME = "clock.refuses-time", Story, Some("hybrid_accepts"),
+        ["from": Node, "ahead": DurationUs, "most": DurationUs] { order: IGNORED };
 
     // Broadcast
     /// Broadcasts its message number n.

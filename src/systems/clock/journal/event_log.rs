@@ -103,7 +103,8 @@ pub(crate) enum Subject {
 /// A server's state after its previous step.
 #[derive(Clone, Debug, Default)]
 struct Server {
-    started: Option<EventId>,
+    /// The events at which a process has started, oldest first.
+    starts: Arc<[EventId]>,
     last: Option<usize>,
     /// The wall clock at a process's latest event.
     wall_us: i64,
@@ -250,7 +251,8 @@ impl EventLog {
     fn process(&mut self, event: &Event, node: NodeId, process: &Process, wall_us: i64, name: Option<Arc<str>>) {
         let server = &mut self.servers[node.index()];
         if event.kind == EventKind::Started {
-            *server = Server { started: Some(event.id), own: server.own, reversed: server.reversed, ..Server::default() };
+            let starts = server.starts.iter().copied().chain([event.id]).collect();
+            *server = Server { starts, own: server.own, reversed: server.reversed, ..Server::default() };
         }
         if std::mem::replace(&mut server.count, process.events()) == process.events() {
             return;
@@ -287,11 +289,11 @@ impl EventLog {
         self.servers[node.index()].heard = heard;
     }
 
-    /// The sender's last event before a message left. Sending a join request is not an event itself.
+    /// The sender's last event before a message left, unless it had restarted since. Sending a join request is not an event itself.
     fn send_of(&self, arrival: &Event) -> Option<usize> {
-        let started = self.servers[arrival.peer.index()].started.filter(|started| *started <= arrival.cause);
+        let started = self.servers[arrival.peer.index()].starts.iter().rfind(|started| **started <= arrival.cause)?;
         let index = self.latest(|entry| entry.node == arrival.peer && entry.event <= arrival.cause)?;
-        (Some(self.get(index)?.event) > started).then_some(index)
+        (self.get(index)?.event > *started).then_some(index)
     }
 
     fn broadcaster(&mut self, event: &Event, node: NodeId, process: &Broadcaster) {

@@ -78,7 +78,7 @@ impl Drawing<'_> {
         let strength = if self.concurrent(event) { 1.0 - DIM } else { 1.0 };
         let shape = self.differing(event, at).unwrap_or_else(|| self.mark(event, at)).faded(strength);
         self.scene.push(if named { shape.named(format!("event:{event}"), self.texts.event(event)) } else { shape });
-        if self.graph.kind_of(event) == Kind::Crashed {
+        if matches!(self.graph.kind_of(event), Kind::Crashed | Kind::Ignored) {
             let cross = vec![(at.by(-3.0, -3.0), at.by(3.0, 3.0)), (at.by(-3.0, 3.0), at.by(3.0, -3.0))];
             self.scene.push(Shape::hatch(cross).outlined(Role::Ink, 1.5).faded(strength));
         }
@@ -95,6 +95,7 @@ impl Drawing<'_> {
                 Shape::rect(at.by(-half, -half), 2.0 * half, 2.0 * half, 1.0).filled(Role::Paper).outlined(ink, 1.5)
             }
             Kind::Crashed => square(5.0).filled(Role::Paper).outlined(Role::Ink, 2.0),
+            Kind::Ignored => Shape::circle(at, 5.5).filled(Role::Paper).outlined(Role::Ink, 1.5),
             _ if level == Level::Story => {
                 Shape::polygon(vec![at.by(0.0, -6.0), at.by(6.0, 0.0), at.by(0.0, 6.0), at.by(-6.0, 0.0)]).filled(Role::Ink)
             }

@@ -6,7 +6,7 @@ use netsplit_base::sorted;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::room::Room;
 use netsplit_drawing::scene::{Dash, Role, Shape};
-use netsplit_timeline::causal_graph::cone::Cones;
+use netsplit_timeline::causal_graph::cone::{Cones, Relation};
 use netsplit_timeline::causal_graph::{CausalGraph, Edge, Fate, Kind};
 use netsplit_words as words;
 
@@ -164,6 +164,7 @@ impl Drawing<'_> {
             ("to", name(Some(edge.to_lane))),
         ];
         let key = match edge.fate {
+            _ if self.graph.kind_of(edge.to) == Kind::Ignored => "space-time.ignored",
             Fate::Arrived => "message.label",
             Fate::Copy => "space-time.copy",
             Fate::Lost => "space-time.lost",
@@ -174,8 +175,7 @@ impl Drawing<'_> {
 
 /// True if a message belongs to either cone.
 fn within(cones: &Cones, graph: &CausalGraph, edge: Edge) -> bool {
-    let position = |event: u32| Some((graph.lane_of(event)? as usize, graph.position_of(event)?));
-    let past = position(edge.to).is_some_and(|(lane, position)| position < cones.past[lane]);
-    let future = position(edge.from).is_some_and(|(lane, position)| position >= cones.future[lane]);
+    let past = matches!(cones.relation(graph, edge.to), Some(Relation::Before | Relation::Same));
+    let future = matches!(cones.relation(graph, edge.from), Some(Relation::After | Relation::Same));
     past || future
 }

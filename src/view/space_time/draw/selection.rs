@@ -3,7 +3,7 @@
 use super::Drawing;
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::scene::{Dash, Role, Shape};
-use netsplit_timeline::causal_graph::NONE;
+use netsplit_timeline::causal_graph::Process;
 
 /// The stroke of a cone's stripe, and of the marks of a search.
 const MARK_STROKE: f64 = 2.0;
@@ -32,29 +32,35 @@ impl Drawing<'_> {
     /// Underlines the selected event's past with a solid stripe in each lane, and its future with a dashed one. So a reader can
     /// tell the cones apart without color or dimming.
     pub(super) fn cone_stripes(&mut self) {
-        let Some(cones) = self.diagram.cones().cloned() else { return };
+        let Some(cones) = self.diagram.cones() else { return };
+        let (past, future) = (cones.past_parts(self.graph), cones.future_parts(self.graph));
         for (row, lane) in self.visible_rows() {
             let lane_height = self.metrics.row - LANE_GAP;
             let y = self.metrics.y(row) + lane_height / 2.0 - LANE_INSET;
-            let past_count = cones.past[lane as usize];
-            if past_count > 0 {
-                let end = match self.graph.at(lane, past_count - 1) {
-                    Some(last) => self.x(last) + STRIPE_OVERHANG,
-                    None => self.metrics.left - OUTSIDE_PLOT,
-                };
-                let line = stripe(self.metrics.left, self.clamped(end), y);
+            for Process { positions, .. } in past.iter().filter(|part| part.lane == lane) {
+                let left = if positions.start == 0 { self.metrics.left } else { self.stripe_start(lane, positions.start) };
+                let line = stripe(left, self.stripe_end(lane, positions.end), y);
                 self.lines(vec![line], |shape| shape.outlined(Role::Ink, MARK_STROKE));
             }
-            let future_start = cones.future[lane as usize];
-            if future_start != NONE {
-                let start = match self.graph.at(lane, future_start) {
-                    Some(first) => self.x(first) - STRIPE_OVERHANG,
-                    None => self.metrics.right + OUTSIDE_PLOT,
-                };
-                let line = stripe(self.clamped(start), self.metrics.right, y);
+            for Process { positions, .. } in future.iter().filter(|part| part.lane == lane) {
+                let goes_on = self.graph.at(lane, positions.end).is_none();
+                let right = if goes_on { self.metrics.right } else { self.stripe_end(lane, positions.end) };
+                let line = stripe(self.stripe_start(lane, positions.start), right, y);
                 self.lines(vec![line], |shape| shape.stroked(Role::Ink, MARK_STROKE, Dash::Dashed));
             }
         }
+    }
+
+    /// The left end of a stripe that begins with the event at this position.
+    fn stripe_start(&self, lane: u16, position: u32) -> f64 {
+        let first = self.graph.at(lane, position);
+        self.clamped(first.map_or(self.metrics.right + OUTSIDE_PLOT, |event| self.x(event) - STRIPE_OVERHANG))
+    }
+
+    /// The right end of a stripe that ends before the event at this position.
+    fn stripe_end(&self, lane: u16, position: u32) -> f64 {
+        let last = self.graph.at(lane, position - 1);
+        self.clamped(last.map_or(self.metrics.left - OUTSIDE_PLOT, |event| self.x(event) + STRIPE_OVERHANG))
     }
 
     /// Draws a small flag above each visible match of the search, and rings around the events of the current match.
