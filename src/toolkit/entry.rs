@@ -256,6 +256,8 @@ pub struct Narration {
     pub explanations: fn(&dyn Run, &Event, Lang) -> Vec<Explanation>,
     /// The values that a playground's caption adds to a note; `None` unless the run has executed the step and still knows them.
     pub caption_facts: fn(&dyn Run, &Event, &Note, Lang) -> Option<CaptionFacts>,
+    /// The rule that decided what a note says, where the run's settings choose it. By default it is that of the note's kind.
+    pub rule_of: fn(&dyn Run, &Event, &Note) -> Option<&'static str>,
     /// The words for a request that injects or ends a fault. The suffix of their key is `.title`, `.you` or empty, as for any action.
     pub request_words: fn(&Operation, Lang, &str) -> Option<String>,
     /// Its own account of a run's requests.
@@ -276,6 +278,7 @@ impl Narration {
         key_events: &[],
         explanations: |_, _, _| Vec::new(),
         caption_facts: |_, _, _, _| None,
+        rule_of: |_, _, note| note.kind.rule,
         request_words: |_, _, _| None,
         summary: |_, _| None,
         failures: &[],

@@ -23,6 +23,8 @@ use serde::Serialize;
 pub struct RunSummary {
     /// Whether this is the first or the second run.
     pub run: RunSide,
+    /// The id of its system.
+    pub system: &'static str,
     /// The run's name and request counts.
     #[serde(flatten)]
     pub row: RunRow,
@@ -65,6 +67,7 @@ impl Stage<'_> {
         let judged = views_of(self.run.session().run()).contains(&"history");
         RunSummary {
             run: self.run.focus(),
+            system: self.run.row_context().names.system,
             row: self.run.run_row(self.run.focus()),
             title: self.run.title_of(self.run.session().run(), self.run.run_name(self.run.focus())),
             broken: self.run.system().broken,

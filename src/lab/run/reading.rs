@@ -10,7 +10,7 @@ use netsplit_contract::run::Run;
 use netsplit_sim::plan::{Action, Intervention, Operation};
 use netsplit_sim::trace::Event;
 use netsplit_timeline::{Before, Mark, MarkShape};
-use netsplit_toolkit::{Number, caption_facts, entry, pictures_of, program_facts, topology_of, views_of};
+use netsplit_toolkit::{Number, caption_facts, entry, narration_of, pictures_of, program_facts, topology_of, views_of};
 use netsplit_view::help::HelpText;
 use netsplit_view::rows::{
     About, AskRow, CutRow, EnabledRow, EntryRow, EventRow, FateRow, GroupRow, LinkRow, MessageRow, NodeRow, NumberRow,
@@ -51,6 +51,7 @@ impl OpenRun {
         let about =
             About { notes: &notes, action: action.as_ref(), before: self.before_action(&event), cause_n: self.session.cause(n) };
         let mut row = context.event(n, &event, about);
+        name_rules(self.run_after(&event), &event, &notes, &mut row);
         // These sentences quote values from the picture, such as timestamps.
         if !self.hides_answers() || netsplit_toolkit::question(context.names.system).is_none() {
             self.word_for_playground(&event, &notes, &mut row);
@@ -479,4 +480,14 @@ impl OpenRun {
 fn insert_by_event(marks: &mut Vec<MarkRow>, mark: MarkRow) {
     let index = marks.partition_point(|other| other.event <= mark.event);
     marks.insert(index, mark);
+}
+
+/// Gives a row the rules that decided in this run. `row` has a line for each of the `notes`.
+fn name_rules(run: &dyn Run, event: &Event, notes: &[Note], row: &mut EventRow) {
+    for (note, line) in notes.iter().zip(&mut row.notes) {
+        line.rule = (narration_of(run).rule_of)(run, event, note);
+        if line.key == row.key {
+            row.rule = line.rule;
+        }
+    }
 }

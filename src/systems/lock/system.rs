@@ -26,16 +26,17 @@ use crate::core::notes;
 use crate::core::role::Role;
 use crate::core::rules::{MUTANTS, Rules};
 use crate::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
-use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence, mix};
+use netsplit_base::{NodeId, Note};
 use netsplit_contract::consistency::Meaning;
 use netsplit_contract::corrections::Correction;
 use netsplit_contract::inspect::{EntryView, Field, Mutant, SystemInfo};
 use netsplit_contract::keys;
 use netsplit_contract::requirements::{Condition, Requirement};
+use netsplit_contract::run::Run;
 use netsplit_contract::settings::{self, HOUR_US, OneOf, SettingOf, setting, special_setting};
 use netsplit_contract::stored::Stored;
-use netsplit_contract::system::{Description, NodeDisplay, System};
+use netsplit_contract::system::{CheckedWorld, Description, NodeDisplay, System};
 use netsplit_contract::tolerance::Tolerance;
 use netsplit_contract::validate::{OpenError, check_operations};
 use netsplit_judge::{Call, Model};
@@ -45,6 +46,7 @@ use netsplit_raft::show::{SERVER_FIELDS, SERVER_ROLES};
 use netsplit_replicated::locks::command::Mode;
 use netsplit_sim::naming::NodeNames;
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
+use netsplit_sim::trace::Event;
 use netsplit_sim::{Deployment, World};
 use netsplit_toolkit::node_kinds::NodeKinds;
 use netsplit_toolkit::replicated::log_grid;
@@ -118,10 +120,17 @@ pub static ENTRY: Entry = Entry {
             "lock.write-unknown",
         ],
         is_always_told: |key| matches!(key, "lock.restarts-leases" | "lock.restarts-logged-leases"),
+        rule_of,
         ..Narration::NONE
     },
     ..Entry::new("lock", info, live::<Locks>)
 };
+
+/// Only Redlock's client compares owners before it releases a lock.
+fn rule_of(run: &dyn Run, _: &Event, note: &Note) -> Option<&'static str> {
+    let is_on_raft = CheckedWorld::<Locks>::of(run).is_some_and(|live| live.world().deployment().config.variant == Variant::Raft);
+    note.kind.rule.filter(|rule| !is_on_raft || *rule != "may_release")
+}
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 5;

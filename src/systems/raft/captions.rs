@@ -1,7 +1,7 @@
-//! The values of entries and requests, by which the playground's captions name them.
+//! The values of entries and requests, by which the playground's captions name them, and the rules behind captions.
 
 use super::Raft;
-use super::core::notes;
+use super::core::{Reads, notes};
 use super::journal::decisions::Decision;
 use netsplit_base::{NodeId, Note, OpId};
 use netsplit_contract::run::Run;
@@ -12,6 +12,12 @@ use netsplit_sim::trace::Event;
 use netsplit_toolkit::replicated::text::assignment;
 use netsplit_words::render::Arg;
 use netsplit_words::{CaptionFacts, Lang};
+
+/// A transfer gives up the leader's lease only in a run that reads by lease.
+pub(super) fn rule_of(run: &dyn Run, _: &Event, note: &Note) -> Option<&'static str> {
+    let reads = CheckedWorld::<Raft>::of(run).map(|live| live.world().deployment().config.reads);
+    note.kind.rule.filter(|_| note.kind.key != notes::BEGINS_TRANSFER.key || reads == Some(Reads::Lease))
+}
 
 pub(super) fn facts(run: &dyn Run, event: &Event, note: &Note, _: Lang) -> Option<CaptionFacts> {
     let live = CheckedWorld::<Raft>::of(run)?;

@@ -121,6 +121,7 @@ pub static ENTRY: Entry = Entry {
     narration: Narration {
         key_events: key_events::EVENTS,
         caption_facts: captions::facts,
+        rule_of: captions::rule_of,
         is_refusal: |key| key.starts_with("raft.refuses-"),
         ..Narration::NONE
     },

@@ -30,8 +30,9 @@ use netsplit_contract::consistency::Meaning;
 use netsplit_contract::inspect::{Field, Mutant, SystemInfo};
 use netsplit_contract::promises::{Promises, Recovery};
 use netsplit_contract::requirements::{Condition, Requirement};
+use netsplit_contract::run::Run;
 use netsplit_contract::stored::Stored;
-use netsplit_contract::system::{Description, NodeDisplay, System};
+use netsplit_contract::system::{CheckedWorld, Description, NodeDisplay, System};
 use netsplit_contract::tally::Anomalies;
 use netsplit_contract::validate::{OpenError, check_operations};
 use netsplit_judge::Model;
@@ -43,6 +44,7 @@ use netsplit_router::core::config::Config as Routing;
 use netsplit_router::core::message::Record as RoutingRecord;
 use netsplit_sim::links::Distances;
 use netsplit_sim::plan::{Cluster, Generator, Operation, Plan};
+use netsplit_sim::trace::Event;
 use netsplit_sim::{Deployment, World};
 use netsplit_toolkit::node_kinds::NodeKinds;
 use netsplit_toolkit::replicated::text::answer_text;
@@ -99,10 +101,17 @@ pub static ENTRY: Entry = Entry {
     narration: Narration {
         key_events: key_events::EVENTS,
         is_refusal: |key| matches!(key, "region.is-writer" | "region.has-lost-disk"),
+        rule_of,
         ..netsplit_router::NARRATION
     },
     ..Entry::new("region", info, live::<GlobalTable>)
 };
+
+/// With strong consistency, a write waits for Raft's commit and not for its own region's disk.
+fn rule_of(run: &dyn Run, _: &Event, note: &Note) -> Option<&'static str> {
+    let mode = CheckedWorld::<GlobalTable>::of(run).map(|live| live.world().deployment().config.settings.mode);
+    note.kind.rule.filter(|rule| *rule != "acknowledge_after" || mode != Some(Mode::Strong))
+}
 
 const EXPECTED: Number = Number { key: "region.ask.expected", usual: DefaultValue::Last };
 const AMOUNT: Number = Number { key: "store.ask.amount", usual: DefaultValue::Is(1) };

@@ -14,8 +14,10 @@ type App = Parts<"run" | "time">;
 export function openWhy(app: App, event: EventRow) {
   const notes = event.notes.filter((note) => note.text !== event.text);
   const run = event.id.startsWith("second:") ? "second" : "first";
-  const { broken = [] } = app.lab?.summaries().find((summary) => summary.run === run) ?? app.run.system ?? {};
-  const rules = [...decided(app, event)].flatMap(([protocol, names]) => told(app, protocol, names, broken));
+  const summary = app.lab?.summaries().find((each) => each.run === run);
+  const { broken = [] } = summary ?? app.run.system ?? {};
+  const own = summary?.system ?? app.run.system?.id ?? "";
+  const rules = [...decided(app, event, own)].flatMap(([protocol, names]) => told(app, protocol, names, broken));
   openDialog(
     t("Why?"),
     (close) => html`
@@ -26,10 +28,12 @@ export function openWhy(app: App, event: EventRow) {
   );
 }
 
-/** The rules behind an event, grouped by protocol (the prefix of a note's key). There can be several, as with locks on Raft. */
-function decided(app: App, event: EventRow): Map<string, string[]> {
-  const own = app.run.system?.id ?? "";
-  const noted = event.notes.map(({ key, rule }) => ({ protocol: key.split(".")[0] ?? own, rule }));
+/** The rules behind an event of the system `own`, grouped by protocol. There can be several, as with locks on Raft. */
+function decided(app: App, event: EventRow, own: string): Map<string, string[]> {
+  // A note's key begins with its protocol. But HotStuff shares notes with PBFT, and has its own rules for them.
+  const ownRules = rulesOf(app, own)?.rules.map(({ name }) => name) ?? [];
+  const protocolOf = (key: string, rule: string | null) => (ownRules.includes(rule ?? "") ? own : (key.split(".")[0] ?? own));
+  const noted = event.notes.map(({ key, rule }) => ({ protocol: protocolOf(key, rule), rule }));
   const first = { protocol: noted.find(({ rule }) => rule === event.rule)?.protocol ?? own, rule: event.rule };
   const names: Map<string, string[]> = new Map();
   for (const { protocol, rule } of [first, ...noted]) {

@@ -4,7 +4,8 @@ use super::events::{are_named, name_of};
 use crate::Clocks;
 use crate::core::notes;
 use crate::journal::event_log::{Activity, EventLog, LogEntry};
-use crate::views::cluster::captions::stamp_text;
+use crate::views::clocks::ClockKind;
+use crate::views::cluster::captions::{clock_of_event, stamp_text};
 use netsplit_base::{Level, NodeId, RunSide};
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
@@ -44,11 +45,9 @@ pub(super) fn sentence(live: &CheckedWorld<Clocks>, index: usize, lang: Lang) ->
     let me = words::node_name(lang, entry.node, nodes);
     let to = render::nodes(lang, &receivers, nodes);
     let text = words::format(lang, key, &[("me", &me), ("name", &name_of(live, index, entry)), ("to", &to)]);
-    let stamp = if live.world().deployment().uses_wall_clocks() {
-        Some(words::time(lang, entry.wall_stamp_us()))
-    } else {
-        lamport_step(log, entry).or(stamp_text(entry.stamp()?, nodes.servers, lang))
-    };
+    let clock = clock_of_event(live, true)?;
+    let calculation = if clock == ClockKind::Lamport { lamport_step(log, entry) } else { None };
+    let stamp = calculation.or(stamp_text(entry.stamp()?, clock, nodes.servers, lang));
     Some(match stamp {
         Some(stamp) => format!("{text}: {stamp}."),
         None => format!("{text}."),

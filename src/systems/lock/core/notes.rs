@@ -106,9 +106,9 @@ note_kinds! {
 
     // Leaders
     /// Restarts every lease at its full length.
-    RESTARTS_LEASES = "lock.restarts-leases", Story, Some("lease_since"), ["leases": Int, "ttl": DurationUs];
+    RESTARTS_LEASES = "lock.restarts-leases", Story, None, ["leases": Int, "ttl": DurationUs];
     /// A new leader applies grants and keep-alives of earlier terms, as after a restart, and measures their leases from now.
-    RESTARTS_LOGGED_LEASES = "lock.restarts-logged-leases", Story, Some("lease_since"), ["leases": Int, "ttl": DurationUs];
+    RESTARTS_LOGGED_LEASES = "lock.restarts-logged-leases", Story, None, ["leases": Int, "ttl": DurationUs];
     /// Proposes that a lease has expired.
     EXPIRES = "lock.expires", Story, Some("decides_expiry"), ["client": Node, "ttl": DurationUs];
     /// Applies the expiry of a lease. A proposal alone ends none, since it may never be committed.

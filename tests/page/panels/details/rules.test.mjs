@@ -75,6 +75,20 @@ test("Why? shows the wrong lines of a broken rule, marked, and the right ones af
   assert.match(await card.getByRole("region", { name: "Code of majority", exact: true }).innerText(), /voters \/ 2 \+ 1/);
 });
 
+test("Why? shows HotStuff's own rule for a sentence that it shares with PBFT", async (t) => {
+  const { page } = await lab.visit(t, { path: "#hotstuff/play", ...calm });
+  await page.evaluate(async () => {
+    const { app } = document.querySelector("netsplit-lab");
+    await app.time.seekTime(3e6);
+    await app.time.lookUp(app.lab.events(0, 1000).find(({ key }) => key === "pbft.client-accepts").n + 1);
+  });
+  await openTab(page, "Events");
+  await page.locator("netsplit-events").getByRole("button", { name: "Why?" }).click();
+  const card = page.getByRole("dialog", { name: "Why?" });
+  await card.getByRole("heading", { name: "The rule replies_needed" }).waitFor();
+  assert.match(await card.innerText(), /hotstuff\/.*rules\.rs, line/);
+});
+
 test("Rules shows every rule with its source, right and wrong lines beside each other, on a telephone, too", async (t) => {
   const { page } = await lab.visit(t, { size: sizes.phone, touch: true, ...calm });
   await openTab(page, "Rules");

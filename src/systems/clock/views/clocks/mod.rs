@@ -64,7 +64,7 @@ const HEAD_PITCH_MIN: f64 = 29.0;
 
 /// The clock that is shown, of those that processes carry.
 #[derive(Clone, Copy, PartialEq)]
-enum ClockKind {
+pub(crate) enum ClockKind {
     Vector,
     Tree,
     Lamport,

@@ -1,11 +1,13 @@
-//! The timestamps in the playground's captions. They are those of the clock that the picture shows in its cells.
+//! The clock that a sentence is about, with the timestamps that the sentence quotes and the rule that *Why?* shows.
 
 use super::logical::{entry_text, newest_actor, stamp_of};
 use crate::Clocks;
+use crate::core::config::Mode;
 use crate::core::notes;
 use crate::core::stamp::{Actor, Stamp};
 use crate::journal::event_log::{Activity, EventLog, LogEntry, Subject};
-use netsplit_base::{NodeId, Note};
+use crate::views::clocks::ClockKind;
+use netsplit_base::{NodeId, Note, RunSide};
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_sim::trace::Event;
@@ -15,16 +17,47 @@ use netsplit_words::{self as words, CaptionFacts, Lang};
 /// The longest vector that fits into a sentence.
 const ENTRIES_MAX: u16 = 6;
 
+/// The clock in the sentence about an event. A named event shows Lamport's calculation. Any other has the clock of the cells.
+pub(crate) fn clock_of_event(live: &CheckedWorld<Clocks>, is_named: bool) -> Option<ClockKind> {
+    let Mode::Processes(carried) = live.world().deployment().mode() else { return None };
+    Some(match () {
+        () if carried.lamport && is_named => ClockKind::Lamport,
+        () if carried.vector => ClockKind::Vector,
+        () if carried.itc => ClockKind::Tree,
+        () if carried.hybrid => ClockKind::Hybrid,
+        () if carried.lamport => ClockKind::Lamport,
+        () => ClockKind::Wall,
+    })
+}
+
+pub(crate) fn rule_of(run: &dyn Run, event: &Event, note: &Note) -> Option<&'static str> {
+    let is_receipt = note.kind.key == notes::RECEIVES.key;
+    if !is_receipt && note.kind.key != notes::SENDS.key {
+        return note.kind.rule;
+    }
+    let live = CheckedWorld::<Clocks>::of(run)?;
+    let log = live.checks().event_log();
+    let is_named = log.has_names && log.entry_of(event.id.in_run(RunSide::First)).is_some_and(|entry| entry.name.is_some());
+    match clock_of_event(live, is_named)? {
+        ClockKind::Vector => note.kind.rule,
+        ClockKind::Hybrid => Some("hybrid_time"),
+        ClockKind::Lamport => is_receipt.then_some("lamport_of_receive"),
+        ClockKind::Tree | ClockKind::Wall => None,
+    }
+}
+
 pub(crate) fn facts(run: &dyn Run, event: &Event, note: &Note, lang: Lang) -> Option<CaptionFacts> {
     let live = CheckedWorld::<Clocks>::of(run)?;
     let log = live.checks().event_log();
     let entry = log.entry_of(event.id)?;
-    if live.world().deployment().uses_wall_clocks() {
+    let is_about_hybrid = note.kind.key == notes::PULLED_AHEAD.key;
+    let clock = if is_about_hybrid { ClockKind::Hybrid } else { clock_of_event(live, false)? };
+    if clock == ClockKind::Wall {
         return wall_clock_facts(log, entry, lang);
     }
     let Subject::Event { actor, stamp, .. } = &entry.subject else { return None };
     let servers = run.cluster().servers;
-    let mut args = vec![("stamp", stamp_text(stamp, servers, lang)?.into())];
+    let mut args = vec![("stamp", stamp_text(stamp, clock, servers, lang)?.into())];
     if note.kind.key != notes::RECEIVES.key {
         return Some(CaptionFacts { form: "stamp", args });
     }
@@ -33,7 +66,7 @@ pub(crate) fn facts(run: &dyn Run, event: &Event, note: &Note, lang: Lang) -> Op
         Some(index) => stamp_of(log.get(index)?)?.clone(),
         None => Stamp::default(),
     };
-    args.push(("message", stamp_text(message, servers, lang)?.into()));
+    args.push(("message", stamp_text(message, clock, servers, lang)?.into()));
     args.push(("counter", Arg::Number(before.lamport.unwrap_or_default().0)));
     Some(CaptionFacts { form: rule_of_receipt(*actor, &before, message, stamp).unwrap_or("stamp"), args })
 }
@@ -63,19 +96,16 @@ fn rule_of_receipt(actor: Actor, before: &Stamp, message: &Stamp, after: &Stamp)
 }
 
 /// `None` for a stamp that is too long for a sentence, such as an interval tree.
-pub(crate) fn stamp_text(stamp: &Stamp, servers: u16, lang: Lang) -> Option<String> {
-    if let Some(vector) = &stamp.vector {
-        if servers > ENTRIES_MAX {
-            return None;
+pub(crate) fn stamp_text(stamp: &Stamp, clock: ClockKind, servers: u16, lang: Lang) -> Option<String> {
+    match clock {
+        ClockKind::Vector if servers <= ENTRIES_MAX => {
+            let vector = stamp.vector.as_ref()?;
+            let entries = Vec::from_iter((0..servers).map(|node| entry_text(vector, newest_actor(vector, NodeId(node)))));
+            Some(format!("({})", entries.join(", ")))
         }
-        let entries: Vec<String> = (0..servers).map(|node| entry_text(vector, newest_actor(vector, NodeId(node)))).collect();
-        return Some(format!("({})", entries.join(", ")));
-    }
-    if stamp.itc.is_some() {
-        return None;
-    }
-    match stamp.hybrid {
-        Some(clock) => Some(format!("({}, {})", words::time(lang, clock.l), clock.c)),
-        None => Some(stamp.lamport?.0.to_string()),
+        ClockKind::Vector | ClockKind::Tree => None,
+        ClockKind::Hybrid => stamp.hybrid.map(|time| format!("({}, {})", words::time(lang, time.l), time.c)),
+        ClockKind::Lamport => Some(stamp.lamport?.0.to_string()),
+        ClockKind::Wall => Some(words::time(lang, stamp.hybrid?.l)),
     }
 }
