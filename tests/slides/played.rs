@@ -1,7 +1,9 @@
 //! The slides of a played run.
 
+use crate::support::cases::one_in;
 use crate::support::lab::{lab_of, seek, session_of};
 use netsplit_base::{NodeId, RunSide};
+use netsplit_drawing::layout::ViewOptions;
 use netsplit_lab::playback::{Deck, DeckOptions, Playback, Slide};
 use netsplit_scenario::suggestion::{rehearse, suggestions};
 use netsplit_scenario::{Compiled, file, library};
@@ -59,6 +61,35 @@ fn suggested(system: &str) -> Vec<Playback> {
         labs.push(lab);
     }
     labs
+}
+
+#[test]
+fn a_film_that_nobody_has_played_is_told_up_to_its_result() {
+    for playground in library::all_playgrounds() {
+        for suggestion in one_in(5, suggestions(playground)) {
+            let film = rehearse(playground, suggestion, false, Lang::En).expect(&suggestion.id);
+            let deck = deck_of(&opened_with(&playground.id, film.plan));
+            let last = deck.slides.last().expect(&suggestion.id);
+            assert!(last.text.starts_with(&film.result), "{}, {}: {}", playground.id, suggestion.id, last.text);
+            assert_eq!((last.at_us, &last.view), (film.end_us, &film.view), "{}, {}", playground.id, suggestion.id);
+        }
+    }
+}
+
+#[test]
+fn a_description_counts_only_peers_as_servers_and_names_only_real_leaders() {
+    for (system, members) in [
+        ("raft", ": 5 servers, 2 clients; leaders: S1 (term 1); "),
+        ("lock", ": S1, S2, S3, S4, S5 and Storage; 2 clients; "),
+        ("router", ": DNS, payments, Virginia and 19 others; 12 clients; "),
+        ("region", ": DNS, controller, Virginia, "),
+        ("bus", ": Orders, Relay, Bus, "),
+        ("store", ": 3 servers, 2 clients; "),
+    ] {
+        let lab = opened(&format!("{system}/play"));
+        let label = lab.scene("cluster", &ViewOptions::sized(960.0, 600.0)).expect(system).label;
+        assert!(label.contains(members) && label.contains("leaders") == (system == "raft"), "{label}");
+    }
 }
 
 fn deck_of(lab: &Playback) -> Deck {

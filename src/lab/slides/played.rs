@@ -38,7 +38,9 @@ pub(super) fn storyboard(open: &OpenRun, options: &DeckOptions) -> Result<Box<dy
     let mut replica = open.replica()?;
     replica.session_mut().record_service(true);
     let opening = open.opening();
-    let to_us = options.to_us.unwrap_or_else(|| default_end_us(open, opening, open.usual_speed()));
+    let rehearsal = open.film().and_then(|film| film.rehearsal(open.lang()));
+    let to_us = options.to_us.unwrap_or_else(|| default_end_us(open, opening, rehearsal.as_ref()));
+    let view = options.view.clone().unwrap_or_else(|| first_view(open, rehearsal.as_ref()));
     let from = match options.from_us {
         Some(at_us) if at_us != opening.at_us => Moment { at_us, executed: 0 },
         _ => opening,
@@ -50,18 +52,18 @@ pub(super) fn storyboard(open: &OpenRun, options: &DeckOptions) -> Result<Box<dy
         replica,
         // Whether an event is a key event depends on those before it, which may lie outside the range.
         search: KeyMomentSearch::new(open, from.min(opening), to_us)?,
-        rehearsal: open.film().and_then(|film| film.rehearsal(open.lang())),
+        rehearsal,
         from,
         to_us,
         moments: Vec::new(),
-        view: options.view.clone().unwrap_or_else(|| first_view(open)),
+        view,
         options: options.paint.clone().unwrap_or_else(|| ViewOptions::sized(960.0, 600.0)),
         focus: open.focus(),
     }))
 }
 
-/// The furthest time played. A run that still waits at its opening is told up to the effects of its last action.
-fn default_end_us(open: &OpenRun, opening: Moment, speed: f64) -> u64 {
+/// The furthest time played. A run that still waits at its opening is told up to its result, or the effects of its last action.
+fn default_end_us(open: &OpenRun, opening: Moment, film: Option<&Rehearsal>) -> u64 {
     if let Some(end_us) = open.program().and_then(|program| program.recorded_until_us) {
         return end_us;
     }
@@ -74,15 +76,21 @@ fn default_end_us(open: &OpenRun, opening: Moment, speed: f64) -> u64 {
     if played_us > opening.at_us {
         return played_us;
     }
+    if let Some(film) = film {
+        return film.end_us;
+    }
     let taken_us = open.interventions().last().map_or(0, |last| last.at.at_us).max(opening.at_us);
     if let Some(lesson) = open.lesson() {
         return lesson.end_us.max(taken_us);
     }
     let last_us = open.plans()[0].faults.iter().map(|fault| fault.at_us).fold(taken_us, u64::max);
-    last_us.saturating_add((UNPLAYED_MS * speed) as u64)
+    last_us.saturating_add((UNPLAYED_MS * open.usual_speed()) as u64)
 }
 
-fn first_view(open: &OpenRun) -> String {
+fn first_view(open: &OpenRun, film: Option<&Rehearsal>) -> String {
+    if let Some(film) = film {
+        return film.view.clone();
+    }
     let lesson = open.opened_lesson().or(open.run_kind().origin().map(|origin| &origin.lesson));
     match lesson {
         Some(lesson) if open.views().contains(&lesson.view.as_str()) => lesson.view.clone(),

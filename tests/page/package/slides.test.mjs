@@ -46,6 +46,16 @@ test("a system's address, a comparison's address and a saved exercise open as in
   assert.equal(deckOf(project, "run.json", "saved").title, title);
 });
 
+test("a film's address gives the film up to its result, with the address's options", async () => {
+  const project = await installedPackage();
+  const { title, slides } = deckOf(project, "lock/play?show=paused-holder", "film");
+  assert.equal(title, "Lock: A paused holder");
+  assert.match(slides.at(-1).text, /^Without fencing, the late write of client 1 overwrote the newer value/);
+  const part = deckOf(project, "file:///lab/embed.html?lang=de&to=3#lock/play?show=paused-holder", "part");
+  assert.equal(part.lang, "de");
+  assert.equal(part.slides.length, 3);
+});
+
 test("a new deck replaces an earlier one, and never an edited file", async () => {
   const project = await installedPackage();
   const [, lesson] = /```toml\n([^`]*)```/.exec(readFileSync(join(ROOT, "docs/first-lesson.md"), "utf8"));
@@ -76,6 +86,10 @@ test("bad input names its cause, and writes nothing", async () => {
     [["typo.json"], /typo\.json: settings\.hartbeat_us: no such setting/],
     [["raft/step-by-stpe"], /raft\/step-by-step/],
     [["https://course.example/lab/"], /names no run/],
+    [["lock/play?show=paused"], /show=paused: .* paused-holder,/],
+    [["raft/split-vote?show=leader"], /show=leader: .* not a playground/],
+    [["router/play?ttl_us=5"], /no option "ttl_us"/],
+    [["https://course.example/embed.html?servers=3#raft/play"], /cannot follow "servers"/],
     [["raft/play", "--view", "logs"], /--view logs: .* log,/],
     [["raft/play", "--to", "5"], /--to must be a time with its unit/],
     [["raft/play", "--base", "course.example"], /--base must be a whole address/],
@@ -95,4 +109,19 @@ test("an author's text stays text", () => {
   assert.deepEqual(marked.parse(markdown(deck)).match(/(?<=<)\w+/g), ["h1", "p", "h2", "p", "img", "p", "ul", "li"]);
   const escaped = String.raw`50\% \& \$x\_1\$ \textbackslash{}input\{e\} \#2 -{}-fix`;
   assert.equal(beamer(deck).split(escaped).length - 1, 5);
+});
+
+test("a saved run and a lesson file that hide their answers give slides without them", async () => {
+  const project = await installedPackage();
+  const { Lab } = await headless();
+  const { value: run } = Lab.open({ plan: Lab.open({ system: "raft" }).value.givenPlan("S1: 1\nS2: 1 2\nS3: 1 2").value });
+  for (const hides of [false, true]) {
+    run.hideAnswers(hides);
+    const files = { json: JSON.stringify({ hide_answers: hides, ...run.plan() }), toml: run.scenarioFile().value };
+    for (const [ending, text] of Object.entries(files)) {
+      writeFileSync(join(project, `question.${ending}`), text);
+      const deck = deckOf(project, `question.${ending}`, `question-${ending}-${hides}`);
+      assert.equal(JSON.stringify(deck).includes("S2 or S3 can win"), !hides, ending);
+    }
+  }
 });
