@@ -66,24 +66,35 @@ pub fn message_id(id: EventId) -> String {
 
 /// The accessible label of the whole cluster view.
 pub fn cluster_label(lang: Lang, nodes: &[NodeView], messages: usize, now_us: u64, names: &Names) -> String {
+    let mut members = members_of(lang, nodes, names);
     let leaders: Vec<String> = nodes
         .iter()
-        .filter(|node| !node.client && node.role.fill == Fill::Solid && node.status == NodeStatus::Running)
+        .filter(|node| matches!(node.role.name(), "leader" | "primary") && node.status == NodeStatus::Running)
         .map(|node| match node.epoch {
             Some(n) => format!("{} ({})", render::node(lang, names.nodes, node.id), epoch(lang, names.system, n)),
             None => render::node(lang, names.nodes, node.id),
         })
         .collect();
+    if !leaders.is_empty() {
+        members = format(lang, "view.cluster.led", &[("members", &members), ("leaders", &render::listed(lang, &leaders))]);
+    }
+    let args =
+        [("at", render::time(lang, now_us).into()), ("members", members.into()), ("messages", Arg::Number(messages as u64))];
+    fill_counts(lang, word(lang, "view.cluster"), &args)
+}
+
+/// Counts the servers, or names them if one is no peer of the others, such as a storage or DNS.
+fn members_of(lang: Lang, nodes: &[NodeView], names: &Names) -> String {
+    let servers = Vec::from_iter((0..names.cluster.servers).map(NodeId));
     let args = [
-        ("at", render::time(lang, now_us).into()),
-        ("servers", Arg::Number(names.cluster.servers as u64)),
+        ("servers", Arg::Number(servers.len() as u64)),
+        ("names", render::nodes(lang, &servers, names.nodes).into()),
         ("clients", Arg::Number(names.cluster.clients as u64)),
-        ("leaders", render::listed(lang, &leaders).into()),
-        ("messages", Arg::Number(messages as u64)),
     ];
+    let are_peers = nodes.iter().all(|node| node.role.fill != Fill::Diamond);
+    let key = if are_peers { "view.cluster.counted" } else { "view.cluster.named" };
     // Clients with a role of their own, such as proposers, come with their own wording.
-    let key = own_key(nodes.last().map_or("", |node| node.role.key), "view.cluster");
-    fill_counts(lang, word(lang, &key), &args)
+    fill_counts(lang, word(lang, &own_key(nodes.last().map_or("", |node| node.role.key), key)), &args)
 }
 
 /// The accessible label of the whole log grid.

@@ -103,12 +103,9 @@ impl Account {
         let mut captions = vec![self.service_caption(&played.steps[0].before)];
         for (index, step) in played.steps.iter().enumerate() {
             let end = played.after(index);
-            let service = self.replica.service_in(end, RunSide::First);
-            captions.push(match (self.moment_between(&step.before, end), service) {
-                (Some(moment), _) => self.moment_caption(moment, &step.before, end),
-                // The step's name is the card's headline.
-                (None, Some(service)) if index > 0 && step.actions.is_empty() && self.has_card(end) => service.reason,
-                (None, _) => self.service_caption(end),
+            captions.push(match self.moment_between(&step.before, end) {
+                Some(moment) => self.moment_caption(moment, &step.before, end),
+                None => self.service_caption(end),
             });
         }
         captions.iter().map(|caption| as_template(caption)).collect()

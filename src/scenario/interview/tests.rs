@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::schema::Expect;
+use crate::verify::ends_us;
 use crate::{compile, library, verify, verify_fix};
 use netsplit_toolkit as systems;
 use regex_lite::{Captures, Regex};
@@ -72,15 +73,21 @@ fn numbers(texts: &InterviewQuestion) -> Vec<f64> {
     number.find_iter(&all).map(|found| found.as_str().replace(',', ".").parse().unwrap()).collect()
 }
 
-/// Plays a scenario and its fix with their steps, and says of each condition whether it holds.
+/// Plays a scenario and its fix with their steps, and says of each condition whether it holds, by default at their ending.
 fn play(id: &str, conditions: &[Condition]) -> Vec<bool> {
     let mut scenario = library::find(id).unwrap_or_else(|| panic!("there is no scenario {id}")).clone();
+    let info = systems::info(&scenario.system).unwrap();
+    let own = compile(&scenario, info).unwrap();
+    let ending_us = ends_us(&own).unwrap();
+    let fix_ending_us = own.lesson.fix.as_ref().map_or(0, |fix| ends_us(&fix.scenario).unwrap());
     let label = |index: usize| format!("interview condition {index}");
     for (index, Condition { is_of_fix, when, that }) in conditions.iter().cloned().enumerate() {
+        let at_us = if is_of_fix { fix_ending_us } else { ending_us };
+        let when = if when.is_empty() { format!("{at_us} us") } else { when };
         let expect = if is_of_fix { &mut scenario.fix.as_mut().expect("it has a fix").expect } else { &mut scenario.expect };
         expect.push(Expect { when, that, why: label(index) });
     }
-    let compiled = compile(&scenario, systems::info(&scenario.system).unwrap()).unwrap_or_else(|wrong| panic!("{id}: {wrong:?}"));
+    let compiled = compile(&scenario, info).unwrap_or_else(|wrong| panic!("{id}: {wrong:?}"));
     let reports = [Some(verify(&compiled).unwrap()), verify_fix(&compiled).unwrap()];
     let checks: Vec<_> = reports.into_iter().flatten().flat_map(|report| report.checks).collect();
     let holds = |index| checks.iter().any(|check| check.what == label(index) && check.failure.is_none());

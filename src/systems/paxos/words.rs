@@ -198,10 +198,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.role.acceptor.epoch", "promised {n}"),
     ("paxos.role.acceptor.side.share", "{n} of {all} {all|acceptor|acceptors}"),
     ("paxos.role.acceptor.side.share.up", "{n} of {all} {all|acceptor|acceptors} up"),
-    (
-        "paxos.role.proposer.view.cluster",
-        "Cluster at {at}: {clients} {clients|proposer|proposers}, {servers} other {servers|node|nodes}; {messages} {messages|message|messages} in flight.",
-    ),
+    ("paxos.role.proposer.view.cluster.counted", "{clients} {clients|proposer|proposers}, {servers} other {servers|node|nodes}"),
     ("paxos.node.vote", "promise"),
     ("paxos.node.voters", "Promises to {node}: {voters}."),
     ("paxos.node.votes", "{count} of {servers} {servers|promise|promises}"),
@@ -673,6 +670,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("paxos.meaning.adopts.title", "An earlier value is adopted"),
     ("paxos.meaning.adopts", "{me} must give up its own value. The reported one may be chosen already."),
     ("paxos.service.no-leader", "No running leader reaches a quorum. Another server must win a ballot."),
+    ("paxos.service.slow", "Too few acceptors can answer {client} within its timeout of {time}."),
     ("paxos.service.election", "There is no leader. A server must win a ballot."),
     // The cluster view
     ("paxos.group.learners", "Learners"),
