@@ -269,9 +269,7 @@ impl OpenRun {
     fn event_on(&self, branch: BranchId, n: u64) -> Option<EventRow> {
         let event = self.session().event_on(branch, n)?;
         let notes = self.session().notes_on(branch, n);
-        let branches = self.session().branches();
-        let script = branches.iter().find(|info| info.id == branch).map(|info| &info.interventions[..]);
-        let (context, action) = self.wording(&event, self.action_among(script.unwrap_or_default(), &event));
+        let (context, action) = self.wording(&event, self.action_among(self.session().script_on(branch), &event));
         let row = context.event(n, &event, About { notes: &notes, action: action.as_ref(), ..About::default() });
         Some(EventRow { text: self.attributed(&event, row.key, row.text), ..row })
     }

@@ -12,7 +12,7 @@ use super::schema::GoalPart;
 use super::switch::Switch;
 use netsplit_base::sorted;
 use netsplit_contract::validate::OpenError;
-use netsplit_sim::plan::{KEPT_BEHAVIOUR, Plan, Setting};
+use netsplit_sim::plan::{Action, KEPT_BEHAVIOUR, Plan, Setting};
 use netsplit_sim::repartition::repartitions;
 use netsplit_timeline::Session;
 use netsplit_timeline::steps::End;
@@ -153,14 +153,18 @@ impl Compiled {
         let mut replaced = repartitions(&plan);
         replaced.retain(|range| range.end <= taken.len() || (end.is_none() && range.start < taken.len()));
         let cut_heals = challenge.cut_heals(&self.plan);
-        let is_included = |n: &usize| cut_heals && replaced.iter().any(|range| range.start == *n);
+        // A cut that only comes back after the heal is no action of the reader.
+        let is_renewed = |n: &usize| {
+            matches!(taken[*n].action, Action::Cut(_)) && replaced.iter().any(|range| (range.start..range.end - 1).contains(n))
+        };
+        let is_included = |n: &usize| is_renewed(n) || (cut_heals && replaced.iter().any(|range| range.start == *n));
         let names = || (0..taken.len()).filter(|n| !is_included(n)).map(|n| taken[n].action.name());
         let unused = challenge.once.iter().filter(|once| names().all(|name| name != *once)).cloned().collect();
         let forbidden = names().find(|name| !challenge.may.iter().chain(&challenge.once).any(|allowed| allowed == name));
         let repeated = challenge.once.iter().find(|once| names().filter(|name| name == once).count() > 1);
         let is_moved = |switch: &&Switch| switch.chosen(&plan) != switch.chosen(&self.plan);
-        let (actions, changes) =
-            ((taken.len() - replaced.len()) as u32, self.lesson.switches.iter().filter(is_moved).count() as u32);
+        let actions = (taken.len() - replaced.len() - (0..taken.len()).filter(is_renewed).count()) as u32;
+        let changes = self.lesson.switches.iter().filter(is_moved).count() as u32;
         let in_own_version = self.in_own_version(Plan { interventions: taken.to_vec(), ..plan.clone() });
         let status = if !self.offers(&in_own_version) {
             AttemptStatus::OtherPlan

@@ -179,7 +179,7 @@ impl Session {
         if original { BranchName::Forked { at_us } } else { BranchName::Original }
     }
 
-    /// Repeats an undo on the compared branch, if the undone action was the last user action there too.
+    /// Repeats an undo on the compared branch, if the undone actions before the cursor were the last ones there too.
     pub fn undo_there(&mut self, undone: &[Intervention]) -> bool {
         if !self.change_places() {
             return false;
@@ -187,8 +187,10 @@ impl Session {
         let script = &self.tree.branch(self.here.branch).script;
         let last = self.here.player.next_intervention().min(script.len());
         let same = |(a, b): (&Intervention, &Intervention)| (a.at.at_us, &a.action) == (b.at.at_us, &b.action);
+        let undone = &undone[..undone.partition_point(|done| done.at.at_us <= self.here.player.moment().at_us)];
+        let end = script.len();
         let first = last.checked_sub(undone.len()).filter(|first| script[*first..last].iter().zip(undone).all(same));
-        let done = !undone.is_empty() && first.is_some_and(|first| self.undo_range(first..last).is_ok());
+        let done = !undone.is_empty() && first.is_some_and(|first| self.undo_range(first..end).is_ok());
         // The cursor there follows the one here, whenever that arrives.
         self.drop_job();
         self.change_places();

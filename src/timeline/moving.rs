@@ -101,6 +101,7 @@ fn retime(script: &mut Vec<Intervention>, indexes: Range<usize>, at_us: u64, run
 }
 
 fn shares_subject(own: &[Intervention], other: &Intervention, switched: &[String]) -> bool {
+    netsplit_base::visits::add_past(1);
     let theirs = subject(&other.action, switched);
     theirs.is_some() && own.iter().any(|done| subject(&done.action, switched) == theirs)
 }
@@ -115,8 +116,11 @@ pub fn range_of(
 ) -> RangeInclusive<u64> {
     let own = &script[indexes.clone()];
     let is_related = |other: &&Intervention| shares_subject(own, other, switched);
+    // An ordinary request is related to nothing, and a long run has thousands.
+    let has_subject = own.iter().any(|done| subject(&done.action, switched).is_some());
+    let related = if has_subject { script[..indexes.start].iter().rfind(is_related) } else { None };
     // The nodes start at time 0, and nothing can happen to them before that.
-    let from_us = script[..indexes.start].iter().rfind(is_related).map_or(0, |earlier| earlier.at.at_us).saturating_add(1);
+    let from_us = related.map_or(0, |earlier| earlier.at.at_us).saturating_add(1);
     from_us.max(*bounds.start()).min(own[0].at.at_us)..=(*bounds.end()).max(own[0].at.at_us)
 }
 

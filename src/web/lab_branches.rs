@@ -6,6 +6,7 @@ use super::tools::tools;
 use netsplit_base::NodeId;
 use netsplit_json::Value;
 use netsplit_lab::call_rows::Acted;
+use netsplit_lab::playback::BranchList;
 use netsplit_lab::press::named_node;
 use netsplit_scenario::compile;
 use netsplit_sim::plan::{Action, Operation};
@@ -19,6 +20,16 @@ impl Lab {
     #[wasm_bindgen(unchecked_return_type = "Branch[]")]
     pub fn branches(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.run().branches())
+    }
+
+    /// Like `branches`, with the actions of only one branch: the one with this number, or else the current one.
+    #[wasm_bindgen(js_name = branchTree, unchecked_return_type = "Branch[]")]
+    pub fn branch_tree(&self, #[wasm_bindgen(unchecked_optional_param_type = "number")] listed: JsValue) -> JsValue {
+        self.get(empty_list(), |opened| {
+            let run = opened.playback.run();
+            let listed = listed.as_f64().unwrap_or(f64::from(run.session().cursor().branch.0));
+            BranchList::of(run).rows(|branch| branch.0 == listed as u32)
+        })
     }
 
     /// A new branch from the cursor; the value is its number.

@@ -22,8 +22,9 @@ impl Lab {
         press.unwrap_or(JsValue::NULL)
     }
 
-    /// Undoes your last action before the cursor, on a new branch, or a move by returning to the branch before it. During a
-    /// comparison an action is undone on both branches, and the call fails until the other branch has caught up (`compared().there`), which takes a few ticks.
+    /// Undoes your last action before the cursor and all later ones, on a new branch, or a move by returning to the branch before
+    /// it. During a comparison an action is undone on both branches, and the call fails until the other branch has caught up
+    /// (`compared().there`), which takes a few ticks.
     #[wasm_bindgen(unchecked_return_type = "Result<null>")]
     pub fn undo(&self) -> JsValue {
         answer(self.with(|opened, _| {

@@ -8,6 +8,7 @@ use super::promises::{now_ms, stopwatch};
 use netsplit_base::{Level, NodeId};
 use netsplit_json::Value;
 use netsplit_lab::cue::{Cue, Cued, StopsRow};
+use netsplit_lab::playback::{BranchList, FilmPhase};
 use netsplit_lab::press::{Chosen, Context, Intent, Limits, named_node};
 use netsplit_sim::plan::Action;
 use std::rc::Rc;
@@ -40,8 +41,7 @@ impl Lab {
         }))
     }
 
-    /// Gives the error with which `press` would refuse an intent at the cursor, and changes nothing. The code is `cannot-now` if
-    /// the intent may be possible at another moment.
+    /// Gives the error with which `press` would refuse an intent at the cursor, and changes nothing.
     #[wasm_bindgen(js_name = checkPress, unchecked_return_type = "Result<null>")]
     pub fn check_press(
         &self,
@@ -131,6 +131,12 @@ impl Lab {
         self.with(|opened, _| Ok(opened.playback.run().is_only_film())).unwrap_or(false)
     }
 
+    /// Where the cursor is in the film with which the run opened; null if there is none, or the current branch has left it early.
+    #[wasm_bindgen(js_name = filmPhase, unchecked_return_type = "'playing' | 'ended' | null")]
+    pub fn film_phase(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| FilmPhase::of(opened.playback.run()))
+    }
+
     /// The film or shown solution that the run came from; null if there is none.
     #[wasm_bindgen(unchecked_return_type = "Origin | null")]
     pub fn origin(&self) -> JsValue {
@@ -155,6 +161,7 @@ fn context(read: Arguments, options: &JsValue) -> Fallible<Context> {
         is_by_host: options["is_by_host"] == true,
         stays_paused: options["stays_paused"] == true,
         waits_for_steps: options["waits_for_steps"] == true,
+        keeps_step_order: options["keeps_step_order"] == true,
         asks_prediction: options["asks_prediction"] == true,
         now_ms: now_ms(),
     })
@@ -196,7 +203,9 @@ impl OpenLab {
         set(&backup, "link", &self.link().unwrap_or(JsValue::NULL));
         set(&backup, "link_there", &self.link_there());
         set(&backup, "compared", &row(&self.playback.run().session().compared().map(|branch| branch.0)));
-        set(&backup, "branches", &row(&self.playback.run().branches()));
+        let branches = BranchList::of(self.playback.run());
+        set(&backup, "branches", &row(&branches.rows(|_| false)));
+        set(&backup, "twins", &row(&branches.twins()));
         backup.into()
     }
 
@@ -214,6 +223,9 @@ impl OpenLab {
         }
         if let Some(kind) = text("switch") {
             return Ok(Intent::Switch(kind, self.read_node(&intent["node"], "intent.node")?));
+        }
+        if let Some(cut) = intent.get("partition") {
+            return Ok(Intent::Partition(read.typed(cut, "intent.partition")?));
         }
         if let Some(id) = text("film") {
             return Ok(Intent::Film(id, intent["remedy"] == true));

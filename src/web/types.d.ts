@@ -121,6 +121,7 @@ export type Intent =
   | { step: number }
   | { button: string }
   | { switch: string; node: string | number }
+  | { partition: Cut }
   | { film: string; remedy?: boolean }
   | { undo: "experiment" }
   | { ask: Operation; client: string | number }
@@ -136,6 +137,7 @@ export interface PressOptions {
   is_by_host?: boolean;
   stays_paused?: boolean;
   waits_for_steps?: boolean;
+  keeps_step_order?: boolean;
   asks_prediction?: boolean;
   backs_up?: boolean;
 }
@@ -149,7 +151,10 @@ export interface Backup {
   link: Uint8Array | null;
   link_there: Uint8Array | null;
   compared: number | null;
+  /** They list no actions. */
   branches: Branch[];
+  /** For each branch, the first earlier one with the same actions. */
+  twins: (number | null)[];
 }
 export interface JobOptions { signal?: AbortSignal }
 /** `onProgress` gets the results so far after each run. The seeds of each test begin with `firstSeed`, 1 by default. */

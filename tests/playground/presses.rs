@@ -5,11 +5,11 @@ use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence};
 use netsplit_lab::cue::Cue;
 use netsplit_lab::playback::Playback;
-use netsplit_lab::press::{Context, Intent, Limits, Pressed};
+use netsplit_lab::press::{Context, Intent, Limits, NodeVerb, Pressed};
 use netsplit_scenario::{free_play, library};
 use netsplit_share::link::Attachments;
 use netsplit_share::{Link, SavedRun};
-use netsplit_sim::plan::{Action, Plan};
+use netsplit_sim::plan::{Action, Operation, Plan};
 use netsplit_timeline::{Config, Session};
 use netsplit_view::problem::Problem;
 use netsplit_words::Lang;
@@ -43,7 +43,7 @@ fn refusal(lab: &mut Playback, words: &str, context: &Context) -> &'static str {
 }
 
 /// The run of a lab's link at its cursor.
-fn through_link(id: &str, lab: &mut Playback, lang: Lang) -> Playback {
+pub(super) fn through_link(id: &str, lab: &mut Playback, lang: Lang) -> Playback {
     let attached = Attachments { origin: lab.run().origin(), ..Attachments::default() };
     let packed = lab.link(Some(id)).pack_all(attached).expect("it fits");
     let (link, attached) = Link::unpack_by(&packed, None).expect("it opens");
@@ -77,7 +77,7 @@ fn flags_and_undos(mut lab: Playback) -> (Vec<Vec<u32>>, Vec<usize>) {
     (flags, left)
 }
 
-fn random_intent(lab: &Playback, draws: &mut Sequence) -> Intent {
+pub(super) fn random_intent(lab: &Playback, draws: &mut Sequence) -> Intent {
     let node = NodeId(draws.range(0, lab.run().session().run().cluster().nodes() as u64 - 1) as u16);
     match draws.range(0, 8) {
         0 => Intent::Button("fault".into()),
@@ -90,16 +90,20 @@ fn random_intent(lab: &Playback, draws: &mut Sequence) -> Intent {
     }
 }
 
+/// The ids of the twelve playgrounds.
+pub(super) fn playgrounds() -> Vec<String> {
+    let systems =
+        netsplit_registry::SYSTEMS.iter().filter(|entry| !entry.runs_programs && free_play::playground(entry.id).is_some());
+    let ids = Vec::from_iter(systems.map(|entry| format!("{}/play", entry.id)));
+    assert_eq!(ids.len(), 12);
+    ids
+}
+
 #[test]
 fn random_presses_keep_their_flags_and_undos_in_a_link_a_file_and_german() {
-    let systems = Vec::from_iter(
-        netsplit_registry::SYSTEMS.iter().filter(|entry| !entry.runs_programs && free_play::playground(entry.id).is_some()),
-    );
-    assert_eq!(systems.len(), 12);
     let mut compound = 0;
-    for entry in systems {
+    for id in playgrounds() {
         for seed in 0..case_count(2, 20) {
-            let id = format!("{}/play", entry.id);
             let mut lab = open(&id, None, Lang::En);
             let mut draws = Sequence::new(seed, Purpose::Workload, 0);
             let mut expected = Vec::new();
@@ -249,24 +253,75 @@ fn start_over_takes_back_a_film_also_in_a_link() {
     assert_eq!((again.run.plan, again.origin), (own, None));
 }
 
+/// Any intent, whether or not it suits the run.
+fn any_intent(lab: &Playback, draws: &mut Sequence) -> Intent {
+    const VERBS: [NodeVerb; 6] =
+        [NodeVerb::Crash, NodeVerb::Restart, NodeVerb::Pause, NodeVerb::Resume, NodeVerb::CutOff, NodeVerb::Reconnect];
+    let node = NodeId(draws.range(0, lab.run().session().run().cluster().nodes() as u64 - 1) as u16);
+    let nonsense = Operation { verb: "nonsense".into(), key: String::new(), args: Vec::new(), target: None };
+    match draws.range(0, 15) {
+        0..=2 => Intent::Node(VERBS[draws.range(0, 5) as usize], node),
+        3 => Intent::Heal,
+        4 => Intent::Undo,
+        5 => Intent::UndoExperiment,
+        6 | 7 => Intent::Step(draws.range(0, 3) as usize),
+        8 => Intent::StartOver,
+        9 => Intent::Film("nothing".into(), false),
+        10 => Intent::Ask(None, nonsense),
+        11 => Intent::Actions(vec![Action::Resume(node), Action::Crash(node)].into()),
+        _ => random_intent(lab, draws),
+    }
+}
+
+/// Returns whether the press was done.
+fn assert_check_agrees(lab: &mut Playback, intent: &Intent, context: &Context, case: &str) -> bool {
+    let before = (lab.run().session().plan(), lab.cursor());
+    let check = lab.check_press(intent.clone(), context);
+    assert_eq!((lab.run().session().plan(), lab.cursor()), before, "{case}: {intent:?}");
+    assert_eq!(check, lab.press(intent.clone(), context).map(drop), "{case}: {intent:?}");
+    check.is_ok()
+}
+
 #[test]
-fn a_check_foretells_whether_a_press_is_refused_and_changes_nothing() {
-    const WORDS: &str = "crash leader, crash S2, restart S2, pause S3, resume S3, cut off S4, reconnect S4, split, heal, put x 7, \
-        repair, undo, fault, request, show minority, remedy minority, remedy disruptive, show nothing, step 1";
-    let words = Vec::from_iter(WORDS.split(", "));
+fn a_check_gives_the_error_of_its_press_and_changes_nothing() {
+    let limits = Limits { actions: Some(vec!["cut".into(), "crash".into()]), ..Limits::default() };
+    let host = Context { is_by_host: true, ..Context::default() };
+    let contexts = [Context::default(), Context::default(), host, Context { limits, ..Context::default() }];
+    let others = ["raft/leader-crash", "raft/even-majority", "raft/challenge-lost-entry", "store/one-partition"];
+    for id in playgrounds().into_iter().chain(others.map(str::to_owned)) {
+        let mut outcomes = Vec::new();
+        for seed in 0..case_count(2, 30) {
+            let mut lab = open(&id, None, Lang::En);
+            let mut draws = Sequence::new(seed, Purpose::Workload, 2);
+            for n in 0..30 {
+                // Before the first event, no node has started.
+                if draws.range(0, 5) == 0 {
+                    lab.seek_event(0);
+                    lab.work(&mut |_| false);
+                }
+                let context = &contexts[draws.range(0, 3) as usize];
+                let intent = any_intent(&lab, &mut draws);
+                outcomes.push(assert_check_agrees(&mut lab, &intent, context, &format!("{id}, seed {seed}, press {n}")));
+                let later_us = lab.cursor().at_us + draws.range(0, 150_000);
+                seek(&mut lab, later_us);
+            }
+        }
+        assert!(outcomes.contains(&true) && outcomes.contains(&false), "{id}");
+    }
+}
+
+#[test]
+fn a_check_knows_the_films_and_a_fault_that_waits_for_its_moment() {
     let mut lab = open("raft/play", None, Lang::En);
-    let mut refusals = 0;
-    // The strides bring each intent into several situations.
-    for n in [1, 3, 7].into_iter().flat_map(|stride| (0..2 * words.len()).map(move |n| n * stride)) {
-        let words = words[n % words.len()];
-        let Ok(intent) = Intent::from_words(words, lab.run()) else { continue };
-        let before = lab.run().session().plan();
-        let check = lab.check_press(intent.clone(), &Context::default());
-        assert_eq!(lab.run().session().plan(), before, "{words}");
-        assert_eq!(check.is_ok(), lab.press(intent, &Context::default()).is_ok(), "{words}");
-        refusals += usize::from(check.is_err());
-        let later_us = lab.cursor().at_us + 50_000;
+    for (words, is_done) in [("show minority", true), ("remedy minority", false), ("remedy disruptive", true)] {
+        let intent = Intent::from_words(words, lab.run()).expect("it names a film");
+        assert_eq!(assert_check_agrees(&mut lab, &intent, &Context::default(), words), is_done, "{words}");
+    }
+    let mut lab = open("lock/play", None, Lang::En);
+    for _ in 0..3 {
+        lab.set_playing(true);
+        assert!(assert_check_agrees(&mut lab, &Intent::Button("fault".into()), &Context::default(), "lock/play"));
+        let later_us = lab.cursor().at_us + 300_000;
         seek(&mut lab, later_us);
     }
-    assert!((20..90).contains(&refusals), "{refusals} refusals");
 }

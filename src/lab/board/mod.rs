@@ -18,7 +18,7 @@ use crate::run::OpenRun;
 use netsplit_base::{NodeId, RunSide, sorted};
 use netsplit_contract::pair::part;
 use netsplit_contract::run::Run;
-use netsplit_sim::plan::Action;
+use netsplit_sim::plan::{Action, Cut};
 use netsplit_toolkit::board::BoardSpec;
 use netsplit_words::{self as words, Lang, render};
 
@@ -49,9 +49,17 @@ impl Switchboard<'_> {
         board.switches_of(node, &Partition::of(&board)).into_iter().find(|switch| switch.kind == kind)
     }
 
-    /// Parts these nodes from the others. Without any, it parts a minority.
-    pub(crate) fn split(&self, side: Vec<NodeId>) -> Press {
-        self.focused().map_or_else(|| Press::refused(String::new()), |board| Partition::of(&board).split(side))
+    /// The partition of these nodes from the others, or of a minority if there are none. The error says why that is impossible.
+    pub(crate) fn split(&self, side: Vec<NodeId>) -> Result<Cut, String> {
+        Partition::of(&self.focused().ok_or_else(String::new)?).split(side)
+    }
+
+    /// The actions that put a cut in place of the partition. The last one makes it.
+    pub(crate) fn partition(&self, cut: Cut) -> Vec<Action> {
+        match self.focused() {
+            Some(board) => Partition::of(&board).change_to(cut),
+            None => vec![Action::Cut(cut)],
+        }
     }
 
     pub(crate) fn heal(&self) -> Press {

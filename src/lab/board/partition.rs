@@ -90,16 +90,56 @@ impl<'a> Partition<'a> {
         Press { actions: self.replace(&self.partial_cuts, &sides), caption }
     }
 
-    /// Replaces the sides with two: these nodes, or else a minority, and all others.
-    pub(super) fn split(&self, side: Vec<NodeId>) -> Press {
+    /// The partition of these nodes, or else of a minority, from all others. The error says why there is none.
+    pub(super) fn split(&self, side: Vec<NodeId>) -> Result<Cut, String> {
         let side = if side.is_empty() { self.minority() } else { sorted::distinct(side) };
         if side.len() == self.board.spec.run.cluster().nodes() {
-            return Press::refused(self.board.sentence("board.last-node", side[0], ""));
+            return Err(self.board.sentence("board.last-node", side[0], ""));
         }
-        if self.sides.is_empty() {
-            return Press::of(Action::Cut(Cut::Islands(vec![side])));
+        Ok(Cut::Islands(vec![side]))
+    }
+
+    /// The actions that put a cut in place of the partition, and keep all other cuts. A one-way partition also replaces another.
+    pub(super) fn change_to(&self, cut: Cut) -> Vec<Action> {
+        let cut = self.with_all_nodes(cut);
+        let mut cuts = self.other_cuts();
+        if matches!(cut, Cut::OneWay { .. }) {
+            cuts.retain(|other| !matches!(other, Cut::OneWay { .. }));
         }
-        Press { actions: self.replace(&self.partial_cuts, &[side]), caption: String::new() }
+        // The world refuses a partition that cuts nothing, and the heal must not happen without it.
+        if self.has_only(&cuts) || self.links.links_of(&cut).unwrap_or_default().is_empty() {
+            return vec![Action::Cut(cut)];
+        }
+        cuts.push(cut);
+        self.replace(&cuts, &[])
+    }
+
+    /// A line through a picture misses the nodes that are not drawn. They stay with their companion, or else with the largest side.
+    fn with_all_nodes(&self, mut cut: Cut) -> Cut {
+        if let Cut::Islands(sides) = &mut cut
+            && sides.len() > 1
+        {
+            let largest = (0..sides.len()).max_by_key(|&n| sides[n].len()).unwrap_or_default();
+            for node in self.board.all_nodes() {
+                let side_of = |node: NodeId| sides.iter().position(|side| side.contains(&node));
+                if side_of(node).is_none() {
+                    let pair = self.board.spec.companions.iter().find(|(_, companion)| *companion == node);
+                    let side = pair.and_then(|(main, _)| side_of(*main)).unwrap_or(largest);
+                    sides[side].push(node);
+                }
+            }
+        }
+        cut
+    }
+
+    /// The cuts that make no sides, bridge or ring: single links, and those in one direction.
+    fn other_cuts(&self) -> Vec<Cut> {
+        self.partial_cuts.iter().filter(|cut| matches!(cut, Cut::OneWay { .. } | Cut::Links(_))).cloned().collect()
+    }
+
+    /// Whether nothing is cut beside these partial cuts.
+    fn has_only(&self, cuts: &[Cut]) -> bool {
+        self.sides.is_empty() && self.partial_cuts == cuts
     }
 
     /// The largest minority of the servers that have switches. They are neighbors in the picture, and the leader is among them. They
@@ -134,12 +174,16 @@ impl<'a> Partition<'a> {
         sorted::distinct(side)
     }
 
-    /// Ends all cuts.
+    /// Ends the partition and no other cut. Without a partition, it ends those.
     pub(super) fn heal(&self) -> Press {
         if self.links.cuts().is_empty() {
             return Press::refused(self.board.word("press.is-whole"));
         }
-        Press { actions: self.replace(&[], &[]), caption: String::new() }
+        let kept = self.other_cuts();
+        if kept.is_empty() || self.has_only(&kept) {
+            return Press { actions: self.replace(&[], &[]), caption: String::new() };
+        }
+        Press { actions: self.replace(&kept, &[]), caption: self.board.word("press.other-cuts-stay") }
     }
 
     /// Whether each of these links is cut by itself, and not just by a partition.

@@ -2,7 +2,7 @@
 
 use super::Playback;
 use super::transport::JobId;
-use netsplit_sim::plan::{Action, Intervention};
+use netsplit_sim::plan::Action;
 use netsplit_timeline::{Acted, BranchId};
 
 impl Playback {
@@ -51,8 +51,9 @@ impl Playback {
         Ok(done)
     }
 
-    /// Undoes the last user action or group on a new branch, and starts a seek to the cursor's time there. During a comparison it
-    /// undoes on both branches. Undoing a traitor's message returns to that turn, and undoing a move to the branch before it.
+    /// Undoes the last press before the cursor and all later ones on a new branch, and starts a seek to the cursor's time there.
+    /// During a comparison it undoes on both branches. Undoing a traitor's message returns to that turn, and undoing a move to the
+    /// branch before it.
     pub fn undo(&mut self) -> Result<JobId, netsplit_timeline::Error> {
         if self.undo_move() || self.undo_earlier_move() {
             return Ok(self.transport.begin());
@@ -66,12 +67,10 @@ impl Playback {
 
     /// Follows the session to the branch that an undo has made, and starts the seek there.
     pub(crate) fn after_undo(&mut self, parent: BranchId) -> JobId {
-        let before = self.run.interventions().to_vec();
+        let mut inherited = self.run.interventions().to_vec();
         self.run.branch_changed();
-        let inherited = self.run.interventions().to_vec();
+        let gone = inherited.split_off(self.run.interventions().len());
         self.inherit_from(parent, &inherited);
-        let left: Vec<u32> = self.run.interventions().iter().map(|done| done.n).collect();
-        let gone: Vec<Intervention> = before.into_iter().filter(|done| !left.contains(&done.n)).collect();
         self.undo_on_compared(&gone);
         self.run.return_to_turn(&gone);
         self.transport.begin()

@@ -36,9 +36,10 @@ impl Playback {
         if shared == self.run.interventions().len() {
             return Ok(());
         }
-        for branch in self.run.session().branches().iter().rev() {
-            if route.shared(&branch.interventions) == branch.interventions.len() {
-                return self.switch_branch(branch.id.0);
+        for branch in self.run.session().branch_ids().rev() {
+            let script = self.run.session().script_on(branch);
+            if route.shared(script) == script.len() {
+                return self.switch_branch(branch.0);
             }
         }
         self.catch_up()?;

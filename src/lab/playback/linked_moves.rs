@@ -75,8 +75,9 @@ impl Playback {
         self.halt();
         let cursor = self.run.session().cursor();
         // A reload brings back all branches.
-        if let Some(source) = self.run.session().branches().iter().find(|branch| branch.interventions == earlier.before) {
-            let _ = self.switch_branch(source.id.0);
+        let session = self.run.session();
+        if let Some(source) = session.branch_ids().find(|branch| session.script_on(*branch) == earlier.before) {
+            let _ = self.switch_branch(source.0);
         } else {
             let Some(first) = earlier.unmoved() else { return false };
             let name = BranchName::Acted { action: first.action.clone(), at_us: first.at.at_us };
@@ -85,6 +86,8 @@ impl Playback {
             self.run.session_mut().visit_trial(trial);
             self.run.replace_before(Vec::new());
             self.run.branch_changed();
+            // The time bar keeps its length, and so the flags after the cursor.
+            self.run.session_mut().seek_time(cursor.end_us);
         }
         self.run.session_mut().seek_moment_begin(all_of(cursor.moment.at_us));
         true

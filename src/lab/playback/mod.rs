@@ -17,7 +17,7 @@ mod still;
 mod sweep;
 mod transport;
 
-pub use crate::run::{Goals, OpenRun, Spent};
+pub use crate::run::{Goals, OpenRun, Spent, branch_list::BranchList, origin::FilmPhase};
 pub use crate::stage::Stage;
 pub use netsplit_toolkit::service::ServiceState;
 pub use still::{Still, StillCaption};

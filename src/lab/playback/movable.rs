@@ -39,11 +39,12 @@ impl Playback {
         if script.is_empty() || self.run.check_can_move().is_err() {
             return rows;
         }
+        let switched = self.run.switched_keys(script);
         let mut start = 0;
         while start < script.len() {
             let count = Self::press_length(&script[start..]);
             if count > 0 {
-                rows.push(self.movable_row(script, start..start + count));
+                rows.push(self.movable_row(script, start..start + count, &switched));
             }
             start += count.max(1);
         }
@@ -53,16 +54,17 @@ impl Playback {
     /// The number of actions at the start of a nonempty script that came from one button press, and so move in time together.
     /// It is 0 if the first action cannot be moved.
     fn press_length(script: &[Intervention]) -> usize {
-        movable_together(script).iter().take_while(|done| done.shares_press(&script[0])).count()
+        let count = script.iter().take_while(|done| done.shares_press(&script[0])).count();
+        movable_together(&script[..count]).len()
     }
 
     /// Describes the actions of one button press, at these indexes in the script, so that the reader can move them in time:
     /// their time, the allowed range, and their previous time if they were moved last.
-    fn movable_row(&self, script: &[Intervention], indexes: Range<usize>) -> MovableRow {
+    fn movable_row(&self, script: &[Intervention], indexes: Range<usize>, switched: &[String]) -> MovableRow {
         let press = &script[indexes.clone()];
         let first = &press[0];
         let branch = self.run.session().cursor().branch;
-        let range = self.run.move_range(script, indexes, self.horizon_us());
+        let range = self.run.move_range(script, indexes, self.horizon_us(), switched);
         let was_us = self.move_to_undo().filter(|(n, _)| *n == first.n).map(|(_, was_us)| was_us);
         MovableRow {
             ids: press.iter().map(|done| done.n).collect(),
@@ -78,7 +80,7 @@ impl Playback {
     }
 
     /// The number and the earlier time of the action whose move Undo would take back.
-    fn move_to_undo(&self) -> Option<(u32, u64)> {
+    pub(crate) fn move_to_undo(&self) -> Option<(u32, u64)> {
         if let Some(latest) = self.latest_move() {
             return Some((latest.n, latest.was_us));
         }

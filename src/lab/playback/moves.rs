@@ -121,7 +121,7 @@ impl Playback {
         self.transport.playing = false;
         self.moves.ticket = Arc::default();
         self.load_scripted_run();
-        let range = self.run.move_range(&press.script, press.indexes.clone(), self.horizon_us());
+        let range = self.run.move_range(&press.script, press.indexes.clone(), self.horizon_us(), &press.switched);
         let at_us = at_us.clamp(*range.start(), *range.end());
         let cursor = self.moves.preview.as_ref().map_or(self.run.session().cursor().moment, |preview| preview.origin.moment());
         let record =

@@ -117,7 +117,8 @@ impl Playback {
         let source = self.move_source();
         let press = self.run.movable_press(source, ids)?;
         let limit_us = options.to_us.unwrap_or(self.horizon_us());
-        let (first_us, last_us) = self.run.move_range(&press.script, press.indexes.clone(), limit_us).into_inner();
+        let (first_us, last_us) =
+            self.run.move_range(&press.script, press.indexes.clone(), limit_us, &press.switched).into_inner();
         let to_us = options.to_us.unwrap_or(last_us).clamp(first_us, last_us);
         let from_us = options.from_us.unwrap_or(first_us).clamp(first_us, to_us);
         let until_us = options.until_us.unwrap_or(self.default_judging_us(&press, to_us));

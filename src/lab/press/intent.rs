@@ -2,10 +2,9 @@
 
 use crate::run::OpenRun;
 use netsplit_base::NodeId;
-use netsplit_contract::inspect::NodeStatus;
 use netsplit_scenario::compile;
 use netsplit_scenario::lesson::node_named;
-use netsplit_sim::plan::{Action, Operation};
+use netsplit_sim::plan::{Action, Cut, Operation};
 use netsplit_view::problem::Problem;
 
 /// What the reader asks for with one press. The lab finds the actions for it at the cursor.
@@ -21,7 +20,9 @@ pub enum Intent {
     Node(NodeVerb, NodeId),
     /// Parts these nodes from all others, in place of any earlier partition. Without nodes, the lab chooses a minority.
     Split(Vec<NodeId>),
-    /// Ends every partition.
+    /// A partition of any shape, in place of any earlier one.
+    Partition(Cut),
+    /// Ends the partition or, if there is none, all other cuts.
     Heal,
     /// A request. Without a client, the clients take turns.
     Ask(Option<NodeId>, Operation),
@@ -44,19 +45,6 @@ pub enum NodeVerb {
     Resume,
     CutOff,
     Reconnect,
-}
-
-impl NodeVerb {
-    /// Whether a node with this status can undergo it.
-    pub(super) fn suits(self, status: NodeStatus) -> bool {
-        match self {
-            NodeVerb::Crash => matches!(status, NodeStatus::Running | NodeStatus::Paused),
-            NodeVerb::Restart => matches!(status, NodeStatus::Crashed | NodeStatus::Halted),
-            NodeVerb::Pause => status == NodeStatus::Running,
-            NodeVerb::Resume => status == NodeStatus::Paused,
-            NodeVerb::CutOff | NodeVerb::Reconnect => true,
-        }
-    }
 }
 
 /// Actions, and what to say if all of them succeed.

@@ -2,7 +2,7 @@
 
 use super::Context;
 use crate::playback::Playback;
-use netsplit_sim::plan::Action;
+use netsplit_sim::plan::{Action, Cut};
 use netsplit_view::problem::Problem;
 use netsplit_view::rows::ChallengeRow;
 
@@ -37,9 +37,11 @@ impl Limits {
     }
 }
 
-/// A heal that makes way for a partition is a part of it.
+/// A heal that makes way for a partition is a part of it, and so are the holds and cuts that come back after it.
 fn replaces_partition(actions: &[Action]) -> bool {
-    matches!(actions, [Action::Heal(_), Action::Cut(_)] | [Action::Heal(_), Action::Hold(_), Action::Cut(_)])
+    let [Action::Heal(_), renewed @ .., Action::Cut(cut)] = actions else { return false };
+    let is_renewal = |action: &Action| matches!(action, Action::Hold(_) | Action::Cut(Cut::OneWay { .. } | Cut::Links(_)));
+    !matches!(cut, Cut::Links(_)) && renewed.iter().all(is_renewal)
 }
 
 fn keeps_rules(challenge: &ChallengeRow, actions: &[Action]) -> bool {
@@ -49,7 +51,9 @@ fn keeps_rules(challenge: &ChallengeRow, actions: &[Action]) -> bool {
     let are_offered = named.iter().all(|action| offers.names.iter().any(|name| name == action.name()));
     let left = challenge.actions_max.map_or(usize::MAX, |most| most.saturating_sub(challenge.actions) as usize);
     let is_repeated = |name: &String| actions.iter().filter(|action| action.name() == name).count() > 1;
-    are_offered && actions.len() - usize::from(replaces) <= left && !offers.once.iter().any(is_repeated)
+    let holds = actions.iter().filter(|action| matches!(action, Action::Hold(_))).count();
+    let count = if replaces { 1 + holds } else { actions.len() };
+    are_offered && count <= left && !offers.once.iter().any(is_repeated)
 }
 
 impl Playback {

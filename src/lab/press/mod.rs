@@ -1,10 +1,12 @@
 //! A press: one intent in, and one result out.
 //!
-//! `intent` has what a reader can ask for, `resolve` finds its actions, and `limits` decides whether they are allowed. `step` and
-//! `undo` have the rules of those two buttons. This file takes the actions, words the caption and decides whether to play on.
+//! `intent` has what a reader can ask for, `resolve` finds its actions, and `limits` decides whether they are allowed. `prepare`
+//! makes all refusals. `step` and `undo` have the rules of those two buttons. This file takes the actions, words the caption and
+//! decides whether to play on.
 
 mod intent;
 mod limits;
+mod prepare;
 mod resolve;
 mod step;
 mod undo;
@@ -24,6 +26,7 @@ use netsplit_sim::plan::{Action, Plan};
 use netsplit_view::problem::Problem;
 use netsplit_view::rows::EventRow;
 use netsplit_words as words;
+use prepare::{Prepared, prepare};
 use serde::Serialize;
 
 /// What the page knows about a press or a cue, and the run does not.
@@ -38,6 +41,8 @@ pub struct Context {
     pub stays_paused: bool,
     /// Whether playback stops where a lesson's step is due.
     pub waits_for_steps: bool,
+    /// Whether a lesson's step is refused unless it is the open one.
+    pub keeps_step_order: bool,
     /// Whether the reader has yet to make the lesson's prediction.
     pub asks_prediction: bool,
     /// The real time in milliseconds, which decides how long a caption stays.
@@ -71,44 +76,35 @@ pub struct Pressed {
 impl Playback {
     /// Does what the reader asks for. All of its actions are undone, moved and told together.
     pub fn press(&mut self, intent: Intent, context: &Context) -> Result<Pressed, Problem> {
-        if self.run.code_waits() {
-            return Err(self.refusal("code-waits"));
-        }
-        self.settle();
+        let prepared = prepare(self, intent, context)?;
         self.begin_cue(context.now_ms);
-        let pressed = self.perform(intent, context)?;
+        let pressed = self.perform(prepared, context)?;
         Ok(Pressed { cued: self.end_cue(), ..pressed })
     }
 
     /// Says why a press would be refused at the cursor, and changes nothing.
     pub fn check_press(&mut self, intent: Intent, context: &Context) -> Result<(), Problem> {
-        let is_possible = match intent {
-            Intent::Step(step) if self.run.lesson().is_none_or(|lesson| step >= lesson.steps.len()) => {
-                return Err(self.refusal("no-such-control"));
-            }
-            Intent::Step(step) => self.story().is_some_and(|story| story.marks.len() == step),
-            Intent::Undo | Intent::UndoExperiment => self.can_undo(&context.limits),
-            Intent::Film(id, with_remedy) => return self.check_film(&id, with_remedy),
-            Intent::StartOver => true,
-            Intent::Node(verb, node) if !verb.suits(self.run.session().run().brief_nodes()[node.index()].status) => false,
-            other => return self.resolve(other, context).map(drop),
-        };
-        if is_possible { Ok(()) } else { Err(self.refusal("cannot-now")) }
+        prepare(self, intent, context).map(drop)
     }
 
-    fn perform(&mut self, intent: Intent, context: &Context) -> Result<Pressed, Problem> {
-        if let Some(waiting) = self.wait_for_fault(&intent, context) {
-            return Ok(waiting);
-        }
-        let is_request = matches!(intent, Intent::Ask(..));
-        let chosen = match intent {
-            Intent::Step(step) => return self.press_step(step, context),
-            Intent::Undo => return self.press_undo(context),
-            Intent::UndoExperiment => return self.press_undo_experiment(context),
-            Intent::Film(..) if !context.limits.are_none() => return Err(self.refusal("embed-forbids")),
-            Intent::Film(id, with_remedy) => return self.open_film(&id, with_remedy),
-            Intent::StartOver => return self.start_over(),
-            other => self.resolve(other, context)?,
+    fn perform(&mut self, prepared: Prepared, context: &Context) -> Result<Pressed, Problem> {
+        let is_request = matches!(prepared, Prepared::Request(_));
+        let chosen = match prepared {
+            Prepared::Actions(chosen) | Prepared::Request(chosen) => chosen,
+            Prepared::LaterPartition(at_us, cut) => {
+                self.seek_time(at_us);
+                self.work(&mut |_| false);
+                self.resolve(Intent::Partition(cut), context)?
+            }
+            Prepared::Early(caption) => {
+                self.captions.say(caption.clone());
+                return Ok(Pressed { caption, is_early: true, ..Pressed::default() });
+            }
+            Prepared::Step(step) => return self.press_step(step, context),
+            Prepared::Undo => return self.press_undo(),
+            Prepared::UndoExperiment => return self.press_undo_experiment(),
+            Prepared::Film(id, with_remedy) => return self.open_film(&id, with_remedy),
+            Prepared::StartOver => return self.start_over(),
         };
         let mut pressed = self.take(chosen, context)?;
         if is_request && !pressed.plays && !context.is_by_host && self.answer_needs_play() {
@@ -116,16 +112,6 @@ impl Playback {
         }
         self.show_actions(&pressed, context);
         Ok(pressed)
-    }
-
-    /// The main fault's moment may come and go within a second, so a reader's press during playback waits for it.
-    fn wait_for_fault(&mut self, intent: &Intent, context: &Context) -> Option<Pressed> {
-        if !self.transport.playing || context.is_by_host || !matches!(intent, Intent::Button(id) if id == "fault") {
-            return None;
-        }
-        let caption = self.run.board().quick_actions().into_iter().find_map(|button| button.waiting)?;
-        self.captions.say(caption.clone());
-        Some(Pressed { caption, is_early: true, ..Pressed::default() })
     }
 
     /// Tells the actions of a press, and plays on if that shows their effect.
@@ -143,10 +129,15 @@ impl Playback {
     /// Applies actions that are allowed, and words their caption.
     fn take(&mut self, Chosen { actions, caption, note }: Chosen, context: &Context) -> Result<Pressed, Problem> {
         let lang = self.run.lang();
-        let parent = self.run.name_of(self.run.session().cursor().branch);
+        let parent = self.run.session().cursor().branch;
         let shows_effect = self.is_free() && !matches!(&actions[..], [only] if is_on_one_item(only));
         let count = actions.len();
-        let acted = self.act_everywhere(actions)?;
+        // A link's later actions have no flags yet, so they must not follow the reader's. Those of a lesson are its steps.
+        let has_lesson = self.run.lesson().is_some();
+        self.run.session_mut().keep_later_actions(has_lesson);
+        let acted = self.act_everywhere(actions);
+        self.run.session_mut().keep_later_actions(true);
+        let acted = acted?;
         let script = self.run.interventions();
         let mut pressed = Pressed {
             actions: script[script.len() - acted.done.min(script.len())..].iter().map(|done| done.action.clone()).collect(),
@@ -164,7 +155,7 @@ impl Playback {
             }
         }
         if acted.branched {
-            pressed.add(&words::format(lang, "press.branched", &[("branch", &parent)]));
+            pressed.add(&words::format(lang, "press.branched", &[("branch", &self.run.name_of(parent))]));
         }
         pressed.add(&self.refusals_in_comparison(&acted));
         if acted.done == count {
@@ -238,12 +229,6 @@ impl Playback {
     fn open_film(&self, id: &str, with_remedy: bool) -> Result<Pressed, Problem> {
         let (film, origin) = self.run.rehearse(id, with_remedy)?;
         Ok(Pressed { opens: Some(opening(film.plan.clone(), Some(origin))), film: Some(film), ..Pressed::default() })
-    }
-
-    fn check_film(&self, id: &str, with_remedy: bool) -> Result<(), Problem> {
-        let films = self.run.playground().ok_or_else(|| self.refusal("no-playground"))?.demonstrations;
-        let is_known = films.iter().any(|film| film.id == id && (film.remedy.is_some() || !with_remedy));
-        if is_known { Ok(()) } else { self.open_film(id, with_remedy).map(drop) }
     }
 
     fn start_over(&self) -> Result<Pressed, Problem> {

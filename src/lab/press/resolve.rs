@@ -4,7 +4,7 @@ use super::{Chosen, Context, Intent, NodeVerb};
 use crate::board::Press;
 use crate::playback::Playback;
 use netsplit_base::NodeId;
-use netsplit_sim::plan::Action;
+use netsplit_sim::plan::{Action, Cut};
 use netsplit_view::problem::Problem;
 use netsplit_words as words;
 
@@ -21,7 +21,11 @@ impl Playback {
             Intent::Button(id) => self.button(&id, context)?,
             Intent::Switch(kind, node) => self.flip(&kind, node)?,
             Intent::Node(verb, node) => self.act_on_node(verb, node),
-            Intent::Split(side) => self.run.board().split(side).into(),
+            Intent::Split(side) => match self.run.board().split(side) {
+                Ok(cut) => partition(self, cut, context),
+                Err(caption) => Chosen { caption, ..Chosen::default() },
+            },
+            Intent::Partition(cut) => partition(self, cut, context),
             Intent::Heal => self.run.board().heal().into(),
             Intent::Ask(client, operation) => self.run.board().ask(client, context.selected, operation).into(),
             Intent::Actions(chosen) => chosen,
@@ -88,4 +92,14 @@ impl Playback {
         let key = if turns_on { "press.is-cut-off" } else { "press.is-connected" };
         Chosen { caption: words::format(self.run.lang(), key, &[("node", &self.run.display_name(node))]), ..Chosen::default() }
     }
+}
+
+/// Where the reader may not heal the earlier partition, the new one adds to it.
+fn partition(lab: &mut Playback, cut: Cut, context: &Context) -> Chosen {
+    let mut actions = lab.run.board().partition(cut);
+    if actions.len() == 1 || lab.admit(&actions, context).is_ok() {
+        return actions.into();
+    }
+    let note = words::word(lab.run.lang(), "press.partition-stays").to_owned();
+    Chosen { note, ..Vec::from_iter(actions.pop()).into() }
 }

@@ -33,9 +33,6 @@ impl Playback {
 
     /// Takes a step's actions at their moment. A step is the author's, so an embed's choice of actions does not apply to it.
     pub(super) fn press_step(&mut self, step: usize, context: &Context) -> Result<Pressed, Problem> {
-        if self.run.lesson().is_none() || step > self.run.steps().done().len() {
-            return Err(self.refusal("no-such-control"));
-        }
         // The nodes start at time 0, and a step cannot act on them before that.
         if self.cursor().at_us == 0 && self.run.node_counts().not_started > 0 {
             self.transport.playing = false;

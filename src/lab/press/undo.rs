@@ -1,9 +1,10 @@
 //! Undo as a press.
 
-use super::{Context, Limits, Pressed, sentence};
+use super::{Limits, Pressed, sentence};
 use crate::playback::{MovableRow, Playback};
 use netsplit_base::Level;
-use netsplit_sim::plan::{Action, Intervention};
+use netsplit_sim::plan::Intervention;
+use netsplit_timeline::session::new_cut;
 use netsplit_view::problem::Problem;
 use netsplit_words as words;
 
@@ -20,14 +21,12 @@ impl Playback {
 
     /// The press whose move Undo would take back, and its earlier time.
     fn last_moved(&self) -> Option<(MovableRow, u64)> {
-        self.movable().into_iter().find_map(|row| row.was_us.map(|was_us| (row, was_us)))
+        let (n, was_us) = self.move_to_undo()?;
+        Some((self.movable().into_iter().find(|row| row.ids[0] == n)?, was_us))
     }
 
-    /// Takes back the last move, or else the last press.
-    pub(super) fn press_undo(&mut self, context: &Context) -> Result<Pressed, Problem> {
-        if !self.run.interventions().is_empty() && !self.can_undo(&context.limits) {
-            return Err(self.refusal("embed-forbids"));
-        }
+    /// Takes back the last move, or else the last press before the cursor and all later ones.
+    pub(super) fn press_undo(&mut self) -> Result<Pressed, Problem> {
         let moved = self.last_moved();
         let before = self.before_undo();
         self.undo().map_err(|error| self.problem(&error))?;
@@ -36,10 +35,7 @@ impl Playback {
         Ok(self.tell_undo(words::format(self.run.lang(), "press.move-undone", &[("action", &moved.name), ("at", &at)])))
     }
 
-    pub(super) fn press_undo_experiment(&mut self, context: &Context) -> Result<Pressed, Problem> {
-        if self.experiment().is_some_and(|experiment| !context.limits.allow(&experiment.actions, experiment.from_us)) {
-            return Err(self.refusal("embed-forbids"));
-        }
+    pub(super) fn press_undo_experiment(&mut self) -> Result<Pressed, Problem> {
         let before = self.before_undo();
         self.undo_experiment().map_err(|error| self.problem(&error))?;
         self.pause();
@@ -59,17 +55,20 @@ impl Playback {
         (self.run.name_of(self.run.session().cursor().branch), self.run.interventions().to_vec())
     }
 
-    fn undone_caption(&self, (branch, mut gone): (String, Vec<Intervention>)) -> String {
+    fn undone_caption(&self, (branch, before): (String, Vec<Intervention>)) -> String {
         let lang = self.run.lang();
-        gone.retain(|done| !self.run.interventions().iter().any(|left| left.n == done.n));
-        // A partition stands for its press, rather than the heal that made way for it.
-        let cut = gone.iter().find(|done| matches!(done.action, Action::Cut(_)));
-        let Some(named) = cut.or(gone.first()) else { return String::new() };
+        let (left, gone) = before.split_at_checked(self.run.interventions().len()).unwrap_or_default();
+        let Some(first) = gone.first() else { return String::new() };
+        let (press, later) = gone.split_at(gone.iter().take_while(|done| done.shares_press(first)).count());
+        let cut = new_cut(press, left);
+        let title = sentence(self.run.action_title(cut.unwrap_or(&first.action)));
         // A playground's buttons take many actions, for which no single one stands.
-        let what = if self.run.is_live() && gone.len() > 1 && cut.is_none() {
+        let what = if self.run.is_live() && press.len() > 1 && cut.is_none() {
             words::format(lang, "press.last-actions", &[("n", &gone.len().to_string())])
+        } else if later.is_empty() {
+            title
         } else {
-            sentence(self.run.action_title(&named.action))
+            format!("{title} {}", words::word(lang, "press.later-undone"))
         };
         words::format(lang, "press.undone", &[("what", &what), ("branch", &branch)])
     }

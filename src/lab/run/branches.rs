@@ -1,13 +1,12 @@
-//! The branches of the open run: their names, and the actions that the reader takes on them.
+//! The branches of the open run, and the actions that the reader takes on them.
 
 use super::OpenRun;
-use super::rows::{BranchRow, InterventionRow};
-use litemap::LiteMap;
+use super::branch_list::BranchList;
+use super::rows::BranchRow;
 use netsplit_base::{EventId, NodeId, RunSide, sorted};
 use netsplit_contract::inspect::{NodeBefore, NodeStatus, RequestWay};
-use netsplit_sim::plan::{Action, Intervention};
-use netsplit_timeline::{Acted, BranchId, BranchInfo, BranchName};
-use netsplit_words as words;
+use netsplit_sim::plan::Action;
+use netsplit_timeline::{Acted, BranchId};
 
 /// The maximum number of node snapshots kept from just before user actions.
 const BEFORE_MAX: usize = 256;
@@ -24,14 +23,8 @@ impl OpenRun {
             self.session.seek_moment_begin(here.moment);
             self.session.finish();
         }
-        let action = if action.reaches(RunSide::First) { action.in_run(self.focus()) } else { action };
-        if !action.reaches(RunSide::First) {
-            // The second run's events must be reported in the order in which it executed them.
-            for _ in 0..self.session.pair().map_or(0, |pair| pair.echoes()) {
-                self.session.step();
-            }
-        }
-        self.session.start_nodes_for(&action)?;
+        let action = aimed(action, self.focus());
+        self.session.lead_up_to(&action)?;
         // The sentence of a betrayal does not depend on the earlier state.
         let target = if matches!(action, Action::Traitor { .. }) { None } else { action.node() };
         let mut before = target.and_then(|node| self.session.part(RunSide::First).node_before(node));
@@ -62,9 +55,7 @@ impl OpenRun {
     }
 
     pub(crate) fn name_of(&self, branch: BranchId) -> String {
-        let branches = self.session.branches();
-        let names = self.branch_names(&branches);
-        branches.iter().zip(names).find(|(info, _)| info.id == branch).map(|(_, name)| name).unwrap_or_default()
+        BranchList::of(self).name(branch)
     }
 
     /// Keeps a node's state from just before a user's action, for the sentence of the action's event. When `BEFORE_MAX` states
@@ -109,73 +100,16 @@ impl OpenRun {
 
     /// All branches, ordered by id.
     pub fn branches(&self) -> Vec<BranchRow> {
-        let branches = self.session.branches();
-        branches.iter().zip(self.branch_names(&branches)).map(|(branch, name)| self.branch(branch, name)).collect()
-    }
-
-    /// The branch names. Sentences identify branches only by name, so duplicates get a number appended.
-    pub(crate) fn branch_names(&self, branches: &[BranchInfo]) -> Vec<String> {
-        let mut names: Vec<String> = branches.iter().map(|branch| self.branch_name(&branch.name)).collect();
-        if names.len() > 1 {
-            number_duplicates(&mut names);
-        }
-        names
+        BranchList::of(self).rows(|_| true)
     }
 
     pub(crate) fn branch_changed(&mut self) {
         self.interventions = self.session.script_on(self.session.cursor().branch).to_vec();
         self.fault_log.take();
     }
-
-    fn branch(&self, branch: &BranchInfo, name: String) -> BranchRow {
-        let intervention = |done: &Intervention| InterventionRow {
-            n: done.n,
-            at_us: done.at.at_us,
-            text: self.action_title(&done.action),
-            action: done.action.clone(),
-            missed: branch.missed.iter().any(|missed| missed.n == done.n),
-        };
-        BranchRow {
-            id: branch.id.0,
-            name,
-            parent: branch.parent.map(|parent| parent.0),
-            from_event: branch.from_event,
-            from_us: branch.from_us,
-            events: branch.events,
-            end_us: branch.end_us,
-            current: branch.current,
-            interventions: branch.interventions.iter().map(intervention).collect(),
-        }
-    }
-
-    fn branch_name(&self, name: &BranchName) -> String {
-        let lang = &self.row_context().lang;
-        let title = |action: &Action| self.action_title(action);
-        let property = |id: &'static str| words::property_name(*lang, id).to_owned();
-        let (key, action, at_us) = match name {
-            BranchName::Custom(name) => return name.clone(),
-            BranchName::Found { property: id, at_us } => ("branch.found", property(id), *at_us),
-            BranchName::Shortest { property: id, at_us } => ("branch.shortest", property(id), *at_us),
-            BranchName::Original => ("branch.original", String::new(), 0),
-            BranchName::Acted { action, at_us } => ("branch.acted", title(action), *at_us),
-            BranchName::Forked { at_us } => ("branch.forked", String::new(), *at_us),
-            BranchName::Undone { action, at_us } => ("branch.undone", title(action), *at_us),
-        };
-        words::format(*lang, key, &[("action", &action), ("at", &words::time(*lang, at_us))])
-    }
 }
 
-/// Appends a number to every name that repeats an earlier one.
-fn number_duplicates(names: &mut [String]) {
-    let mut taken = LiteMap::new_vec();
-    for name in names {
-        let own = name.clone();
-        let mut n = taken.get(&own).copied().unwrap_or(0);
-        while taken.contains_key(&*name) {
-            n += 1;
-            *name = format!("{own} ({})", n + 1);
-        }
-        taken.insert(own, n);
-        taken.entry(name.clone()).or_insert(0);
-    }
+/// In a pair, an action on a message or a timer of the first run means that of the run with the focus.
+pub(crate) fn aimed(action: Action, focus: RunSide) -> Action {
+    if action.reaches(RunSide::First) { action.in_run(focus) } else { action }
 }

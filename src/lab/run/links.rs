@@ -39,8 +39,7 @@ impl OpenRun {
 
     /// A shorter link. Its replay notices a difference from this run, but cannot say where that begins.
     pub(crate) fn link_without_marks(&self, scenario: Option<&str>) -> Link {
-        let branches = self.session.branches();
-        let is_original = branches.iter().any(|branch| branch.current && branch.name == BranchName::Original);
+        let is_original = *self.session.name_on(self.session.cursor().branch) == BranchName::Original;
         Link {
             scenario: scenario.map(str::to_owned),
             plan: self.session.plan(),

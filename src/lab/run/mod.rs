@@ -1,7 +1,8 @@
 //! The open run: a session with its kind, its plans, the reader's actions and a language. Its methods read it at the cursor, and
 //! each file has those of one subject.
 
-mod branches;
+pub(crate) mod branch_list;
+pub(crate) mod branches;
 mod challenge;
 pub(crate) mod code;
 pub(crate) mod controls;
@@ -10,7 +11,7 @@ pub(crate) mod kind;
 pub(crate) mod lesson;
 mod links;
 pub(crate) mod moved_ending;
-mod origin;
+pub(crate) mod origin;
 pub(crate) mod pair;
 pub(crate) mod playground;
 pub(crate) mod presses;
@@ -27,6 +28,7 @@ pub(crate) mod time_bar;
 mod traitors;
 pub(crate) mod walkthrough;
 
+use branch_list::WordedNames;
 use kind::RunKind;
 use links::OpenedLink;
 use netsplit_base::{EventId, NodeId, RunSide};
@@ -65,6 +67,7 @@ pub struct OpenRun {
     /// Hiding them turns a picture into a problem for the reader. It never changes the run.
     answers: Answers,
     fault_log: RefCell<Option<FaultLog>>,
+    branch_names: RefCell<WordedNames>,
     /// By run.
     row_contexts: [RowContext; 2],
     opened_link: Option<OpenedLink>,
@@ -128,6 +131,7 @@ impl OpenRun {
             before: Vec::new(),
             answers: Answers::Shown,
             fault_log: RefCell::default(),
+            branch_names: RefCell::default(),
             opened_link: None,
             original_engine: None,
             origin: None,

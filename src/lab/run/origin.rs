@@ -8,6 +8,28 @@ use netsplit_scenario::{free_play, library};
 use netsplit_share::{Origin, SavedRun};
 use netsplit_sim::plan::Plan;
 use netsplit_view::problem::Problem;
+use serde::Serialize;
+
+/// Where the cursor is in the film with which a run opened.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum FilmPhase {
+    Playing,
+    /// At or after its last frame. Only then is its result true of the run.
+    Ended,
+}
+
+impl FilmPhase {
+    /// `None` without a film, and if the current branch has left it before its last frame.
+    pub fn of(run: &OpenRun) -> Option<FilmPhase> {
+        let film = run.opened_film()?;
+        let later = run.interventions().strip_prefix(&film.actions[..])?;
+        if later.first().is_some_and(|done| done.at.at_us < film.end_us) {
+            return None;
+        }
+        Some(if run.session().cursor().moment.at_us < film.end_us { FilmPhase::Playing } else { FilmPhase::Ended })
+    }
+}
 
 impl OpenRun {
     /// A link of an earlier version names no film, but may have a film's plan.
@@ -48,7 +70,7 @@ impl OpenRun {
 
     /// Whether the reader has added nothing to a film.
     pub fn is_only_film(&self) -> bool {
-        self.film().is_some() && self.session.branches().len() == 1
+        self.film().is_some() && self.session.branch_ids().len() == 1
     }
 
     fn opened_film(&self) -> Option<&netsplit_scenario::film::Film> {

@@ -132,8 +132,8 @@ impl OpenRun {
         let mut plan = Plan { interventions: Vec::new(), ..self.session.plan() };
         // An action that was undone has left its server behind, so all branches count.
         let mut actions = Vec::new();
-        for branch in self.session.branches() {
-            actions.extend(self.session.script_on(branch.id).iter().map(|done| &done.action));
+        for branch in self.session.branch_ids() {
+            actions.extend(self.session.script_on(branch).iter().map(|done| &done.action));
         }
         (self.controls().remove_added_servers)(&mut plan, &actions);
         plan.settings.retain(|setting| setting.name != KEPT_BEHAVIOUR);

@@ -71,14 +71,20 @@ impl OpenRun {
         lesson.invited_action(self.session.whole()).is_some_and(|invited| first.action == invited)
     }
 
-    /// The times up to `to_us` to which some actions of a script may move.
-    pub(crate) fn move_range(&self, script: &[Intervention], indexes: Range<usize>, to_us: u64) -> RangeInclusive<u64> {
-        let switched = self.switched_keys(&script[indexes.clone()]);
-        range_of(script, indexes, self.move_bounds(to_us), &switched)
+    /// The times up to `to_us` to which some actions of a script may move. Requests for the `switched` keys count as faults.
+    pub(crate) fn move_range(
+        &self,
+        script: &[Intervention],
+        indexes: Range<usize>,
+        to_us: u64,
+        switched: &[String],
+    ) -> RangeInclusive<u64> {
+        range_of(script, indexes, self.move_bounds(to_us), switched)
     }
 
     /// The keys of the requests that the switches of a system's boards send. They matter only if these actions have a request.
-    fn switched_keys(&self, own: &[Intervention]) -> Vec<String> {
+    /// Reading the boards is costly.
+    pub(crate) fn switched_keys(&self, own: &[Intervention]) -> Vec<String> {
         if !own.iter().any(|done| matches!(done.action, Action::Request { .. })) {
             return Vec::new();
         }

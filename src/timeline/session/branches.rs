@@ -3,10 +3,11 @@
 use super::{Acted, BranchCursor, Error, Job, Session, Target, Undone};
 use crate::branch::{Branch, BranchId, BranchInfo, BranchName, Divergence};
 use crate::player::Player;
-use netsplit_base::NodeId;
+use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::NodeStatus;
-use netsplit_contract::pair::part;
+use netsplit_contract::pair::{Pair, part};
 use netsplit_sim::plan::{Action, Intervention, Moment};
+use netsplit_sim::repartition::renews;
 use netsplit_sim::trace::NoTrace;
 use std::ops::Range;
 
@@ -19,7 +20,7 @@ impl Session {
         let intervention = Intervention::new(at, self.next_number(), action);
         let n = intervention.n;
         let position = self.here.player.position();
-        if self.at_end() {
+        if self.at_end() && (self.keeps_later_actions || !self.has_actions_ahead()) {
             let event = self.tree.act(self.here.branch, &mut self.here.player, intervention).map_err(Error::Refused)?;
             return Ok(Acted { branched: false, branch: self.here.branch, event, position, n });
         }
@@ -34,13 +35,55 @@ impl Session {
         Ok(Acted { branched: true, branch, event, position, n })
     }
 
-    /// Plays the nodes' first starts, if an action at the cursor needs them. If it would then be refused, nothing changes.
-    pub fn start_nodes_for(&mut self, action: &Action) -> Result<(), Error> {
-        if self.here.player.moment().at_us > 0 || action.needs_start_of().is_none() {
+    /// Sets whether an action at the end of a branch keeps the actions that have yet to be played there, such as those of a link.
+    /// It does at the start. Otherwise it forks without them, as in the past.
+    pub fn keep_later_actions(&mut self, on: bool) {
+        self.keeps_later_actions = on;
+    }
+
+    /// Tries an action on a copy of the world at the cursor, after the events that [`lead_up_to`](Session::lead_up_to) would play.
+    pub fn check_action(&self, action: &Action) -> Result<(), Error> {
+        let mut trial = self.here.player.clone();
+        for _ in 0..self.echoes_before(action) {
+            trial.step(self.script_on(self.here.branch), &mut NoTrace);
+        }
+        let attempt = Intervention::new(trial.moment(), self.next_number(), action.clone());
+        let Err(refusal) = trial.act(&attempt, &mut NoTrace) else { return Ok(()) };
+        match self.with_nodes_started(&trial, action) {
+            Some(mut started) => started.act(&attempt, &mut NoTrace).map(drop).map_err(Error::Refused),
+            None => Err(Error::Refused(refusal)),
+        }
+    }
+
+    /// Plays the events that must precede an action at the cursor: the echoes of a pair, and the nodes' first starts if it needs
+    /// them. If it would be refused even then, they do not start.
+    pub fn lead_up_to(&mut self, action: &Action) -> Result<(), Error> {
+        for _ in 0..self.echoes_before(action) {
+            self.step();
+        }
+        let Some(started) = self.with_nodes_started(&self.here.player, action) else { return Ok(()) };
+        let n = self.next_number();
+        let attempt = |player: &Player| player.run().boxed_clone().act(n, action, &mut NoTrace);
+        if attempt(&self.here.player).is_ok() {
             return Ok(());
         }
-        let mut trial = self.here.player.clone();
-        let script = &self.tree.branch(self.here.branch).script;
+        attempt(&started).map_err(Error::Refused)?;
+        self.seek(started.position());
+        Ok(())
+    }
+
+    /// The second run's events must be reported in the order in which it executed them.
+    fn echoes_before(&self, action: &Action) -> usize {
+        if action.reaches(RunSide::First) { 0 } else { self.pair().map_or(0, Pair::echoes) }
+    }
+
+    /// A copy of a player after the nodes' first starts; `None` if they have started, or if the action needs no start.
+    fn with_nodes_started(&self, player: &Player, action: &Action) -> Option<Player> {
+        if player.moment().at_us > 0 || action.needs_start_of().is_none() {
+            return None;
+        }
+        let mut trial = player.clone();
+        let script = self.script_on(self.here.branch);
         for &which in self.plan.runs() {
             for node in (0..self.plan.cluster.nodes() as u16).map(NodeId) {
                 while part(trial.run(), which).status(node) == Some(NodeStatus::NotStarted) && trial.next_us(script) == Some(0) {
@@ -48,14 +91,7 @@ impl Session {
                 }
             }
         }
-        let n = self.next_number();
-        let attempt = |player: &Player| player.run().boxed_clone().act(n, action, &mut NoTrace);
-        if trial.position() == self.here.player.position() || attempt(&self.here.player).is_ok() {
-            return Ok(());
-        }
-        attempt(&trial).map_err(Error::Refused)?;
-        self.seek(trial.position());
-        Ok(())
+        (trial.position() > player.position()).then_some(trial)
     }
 
     /// Forks at the cursor without an intervention. The branch is named `name` or [`BranchName::Forked`], and runs like its
@@ -86,21 +122,23 @@ impl Session {
         }
     }
 
-    /// Undoes the last press before the cursor (or the last of all, if none is before it): makes a branch without its actions,
-    /// keeps the later ones, and begins a seek to the cursor's time there.
+    /// Undoes the last press before the cursor, or the last one that was played if none is before it. Makes a branch without that
+    /// press and all later ones, and begins a seek to the cursor's time there.
     pub fn undo(&mut self) -> Result<Undone, Error> {
-        self.undo_range(self.last_press_range().ok_or(Error::NothingToUndo)?)
+        let press = self.last_press_range().ok_or(Error::NothingToUndo)?;
+        self.undo_range(press.start..self.script_on(self.here.branch).len())
     }
 
-    /// The actions that [`undo`](Session::undo) would take back.
+    /// The first press that [`undo`](Session::undo) would take back.
     pub fn last_press(&self) -> &[Intervention] {
         &self.tree.branch(self.here.branch).script[self.last_press_range().unwrap_or_default()]
     }
 
     fn last_press_range(&self) -> Option<Range<usize>> {
-        let script = &self.tree.branch(self.here.branch).script;
-        let carried = self.here.player.next_intervention().min(script.len());
-        let last = if carried > 0 { carried - 1 } else { script.len().checked_sub(1)? };
+        let Branch { script, done, .. } = self.tree.branch(self.here.branch);
+        let carried = self.here.player.next_intervention();
+        let played = if carried > 0 { carried } else { done.len() };
+        let last = played.saturating_sub(1).min(script.len().checked_sub(1)?);
         let is_together = |done: &&Intervention| done.shares_press(&script[last]);
         let before = script[..last].iter().rev().take_while(is_together).count();
         let after = script[last..].iter().take_while(is_together).count();
@@ -139,12 +177,12 @@ impl Session {
         for later in script.iter_mut().skip(index) {
             later.at.executed = later.at.executed.saturating_sub(less(later.at));
         }
-        // A partition names the branch, rather than the heal that made way for it.
-        let cut = all.iter().map(|gone| &gone.action).find(|action| matches!(action, Action::Cut(_))).cloned();
-        let gone = all.into_iter().next().ok_or(Error::NothingToUndo)?;
-        // What has not been reached yet is undone where the cursor stands.
-        let position = position.unwrap_or(self.here.player.position()).min(self.here.player.position());
-        let name = BranchName::Undone { action: cut.unwrap_or(gone.action), at_us: gone.at.at_us };
+        let gone = all.first().ok_or(Error::NothingToUndo)?;
+        let press = &all[..all.iter().take_while(|done| done.shares_press(gone)).count()];
+        let action = new_cut(press, &script[..index]).unwrap_or(&gone.action).clone();
+        let name = BranchName::Undone { action, at_us: gone.at.at_us };
+        // What has not been played yet is undone where the cursor stands.
+        let position = position.unwrap_or(self.here.player.position());
         let player = self.tree.player_at(self.here.branch, position).ok_or(Error::NotPlayed(position))?;
         let player = self.carry_less(player, index);
         let branch = self.tree.add(self.here.branch, &player, name, script);
@@ -199,19 +237,37 @@ impl Session {
 
     /// All branches, by number.
     pub fn branches(&self) -> Vec<BranchInfo> {
-        let info = |(index, branch): (usize, &Branch)| BranchInfo {
-            id: BranchId(index as u32),
+        let with_actions = |outline: BranchInfo| {
+            let Branch { script, missed, .. } = self.tree.branch(outline.id);
+            BranchInfo { interventions: script.clone(), missed: missed.clone(), ..outline }
+        };
+        self.branch_ids().map(|id| with_actions(self.outline(id))).collect()
+    }
+
+    pub fn branch_ids(&self) -> impl ExactSizeIterator<Item = BranchId> + DoubleEndedIterator + use<> {
+        (0..self.tree.branches.len() as u32).map(BranchId)
+    }
+
+    /// A branch without its actions.
+    pub fn outline(&self, id: BranchId) -> BranchInfo {
+        netsplit_base::visits::add_past(1);
+        let branch = self.tree.branch(id);
+        BranchInfo {
+            id,
             name: branch.name.clone(),
             parent: branch.parent,
             from_event: branch.from,
             from_us: branch.from_us,
             events: branch.trace.end(),
             end_us: branch.end_us,
-            current: self.here.branch == BranchId(index as u32),
-            interventions: branch.script.clone(),
-            missed: branch.missed.clone(),
-        };
-        self.tree.branches.iter().enumerate().map(info).collect()
+            current: self.here.branch == id,
+            interventions: Vec::new(),
+            missed: Vec::new(),
+        }
+    }
+
+    pub fn name_on(&self, branch: BranchId) -> &BranchName {
+        &self.tree.branch(branch).name
     }
 
     /// Where two branches first differ; `None` if they are equal as far as both were played. An event on one branch also counts
@@ -250,4 +306,9 @@ impl Session {
         // Only missed interventions execute nothing: the world is the same with fewer of them carried out.
         player.with_next(index)
     }
+}
+
+/// The cut that a press adds to the `earlier` actions. It stands for the press, rather than the heal that made way for it.
+pub fn new_cut<'a>(press: &'a [Intervention], earlier: &[Intervention]) -> Option<&'a Action> {
+    press.iter().map(|done| &done.action).rfind(|action| matches!(action, Action::Cut(_)) && !renews(action, earlier))
 }

@@ -8,6 +8,7 @@ mod reading;
 mod retimed;
 mod trial;
 
+pub use branches::new_cut;
 pub use guide::NextMove;
 pub use reading::Before;
 pub use trial::{Place, Trial};
@@ -155,6 +156,7 @@ pub struct Session {
     /// The furthest world that the cursor has left by seeking back, and its branch.
     furthest: Option<(BranchId, Player)>,
     pause_on_violation: bool,
+    keeps_later_actions: bool,
     /// Properties whose violation does not pause playback.
     plays_on: Vec<String>,
     /// A cell, because one picture reads both runs of a pair.
@@ -239,6 +241,7 @@ impl Session {
             there: None,
             furthest: None,
             pause_on_violation: true,
+            keeps_later_actions: true,
             plays_on: Vec::new(),
             focus: Cell::default(),
             last_outlook: None,
@@ -331,7 +334,9 @@ impl Session {
 
     /// The current branch's plan, including all user actions. A shared link carries this plan.
     pub fn plan(&self) -> Plan {
-        Plan { interventions: self.tree.branch(self.here.branch).script.clone(), ..self.plan.clone() }
+        let interventions = self.tree.branch(self.here.branch).script.clone();
+        netsplit_base::visits::add_past(interventions.len());
+        Plan { interventions, ..self.plan.clone() }
     }
 
     /// The clocks that start with skew or drift.

@@ -8,7 +8,6 @@
 import { t } from "../../base/language.ts";
 import type { Divergence, Lab } from "../../netsplit.js";
 import type { Parts } from "../app.ts";
-import { branchesOf } from "../run/branches.ts";
 import { BETWEEN, isLink } from "./address.ts";
 import { textOf } from "./link.ts";
 
@@ -35,7 +34,7 @@ export function differenceOf(app: App): Divergence | null {
 /** The sentence for the current branch and another one, while no difference between them is known. */
 export function likenessOf(lab: Lab, other: number) {
   const [ours, theirs] = [lab.cursor().branch, other].map((branch) => {
-    const actions = branchesOf(lab).find(({ id }) => id === branch)?.interventions ?? [];
+    const actions = lab.branchTree(branch)[branch]?.interventions ?? [];
     return JSON.stringify(actions.filter(({ missed }) => !missed).map(({ at_us, action }) => [at_us, action]));
   });
   return ours === theirs

@@ -1,4 +1,4 @@
-/** Reads the branch tree once per change and shares it, because each branch carries all its actions. */
+/** Reads the branch tree once per change and shares it. Only the current branch lists its actions. */
 
 import type { Branch, Lab } from "../../netsplit.js";
 import type { BranchPlace, Kept } from "./run.ts";
@@ -9,7 +9,7 @@ const read: WeakMap<Lab, Branch[]> = new WeakMap();
 export function branchesOf(lab: Lab) {
   const { branch } = lab.cursor();
   let branches = read.get(lab);
-  if (!branches?.some(({ id, current }) => current && id === branch)) read.set(lab, (branches = lab.branches()));
+  if (!branches?.some(({ id, current }) => current && id === branch)) read.set(lab, (branches = lab.branchTree()));
   return branches;
 }
 

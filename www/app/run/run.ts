@@ -358,15 +358,11 @@ function keep(kept: Kept, backup: Backup) {
     const { id, name, current } = branch;
     if (current) kept.branch = id;
     const link = current ? backup.link : id === backup.compared ? backup.link_there : kept.branches.get(id)?.link;
-    if (link !== undefined) kept.branches.set(id, { name, link, place: placeOf(branch, backup.branches) });
+    if (link !== undefined) kept.branches.set(id, { name, link, place: placeOf(branch, backup.twins[id] ?? null) });
   }
 }
 
-/** A fork without an action of its own has the actions of the branch that it was made on, which need not be its parent. */
-function placeOf({ id, parent, from_event, from_us, events, end_us, interventions }: Branch, all: Branch[]): BranchPlace {
-  const own = scriptOf(interventions);
-  const source = all.find((other) => other.id < id && scriptOf(other.interventions) === own)?.id ?? parent;
-  return { source, from_event, from_us, events, end_us };
+/** @param twin an earlier branch with the same actions */
+function placeOf({ parent, from_event, from_us, events, end_us }: Branch, twin: number | null): BranchPlace {
+  return { source: twin ?? parent, from_event, from_us, events, end_us };
 }
-
-const scriptOf = (actions: Branch["interventions"]) => JSON.stringify(actions.map(({ at_us, action }) => [at_us, action]));

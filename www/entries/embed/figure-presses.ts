@@ -9,10 +9,7 @@ import type { Figure } from "./figure.ts";
 export type Obstacle = { message: string; isWrong: boolean };
 
 /** The refusals that another moment of the run may change. */
-const PASSING = ["cannot-now", "nothing-to-do", "not-enabled", "refused"];
-
-/** The mistakes that only a press reveals, such as a request without its value, by their words. */
-const found = new Map<string, Obstacle>();
+const PASSING = ["cannot-now", "nothing-to-do", "not-enabled", "refused", "nothing-to-undo", "code-waits"];
 
 const obstacleFrom = (error: { code: string; message: string; hint?: string }): Obstacle => ({
   message: refusal(error),
@@ -36,11 +33,7 @@ export async function press(app: App, figure: Figure, words: string): Promise<st
     return null;
   }
   const result = app.actions.pressForHost(words);
-  if (!result.ok) {
-    if (result.error.code === "bad-operation") found.set(words, obstacleFrom(result.error));
-    app.changed("branches");
-    return refusal(result.error);
-  }
+  if (!result.ok) return refusal(result.error);
   await playFilm(app, result.value, false);
   figure.play();
   playOnAfterLastStep(app, figure);
@@ -60,8 +53,8 @@ function playOnAfterLastStep(app: App, figure: Figure) {
 
 function obstacleOf({ run }: App, words: string): Obstacle | null {
   if (ownAction(words)) return null;
-  const result = run.need().checkPress(words, { ...run.embedLimits.options, is_by_host: true });
-  return result.ok ? (found.get(words) ?? null) : obstacleFrom(result.error);
+  const result = run.need().checkPress(words, { ...run.embedLimits.options, is_by_host: true, keeps_step_order: true });
+  return result.ok ? null : obstacleFrom(result.error);
 }
 
 /** Tells the obstacle of each of the page's intents, and again whenever one changes. Returns the function that names the intents. */

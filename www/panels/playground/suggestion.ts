@@ -16,8 +16,10 @@ type Films = {
   /** The index of the film that the run came from, or `NONE`. */
   chosen: number;
   showing: Showing | null;
-  /** What the chosen suggestion has shown: first without its remedy, and then with it. */
+  /** The result of that film: first without its remedy and then, if the run has it, with it. */
   results: string[];
+  /** Whether the run has reached that result at the cursor. */
+  hasEnded: boolean;
   /** The lab that all this describes. */
   lab: Lab | null;
   /** The language of the results and of the film that is showing. */
@@ -26,7 +28,15 @@ type Films = {
 
 const NONE = -1;
 
-const noFilms = (): Films => ({ system: "", chosen: NONE, showing: null, results: [], lab: null, language: language() });
+const noFilms = (): Films => ({
+  system: "",
+  chosen: NONE,
+  showing: null,
+  results: [],
+  hasEnded: false,
+  lab: null,
+  language: language(),
+});
 
 /** This outlives the element, which a change of language replaces. */
 let films = noFilms();
@@ -61,18 +71,22 @@ class Suggestions extends Part<
 
   /** Takes up the film that the open run came from, be it by a press, an address, a link or a reload. */
   #adopt(lab: Lab) {
-    const { demonstrations = [], film = null } = this.app.run.playground ?? {};
-    // Results describe the film on screen, and no later run.
+    const { demonstrations = [] } = this.app.run.playground ?? {};
     this.#choose(demonstrations.findIndex(({ id }) => id === lab.origin()?.film));
     films.lab = lab;
-    if (!film) return;
-    const [id, hasRemedy] = film;
-    const rehearsal = this.#rehearse(id, hasRemedy);
-    if (!rehearsal) return;
-    if (hasRemedy) films.results.push(this.#rehearse(id, false)?.result ?? "");
-    if (lab.cursor().at_us > rehearsal.end_us) films.results.push(rehearsal.result);
-    else films.showing = new Showing(this.app, rehearsal);
+    const rehearsal = this.#readFilm();
+    if (rehearsal && lab.filmPhase() && lab.cursor().at_us <= rehearsal.end_us) films.showing = new Showing(this.app, rehearsal);
     this.#draw();
+  }
+
+  /** Notes the results of the film with which the run opened, and returns its rehearsal. */
+  #readFilm() {
+    const film = this.app.run.playground?.film;
+    const rehearsal = film && this.#rehearse(...film);
+    if (!film || !rehearsal) return null;
+    const [id, hasRemedy] = film;
+    films.results = hasRemedy ? [this.#rehearse(id, false)?.result ?? "", rehearsal.result] : [rehearsal.result];
+    return rehearsal;
   }
 
   #rehearse(id: string, hasRemedy: boolean) {
@@ -81,13 +95,9 @@ class Suggestions extends Part<
 
   /** Only a rehearsal has a film's texts, so each film is rehearsed again. */
   #translate() {
-    const { run } = this.app;
-    const { showing, results, chosen } = films;
-    const suggestion = run.playground?.demonstrations[chosen];
     films.language = language();
-    if (!suggestion) return;
-    films.results = results.map((result, n) => this.#rehearse(suggestion.id, n > 0)?.result ?? result);
-    if (showing) showing.rehearsal = this.#rehearse(suggestion.id, results.length > 0) ?? showing.rehearsal;
+    const rehearsal = this.#readFilm();
+    if (rehearsal && films.showing) films.showing.rehearsal = rehearsal;
   }
 
   #choose(index: number) {
@@ -95,6 +105,7 @@ class Suggestions extends Part<
     films.showing = null;
     films.chosen = index;
     films.results = [];
+    films.hasEnded = false;
     this.#draw();
   }
 
@@ -102,20 +113,20 @@ class Suggestions extends Part<
     const { lab, run } = this.app;
     if (!lab || run.failure || run.busy) return;
     if (lab !== films.lab) this.#adopt(lab);
-    const showing = films.showing;
+    const { showing, hasEnded } = films;
+    films.hasEnded = lab.filmPhase() === "ended";
+    if (films.hasEnded !== hasEnded) this.#draw();
     if (!showing) return;
     showing.follow();
-    if (showing.state === "done") {
-      films.results.push(showing.rehearsal.result);
-      if (this.app.run.playground?.demonstrations[films.chosen]?.remedy) this.dispatchEvent(new Event("needs-panel"));
-    }
+    const hasRemedy = run.playground?.demonstrations[films.chosen]?.remedy;
+    if (showing.state === "done" && hasRemedy) this.dispatchEvent(new Event("needs-panel"));
     if (showing.state === "done" || showing.state === "left") films.showing = null;
     this.#draw();
   }
 
   /** The label of the remedy, once the failure has been shown. */
   #dueRemedy({ remedy }: Suggestion) {
-    return films.results.length === 1 ? remedy : null;
+    return films.hasEnded && films.results.length === 1 ? remedy : null;
   }
 
   #show({ id }: Suggestion, remedy: boolean) {
@@ -166,7 +177,7 @@ class Suggestions extends Part<
       <div class="suggestion-account">
         <div class="suggestion-text">${this.#sentences(suggestion).map((text) => html`<p>${unbroken(text)}</p>`)}</div>
         ${remedy ? html`<button type="button" class="strong" @click=${() => this.#showRemedy(suggestion)}>${remedy}</button>` : nothing}
-        ${films.results.length > 0 ? this.#lessonLink(suggestion.lesson) : nothing}
+        ${films.hasEnded ? this.#lessonLink(suggestion.lesson) : nothing}
       </div>`;
   }
 
@@ -180,7 +191,7 @@ class Suggestions extends Part<
     const step = films.showing?.state === "playing" && films.showing.step;
     if (step) return [step];
     const [first, second] = films.results;
-    if (films.showing || !first) return [question];
+    if (!films.hasEnded || !first) return [question];
     return second ? [t("Before: {result}", { result: first }), t("Now: {result}", { result: second })] : [first];
   }
 

@@ -170,7 +170,7 @@ class CutBar extends Part<"run" | "time" | "actions" | "look"> {
     const { cut } = this.app.look;
     if (!cut) return;
     this.app.look.endCut();
-    void applyCut(this.app, cut);
+    applyCut(this.app, cut);
   }
 }
 customElements.define("netsplit-cut-bar", CutBar);

@@ -1,16 +1,16 @@
-/** Editing a partition: the side of each node, and the resulting action. */
+/** Editing a partition: the side of each node, and the resulting cut. */
 
 import type { Parts } from "../../app/app.ts";
 import type { CutKind, CutMode } from "../../app/run/look.ts";
 import { t } from "../../base/language.ts";
-import type { Action, Lab, Link, LinkRow } from "../../netsplit.js";
+import type { Cut } from "../../netsplit.js";
 import { viewParts } from "../on-demand.ts";
 import { cutGroups } from "./cut-groups.ts";
 
 type Point = { x: number; y: number };
 type App = Parts<"run" | "time" | "actions" | "look">;
 
-/** The id of the shape between the sides of a partition. A press on it heals the network. */
+/** The id of the shape between the sides of a partition. A press on it heals the partition. */
 export const RIFT = "rift";
 
 /** Indexed by side. A bridge node belongs to neither A nor B. */
@@ -24,8 +24,6 @@ export const shapeHints: () => Record<CutKind, string> = () => ({
   "one-way": t("Messages are lost in one direction only."),
 });
 const [A, B, BRIDGE] = [0, 1, 2];
-/** A larger cluster has too many links to list, so a new partition heals them all. */
-const CROWD = 100;
 
 /** Opens the editor and pauses the run. The servers begin split in two halves, and the clients with the larger one. */
 export function startCut(app: App) {
@@ -88,72 +86,25 @@ export function nodesOn({ sides }: CutMode, side: number) {
   return [...sides].filter(([, each]) => each === side).map(([node]) => node);
 }
 
-/** Gives the network this partition. A cut only adds to earlier ones, so those may need a heal first. */
-export async function applyCut(app: App, cut: CutMode) {
-  const lab = app.run.need();
-  const nodes = app.run.system?.nodes ?? [];
-  const servers = nodes.filter(({ client }) => !client).map(({ id }) => id);
-  const planned_us = plannedRival(lab, (from, to) => severs(cut, servers, from, to));
-  if (planned_us !== undefined) await app.time.seekTime(planned_us);
-  if (lab !== app.lab) return;
-  const isCrowd = nodes.length > CROWD;
-  const links = isCrowd ? [] : lab.links();
-  const reconnects = isCrowd
-    ? lab.faults().some((fault) => fault.cut)
-    : links.some((link) => link.cut && !severs(cut, servers, link.from, link.to));
-  // The lab refuses a partition that cuts nothing, and the heal must not happen without it.
-  const heals = reconnects && nodes.some((from) => nodes.some((to) => severs(cut, servers, from.id, to.id)));
-  const action = cutAction(cut, servers);
-  const all = [...(heals ? healing(links) : []), action];
-  if (app.run.allows(all)) app.actions.actAll(all);
-  else app.actions.actAll([action], t("The earlier partition stays, because this challenge does not allow healing it."));
+/** Gives the network this partition, in place of any earlier one. */
+export function applyCut(app: App, cut: CutMode) {
+  const servers = (app.run.system?.nodes ?? []).filter(({ client }) => !client).map(({ id }) => id);
+  app.actions.press({ partition: planCut(cut, servers) });
 }
 
-/**
- * The time at which the plan will make the open step's partition by itself, if that would add to the reader's other one. The
- * reader's comes right after it, and so replaces it.
- */
-function plannedRival(lab: Lab, isSevered: (from: number, to: number) => boolean) {
-  const [own] = lab.steps().flatMap(({ actions }) => actions);
-  if (typeof own !== "object" || !("cut" in own) || !("islands" in own.cut)) return;
-  const [a = [], b = []] = own.cut.islands;
-  if (a.every((from) => b.every((to) => isSevered(from, to)))) return;
-  const { faults } = lab.plan();
-  return faults.find(({ at_us, action }) => at_us > lab.cursor().at_us && JSON.stringify(action) === JSON.stringify(own))?.at_us;
-}
-
-/** Whether the partition cuts a link. Nodes without a side are a side of their own. */
-function severs({ kind, sides }: CutMode, servers: number[], from: number, to: number) {
-  if (kind === "ring") {
-    const [i, j] = [servers.indexOf(from), servers.indexOf(to)];
-    return i >= 0 && j >= 0 && Math.abs(i - j) > 1 && Math.abs(i - j) < servers.length - 1;
-  }
-  const [here, there] = [sides.get(from), sides.get(to)];
-  return kind === "one-way" ? here === A && there === B : here !== there && here !== BRIDGE && there !== BRIDGE;
-}
-
-/** Ends all partitions. A heal also ends holds and stalls, so it then spares the other links and renews the holds. */
-function healing(links: LinkRow[]): Action[] {
-  if (links.every(({ held, clogged_until_us }) => !held && clogged_until_us === null)) return [{ heal: [] }];
-  const ends = ({ from, to }: LinkRow): Link => [from, to];
-  const cut = links.filter((link) => link.cut);
-  const hold = cut.filter(({ held }) => held).map(ends);
-  return [{ heal: cut.map(ends) }, ...(hold.length > 0 ? [{ hold }] : [])];
-}
-
-/** The partition as a plan action. */
-function cutAction(cut: CutMode, servers: number[]): Action {
+/** The partition as a plan writes it. */
+function planCut(cut: CutMode, servers: number[]): Cut {
   const [a, b] = [nodesOn(cut, A), nodesOn(cut, B)];
   switch (cut.kind) {
     case "isolate":
-      return { cut: { isolate: (a.length === 1 ? a[0] : b[0]) ?? 0 } };
+      return { isolate: (a.length === 1 ? a[0] : b[0]) ?? 0 };
     case "bridge":
-      return { cut: { bridge: { bridge: nodesOn(cut, BRIDGE)[0] ?? 0, left: a, right: b } } };
+      return { bridge: { bridge: nodesOn(cut, BRIDGE)[0] ?? 0, left: a, right: b } };
     case "ring":
-      return { cut: { ring: servers } };
+      return { ring: servers };
     case "one-way":
-      return { cut: { "one-way": { from: a, to: b } } };
+      return { "one-way": { from: a, to: b } };
     case "islands":
-      return { cut: { islands: [a, b] } };
+      return { islands: [a, b] };
   }
 }

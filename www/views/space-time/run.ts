@@ -93,7 +93,7 @@ export class Run implements Subject {
   others() {
     const { lab } = this.#app;
     const here = lab?.cursor().branch;
-    return lab?.branches().filter(({ id }) => id !== here) ?? [];
+    return lab?.branchTree().filter(({ id }) => id !== here) ?? [];
   }
 
   free() {}

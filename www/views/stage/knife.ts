@@ -41,7 +41,7 @@ export class Knife {
     this.#viewport.aimed = null;
     if (!cut) app.caption.say(t("To split the network, drag the line between its nodes."));
     else if (app.look.cut) app.look.setCut(cut);
-    else void applyCut(app, cut);
+    else applyCut(app, cut);
   }
 
   cancel() {

@@ -85,13 +85,12 @@ test("an embed that allows only cuts replaces a partition, and heals only for th
   const { page } = await open(t, "embed.html?actions=cut#raft/challenge-lost-entry");
   await partition(page, 2);
   await partition(page);
-  await partition(page, 2);
-  assert.deepEqual(await taken(page), ["cut", "cut"]);
+  assert.deepEqual(await taken(page), ["cut"]);
   await partition(page, 0);
   assert.deepEqual(await cutOff(page), [[0]]);
   assert.deepEqual(await toolbar(page), ["Partition…"]);
   await undo(page);
-  assert.deepEqual(await taken(page), ["cut", "cut"]);
+  assert.deepEqual(await taken(page), ["cut"]);
 });
 
 test("a replaced partition keeps delivery by hand", async (t) => {

@@ -228,7 +228,6 @@ test("each mistake is explained in its place, as text", async (t) => {
   await page.getByText('"crash <i>laeder</i>": No node has the name').waitFor();
   await page.getByText('"explode": These words name no action.').waitFor();
   await page.getByRole("alert").filter({ hasText: '"remedy leader":' }).waitFor();
-  await page.getByRole("button", { name: "put x" }).click();
   await page.getByRole("alert").filter({ hasText: '"put x":' }).waitFor();
   await page.getByRole("button", { name: "split" }).click();
   await page.getByText("The page has no figure for this button.").waitFor();

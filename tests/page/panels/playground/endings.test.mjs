@@ -37,6 +37,26 @@ test("only the callout and the panel tell a film's result, until the cursor move
   await page.locator(".service-headline", { hasText: "Nobody holds the lock" }).waitFor();
 });
 
+test("the panel takes a film's result back after a rewind and after Undo", async (t) => {
+  const page = await endOf(t, "#lock/play?show=forgets", { size: sizes.laptop });
+  const account = page.locator(".suggestion-text");
+  const result = await account.innerText();
+  const question = account.getByText("How many clients hold the lock?");
+  const seekBy = (us) =>
+    page.evaluate((us) => {
+      const { lab, time } = document.querySelector("netsplit-lab").app;
+      return time.seekTime(lab.cursor().at_us + us);
+    }, us);
+  assert.equal(await question.count(), 0);
+  await seekBy(-100_000);
+  await question.waitFor();
+  await seekBy(100_000);
+  await account.getByText(result).waitFor();
+  await page.keyboard.press("ControlOrMeta+z");
+  await question.waitFor();
+  assert.equal(await page.locator(".suggestion-account :is(button, a)").count(), 0);
+});
+
 test("a phone has the callout in the caption's place", async (t) => {
   for (const [film, hasText] of [
     ["#raft/play?show=stale", "S3 could not win. Its log lacks committed writes"],

@@ -72,6 +72,26 @@ test("a dragged line cuts on release and moves no server, and a click on the rif
   await cutsOff(page, []);
 });
 
+test("a dragged line and a click on its rift leave a one-way cut alone", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.laptop, calm: true });
+  const isCutOneWay = () =>
+    page.evaluate(() => {
+      const links = document.querySelector("netsplit-lab").app.lab.links();
+      return links.some(({ cut, from, to }) => cut && from === 1 && to === 2);
+    });
+  await page.evaluate(() => document.querySelector("netsplit-lab").app.actions.act({ cut: { links: [[1, 2]] } }));
+  await holdLine(page);
+  await page.mouse.up();
+  await cutsOff(page, [1, 2, 3, 4]);
+  assert.ok(await isCutOneWay());
+  await page.locator("#stage-rift").waitFor({ state: "attached" });
+  const { x, y } = await pointOnRift(page);
+  await page.mouse.click(x, y);
+  await cutsOff(page, []);
+  assert.ok(await isCutOneWay());
+  await page.locator(".caption-text", { hasText: "The other cuts stay." }).waitFor();
+});
+
 test("a line that begins on a node cuts too, and does not move that node", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.laptop, calm: true });
   const before = await placesOf(page);
