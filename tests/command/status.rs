@@ -25,7 +25,7 @@ fn file(system: &str, servers: u16, clients: u16, rest: &str) -> String {
 fn a_run_ends_with_the_cause_of_its_outage_with_or_without_clients() {
     for clients in [0, 1] {
         let text = netsplit("run -", &file("raft", 5, clients, SLOW_VOTES));
-        let card = "   status  No client can write. There is no leader. Votes take longer than the election timeout of 300 ms.";
+        let card = "   status  No client can write. No election succeeds. A quorum's votes take longer than the election timeout of 300 ms.";
         assert_eq!(text.lines().nth_back(2), Some(card));
     }
     assert!(netsplit("run - --lang de", &file("raft", 5, 1, SLOW_VOTES)).contains("outage  Von 1,500 s bis zum Ende: "));

@@ -108,6 +108,8 @@ pub struct Kernel {
     pub hash: RunHash,
     /// Which faults took effect, and how often.
     pub fired: FaultCounts,
+    /// The time of the latest action that can end a fault; 0 without one. No event depends on it.
+    pub repaired_us: u64,
 }
 
 impl Kernel {
@@ -146,6 +148,7 @@ impl Kernel {
             early: Sorted::default(),
             hash: RunHash::default(),
             fired: FaultCounts::default(),
+            repaired_us: 0,
         };
         for (n, planned) in plan.faults.iter().enumerate() {
             kernel.push(planned.at_us, EventId::new(Place::plan(), n as u32), 0);

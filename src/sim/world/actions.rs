@@ -65,6 +65,9 @@ impl<D: Deployment> World<D> {
         if let Some(kind) = fault_kind(action) {
             self.kernel.fired.count(kind);
         }
+        if action.can_repair() {
+            self.kernel.repaired_us = event.at_us;
+        }
         Ok(event)
     }
 

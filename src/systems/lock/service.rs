@@ -48,7 +48,7 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Locks>) -> Service {
     }
     match locking.holds.first() {
         Some(hold) if service.state.is_outage() => {
-            service.reason.push(Phrase::new("lock.service.still-held").node("client", hold.client));
+            service.reason.push(Phrase::new("lock.service.held").node("client", hold.client));
         }
         Some(hold) => return locking.held(hold),
         None if service.state.is_outage() => {}

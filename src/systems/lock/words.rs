@@ -947,7 +947,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("lock.service.fast-clocks", "{nodes} {count|has a fast clock|have fast clocks}."),
     ("lock.service.shared", "{nodes} may share it."),
     ("lock.service.holder-paused", "It is paused, and its lease expires in {time}."),
-    ("lock.service.still-held", "{client} still holds the lock."),
+    ("lock.service.held", "{client} holds the lock."),
     ("lock.service.asking", "{nodes} {count|asks|ask} for it."),
     ("lock.service.outage.down", "no new holder"),
     ("lock.service.outage.double", "too many holders"),

@@ -13,7 +13,16 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Paxos>) -> Service {
     let members = config.acceptor_ids().collect();
     if config.is_single() {
         let quorum = Quorum { members, needed: config.prepare_quorum().max(config.accept_quorum()), route: Route::Direct };
-        return quorum.service(probe, &Expectation::within(probe, 12, config.settings.backoff_us));
+        let mut service = quorum.service(probe, &Expectation::within(probe, 12, config.settings.backoff_us));
+        if service.lacks_cause()
+            && let Some(client) = service.reason.first().and_then(Phrase::client)
+        {
+            let timeout_us = probe.true_us(client, config.settings.ballot_timeout_us);
+            if !quorum.can_vote_within(probe, client, timeout_us) {
+                service.reason = vec![Phrase::new("paxos.service.slow").node("client", client).time(timeout_us)];
+            }
+        }
+        return service;
     }
     // A wait of several election timeouts is not usual, however slow the links are.
     let mut expectation = Expectation::within(probe, 12, 0);
@@ -33,6 +42,12 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Paxos>) -> Service {
     }
     let obstacle = |client| quorum.obstacle(probe, client).or_else(|| leader_obstacle(probe, world, client, leader));
     let mut service = expectation.judge(probe, shortage, &obstacle);
+    if service.lacks_cause()
+        && leader.is_none()
+        && let Some(reason) = slow_promises(probe, world)
+    {
+        service.reason = vec![reason];
+    }
     if service.lacks_cause() {
         let timeout_us = |node| world.deployment().config_of(node).settings.election_timeout_us_min;
         let mut fast = probe.disruptors(&quorum.members, &timeout_us);
@@ -52,10 +67,18 @@ fn leaders(probe: &Probe<'_>, world: &World<Paxos>) -> Vec<NodeId> {
     leaders
 }
 
+/// Why no server can win a ballot, if the promises are too slow.
+fn slow_promises(probe: &Probe<'_>, world: &World<Paxos>) -> Option<Phrase> {
+    let config = &world.deployment().config;
+    let quorum = Quorum { members: config.acceptor_ids().collect(), needed: config.prepare_quorum(), route: Route::Relayed };
+    quorum.slow_votes(probe, &|node| world.deployment().config_of(node).settings.election_timeout_us_max)
+}
+
 /// Says that a leader must be elected, unless the cluster is still starting.
 fn election(probe: &Probe<'_>, world: &World<Paxos>) -> Option<Phrase> {
     let start_us = FIRST_ELECTION_TIMEOUTS * world.deployment().config.settings.election_timeout_us_max;
-    probe.has_passed(start_us).then(|| Phrase::symptom("paxos.service.election"))
+    let has_served = probe.servers().into_iter().any(|node| world.core(node).server().is_some_and(|server| server.executed > 0));
+    (has_served || probe.has_passed(start_us)).then(|| Phrase::symptom("paxos.service.election"))
 }
 
 /// Why a client's request does not get to a leader now.

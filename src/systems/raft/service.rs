@@ -115,8 +115,11 @@ impl<'a> Leadership<'a> {
 
     /// The shortest election timeout of a running server.
     fn shortest_timeout_us(&self, node: NodeId) -> u64 {
-        let server = self.servers.iter().find(|server| server.id() == node).or(self.servers.first());
-        server.map_or(0, |server| server.own_timeout_us_min)
+        self.server(node).map_or(0, |server| server.own_timeout_us_min)
+    }
+
+    fn server(&self, node: NodeId) -> Option<&'a Server> {
+        self.servers.iter().find(|server| server.id() == node).or(self.servers.first()).copied()
     }
 
     fn is_starting(&self, probe: &Probe<'_>) -> bool {
@@ -125,27 +128,24 @@ impl<'a> Leadership<'a> {
             && !probe.has_passed(FIRST_ELECTION_TIMEOUTS * timeout_us)
     }
 
-    /// Says what an election needs, or that the links are too slow for the server of the highest term to win one.
-    fn election(&self, probe: &Probe<'_>) -> Phrase {
-        let Quorum { members, needed, .. } = &self.quorum;
-        if let Some(candidate) = self.servers.iter().max_by_key(|server| server.term()) {
-            let timeout_us = candidate.config().election_timeout_us_max;
-            let mut timely = members.clone();
-            timely.retain(|voter| *voter == candidate.id() || probe.round_trip_us(candidate.id(), *voter) < timeout_us);
-            if timely.len() < *needed {
-                return Phrase::new("raft.service.slow-votes").time(timeout_us);
-            }
-        }
-        Phrase::symptom("raft.service.election").share(*needed, members.len())
+    /// Why no election can end, if the votes are too slow.
+    fn slow_votes(&self, probe: &Probe<'_>) -> Option<Phrase> {
+        let timeout_us = |node| self.server(node).map_or(0, |server| server.config().election_timeout_us_max);
+        self.quorum.slow_votes(probe, &timeout_us)
     }
 
     /// Names the leader, or says why there is none.
     fn summary(&self, probe: &Probe<'_>) -> Phrase {
         let Quorum { members, needed, .. } = &self.quorum;
+        if self.leader.is_none()
+            && let Some(reason) = self.slow_votes(probe)
+        {
+            return reason;
+        }
         let term = self.servers.iter().map(|server| server.term()).max();
         let former = self.servers.iter().copied().find(|server| server.is_leader() && Some(server.term()) == term);
         let Some(leader) = self.leader.or(former).map(Server::id) else {
-            return self.election(probe);
+            return Phrase::symptom("raft.service.election").share(*needed, members.len());
         };
         let key = if self.leader.is_some() {
             "raft.service.leads"

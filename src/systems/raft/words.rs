@@ -1262,7 +1262,6 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // What clients get
     ("raft.service.one", "{client} cannot write"),
     ("raft.service.outage.down", "no writes"),
-    ("raft.service.slow-votes", "There is no leader. Votes take longer than the election timeout of {time}."),
     ("raft.service.few-running", "Only {n} of {all} {all|server|servers} {n|is|are} running. A write needs {needed}."),
     ("raft.service.few-reached", "{client} reaches {n} of {all} {all|server|servers}. A write needs {needed}."),
     ("raft.service.up", "Clients can write"),

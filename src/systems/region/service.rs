@@ -27,8 +27,8 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<GlobalTable>) -> Serv
     };
     let users = probe.running(&probe.clients());
     let can_read = users.iter().all(|user| obstacle(*user).is_none());
-    if can_read && let Some(reason) = users.iter().find_map(|user| writer_obstacle(probe, world, *user)) {
-        return Service::impaired("service.no-writes", "service.outage.partial", reason);
+    if can_read && let Some(service) = without_writes(probe, world, &users) {
+        return service;
     }
     let mut service = Expectation::within(probe, 8, 2 * RESEND_US).judge(probe, quorum.shortage(probe), &obstacle);
     if !service.state.is_outage()
@@ -36,7 +36,23 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<GlobalTable>) -> Serv
     {
         service.reason = vec![reason];
     }
+    if service.lacks_cause()
+        && let Some(reason) = slow_votes(probe, world, &quorum)
+    {
+        service.reason = vec![reason];
+    }
     service
+}
+
+/// Why regions that replicate by consensus elect no leader, if their votes are too slow.
+fn slow_votes(probe: &Probe<'_>, world: &World<GlobalTable>, quorum: &Quorum) -> Option<Phrase> {
+    let server = |node: NodeId| world.core(node).region()?.raft();
+    for region in probe.running(&quorum.members) {
+        if server(region)?.is_leader() {
+            return None;
+        }
+    }
+    quorum.slow_votes(probe, &|node| server(node).map_or(0, |server| server.config().election_timeout_us_max))
 }
 
 /// The unhealthy regions that DNS no longer names. A witness is never named, and without a healthy region all others are.
@@ -60,6 +76,18 @@ fn region_of(world: &World<GlobalTable>, user: NodeId) -> Option<NodeId> {
         Node::User(user) => user.region(),
         _ => None,
     }
+}
+
+/// The service if some of these users cannot write.
+fn without_writes(probe: &Probe<'_>, world: &World<GlobalTable>, users: &[NodeId]) -> Option<Service> {
+    let mut blocked = users.to_vec();
+    blocked.retain(|user| writer_obstacle(probe, world, *user).is_some());
+    let reason = writer_obstacle(probe, world, *blocked.first()?)?;
+    let mut service = Service::impaired("service.no-writes", "service.outage.partial", reason);
+    if blocked.len() < users.len() {
+        service.headline = Phrase::new("region.service.some-writes").nodes(&blocked);
+    }
+    Some(service)
 }
 
 /// Why a user's region cannot forward writes to the only writer.

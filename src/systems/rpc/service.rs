@@ -10,7 +10,7 @@ use netsplit_toolkit::service::{Expectation, Phrase, Probe, Service};
 
 /// Clients that pause no longer than this between calls model a rate.
 const RATE_PAUSE_US: u64 = SECOND / 4;
-/// The number of calls over which the share of failures is taken.
+/// The most calls over which the share of failures is taken. All of them began after the latest repair.
 const SAMPLE: usize = 40;
 
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Calls>) -> Service {
@@ -18,8 +18,8 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<Calls>) -> Service {
     let broken_tier = (1..config.tiers).find_map(|tier| probe.obstacle(NodeId(tier - 1), NodeId(tier)));
     let obstacle = |client| probe.obstacle(client, config.asks);
     let hops = 4 * u64::from(config.tiers);
-    // An open circuit breaker fails a call at once.
-    let mut expectation = Expectation { refusal_us: 0, ..Expectation::within(probe, hops, 0) };
+    // An open circuit breaker fails a call at once. No broken rule gets a call past a cut link.
+    let mut expectation = Expectation { refusal_us: 0, may_defy_rules: false, ..Expectation::within(probe, hops, 0) };
     // Work is no wait, however long it takes.
     let work_us = probe.hop_us().saturating_mul(hops).saturating_add(config.work_us.saturating_mul(10));
     expectation.patience_us = expectation.patience_us.max(work_us);
@@ -36,11 +36,14 @@ fn by_rate(probe: &Probe<'_>, world: &World<Calls>, expectation: &Expectation) -
         return None;
     }
     let history = world.history();
-    let results: Vec<_> = history
-        .returns()
-        .latest(SAMPLE)
-        .filter_map(|place| history.operations().get(*place as usize)?.returned.as_ref())
-        .collect();
+    let mut results = Vec::new();
+    for call in history.returns().latest(SAMPLE).filter_map(|place| history.operations().get(*place as usize)) {
+        if probe.is_repaired_since(call.invoked.0) {
+            results.clear();
+        } else {
+            results.extend(&call.returned);
+        }
+    }
     let (latest_us, ..) = results.last()?;
     if probe.has_passed(latest_us.saturating_add(expectation.patience_us.max(SECOND))) {
         return None;

@@ -1,7 +1,7 @@
 //! Judges a service by its clients' operations.
 //!
 //! A client is not served if an obstacle stands in its way, if its open request is overdue, or if its last request failed. A result
-//! counts until the next one is due, so a pause between two requests changes nothing.
+//! counts until the next one is due, so a pause between two requests changes nothing. A failure counts only until a repair.
 
 use super::{Phrase, Probe, Service, ServiceState};
 use netsplit_base::NodeId;
@@ -81,6 +81,9 @@ impl Expectation {
         };
         let is_replaced = open.is_some_and(|open| open.invoked_us == *returned_us) && *returned_us < self.due_us(last.invoked_us);
         let has_failed = !is_replaced && self.has_failed(last, *returned_us);
+        if has_failed && probe.is_repaired_since(last.invoked_us) {
+            return if open.is_some() { ClientStatus::Waiting } else { ClientStatus::Quiet };
+        }
         let next_us = returned_us.saturating_add(probe.pause_us().unwrap_or(0));
         if probe.has_passed(self.due_us(next_us)) {
             return match open {

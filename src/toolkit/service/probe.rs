@@ -208,11 +208,23 @@ impl Probe<'_> {
         self.kernel.links.longest_delay_us().saturating_add(self.plan.disk.fsync_us_max)
     }
 
-    /// The shortest time that a request and its reply take between two nodes.
+    /// The shortest time that a request and its reply take between two nodes, including their wait at a slow node.
     pub fn round_trip_us(&self, from: NodeId, to: NodeId) -> u64 {
         let there = self.kernel.links.channel_now((from, to), Class::Request);
         let back = self.kernel.links.channel_now((to, from), Class::Reply);
-        there.delay_us_min.saturating_add(back.delay_us_min)
+        let links_us = there.delay_us_min.saturating_add(back.delay_us_min);
+        links_us.saturating_add(self.queue_us(to)).saturating_add(self.queue_us(from))
+    }
+
+    /// The shortest time until a slow node has handled a message that arrives now; 0 for any other node.
+    fn queue_us(&self, node: NodeId) -> u64 {
+        let Some(slow) = self.kernel.node(node).and_then(|state| state.slow) else { return 0 };
+        slow.service_us.saturating_mul(slow.waiting.max(1).into())
+    }
+
+    /// Whether a fault may have ended since a request began. Its failure then says nothing about the next request.
+    pub fn is_repaired_since(&self, invoked_us: u64) -> bool {
+        invoked_us < self.kernel.repaired_us
     }
 
     /// The longest pause between a client's generated requests; `None` without such traffic.

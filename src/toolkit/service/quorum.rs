@@ -63,6 +63,31 @@ impl Quorum {
         Some(self.lack(phrase, largest)?.node("client", client))
     }
 
+    /// Says that no member can win an election, because the votes of every quorum come after its timeout. `None` if one can, or
+    /// if none reaches a quorum at all.
+    pub fn slow_votes(&self, probe: &Probe<'_>, timeout_us: &dyn Fn(NodeId) -> u64) -> Option<Phrase> {
+        let mut missed_us = None;
+        for candidate in probe.running(&self.members) {
+            if probe.run.abstains(candidate) || voting(probe, &probe.reached(candidate, &self.members)) < self.needed {
+                continue;
+            }
+            let timeout_us = probe.true_us(candidate, timeout_us(candidate));
+            if self.can_vote_within(probe, candidate, timeout_us) {
+                return None;
+            }
+            missed_us = missed_us.max(Some(timeout_us));
+        }
+        Some(Phrase::new("service.slow-votes").time(missed_us?))
+    }
+
+    /// Whether a quorum can save its votes and get them to the node that asks for them within this time.
+    pub fn can_vote_within(&self, probe: &Probe<'_>, asker: NodeId, timeout_us: u64) -> bool {
+        let left_us = timeout_us.saturating_sub(probe.plan.disk.fsync_us_min);
+        let mut timely = probe.reached(asker, &self.members);
+        timely.retain(|voter| *voter == asker || probe.round_trip_us(asker, *voter) < left_us);
+        voting(probe, &timely) >= self.needed
+    }
+
     fn lack(&self, phrase: Phrase, count: usize) -> Option<Phrase> {
         (count < self.needed).then(|| phrase.share(count, self.members.len()).number("needed", self.needed as u64))
     }
