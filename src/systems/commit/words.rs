@@ -190,6 +190,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("commit.votes.split", "decisions differ"),
     ("commit.votes.no-vote-yet", "no vote is saved"),
     ("commit.votes.disk", "On {name}'s disk"),
+    ("commit.votes.disk-of", "T{n} on {name}'s disk"),
     ("commit.votes.no-decision", "no decision"),
     ("commit.votes.yes-votes", "{count} of {all} said yes"),
     ("commit.votes.no-return", "point of no return"),
@@ -207,6 +208,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("commit.votes.locked", "{key} locked"),
     ("commit.votes.free", "{key} free"),
     ("commit.votes.by", "by T{other}"),
+    ("commit.votes.by-other", "T{other} in doubt"),
     ("commit.votes.refused", "refused T{other}"),
     ("commit.votes.at-restart", "after a restart"),
     ("commit.votes.told-committed", "told: committed"),
@@ -234,7 +236,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("commit.meaning.locked.title", "A lock conflict"),
     ("commit.meaning.locked", "An open transaction stops others. Its lock stays until the decision arrives."),
     // What clients get
-    ("commit.service.down", "No transaction commits"),
+    ("commit.service.down", "No new transaction commits"),
     ("commit.service.locked", "A key stays locked"),
     (
         "commit.service.in-doubt",

@@ -1,6 +1,6 @@
 //! The Votes view: one transaction, with the coordinator's saved decision above and each participant's vote, decision and lock
-//! below. It shows the transaction that violated a property, or else the reader's in a playground, or else the oldest one in
-//! doubt, or else the latest.
+//! below. It shows the transaction that violated a property, or else the latest. A lesson stays with the oldest one in
+//! doubt.
 
 mod layout;
 mod network;

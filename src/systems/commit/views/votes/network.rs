@@ -104,12 +104,13 @@ fn draw_server(sheet: &mut Sheet, frame: &Frame<'_>, view: &NodeView, center: Po
 /// The transaction's client, with the outcome that it has heard.
 fn draw_client(sheet: &mut Sheet, frame: &Frame<'_>, client: &NodeView, area: Area) {
     const RADIUS: f64 = 20.0;
-    let unstarted = frame.unanswered.map_or_else(String::new, |_| frame.text("not-told", &[]));
-    let told = frame.entry.map_or(unstarted, |entry| match entry.told.map(|told| told.value) {
-        Some(Decision::Commit) => frame.text("told-committed", &[]),
-        Some(Decision::Abort) => frame.text("told-aborted", &[]),
-        None => frame.text("not-told", &[]),
-    });
+    let told = match frame.entry.map(|entry| entry.told.map(|told| told.value)) {
+        _ if frame.unanswered.is_some() => frame.text("not-told", &[]),
+        Some(Some(Decision::Commit)) => frame.text("told-committed", &[]),
+        Some(Some(Decision::Abort)) => frame.text("told-aborted", &[]),
+        Some(None) => frame.text("not-told", &[]),
+        None => String::new(),
+    };
     let name = frame.name(client.id);
     let center = Point::new(area.right() - RADIUS, area.middle().y);
     frame.actors().draw_client(sheet, client, Placement { center, radius: RADIUS }, || format!("{name} {told}"));

@@ -1,9 +1,9 @@
 //! What the Votes view says about a transaction: the large figure, the coordinator's disk, and the cells of the table.
 
 use crate::TwoPhaseCommit;
-use crate::checks::ledger::{Entry, Part};
+use crate::checks::ledger::{Entry, Ledger, Part};
 use crate::core::config::COORDINATOR;
-use crate::core::message::{Decision, Record};
+use crate::core::message::{Decision, Record, Transaction};
 use crate::core::node::Role as NodeRole;
 use crate::show::decision_word;
 use netsplit_base::NodeId;
@@ -20,7 +20,7 @@ use netsplit_toolkit::ViewInput;
 use netsplit_toolkit::attention::Attention;
 use netsplit_words as words;
 
-/// The number of latest transactions among which the reader's is searched.
+/// The number of latest transactions among which that of the newest request is searched.
 const RECENT: usize = 16;
 
 /// The look of a fact's card.
@@ -73,9 +73,10 @@ impl Fact {
 pub(super) struct Frame<'a> {
     pub(super) input: &'a ViewInput<'a>,
     pub(super) world: &'a World<TwoPhaseCommit>,
+    ledger: &'a Ledger,
     /// `None` until the coordinator has saved the start of a transaction.
     pub(super) entry: Option<&'a Entry>,
-    /// The client of a playground's newest request, if no transaction has started for it. An earlier one would look like its result.
+    /// The client of a playground's newest request, if no transaction has started for it.
     pub(super) unanswered: Option<NodeId>,
 }
 
@@ -91,23 +92,22 @@ impl<'a> Frame<'a> {
     pub(super) fn new(input: &'a ViewInput<'a>, attention: Attention) -> Option<Frame<'a>> {
         let live = CheckedWorld::<TwoPhaseCommit>::of(input.run)?;
         let ledger = &live.checks().ledger;
-        let request = attention.request_in(live.world().history()).filter(|_| live.world().plan().is_playground());
-        let mut recent = ledger.entries.iter_from(ledger.entries.len().saturating_sub(RECENT));
-        let readers = request.and_then(|request| recent.find(|entry| entry.transaction.op == request.op));
-        let number = ledger
-            .violator
-            .or(readers.map(|entry| entry.transaction.number))
-            .or(ledger.doubts.first().map(|(number, _)| *number));
-        let entry = number.and_then(|number| ledger.entry(number)).or(ledger.entries.last());
-        let newest = live.world().history().operations().last().filter(|_| attention.is_live && number.is_none());
-        let mut recent = ledger.entries.iter_from(ledger.entries.len().saturating_sub(RECENT));
-        let unstarted = newest.map(|request| request.op).filter(|op| recent.all(|entry| entry.transaction.op != *op));
-        Some(Frame {
-            input,
-            world: live.world(),
-            entry: entry.filter(|_| unstarted.is_none()),
-            unanswered: unstarted.map(|op| op.client),
-        })
+        let world = live.world();
+        let mut frame = Frame { input, world, ledger, entry: None, unanswered: None };
+        if let Some(violator) = ledger.violator {
+            frame.entry = ledger.entry(violator);
+        } else if attention.is_live || world.plan().is_playground() {
+            frame.unanswered = unstarted_client(ledger, world);
+            // A blocked transaction stays, because it is why nothing starts.
+            frame.entry = ledger.entries.last().filter(|latest| frame.unanswered.is_none() || is_in_doubt(latest));
+        } else {
+            frame.entry = frame.oldest_in_doubt().or(ledger.entries.last());
+        }
+        Some(frame)
+    }
+
+    fn oldest_in_doubt(&self) -> Option<&'a Entry> {
+        self.ledger.entry(self.ledger.doubts.first()?.0)
     }
 
     pub(super) fn participants(&self) -> impl Iterator<Item = NodeId> + use<> {
@@ -117,9 +117,8 @@ impl<'a> Frame<'a> {
     /// The transaction's client, or the first client.
     pub(super) fn client(&self) -> Option<NodeId> {
         let cluster = self.world.plan().cluster;
-        self.entry
-            .map(|entry| entry.transaction.op.client)
-            .or(self.unanswered)
+        self.unanswered
+            .or(self.entry.map(|entry| entry.transaction.op.client))
             .or((cluster.clients > 0).then(|| cluster.client(0)))
     }
 
@@ -140,10 +139,11 @@ impl<'a> Frame<'a> {
         self.say(name, &[args, &[("n", &number), ("key", &key)]].concat())
     }
 
-    /// The time for which a participant has been, or was, in doubt.
+    /// The time for which a participant has been, or was, in doubt. An older transaction that is still in doubt comes first.
     pub(super) fn figure(&self) -> Fact {
         let idle = if self.unanswered.is_some() { "unstarted" } else { "idle" };
-        let Some(entry) = self.entry else { return Fact { above: self.text(idle, &[]), ..Fact::default() } };
+        let older = self.oldest_in_doubt().filter(|_| self.ledger.violator.is_none());
+        let Some(entry) = older.or(self.entry) else { return Fact { above: self.text(idle, &[]), ..Fact::default() } };
         let (from_us, to_us) = entry.doubt_us().unwrap_or((0, Some(0)));
         let in_doubt = entry.parts.iter().filter(|part| matches!(part.doubt_us(), Some((_, None)))).count();
         let (count, all) = (in_doubt.to_string(), self.participants().count().to_string());
@@ -155,7 +155,8 @@ impl<'a> Frame<'a> {
             (None, None) => ("is-in-doubt", "no-vote-yet", Style::Empty),
         };
         let below = self.text(below, &[("count", &count), ("all", &all)]);
-        Fact { above: self.text(above, &[]), main: self.elapsed(from_us, to_us), below, style }
+        let above = self.say(above, &[("n", &entry.transaction.number.to_string())]);
+        Fact { above, main: self.elapsed(from_us, to_us), below, style }
     }
 
     /// The decision on the coordinator's disk.
@@ -173,7 +174,10 @@ impl<'a> Frame<'a> {
             }
             _ => self.fact("no-record", "presumed", Style::Negative),
         };
-        Fact { above: self.text("disk", &[("name", &self.name(COORDINATOR))]), ..fact }
+        // Beside the time of another transaction, the card names its own.
+        let is_other =
+            self.entry.is_some() && self.oldest_in_doubt().is_some_and(|older| older.transaction.number != self.number());
+        Fact { above: self.text(if is_other { "disk-of" } else { "disk" }, &[("name", &self.name(COORDINATOR))]), ..fact }
     }
 
     pub(super) fn vote(&self, node: NodeId) -> Fact {
@@ -208,19 +212,27 @@ impl<'a> Frame<'a> {
     /// The lock of the transaction's key, which another transaction may hold.
     pub(super) fn lock(&self, node: NodeId) -> Fact {
         let NodeRole::Participant(participant) = &self.world.core(node).0 else { return self.fact("log-lost", "", Style::Empty) };
-        let (part, key) = (self.part(node), self.entry.map(|entry| entry.transaction.request.key));
-        let holder = participant.in_doubt().find(|held| Some(held.request.key) == key).map(|held| held.number);
-        match holder {
-            _ if !self.is_up(node) && matches!(part.doubt_us(), Some((_, None))) => {
-                self.fact("locked", "at-restart", Style::Open)
+        let key = self.entry.map(|entry| entry.transaction.request.key);
+        let is_on_key = |transaction: &Transaction| key.is_none_or(|key| transaction.request.key == key);
+        if !self.is_up(node) {
+            let own = self.ledger.doubts.iter().filter(|(_, participant)| *participant == node);
+            if let Some(held) = own.filter_map(|(number, _)| self.ledger.entry(*number)).find(|held| is_on_key(&held.transaction))
+            {
+                return self.locked(&held.transaction, self.text("at-restart", &[]), Style::Open);
             }
-            Some(holder) if self.is_up(node) => {
-                let refused = part.refused.filter(|_| holder == self.number());
-                let (name, other) = refused.map_or(("by", holder), |refused| ("refused", refused));
-                Fact { below: self.text(name, &[("other", &other.to_string())]), ..self.fact("locked", "", Style::Locked) }
-            }
-            _ => self.fact(if key.is_some() { "free" } else { "none" }, "", Style::Empty),
+        } else if let Some(held) = participant.in_doubt().find(|held| is_on_key(held)) {
+            let (name, other) = match self.part(node).refused {
+                _ if held.number != self.number() => ("by-other", held.number),
+                Some(refused) => ("refused", refused),
+                None => ("by", held.number),
+            };
+            return self.locked(held, self.text(name, &[("other", &other.to_string())]), Style::Locked);
         }
+        self.fact(if key.is_some() { "free" } else { "none" }, "", Style::Empty)
+    }
+
+    fn locked(&self, holder: &Transaction, below: String, style: Style) -> Fact {
+        Fact { above: String::new(), main: self.say("locked", &[("key", &keys::name(holder.request.key))]), below, style }
     }
 
     fn number(&self) -> u32 {
@@ -262,4 +274,15 @@ impl<'a> Frame<'a> {
         };
         Fact { main: words::word(self.input.options.lang, decision_word(decision)).to_owned(), ..self.fact("none", below, style) }
     }
+}
+
+/// The client of the newest request, if no transaction has started for it.
+fn unstarted_client(ledger: &Ledger, world: &World<TwoPhaseCommit>) -> Option<NodeId> {
+    let newest = world.history().operations().last()?.op;
+    let has_started = ledger.entries.latest(RECENT).any(|entry| entry.transaction.op == newest);
+    if has_started { None } else { Some(newest.client) }
+}
+
+fn is_in_doubt(entry: &Entry) -> bool {
+    matches!(entry.doubt_us(), Some((_, None)))
 }
