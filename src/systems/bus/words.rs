@@ -856,7 +856,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // What clients get
     ("bus.service.up", "Orders are accepted"),
     ("bus.service.down", "No order is confirmed"),
-    ("bus.service.stuck", "New events are stuck"),
+    ("bus.service.stuck", "Events are stuck"),
     ("bus.service.still-accepted", "Orders are still accepted."),
     ("bus.service.outage.stuck", "events held up"),
     // The cluster view

@@ -85,7 +85,7 @@ pub(crate) struct EventTrace {
     /// The rules that have matched a copy, a bit each.
     pub(crate) rules: u32,
     /// The queues that have saved a copy, a bit each.
-    pub(super) queues: u16,
+    pub(crate) queues: u16,
     /// The consumers of the queues to which the event was routed.
     pub(crate) consumers: Vec<(NodeId, ConsumerDeliveries)>,
 }
