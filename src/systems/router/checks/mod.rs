@@ -24,7 +24,7 @@ use netsplit_contract::checker::{Checker, EventsSeen};
 use netsplit_contract::verdict::Verdict;
 use netsplit_contract::violation::properties;
 use netsplit_sim::kernel::Process;
-use netsplit_sim::trace::Event;
+use netsplit_sim::trace::{Event, EventKind};
 use netsplit_sim::{Deployment, World};
 use std::sync::Arc;
 
@@ -90,6 +90,9 @@ impl<D: Deployment<Node = Role>> Checker<D> for RouterChecks {
             return;
         }
         self.seconds.passes(event);
+        if event.kind == EventKind::Acted {
+            self.seconds.links(event, &self.config, world.kernel());
+        }
         let Some(node) = event.node() else { return };
         let (config, violations) = (&*self.config, &mut self.violations);
         if let Some(region) = config.region_at(node) {

@@ -32,12 +32,15 @@ pub(crate) struct Outages {
     /// For each region, the index of its period that has not ended.
     open: Vec<Option<usize>>,
     failing: Regions,
+    /// The regions whose links to all users are cut. For the users, these fail too.
+    cut_off: Regions,
     unhealthy: Regions,
 }
 
 impl Outages {
     pub(super) fn new(regions: usize) -> Outages {
-        Outages { periods: Chunked::new(), open: vec![None; regions], failing: Regions::default(), unhealthy: Regions::default() }
+        let none = Regions::default();
+        Outages { periods: Chunked::new(), open: vec![None; regions], failing: none, cut_off: none, unhealthy: none }
     }
 
     /// The periods in the order of their starts.
@@ -46,10 +49,23 @@ impl Outages {
     }
 
     pub(super) fn set_failing(&mut self, at_us: u64, region: u8, is_failing: bool) {
-        if self.failing.has(region) != is_failing {
-            self.failing = self.failing.set(region, is_failing);
+        let failed = self.fails(region);
+        self.failing = self.failing.set(region, is_failing);
+        if self.fails(region) != failed {
             self.begin_period(at_us, region);
         }
+    }
+
+    pub(super) fn set_cut_off(&mut self, at_us: u64, region: u8, is_cut_off: bool) {
+        let failed = self.fails(region);
+        self.cut_off = self.cut_off.set(region, is_cut_off);
+        if self.fails(region) != failed {
+            self.begin_period(at_us, region);
+        }
+    }
+
+    fn fails(&self, region: u8) -> bool {
+        self.failing.has(region) || self.cut_off.has(region)
     }
 
     pub(super) fn set_healthy(&mut self, at_us: u64, region: u8, is_healthy: bool) {
@@ -73,7 +89,7 @@ impl Outages {
         if let Some(period) = self.open_period(region) {
             period.to_us = Some(at_us);
         }
-        let detection = match (self.failing.has(region), self.unhealthy.has(region)) {
+        let detection = match (self.fails(region), self.unhealthy.has(region)) {
             (true, false) => Some(Detection::Unnoticed),
             (true, true) => Some(Detection::Noticed),
             (false, true) => Some(Detection::Distrusted),

@@ -13,6 +13,8 @@ use netsplit_base::NodeId;
 use netsplit_base::chunked::Chunked;
 use netsplit_base::sorted;
 use netsplit_base::time::SECOND;
+use netsplit_node::Class;
+use netsplit_sim::kernel::Kernel;
 use netsplit_sim::trace::Event;
 
 /// For so many seconds, the outcome of a flow's last requests stands for its next ones. Under a multivalue answer, a single user
@@ -304,6 +306,17 @@ impl Seconds {
         }
         self.failing = self.failing.set(at, is_failing);
         self.outages.set_failing(event.at_us, at, is_failing || percent > 0);
+    }
+
+    /// An action may have cut or healed links.
+    pub(crate) fn links(&mut self, event: &Event, config: &Config, kernel: &Kernel) {
+        let passes = |link, class| !kernel.links.is_cut(link) && kernel.links.channel_now(link, class).loss_ppm < 1_000_000;
+        for region in config.all_regions().iter() {
+            let node = config.region(region);
+            let mut users = (0..config.users.len()).map(|at| config.users(at));
+            let is_reached = users.any(|users| passes((users, node), Class::Request) && passes((node, users), Class::Reply));
+            self.outages.set_cut_off(event.at_us, region, !is_reached && !config.users.is_empty());
+        }
     }
 
     /// The DNS service considers these regions healthy.
