@@ -21,6 +21,7 @@ use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Area;
 use netsplit_drawing::layout::LayoutKind;
 use netsplit_drawing::links::Route;
+use netsplit_drawing::quorum::{Quorum, Share};
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_toolkit::ViewInput;
@@ -129,6 +130,19 @@ impl Content for Picture<'_> {
     fn message(&self, message: &MessageView) -> MessageLook {
         let pill = if self.layout.has_payloads { payload::pill(self.frame, message) } else { None };
         pill.unwrap_or(MessageLook::Named(Role::Muted))
+    }
+
+    /// The AP store needs no majority, but counts a side like the CP store beside it.
+    fn share(&self, diagram: &Diagram<'_>, side: &[NodeId]) -> Share {
+        let run = self.frame.input.run;
+        let replicas = servers(run.cluster());
+        let on_sides = diagram.sides.concat();
+        let bridge = Vec::from_iter(replicas.iter().copied().filter(|node| !on_sides.contains(node)));
+        let mut share = Quorum { run, nodes: &diagram.nodes, voters: &replicas }.share(diagram.lang(), side, &bridge);
+        if self.frame.config().mode != Mode::Cp {
+            share.has_majority = None;
+        }
+        share
     }
 
     fn describe(&self, node: NodeId) -> String {
