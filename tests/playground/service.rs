@@ -1,10 +1,13 @@
 //! The card that says whether the service works, compared with what the clients of the run really get.
 
+use super::key_moments::{opened, press};
 use crate::support::cases::case_count;
 use crate::support::lab::{lab_of, seek};
+use crate::support::scenes::assert_shows;
 use netsplit_base::random::{Purpose, Sequence};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::{Fill, NodeStatus};
+use netsplit_drawing::layout::ViewOptions;
 use netsplit_lab::playback::ServiceState::{Down, Idle, Partial, Up};
 use netsplit_lab::playback::{PauseOn, Playback, ServiceRow, ServiceState};
 use netsplit_scenario::library;
@@ -188,7 +191,94 @@ fn raft_blames_a_network_that_is_slower_than_its_elections() {
     plan.network.default.delay_us_max = SECOND;
     let mut lab = lab_of(plan);
     wait(&mut lab, 3 * SECOND);
-    assert_eq!(says(&lab), "No client can write. There is no leader. Votes take longer than the election timeout of 300 ms.");
+    assert_eq!(
+        says(&lab),
+        "No client can write. No election succeeds. A quorum's votes take longer than the election timeout of 300 ms."
+    );
+}
+
+/// Crashes the leader and so many followers that a quorum needs every server that is left, and slows one of those.
+fn card_with_a_slow_voter(plan: Plan, slow_down: fn(NodeId) -> Action) -> String {
+    let servers = plan.cluster.servers;
+    let mut lab = lab_of(plan);
+    wait(&mut lab, SECOND);
+    let leader = await_solid(&mut lab);
+    let after_leader = |n: u16| NodeId((leader.0 + n) % servers);
+    lab.act(slow_down(after_leader(servers / 2))).expect("the server exists");
+    lab.act_all((0..servers / 2).map(|n| Action::Crash(after_leader(n))).collect()).expect("they run");
+    wait(&mut lab, 5 * SECOND);
+    says(&lab)
+}
+
+#[test]
+fn one_slow_voter_that_every_quorum_needs_is_blamed() {
+    let by_link = |node| {
+        let set = ChannelPatch { delay_us: Some((2 * SECOND, 2 * SECOND)), ..ChannelPatch::default() };
+        Action::Channel(ChannelRule { select: Selector { from: vec![node], ..Selector::default() }, set })
+    };
+    let by_work = |node| Action::Slow { node, service_us: 2 * SECOND, queue: 100 };
+    for plan in [plan("raft/play"), with(plan("raft/play"), "pre_vote", 1), plan("paxos/play")] {
+        for slow_down in [by_link, by_work] {
+            let card = card_with_a_slow_voter(plan.clone(), slow_down);
+            assert!(card.contains("A quorum's votes take longer than the election timeout"), "{}: {card}", plan.system);
+        }
+    }
+}
+
+#[test]
+fn a_slow_voter_that_no_quorum_needs_is_not_blamed() {
+    let mut lab = lab_of(plan("raft/play"));
+    let leader = await_solid(&mut lab);
+    let slow = Action::Slow { node: NodeId((leader.0 + 1) % 5), service_us: 2 * SECOND, queue: 100 };
+    lab.act_all(vec![slow, Action::Crash(leader)]).expect("they run");
+    assert!(says(&lab).ends_with("has crashed. The others must elect a new one."), "{}", says(&lab));
+}
+
+#[test]
+fn slow_voters_are_blamed_by_every_other_kind_of_quorum() {
+    let single_decree = lab_of(plan("paxos/play")).run().playground_plan_with("mode", 0).expect("the option exists");
+    for (plan, slow, cause) in [
+        (plan("lock/play"), 0..3, "Too few nodes can answer"),
+        (with(plan("lock/play"), "raft", 1), 0..3, "A quorum's votes take longer"),
+        (single_decree, 0..3, "Too few acceptors can answer"),
+        (with(plan("region/play"), "mode", 1), 3..5, "A quorum's votes take longer"),
+    ] {
+        let mut lab = lab_of(plan);
+        let slow_down = |n| Action::Slow { node: NodeId(n), service_us: 4 * SECOND, queue: 100 };
+        lab.act_all(slow.map(slow_down).collect()).expect("they exist");
+        let cards = sample(&mut lab, 20 * SECOND);
+        assert!(cards.iter().any(|(_, card)| card.reason.contains(cause)), "{cause}: {cards:?}");
+    }
+}
+
+#[test]
+fn a_timeout_during_a_pause_leaves_no_outage_on_the_time_bar() {
+    let mut lab = opened("lock", None);
+    seek(&mut lab, 4_400_000);
+    press(&mut lab, "fault");
+    seek(&mut lab, 17_700_000);
+    press(&mut lab, "repair");
+    wait(&mut lab, 10 * SECOND);
+    assert_eq!(lab.run().outages(RunSide::First, 17_700_000, u64::MAX), []);
+}
+
+#[test]
+fn a_holder_during_an_outage_is_not_said_to_have_held_the_lock_before() {
+    let mut lab = lab_of(plan("lock/play"));
+    lab.act(Action::Cut(Cut::Isolate(NodeId(6)))).expect("client 1 is connected");
+    let cards = sample(&mut lab, 20 * SECOND);
+    assert!(cards.iter().any(|(_, card)| card.harm && card.reason.ends_with("Client 2 holds the lock.")), "{cards:?}");
+}
+
+#[test]
+fn both_stores_count_the_servers_of_a_side() {
+    let mut lab = lab_of(plan("store/play"));
+    lab.act(Action::Cut(Cut::Islands(vec![vec![NodeId(0), NodeId(3)]]))).expect("they are connected");
+    for side in [RunSide::First, RunSide::Second] {
+        lab.run_mut().set_focus(side);
+        let scene = lab.stage().bare_scene("cluster", &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
+        assert_shows(&scene, &["1 of 3 servers"]);
+    }
 }
 
 #[test]

@@ -43,7 +43,7 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         |node: NodeId| run.is_paused(node) && !holds_lock(node) && holds.iter().any(|hold| hold.client == node);
     Some(match key.strip_prefix("lock.")? {
         "service.free" => valid.is_empty(),
-        "service.holder" | "service.still-held" => holds_lock(client),
+        "service.holder" | "service.held" => holds_lock(client),
         "service.holders" => said.number("count") == valid.len(),
         "service.double" => nodes.len() > said.number("permits") && nodes.iter().all(|node| holds_lock(*node)),
         "service.shared" => nodes.iter().all(|node| holds_lock(*node)) && run.run.violation_count() == 0,

@@ -1,27 +1,37 @@
-//! No card, panel, callout or key moment of the four cores says what is false.
+//! No card, panel, callout or key moment says what is false, and no large text of a playground's opening picture.
 //!
-//! Each core's file states the condition of each text. The test plays with random settings and faults, recognizes the texts on
+//! Each system's file states the condition of each text. The test plays with random settings and faults, recognizes the texts on
 //! screen by their templates, and checks their conditions against the run. A text without a condition fails too. Then it
 //! does the same with the run's key moments, of which slides and made lessons consist.
 
+mod bus;
+mod byzantine;
 mod clock;
+mod commit;
+mod headline;
 mod lock;
 mod observer;
+mod paxos;
 mod raft;
+mod region;
 mod router;
+mod rpc;
 mod shared;
+mod store;
 mod template;
 
-use super::key_moments::random_press;
+use super::key_moments::{opened, random_press};
 use super::service::{plan, wait, with};
 use crate::support::cases::case_count;
 use crate::support::lab::{lab_at, lab_of, seek};
+use headline::Headlines;
 use netsplit_base::random::{Purpose, Sequence};
 use netsplit_base::time::SECOND;
 use netsplit_base::{NodeId, RunSide};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_lab::moments::{KeyMoment, MomentKind};
 use netsplit_lab::playback::{PauseOn, Playback, ServiceRow};
+use netsplit_lab::press::{Context, Intent};
 use netsplit_scenario::library;
 use netsplit_scenario::suggestion::{rehearse, suggestions};
 use netsplit_sim::plan::{Action, ClockAct, Cut, Plan};
@@ -40,8 +50,12 @@ type Condition = fn(&str, &Observer<'_>, &Arguments) -> Option<bool>;
 struct Core {
     system: &'static str,
     view: &'static str,
-    /// The beginnings of the keys of that view's panel or own callouts.
-    picture_texts: &'static [&'static str],
+    /// The beginnings of further keys: those of that view's panel and own callouts, of the time bar, and of other systems.
+    more_texts: &'static [&'static str],
+    /// `None` if the view's panel is read by its keys.
+    headlines: Option<Headlines>,
+    /// The numbers of random runs that the sample watches frame by frame, and that it skims.
+    sample: (u64, u64),
     condition: Condition,
     /// Settings that the playground has no control for. The seeds take them in turn.
     variants: &'static [&'static [(&'static str, i64)]],
@@ -64,10 +78,7 @@ impl Reader {
     fn new(core: Core) -> Reader {
         let system = core.system;
         let mut starts = vec!["service.".to_owned(), format!("{system}.service."), format!("{system}.meaning.")];
-        if system == "lock" {
-            starts.extend(["raft.service.", "raft.meaning.leader"].map(String::from));
-        }
-        starts.extend(core.picture_texts.iter().map(|start| start.to_string()));
+        starts.extend(core.more_texts.iter().map(|start| start.to_string()));
         let mut templates = Vec::new();
         let mut titles = Vec::new();
         for start in starts {
@@ -101,23 +112,63 @@ impl Reader {
     fn skim(&mut self, lab: &mut Playback, frames: u64) {
         for _ in 0..4 {
             wait(lab, (25.0 * frames as f64 * lab.cursor().speed) as u64);
-            self.look(lab, false);
+            self.look(lab, self.core.headlines.is_some());
         }
     }
 
+    /// Looks at each run of a pair in turn.
     fn look(&mut self, lab: &Playback, reads_picture: bool) {
+        let session = lab.run().session();
+        let focus = session.focus();
+        for side in [RunSide::First, RunSide::Second] {
+            if session.set_focus(side) {
+                self.look_at_focus(lab, reads_picture);
+            }
+        }
+        session.set_focus(focus);
+    }
+
+    fn look_at_focus(&mut self, lab: &Playback, reads_picture: bool) {
         let observer = Observer::of(lab);
-        let card = lab.run().service(RunSide::First).expect("the system is built in");
+        let card = lab.run().service(lab.run().focus()).expect("the system is built in");
         self.read(&observer, &card.text(), true);
         if !(self.core.is_complete)(&observer, &card) {
             self.faults.entry("incomplete card".to_owned()).or_insert_with(|| format!("{card:?} {}", observer.whereabouts()));
         }
         self.read(&observer, &lab.pacing().callout.unwrap_or_default(), true);
-        if reads_picture {
+        if reads_picture && self.core.headlines.is_some() {
+            self.read_headlines(&observer);
+        } else if reads_picture {
+            self.read_time_bar(&observer);
             let scene = lab.stage().bare_scene(self.core.view, &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
             for id in ["callout", "callout-brief", "figure"] {
                 let label = scene.find(id).and_then(|shape| shape.label.clone());
                 self.read(&observer, &label.unwrap_or_default(), id != "figure");
+            }
+        }
+    }
+
+    fn read_headlines(&mut self, observer: &Observer<'_>) {
+        let Some(headlines) = &self.core.headlines else { return };
+        // With this option, the parts of a node have ids too.
+        let options = ViewOptions { callout_elsewhere: true, ..ViewOptions::sized(1026.0, 434.0) };
+        let scene = observer.lab.stage().bare_scene(self.core.view, &options).expect("the view exists");
+        let condition = headlines.condition;
+        for headline in headlines.find(observer, &scene) {
+            let form = if headline.text.is_empty() { &headline.label } else { &headline.text };
+            let key = format!("headline {} {}", headline.kind(), form.replace(|letter: char| letter.is_ascii_digit(), ""));
+            self.record(&key, condition(observer, &headline), &format!("{headline:?}"), observer);
+        }
+    }
+
+    /// Checks the router's phases that last at the cursor.
+    fn read_time_bar(&mut self, observer: &Observer<'_>) {
+        if self.core.system != "router" || observer.lab.cursor().event < observer.lab.run().session().event_count() {
+            return;
+        }
+        for phase in observer.lab.run().time_bar().overlay.into_iter().flat_map(|overlay| overlay.phases) {
+            if phase.to_us.is_none() {
+                self.read(observer, &phase.labels[0], true);
             }
         }
     }
@@ -143,7 +194,8 @@ impl Reader {
 
     /// Returns the title's key. A title also stands without its meaning, so its condition knows only the moment's subject.
     fn read_title(&mut self, observer: &Observer<'_>, moment: &KeyMoment) -> Option<String> {
-        let Some((template, (arguments, _))) = self.titles.iter().find_map(|each| Some((each, each.read(moment.title())?)))
+        let Some((template, (arguments, _))) =
+            self.titles.iter().find_map(|each| Some((each, each.read(without_run_name(moment.title()))?)))
         else {
             self.faults.insert(moment.title().to_owned(), "has no template".to_owned());
             return None;
@@ -170,7 +222,7 @@ impl Reader {
 
     /// Checks a text sentence by sentence. A panel also has titles and figures, so it need not be known throughout.
     fn read(&mut self, observer: &Observer<'_>, text: &str, must_be_known: bool) {
-        let mut rest = text;
+        let mut rest = without_run_name(text);
         while !rest.is_empty() {
             let Some((template, (arguments, after))) = self.templates.iter().find_map(|each| Some((each, each.read(rest)?)))
             else {
@@ -186,6 +238,10 @@ impl Reader {
             rest = after;
         }
     }
+}
+
+fn without_run_name(text: &str) -> &str {
+    text.trim_start_matches("CP: ").trim_start_matches("AP: ")
 }
 
 fn paced(plan: Plan) -> Playback {
@@ -233,8 +289,9 @@ fn check(core: Core, keys_seen_min: usize, required: &[&str]) {
             reader.read_moments(&mut lab);
         }
     }
-    let watched = case_count(4, 40);
-    for seed in 0..watched + case_count(16, 120) {
+    let (watched, skimmed) = reader.core.sample;
+    let watched = case_count(watched, 10 * watched);
+    for seed in 0..watched + case_count(skimmed, 15 * skimmed / 2) {
         let mut draws = Sequence::new(seed, Purpose::Nemesis, 0);
         let mut lab = paced(random_setup(&reader.core, seed, &mut draws));
         for press in 0..=PRESSES {
@@ -273,7 +330,9 @@ const fn seconds(n: i64) -> i64 {
 const RAFT: Core = Core {
     system: "raft",
     view: "cluster",
-    picture_texts: &[],
+    more_texts: &[],
+    headlines: None,
+    sample: (4, 16),
     condition: raft::condition,
     variants: &[&[], &[("snapshot_entries", 4)]],
     is_complete: |_, _| true,
@@ -282,7 +341,9 @@ const RAFT: Core = Core {
 const LOCK: Core = Core {
     system: "lock",
     view: "cluster",
-    picture_texts: &[
+    more_texts: &[
+        "raft.service.",
+        "raft.meaning.leader",
         "lock.cluster.holders",
         "lock.cluster.overwritten",
         "lock.cluster.rejected",
@@ -301,11 +362,12 @@ const LOCK: Core = Core {
     ],
     is_complete: lock::is_complete,
     own_action: lock::fail_the_holder,
+    ..RAFT
 };
 const CLOCK: Core = Core {
     system: "clock",
     view: "cluster",
-    picture_texts: &["clock.cluster.concurrent", "clock.cluster.merged", "clock.cluster.reversed"],
+    more_texts: &["clock.cluster.concurrent", "clock.cluster.merged", "clock.cluster.reversed"],
     condition: clock::condition,
     variants: &[&[]],
     ..RAFT
@@ -313,7 +375,7 @@ const CLOCK: Core = Core {
 const ROUTER: Core = Core {
     system: "router",
     view: "map",
-    picture_texts: &["router.headline."],
+    more_texts: &["router.headline.", "router.overlay."],
     condition: router::condition,
     variants: &[
         &[],
@@ -324,7 +386,50 @@ const ROUTER: Core = Core {
     ],
     is_complete: router::is_complete,
     own_action: router::drain,
+    ..RAFT
 };
+const PAXOS: Core = Core {
+    system: "paxos",
+    more_texts: &["raft.service.searches"],
+    headlines: Some(Headlines::of(shared::headline)),
+    sample: (1, 7),
+    condition: paxos::condition,
+    variants: &[&[]],
+    ..RAFT
+};
+const HOTSTUFF: Core = Core { system: "hotstuff", more_texts: &[], condition: byzantine::condition, ..PAXOS };
+const PBFT: Core = Core {
+    system: "pbft",
+    view: "replicas",
+    headlines: Some(Headlines { size_min: 17.0, ..Headlines::of(byzantine::headline) }),
+    ..HOTSTUFF
+};
+const COMMIT: Core = Core {
+    system: "commit",
+    view: "votes",
+    headlines: Some(Headlines { shapes: &["doubt", "node:"], ..Headlines::of(commit::headline) }),
+    condition: commit::condition,
+    ..HOTSTUFF
+};
+const STORE: Core =
+    Core { system: "store", headlines: Some(Headlines::of(store::headline)), condition: store::condition, ..HOTSTUFF };
+const REGION: Core = Core {
+    system: "region",
+    view: "lanes",
+    more_texts: &["router.meaning.taken-out", "router.meaning.none-healthy"],
+    headlines: Some(Headlines::of(region::headline)),
+    condition: region::condition,
+    ..PAXOS
+};
+const RPC: Core = Core {
+    system: "rpc",
+    view: "requests",
+    headlines: Some(Headlines::of(rpc::headline)),
+    condition: rpc::condition,
+    ..HOTSTUFF
+};
+const BUS: Core =
+    Core { system: "bus", view: "flow", headlines: Some(Headlines::of(bus::headline)), condition: bus::condition, ..HOTSTUFF };
 
 #[test]
 fn raft() {
@@ -344,6 +449,46 @@ fn clock() {
 #[test]
 fn router() {
     check(ROUTER, 22, &["service.cached", "service.cached-late", "service.connected", "service.no-fallback"]);
+}
+
+#[test]
+fn paxos() {
+    check(PAXOS, 8, &[]);
+}
+
+#[test]
+fn commit() {
+    check(COMMIT, 8, &[]);
+}
+
+#[test]
+fn pbft() {
+    check(PBFT, 8, &[]);
+}
+
+#[test]
+fn hotstuff() {
+    check(HOTSTUFF, 8, &[]);
+}
+
+#[test]
+fn store() {
+    check(STORE, 8, &[]);
+}
+
+#[test]
+fn region() {
+    check(REGION, 8, &[]);
+}
+
+#[test]
+fn rpc() {
+    check(RPC, 8, &[]);
+}
+
+#[test]
+fn bus() {
+    check(BUS, 8, &[]);
 }
 
 #[test]
@@ -370,6 +515,41 @@ fn plausible_but_false_sentences_fail() {
         reader.read(&Observer::of(&lab), sentence, true);
         assert!(reader.faults.values().any(|fault| fault.starts_with("Some(false)")), "{sentence}: {:?}", reader.faults);
     }
+}
+
+/// Presses at these times, and then reads the card and the picture for some seconds.
+fn assert_true_after(core: Core, presses: Vec<(u64, Intent)>, seconds: u64) {
+    let mut lab = opened(core.system, None);
+    let mut reader = Reader::new(core);
+    for (at_ms, intent) in presses {
+        seek(&mut lab, at_ms * 1_000);
+        lab.press(intent, &Context::default()).expect("it applies");
+    }
+    for _ in 0..40 {
+        wait(&mut lab, seconds * SECOND / 40);
+        reader.look(&lab, true);
+    }
+    assert!(reader.faults.is_empty(), "{:#?}", reader.faults);
+}
+
+#[test]
+fn a_timeout_during_a_pause_is_no_outage_after_the_repair() {
+    assert_true_after(LOCK, vec![(4_400, Intent::Button("fault".into())), (17_700, Intent::Button("repair".into()))], 6);
+}
+
+#[test]
+fn two_phase_commit_goes_on_past_a_transaction_in_doubt() {
+    assert_true_after(COMMIT, vec![(1_750, Intent::Split(vec![NodeId(3)]))], 10);
+}
+
+#[test]
+fn no_event_is_stuck_before_one_needs_the_cut_link() {
+    assert_true_after(BUS, vec![(2_000, Intent::Split(Vec::new()))], 10);
+}
+
+#[test]
+fn a_region_that_nobody_reaches_does_not_work() {
+    assert_true_after(ROUTER, vec![(5_000, Intent::Split(Vec::new()))], 160);
 }
 
 #[test]

@@ -1,14 +1,33 @@
 //! What an onlooker can find out about a run, without asking the code that words it.
 
 use super::template::Arguments;
-use netsplit_base::NodeId;
+use netsplit_base::{NodeId, Note};
 use netsplit_contract::inspect::{FieldValue, NodeStatus, NodeView, OperationView};
 use netsplit_contract::run::Run;
 use netsplit_lab::playback::Playback;
 use netsplit_sim::plan::{Action, Plan};
+use netsplit_sim::trace::EventKind;
 use netsplit_view::rows::EventRow;
 use netsplit_words::{self as words, Lang};
 use std::cell::OnceCell;
+
+/// A callout's event is among this many latest ones, even if several share it.
+pub(super) const RECENT: u64 = 150;
+
+/// A note of a node, with its event.
+#[derive(Clone, Copy)]
+pub(super) struct Noted {
+    pub(super) event: u64,
+    pub(super) at_us: u64,
+    pub(super) node: NodeId,
+    note: Note,
+}
+
+impl Noted {
+    pub(super) fn number(&self, name: &str) -> u64 {
+        self.note.args[self.note.kind.args.iter().position(|(known, _)| *known == name).expect(name)]
+    }
+}
 
 pub(super) struct Observer<'a> {
     pub(super) lab: &'a Playback,
@@ -17,6 +36,8 @@ pub(super) struct Observer<'a> {
     pub(super) now_us: u64,
     pub(super) nodes: Vec<NodeView>,
     cuts: Vec<(NodeId, NodeId)>,
+    /// All notes up to the cursor, oldest first.
+    notes: OnceCell<Vec<Noted>>,
     /// What the clocks' processes know. It takes the whole trace to find out.
     pub(super) knowledge: OnceCell<Vec<Vec<usize>>>,
 }
@@ -29,10 +50,11 @@ impl<'a> Observer<'a> {
         Observer {
             lab,
             run,
-            plan: lab.run().session().plan(),
+            plan: lab.run().session().plan().alone(lab.run().focus()),
             now_us: lab.cursor().at_us,
             nodes: run.nodes(),
             cuts,
+            notes: OnceCell::new(),
             knowledge: OnceCell::new(),
         }
     }
@@ -103,13 +125,61 @@ impl<'a> Observer<'a> {
         self.runs(to) && !self.cuts.contains(&(from, to)) && !self.cuts.contains(&(to, from))
     }
 
-    /// The servers that vote. The locks' last server is their storage.
+    /// The servers that vote. The locks' last server is their storage, and the regions have DNS and other helpers beside them.
     pub(super) fn members(&self) -> Vec<NodeId> {
-        (0..self.plan.cluster.servers - u16::from(self.plan.system == "lock")).map(NodeId).collect()
+        let mut members = Vec::from_iter((0..self.plan.cluster.servers - u16::from(self.plan.system == "lock")).map(NodeId));
+        members.retain(|node| self.plan.system != "region" || ["replica", "writer"].contains(&self.role(*node)));
+        members
     }
 
     pub(super) fn majority(&self) -> usize {
         self.members().len() / 2 + 1
+    }
+
+    /// The number of members that a request needs.
+    pub(super) fn needed(&self) -> usize {
+        let members = self.members().len();
+        match &*self.plan.system {
+            "pbft" | "hotstuff" => (members + (members - 1) / 3) / 2 + 1,
+            "paxos" if self.setting("accept_quorum") > 0 => {
+                let promises = if self.relays() { 0 } else { self.setting("prepare_quorum") };
+                self.setting("accept_quorum").max(promises) as usize
+            }
+            "store" if self.relays() => self.setting("r").min(self.setting("w")) as usize,
+            "region" if !self.run.is_voter(self.members()[0]) => 1,
+            _ => self.majority(),
+        }
+    }
+
+    /// Whether the members pass a request on to each other, so that a client need not ask each of them.
+    pub(super) fn relays(&self) -> bool {
+        match &*self.plan.system {
+            "lock" => self.setting("raft") == 1,
+            "paxos" => self.setting("mode") == 1,
+            "store" => !self.run.is_voter(NodeId(0)),
+            _ => true,
+        }
+    }
+
+    /// The members that could answer a node within this time, including the node itself.
+    pub(super) fn timely_voters(&self, asker: NodeId, timeout_us: u64) -> usize {
+        let links = self.run.links();
+        let delay_us = |from: NodeId, to: NodeId| {
+            let own = links.iter().find(|link| (link.from, link.to) == (from, to)).and_then(|link| link.delay_us);
+            own.map_or(self.plan.network.default.delay_us_min, |(least, _)| least)
+        };
+        let is_slow = |node: NodeId| self.view(node).queue.is_some();
+        self.count_members(|voter| {
+            let vote_us = delay_us(asker, voter) + self.plan.disk.fsync_us_min + delay_us(voter, asker);
+            voter == asker || (self.reaches(asker, voter) && vote_us < timeout_us && !is_slow(voter) && !is_slow(asker))
+        })
+    }
+
+    /// The time of the latest restart, resume or heal; 0 without one.
+    pub(super) fn repaired_us(&self) -> u64 {
+        let mut done = self.plan.interventions.iter().take_while(|done| done.at.at_us < self.now_us).collect::<Vec<_>>();
+        done.retain(|done| matches!(done.action, Action::Restart { .. } | Action::Resume(_) | Action::Heal(_)));
+        done.last().map_or(0, |done| done.at.at_us)
     }
 
     pub(super) fn count_members(&self, fits: impl Fn(NodeId) -> bool) -> usize {
@@ -128,6 +198,12 @@ impl<'a> Observer<'a> {
         self.run.latest_operations(client).into_iter().find(|operation| operation.returned_us.is_none())
     }
 
+    /// Whether the client's latest request that has ended began after the last repair.
+    pub(super) fn is_result_current(&self, client: NodeId) -> bool {
+        let ended = self.run.latest_operations(client).into_iter().find(|operation| operation.returned_us.is_some());
+        ended.is_some_and(|operation| operation.invoked_us >= self.repaired_us())
+    }
+
     pub(super) fn waited_us(&self, client: NodeId) -> u64 {
         self.open_request(client).map_or(0, |open| self.now_us - open.invoked_us)
     }
@@ -138,10 +214,10 @@ impl<'a> Observer<'a> {
         ended.map_or("none", |operation| operation.outcome)
     }
 
-    /// The running leader that reaches a majority, if there is one.
+    /// The running leader that reaches a quorum, if there is one.
     pub(super) fn leader(&self) -> Option<NodeId> {
         let mut leaders = self.members();
-        leaders.retain(|node| self.runs(*node) && self.role(*node) == "leader" && self.reached_by(*node) >= self.majority());
+        leaders.retain(|node| self.runs(*node) && self.role(*node) == "leader" && self.reached_by(*node) >= self.needed());
         leaders.into_iter().max_by_key(|node| self.view(*node).epoch)
     }
 
@@ -150,6 +226,43 @@ impl<'a> Observer<'a> {
         let position = self.lab.cursor().event;
         let mut rows = (position.saturating_sub(events)..position).rev().filter_map(|n| self.lab.run().event(n));
         rows.any(|row| row.node == Some(node) && (row.key == key || row.notes.iter().any(|note| note.key == key)))
+    }
+
+    /// The notes with this key, latest first.
+    pub(super) fn notes(&self, key: &str) -> impl Iterator<Item = Noted> {
+        let all = self.notes.get_or_init(|| {
+            let session = self.lab.run().session();
+            let mut all = Vec::new();
+            for (n, event) in session.events(0..self.lab.cursor().event) {
+                let Some(node) = event.node() else { continue };
+                all.extend(session.notes(n).into_iter().map(|note| Noted { event: n, at_us: event.at_us, node, note }));
+            }
+            all
+        });
+        all.iter().rev().filter(move |noted| noted.note.kind.key == key).copied()
+    }
+
+    /// The latest note with this key, if a callout may still be about it.
+    pub(super) fn recent(&self, key: &str) -> Option<Noted> {
+        self.notes(key).next().filter(|noted| noted.event + RECENT >= self.lab.cursor().event)
+    }
+
+    pub(super) fn has_just_noted(&self, node: NodeId, key: &str) -> bool {
+        self.notes(key).find(|noted| noted.node == node).is_some_and(|noted| noted.event + RECENT >= self.lab.cursor().event)
+    }
+
+    /// The same for each node that `{who}` names.
+    pub(super) fn have_all_noted(&self, said: &Arguments, key: &str) -> bool {
+        let who = self.list(said, "who");
+        !who.is_empty() && who.into_iter().all(|node| self.has_just_noted(node, key))
+    }
+
+    /// Whether a write that began in the event of a note has reached the disk.
+    pub(super) fn is_saved(&self, noted: &Noted) -> bool {
+        let session = self.lab.run().session();
+        let cause = session.event(noted.event).map(|event| event.id);
+        let mut later = (noted.event..self.lab.cursor().event).filter_map(|n| session.event(n));
+        later.any(|event| event.kind == EventKind::Persisted && Some(event.cause) == cause)
     }
 
     /// The events that have a note with one of these keys, latest first.

@@ -1,12 +1,9 @@
 //! The conditions of Raft's texts.
 
-use super::observer::Observer;
+use super::observer::{Observer, RECENT};
 use super::template::Arguments;
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::FieldValue;
-
-/// A callout's event is among this many latest ones, even if several share it.
-const RECENT: u64 = 150;
 
 pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Option<bool> {
     let [me, leader, client, candidate] = ["me", "leader", "client", "candidate"].map(|name| run.node(said, name));
@@ -22,7 +19,6 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "service.leader-cut-off" => has_former_leader && run.reached_by(leader) < run.majority(),
         "service.leader-unreachable" => run.leader() == Some(leader) && !run.reaches(client, leader),
         "service.election" => run.leader().is_none() && said.number("n") == run.majority(),
-        "service.slow-votes" => run.leader().is_none() && run.round_trip_us() >= said.duration_us("time"),
         "service.searches" => run.leader() == Some(leader) && super::shared::is_unserved(run, client),
         "service.will-resend" => is_resent,
         "service.still-waits" => super::shared::is_unserved(run, run.node(said, "client")),

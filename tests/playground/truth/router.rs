@@ -31,6 +31,8 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
     let is_cached_late = |region: &RegionTraffic| resolvers(run, region.node).iter().any(|it| it.has_it && it.is_late);
     let drained = regions.iter().filter(|region| region.is_drained).count();
     let is_cut_off = |region: &RegionTraffic| traffic.users.iter().any(|users| !run.reaches(users.node, region.node));
+    let is_reached = |region: &RegionTraffic| traffic.users.iter().any(|users| run.reaches(users.node, region.node));
+    let works = |region: &RegionTraffic| is_reached(region) && region.fails_percent == 0 && region.slower_us == 0;
     // A request that cannot be answered has failed, although its timeout is still running.
     let fails_requests = |region: &RegionTraffic| {
         let index = regions.iter().position(|one| one.node == region.node);
@@ -114,6 +116,9 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "headline.moved" => is_removed && failover.is_some_and(|failover| failover.is_over),
         "headline.needed" => said.number("n") == needed,
         "headline.works" => regions.iter().any(|one| is_doubted(one) && run.runs(one.node) && one.fails_percent == 0),
+        "overlay.distrusted" => !region.is_healthy && run.runs(region.node) && is_reached(region),
+        "overlay.unnoticed" => regions.iter().any(|one| one.is_healthy && !works(one)),
+        "overlay.cached" | "overlay.left" => !region.is_healthy && !works(region),
         "headline.slow" => region.slower_us > 0,
         "headline.weight" => region.weight as usize == said.number("n"),
         "headline.served" => said.number("n") == (requests - failed) as usize,

@@ -1,11 +1,13 @@
 //! Recognizes a text of the catalog on screen, and reads its arguments back.
 
 use regex_lite::Regex;
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 const NUMBER: &str = r"\d+(?:[.,]\d+)*(?:.(?:µs|ms|s|min|%))?";
-const NAME: &str = r"(?:[Cc]lient \d+|[A-Z]\w*|São Paulo|\d+ others)";
-const NODES: [&str; 16] = [
+const NAME: &str =
+    r"(?:[Cc]lient \d+|[Cc]hecker \w+|[Uu]ser in \w+(?: \d)?|controller|[A-Z]\w*(?: queue| check)?|São Paulo|\d+ others)";
+const NODES: [&str; 19] = [
     "me",
     "node",
     "nodes",
@@ -22,6 +24,9 @@ const NODES: [&str; 16] = [
     "from",
     "to",
     "users",
+    "user",
+    "peer",
+    "loser",
 ];
 
 pub(super) struct Template {
@@ -63,6 +68,17 @@ impl Template {
         let values = found.iter().skip(1).flatten().map(|value| value.as_str().to_owned());
         Some((Arguments(self.names.iter().cloned().zip(values).collect()), rest))
     }
+}
+
+/// The arguments of a text that consists of just this template.
+pub(super) fn parse(template: &'static str, text: &str) -> Option<Arguments> {
+    thread_local! {
+        static COMPILED: RefCell<BTreeMap<&'static str, Template>> = RefCell::default();
+    }
+    COMPILED.with_borrow_mut(|compiled| {
+        let (arguments, rest) = compiled.entry(template).or_insert_with(|| Template::new(String::new(), template)).read(text)?;
+        rest.is_empty().then_some(arguments)
+    })
 }
 
 fn argument_pattern(name: &str) -> String {
