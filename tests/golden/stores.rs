@@ -217,7 +217,7 @@ fn no_text_of_a_last_picture_overlaps_another() {
 #[test]
 fn a_phone_names_the_homes_of_a_key_beside_the_names_of_the_sides() {
     let scene = stage(&played(plan("sloppy-quorum")), RunSide::First, &ViewOptions::sized(360.0, 280.0));
-    assert_shows(&scene, "Side B");
+    assert_shows(&scene, "Side B, 2 of 5");
     assert_shows(&scene, "x's 3 homes");
 }
 

@@ -24,7 +24,7 @@ use super::key_moments::{opened, random_press};
 use super::service::{plan, wait, with};
 use crate::support::cases::case_count;
 use crate::support::lab::{lab_at, lab_of, seek};
-use headline::Headlines;
+use headline::{Headline, Headlines};
 use netsplit_base::random::{Purpose, Sequence};
 use netsplit_base::time::SECOND;
 use netsplit_base::{NodeId, RunSide};
@@ -453,42 +453,42 @@ fn router() {
 
 #[test]
 fn paxos() {
-    check(PAXOS, 8, &[]);
+    check(PAXOS, 8, &["service.no-leader"]);
 }
 
 #[test]
 fn commit() {
-    check(COMMIT, 8, &[]);
+    check(COMMIT, 8, &["headline decision commit"]);
 }
 
 #[test]
 fn pbft() {
-    check(PBFT, 8, &[]);
+    check(PBFT, 8, &["headline  R needs  reports to take over and has "]);
 }
 
 #[test]
 fn hotstuff() {
-    check(HOTSTUFF, 8, &[]);
+    check(HOTSTUFF, 8, &["service.view.changing"]);
 }
 
 #[test]
 fn store() {
-    check(STORE, 8, &[]);
+    check(STORE, 8, &["headline outcome Done"]);
 }
 
 #[test]
 fn region() {
-    check(REGION, 8, &[]);
+    check(REGION, 8, &["headline figure "]);
 }
 
 #[test]
 fn rpc() {
-    check(RPC, 8, &[]);
+    check(RPC, 8, &["headline figure "]);
 }
 
 #[test]
 fn bus() {
-    check(BUS, 8, &[]);
+    check(BUS, 8, &["headline figure ", "service.stuck"]);
 }
 
 #[test]
@@ -514,6 +514,28 @@ fn plausible_but_false_sentences_fail() {
         let mut reader = Reader::new(core);
         reader.read(&Observer::of(&lab), sentence, true);
         assert!(reader.faults.values().any(|fault| fault.starts_with("Some(false)")), "{sentence}: {:?}", reader.faults);
+    }
+}
+
+#[test]
+fn a_false_headline_fails_and_so_does_an_unknown_one() {
+    for (core, id, label, text) in [
+        (PAXOS, "", "leaders in ballot 4", "2"),
+        (HOTSTUFF, "", "requests given up", "1"),
+        (PBFT, "", "", "R1 needs 3 reports to take over and has 1"),
+        (COMMIT, "doubt", "T1 in doubt for 2 s, 1 of 3 must wait", "2 s"),
+        (STORE, "outcome:3", "Refused", "Refused"),
+        (REGION, "figure", "Value of x: 1. 2 writes lost.", "1"),
+        (RPC, "figure", "Balance of x: 1000.", "1000"),
+        (BUS, "figure", "9 charges for 2 orders.", "9"),
+    ] {
+        let lab = lab_at(plan(&format!("{}/play", core.system)), 3 * SECOND);
+        let observer = Observer::of(&lab);
+        let condition = core.headlines.expect("the system has some").condition;
+        let headline = Headline { text: text.into(), sequel: label.into(), id: id.into(), label: label.into() };
+        assert_eq!(condition(&observer, &headline), Some(false), "{headline:?}");
+        let unknown = Headline { text: "All is well".into(), label: "All is well".into(), ..headline };
+        assert_eq!(condition(&observer, &unknown), None, "{unknown:?}");
     }
 }
 
