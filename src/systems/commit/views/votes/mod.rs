@@ -40,7 +40,7 @@ fn draw_figure(sheet: &mut Sheet, frame: &Frame<'_>, area: Area, figure: &Fact) 
     let small = if area.width > 200.0 { 15.0 } else { 12.0 };
     let large = (area.height - 2.5 * small).min(64.0) / 1.25;
     let label = Label::new(&figure.above, small, Role::Ink).within(area.width);
-    let label = label.line(&figure.main, large, figure.fill(frame).ink()).bold().within(area.width);
+    let label = label.line(&figure.main, large, figure.fill(frame.figure_hue()).ink()).bold().within(area.width);
     let label = label.line(&figure.below, small, Role::Ink).within(area.width);
     sheet.write(&label, area.corner().by(0.0, label.height() / 2.0), Anchor::Start);
     sheet.describe(area, || "doubt".to_owned(), || figure.text());

@@ -57,11 +57,11 @@ impl Fact {
         if self.below.is_empty() { head.trim().to_owned() } else { format!("{}, {}", head.trim(), self.below) }
     }
 
-    pub(super) fn fill(&self, frame: &Frame<'_>) -> Fill {
+    pub(super) fn fill(&self, hue: Role) -> Fill {
         match self.style {
             Style::Empty => Fill::Dashed(Role::Line),
-            Style::Open => Fill::Hollow(frame.hue()),
-            Style::Saved => Fill::Solid(frame.hue()),
+            Style::Open => Fill::Hollow(hue),
+            Style::Saved => Fill::Solid(hue),
             Style::Negative => Fill::Hollow(Role::Line),
             Style::Locked => Fill::Solid(Role::Ink),
             Style::Violated => Fill::Solid(Role::Violated),
@@ -139,11 +139,23 @@ impl<'a> Frame<'a> {
         self.say(name, &[args, &[("n", &number), ("key", &key)]].concat())
     }
 
-    /// The time for which a participant has been, or was, in doubt. An older transaction that is still in doubt comes first.
+    /// The transaction of the large figure. An older one that is still in doubt comes first.
+    fn timed(&self) -> Option<&'a Entry> {
+        if self.ledger.violator.is_some() { self.entry } else { self.oldest_in_doubt().or(self.entry) }
+    }
+
+    fn timed_number(&self) -> u32 {
+        self.timed().map_or(0, |entry| entry.transaction.number)
+    }
+
+    pub(super) fn figure_hue(&self) -> Role {
+        Role::epoch(self.timed_number().into())
+    }
+
+    /// The time for which a participant has been, or was, in doubt.
     pub(super) fn figure(&self) -> Fact {
         let idle = if self.unanswered.is_some() { "unstarted" } else { "idle" };
-        let older = self.oldest_in_doubt().filter(|_| self.ledger.violator.is_none());
-        let Some(entry) = older.or(self.entry) else { return Fact { above: self.text(idle, &[]), ..Fact::default() } };
+        let Some(entry) = self.timed() else { return Fact { above: self.text(idle, &[]), ..Fact::default() } };
         let (from_us, to_us) = entry.doubt_us().unwrap_or((0, Some(0)));
         let in_doubt = entry.parts.iter().filter(|part| matches!(part.doubt_us(), Some((_, None)))).count();
         let (count, all) = (in_doubt.to_string(), self.participants().count().to_string());
@@ -175,8 +187,7 @@ impl<'a> Frame<'a> {
             _ => self.fact("no-record", "presumed", Style::Negative),
         };
         // Beside the time of another transaction, the card names its own.
-        let is_other =
-            self.entry.is_some() && self.oldest_in_doubt().is_some_and(|older| older.transaction.number != self.number());
+        let is_other = self.entry.is_some() && self.timed_number() != self.number();
         Fact { above: self.text(if is_other { "disk-of" } else { "disk" }, &[("name", &self.name(COORDINATOR))]), ..fact }
     }
 

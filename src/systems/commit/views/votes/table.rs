@@ -42,7 +42,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
 
 /// Draws a fact's card, with as many of its small lines as fit.
 pub(super) fn draw_card(sheet: &mut Sheet, frame: &Frame<'_>, area: Area, fact: &Fact) {
-    let (fill, size) = (fact.fill(frame), if area.height > 62.0 { 14.0 } else { Text::LEAST });
+    let (fill, size) = (fact.fill(frame.hue()), if area.height > 62.0 { 14.0 } else { Text::LEAST });
     let [above, below] = [&fact.above, &fact.below].map(|text| Label::new(text, size, fill.ink()));
     let main = Label::new(&fact.main, (area.height * 0.32).floor().min(32.0), fill.ink());
     let main =
