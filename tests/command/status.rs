@@ -30,7 +30,7 @@ fn a_run_ends_with_the_cause_of_its_outage_with_or_without_clients() {
     }
     assert!(netsplit("run - --lang de", &file("raft", 5, 1, SLOW_VOTES)).contains("outage  Von 1,500 s bis zum Ende: "));
     let many = netsplit("run - --runs 2", &file("raft", 5, 1, SLOW_VOTES));
-    assert!(many.contains("status  in 2 of 2 runs, first with seed 1: No client can write. There is no leader."), "{many}");
+    assert!(many.contains("status  in 2 of 2 runs, first with seed 1: No client can write. No election succeeds."), "{many}");
 }
 
 #[test]

@@ -592,7 +592,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("region.service.stranded", "DNS has sent {client} to {region}, which cannot answer."),
     ("region.service.cached", "DNS has dropped {region}, but {client} still has it cached."),
     ("region.service.no-dns", "DNS has dropped {region}, but {client} cannot reach DNS and still goes there."),
-    ("region.service.some-writes", "{nodes} cannot write"),
+    ("region.service.some-writes", "{nodes} {count|is|are} unable to write"),
     ("region.service.read-only", "{region} accepts no writes while the writer changes."),
     // The cluster view
     ("region.group.users", "Users"),

@@ -41,7 +41,7 @@ pub(super) fn headline(run: &Observer<'_>, headline: &Headline) -> Option<bool> 
         return Some(is_true);
     }
     if let Ok(count) = headline.text.parse() {
-        if !headline.sequel.starts_with(char::is_lowercase) {
+        if !["call", "attempt", "charge"].iter().any(|noun| headline.sequel.starts_with(noun)) {
             // The account's lane shows each balance that it has had.
             return Some(count == 0 || run.notes("rpc.charges").any(|charge| charge.number("value") == count as u64));
         }
