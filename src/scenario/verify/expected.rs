@@ -6,8 +6,7 @@ use netsplit_base::RunSide;
 use netsplit_contract::inspect::Status;
 use netsplit_contract::pair::part;
 use netsplit_contract::run::Run;
-use netsplit_contract::validate::OpenError;
-use netsplit_sim::plan::Plan;
+use netsplit_sim::plan::{KEPT_BEHAVIOUR, Plan};
 use netsplit_sim::trace::NoTrace;
 use netsplit_timeline::player::Player;
 use netsplit_toolkit::open;
@@ -39,21 +38,21 @@ impl Expected {
         self.0.iter().any(|name| RunSide::split(name) == (which, property))
     }
 
-    /// A property that is violated in one run of a plan, although neither a condition nor a broken rule accounts for that.
+    /// A property that is violated in one run of a plan, although neither a condition nor a broken or old rule accounts for that.
     /// As in [`verify`](super::verify), an expected violation accounts for all others of its run, because one harm fails several checks.
-    pub fn surprise(&self, whole: &dyn Run, plan: &Plan, which: RunSide) -> Result<Option<&'static str>, OpenError> {
+    pub fn surprise(&self, whole: &dyn Run, plan: &Plan, which: RunSide) -> Option<&'static str> {
         let run = part(whole, which);
         let mut found = violated(run);
-        let broken_rules = plan.alone(which).mutants;
-        let harmed = run.info().falls_with(&broken_rules);
+        let own = plan.alone(which);
+        let harmed = run.info().falls_with(&own.mutants);
         if found.is_empty() || found.iter().any(|property| self.has(which, property) || harmed.contains(property)) {
-            return Ok(None);
+            return None;
         }
-        if !broken_rules.is_empty() {
-            let remaining = violated_with_correct_rules(plan, which, whole.now_us())?;
+        let has_other_rules = !own.mutants.is_empty() || own.setting(KEPT_BEHAVIOUR).is_some();
+        if has_other_rules && let Some(remaining) = violated_with_correct_rules(plan, which, whole.now_us()) {
             found.retain(|property| remaining.contains(property));
         }
-        Ok(found.first().copied())
+        found.first().copied()
     }
 }
 
@@ -61,13 +60,19 @@ fn violated(run: &dyn Run) -> Vec<&'static str> {
     run.verdicts().iter().filter(|verdict| verdict.status == Status::Violated).map(|verdict| verdict.property).collect()
 }
 
-fn violated_with_correct_rules(plan: &Plan, which: RunSide, end_us: u64) -> Result<Vec<&'static str>, OpenError> {
+/// `None` if the plan needs its old rules to open.
+fn violated_with_correct_rules(plan: &Plan, which: RunSide, end_us: u64) -> Option<Vec<&'static str>> {
     let mut correct = plan.clone();
     correct.fix(&plan.all_mutants());
-    let mut player = Player::new(open(&correct)?);
+    correct.settings.retain(|setting| setting.name != KEPT_BEHAVIOUR);
+    if let Some(second) = &mut correct.second {
+        second.settings.retain(|setting| setting.name != KEPT_BEHAVIOUR);
+    }
+    let run = open(&correct).ok()?;
+    let mut player = Player::new(run);
     while player.next_us(&correct.interventions).is_some_and(|next_us| next_us <= end_us) {
         player.step(&correct.interventions, &mut NoTrace);
     }
     player.advance_to(end_us, &correct.interventions);
-    Ok(violated(part(player.run(), which)))
+    Some(violated(part(player.run(), which)))
 }

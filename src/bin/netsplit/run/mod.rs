@@ -312,7 +312,7 @@ fn run_once(loaded: &Loaded, arguments: &Arguments, out: &mut impl Write) -> Pla
         let mut playback = arguments.open(scenario.plan.clone())?;
         playback.seek_time(end_us);
         report(&mut playback, &scenario.lesson.id, lesson.as_ref(), arguments, out)?;
-        return surprise_in(&playback, &arguments.expected_in_plan(&scenario));
+        return Ok(surprise_in(&playback, &arguments.expected_in_plan(&scenario)));
     }
     play(&scenario, lesson.as_ref(), end_us, arguments, out)
 }
@@ -335,7 +335,7 @@ fn play(scenario: &Compiled, lesson: Option<&Compiled>, end_us: u64, arguments: 
     let index = |id: EventId| teller.indexes.get(&id).copied();
     let verdicts = Vec::from_iter(run.verdicts().iter().map(|verdict| teller.row_context.verdict(verdict, &index)));
     let summary = summary(scenario, &*run, end_us, lang);
-    let surprise = Surprise::find(&arguments.expected_in_plan(scenario), &*run, &scenario.plan, &[RunSide::First])?;
+    let surprise = Surprise::find(&arguments.expected_in_plan(scenario), &*run, &scenario.plan, &[RunSide::First]);
     let Some(narrator) = narrator else {
         write_json(&verdicts, status.as_ref(), out)?;
         json_line(out, "summary", &summary)?;
@@ -353,7 +353,7 @@ fn trace(to: To, arguments: &Arguments, out: &mut impl Write) -> Done {
     let (recorder, surprise) = match arguments.source.link()? {
         Some((link, lesson)) => {
             let mut playback = arguments.open_link(&link, lesson.as_ref())?;
-            (record(&mut playback)?, surprise_in(&playback, &expected_by_link(&link, lesson.as_ref()))?)
+            (record(&mut playback)?, surprise_in(&playback, &expected_by_link(&link, lesson.as_ref())))
         }
         None => {
             let loaded = arguments.load()?;
@@ -361,7 +361,7 @@ fn trace(to: To, arguments: &Arguments, out: &mut impl Write) -> Done {
             playback.seek_time(arguments.end_us(&loaded.scenario));
             let recorder = record(&mut playback)?;
             arguments.print_skipped(&loaded);
-            (recorder, surprise_in(&playback, &arguments.expected_in_plan(&loaded.scenario))?)
+            (recorder, surprise_in(&playback, &arguments.expected_in_plan(&loaded.scenario)))
         }
     };
     to.write(&Vec::from_iter(recorder.trace()), out)?;
@@ -370,7 +370,7 @@ fn trace(to: To, arguments: &Arguments, out: &mut impl Write) -> Done {
 }
 
 /// The first unexpected violation up to the cursor.
-fn surprise_in(playback: &Playback, expected: &Expected) -> Played {
+fn surprise_in(playback: &Playback, expected: &Expected) -> Option<Surprise> {
     let session = playback.run().session();
     let plan = session.plan();
     Surprise::find(expected, session.whole(), &plan, plan.runs())
@@ -422,7 +422,7 @@ fn follow(link: &Link, lesson: Option<&Scenario>, arguments: &Arguments, out: &m
         _ => {}
     }
     out.flush()?;
-    surprise::status(surprise_in(&playback, &expected)?)
+    surprise::status(surprise_in(&playback, &expected))
 }
 
 /// Finishes the seek that is under way, and prints the run up to the cursor.

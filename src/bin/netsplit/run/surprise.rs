@@ -16,18 +16,13 @@ pub(crate) struct Surprise {
 
 impl Surprise {
     /// The first one in these runs of a plan.
-    pub(crate) fn find(
-        expected: &Expected,
-        whole: &dyn Run,
-        plan: &Plan,
-        sides: &[RunSide],
-    ) -> Result<Option<Surprise>, Failure> {
+    pub(crate) fn find(expected: &Expected, whole: &dyn Run, plan: &Plan, sides: &[RunSide]) -> Option<Surprise> {
         for &which in sides {
-            if let Some(property) = expected.surprise(whole, plan, which)? {
-                return Ok(Some(Surprise { property, which, seed: plan.seed }));
+            if let Some(property) = expected.surprise(whole, plan, which) {
+                return Some(Surprise { property, which, seed: plan.seed });
             }
         }
-        Ok(None)
+        None
     }
 }
 

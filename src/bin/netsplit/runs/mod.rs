@@ -45,7 +45,7 @@ pub(super) fn run(mut scenario: Compiled, series: &Series, out: &mut impl Write)
         let mut player = Player::new(netsplit_toolkit::open(&plan)?);
         let mut monitor = play(&mut player, &plan, series.end_us);
         if surprise.is_none() {
-            surprise = Surprise::find(&series.expected, player.run(), &plan, &sides)?;
+            surprise = Surprise::find(&series.expected, player.run(), &plan, &sides);
         }
         let mut skips = skips(&plan, series);
         if series.performs_steps && plan.interventions.len() < actions {
