@@ -37,18 +37,25 @@ function faintParts(selector) {
     return (Math.max(ink, ground) + 0.05) / (Math.min(ink, ground) + 0.05);
   }
 
+  /** One clear fill or outline is enough. */
+  function contrastOfIcon(svg) {
+    const styles = [...svg.querySelectorAll("*")].map((shape) => getComputedStyle(shape));
+    const paints = styles.flatMap(({ fill, stroke }) => [fill, stroke]).filter((each) => each !== "none");
+    return Math.max(...paints.map((each) => contrastOn(svg, each)));
+  }
+
   const faint = [];
   for (const control of document.querySelectorAll(selector)) {
-    if (!isVisible(control) || control.closest(":disabled, [aria-disabled=true], .hidden")) continue;
+    if (!isVisible(control) || control.closest(":disabled, [aria-disabled=true], [inert], .hidden")) continue;
     const demand = (part, least, contrast) => {
-      const name = (control.ariaLabel ?? control.textContent).trim().slice(0, 40);
+      const name = (control.ariaLabel ?? control.textContent).trim().replace(/\s+/g, " ").slice(0, 40);
       if (contrast < least) faint.push(`${part} of ${control.localName} "${name}" has ${contrast.toFixed(1)}:1`);
     };
     for (const part of [control, ...control.querySelectorAll(":not(svg *, option, .hidden)")].filter(isVisible)) {
-      const { color, fill, stroke } = getComputedStyle(part);
+      const { color } = getComputedStyle(part);
       const hasText = [...part.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.data.trim());
       if (hasText || part.matches("select, textarea, input")) demand("text", 4.5, contrastOn(part, color));
-      if (part.matches("svg")) demand("icon", 3, contrastOn(part, fill === "none" ? stroke : fill));
+      if (part.matches("svg")) demand("icon", 3, contrastOfIcon(part));
     }
     const { outlineStyle, outlineColor, outlineOffset } = getComputedStyle(control);
     const belowRing = Number.parseFloat(outlineOffset) < 0 ? control : control.parentElement;
