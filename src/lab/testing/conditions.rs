@@ -64,6 +64,13 @@ impl Conditions {
     }
 
     pub(super) fn read(&mut self, text: &str, session: &Session) -> Tested<Condition> {
+        let condition = self.parse(text, session)?;
+        self.check_undecided(text, &condition.predicate, session)?;
+        Ok(condition)
+    }
+
+    /// Refuses names, values and events that the run cannot have.
+    pub(super) fn parse(&mut self, text: &str, session: &Session) -> Tested<Condition> {
         let mistake = |wrong: Diagnostic| Failure::mistake(&format!("In `{text}`: {}", wrong.message), &wrong.hint);
         let mut reader = Reader { conditions: self, session, text, new_counts: 0 };
         let predicate = parse_for_test(text, session.whole(), &mut reader).map_err(mistake)?;
@@ -79,7 +86,6 @@ impl Conditions {
             }
         }
         possible::check(&predicate, &session.plan(), session.whole()).map_err(mistake)?;
-        self.check_undecided(text, &predicate, session)?;
         Ok(Condition { predicate, is_all_new })
     }
 

@@ -71,7 +71,7 @@ impl FileRun {
 pub(crate) fn check_condition(text: &str, plan: &Plan) -> Result<(), Failure> {
     let session = open(plan).map_err(|error| Failure::mistake(&error.message, &error.hint))?;
     let mut conditions = Conditions::open(&session);
-    conditions.read(text, &session)?;
+    conditions.parse(text, &session)?;
     // In a file, a role does not imply that its node is running.
     let as_in_file = parse_in(text, session.whole())?;
     conditions.check_undecided(text, &as_in_file, &session)
