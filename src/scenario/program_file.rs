@@ -11,9 +11,6 @@ use netsplit_toolkit::{open, playground_of, runs_programs};
 /// The version of the inputs and answers that this lab speaks.
 const VERSION: u64 = 1;
 
-/// The keys of a program's answer to `describe`.
-const KEYS: [&str; 4] = ["version", "workload", "servers", "raft"];
-
 /// The plan with this file on its servers. It gets Raft's checks if the file asks for them. The playground that has no file yet
 /// also takes the file's workload and number of servers. This runs the file's code.
 pub fn with_file(plan: &Plan, name: &str, file: &dyn ProgramFile) -> Result<Plan, Diagnostic> {
@@ -46,7 +43,6 @@ pub fn with_file(plan: &Plan, name: &str, file: &dyn ProgramFile) -> Result<Plan
 fn describe(file: &dyn ProgramFile) -> Result<Value, Diagnostic> {
     let description = netsplit_json::parse(&file.start().answer(r#"{"describe":true}"#)).unwrap_or_default();
     if description["version"].as_u64() == Some(VERSION) && description["workload"].as_str().is_some() {
-        check_keys(&description)?;
         return Ok(description);
     }
     let error = &description["error"];
@@ -55,19 +51,6 @@ fn describe(file: &dyn ProgramFile) -> Result<Value, Diagnostic> {
         None => format!("the program does not answer `describe` with version {VERSION} and a workload"),
     };
     Err(Diagnostic::at(FILE, message, "build it with `netsplit_program::export!`"))
-}
-
-fn check_keys(description: &Value) -> Result<(), Diagnostic> {
-    for (key, value) in description.as_object().into_iter().flatten() {
-        let hint = match key.as_str() {
-            "servers" if value.as_u64().is_none() && !value.is_null() => "a whole number".to_owned(),
-            "raft" if value.as_bool().is_none() && !value.is_null() => "true or false".to_owned(),
-            _ if KEYS.contains(&key.as_str()) => continue,
-            _ => format!("its keys are {}", KEYS.join(", ")),
-        };
-        return Err(wrong_key(description, key, hint));
-    }
-    Ok(())
 }
 
 /// Blames the file for a workload or a size that the system refuses.

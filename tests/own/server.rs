@@ -212,10 +212,7 @@ fn a_malformed_answer_is_named_by_its_key_or_its_position() {
         (r#"{"send":[{"#, "It is not JSON: EOF while parsing an object at line 1 column 10."),
         ("[]", "The answer must be an object, but is []."),
         (r#"{"wake_us":-1}"#, "`wake_us` must be a whole number from 0, but is -1."),
-        (r#"{"sends":[]}"#, r#"The answer has the unknown key "sends"."#),
         (r#"{"send":{}}"#, "`send` must be a list, but is {}."),
-        (r#"{"send":[{"to":"c1"}]}"#, r#"An item of `send` has the unknown key "to"."#),
-        (r#"{"persist":[{"record":1,"supersede":true}]}"#, r#"An item of `persist` has the unknown key "supersede"."#),
         (r#"{"persist":[{"record":1,"supersedes":1}]}"#, "`supersedes` must be true or false, but is 1."),
         (r#"{"entries":{"from":0,"list":[]}}"#, "`from` must be a whole number from 1, but is 0."),
         (r#"{"log":[{}]}"#, "`text` must be a string, but is missing."),
@@ -224,6 +221,18 @@ fn a_malformed_answer_is_named_by_its_key_or_its_position() {
         let run = played(&plan("echo", 1, 1), 0);
         let halt = &program_facts(&*run).expect("it runs code").halts()[0];
         assert_eq!((halt.kind, halt.message.as_str()), ("answer", message));
+    }
+}
+
+#[test]
+fn an_unknown_key_is_named_once_in_the_log_and_halts_nothing() {
+    for (answer, key) in [(r#"{"sends":[]}"#, "sends"), (r#"{"entries":{"from":1,"list":[],"to":2}}"#, "to")] {
+        text_engine(move || move |_| answer.to_owned());
+        let run = played(&plan("echo", 2, 1), SECOND);
+        let log = program_facts(&*run).expect("it runs code").log();
+        let texts = Vec::from_iter(log.map(|printed| printed.text.to_string()));
+        assert_eq!(texts, [format!("The lab ignores the unknown key \"{key}\" in this server's answer.")]);
+        assert_eq!(halt(&*run), None);
     }
 }
 

@@ -37,6 +37,8 @@ pub struct StepResult {
     pub wake_us: Option<u64>,
     /// With a failure, only the log and the shown fields count.
     pub failure: Option<Failure>,
+    /// The first key that the lab does not know, with its quotes. It has no effect, and may be misspelled.
+    pub unknown_key: Option<Rc<str>>,
     /// The length of the answer's text.
     pub length: usize,
 }
@@ -120,25 +122,30 @@ impl StepResult {
         if let Err(why) = serde_json::from_str::<IgnoredAny>(json) {
             return Err(malformed(&format!("It is not JSON: {why}.")));
         }
-        let members = object(json, "The answer", &ANSWER_KEYS)?;
+        let members = self.object(json, "The answer", &ANSWER_KEYS)?;
         for line in list(&members, "log")? {
-            self.log.push(read_log_line(line)?);
+            let line = self.object(line, "An item of `log`", &["text", "line"])?;
+            self.log.push(read_log_line(&line)?);
         }
         if let Some(json) = members.get("show") {
             self.shown = Some(read_shown(json, line_of(&members), design)?);
         }
         if let Some(json) = members.get("entries") {
-            self.entries = Some(read_entries(json)?);
+            let entries = self.object(json, "`entries`", &["from", "list"])?;
+            self.entries = Some(read_entries(&entries)?);
         }
         if let Some(json) = members.get("error") {
             return Err(read_error(json)?);
         }
         for send in list(&members, "send")? {
-            self.sends.push(read_send(send, design)?);
+            // A Maelstrom message also has `src`, which the lab knows anyway.
+            let send = self.object(send, "An item of `send`", &["dest", "body", "line", "src"])?;
+            self.sends.push(read_send(&send, design)?);
         }
         self.saves = list(&members, "save")?.into_iter().map(Record::saved).collect();
         for write in list(&members, "persist")? {
-            self.saves.push(read_write(write)?);
+            let write = self.object(write, "An item of `persist`", &["record", "supersedes"])?;
+            self.saves.push(read_write(&write)?);
         }
         if members.get("wake_us").is_some() {
             let wake_us = members.number("wake_us");
@@ -146,6 +153,19 @@ impl StepResult {
         }
         Ok(())
     }
+
+    /// The members of an object that should have only these keys.
+    fn object<'a>(&mut self, json: &'a str, subject: &str, keys: &[&str]) -> Result<Members<'a>, Failure> {
+        let members = Members::of(json).ok_or_else(|| wrong_value(subject, "an object", json))?;
+        if self.unknown_key.is_none() {
+            self.unknown_key = members.key_outside(keys).map(|key| quoted(key).into());
+        }
+        Ok(members)
+    }
+}
+
+fn quoted(json: &str) -> String {
+    json.trim_ascii().chars().take(QUOTED_MAX).collect()
 }
 
 fn malformed(message: &str) -> Failure {
@@ -153,21 +173,11 @@ fn malformed(message: &str) -> Failure {
 }
 
 fn wrong_value(subject: &str, expected: &str, json: &str) -> Failure {
-    let found: String = json.trim_ascii().chars().take(QUOTED_MAX).collect();
-    malformed(&format!("{subject} must be {expected}, but is {found}."))
+    malformed(&format!("{subject} must be {expected}, but is {}.", quoted(json)))
 }
 
 fn wrong_member(members: &Members<'_>, key: &str, expected: &str) -> Failure {
     wrong_value(&format!("`{key}`"), expected, members.get(key).unwrap_or("missing"))
-}
-
-/// The members of an object that has only these keys. A misspelled key would drop its effect without a trace.
-fn object<'a>(json: &'a str, subject: &str, keys: &[&str]) -> Result<Members<'a>, Failure> {
-    let members = Members::of(json).ok_or_else(|| wrong_value(subject, "an object", json))?;
-    if let Some(unknown) = members.key_outside(keys) {
-        return Err(malformed(&format!("{subject} has the unknown key {unknown}.")));
-    }
-    Ok(members)
 }
 
 fn list<'a>(members: &Members<'a>, key: &str) -> Result<Vec<&'a str>, Failure> {
@@ -178,10 +188,9 @@ fn line_of(members: &Members<'_>) -> Option<u32> {
     members.number("line")?.try_into().ok().filter(|line| *line > 0)
 }
 
-fn read_log_line(json: &str) -> Result<LogLine, Failure> {
-    let members = object(json, "An item of `log`", &["text", "line"])?;
-    let text = members.text("text").ok_or_else(|| wrong_member(&members, "text", "a string"))?;
-    Ok(LogLine { text: text.into(), line: line_of(&members) })
+fn read_log_line(members: &Members<'_>) -> Result<LogLine, Failure> {
+    let text = members.text("text").ok_or_else(|| wrong_member(members, "text", "a string"))?;
+    Ok(LogLine { text: text.into(), line: line_of(members) })
 }
 
 fn read_shown(json: &str, line: Option<u32>, design: &Design) -> Result<Shown, Failure> {
@@ -195,23 +204,21 @@ fn read_shown(json: &str, line: Option<u32>, design: &Design) -> Result<Shown, F
     Ok(Shown { json: json.into(), role, term: members.number("term"), vote, line })
 }
 
-fn read_entries(json: &str) -> Result<Entries, Failure> {
-    let members = object(json, "`entries`", &["from", "list"])?;
+fn read_entries(members: &Members<'_>) -> Result<Entries, Failure> {
     let Some(from @ 1..) = members.number("from") else {
-        return Err(wrong_member(&members, "from", "a whole number from 1"));
+        return Err(wrong_member(members, "from", "a whole number from 1"));
     };
     match members.get("list") {
         Some(list) if list.starts_with('[') => Ok(Entries { from, list: list.to_owned() }),
-        _ => Err(wrong_member(&members, "list", "a list")),
+        _ => Err(wrong_member(members, "list", "a list")),
     }
 }
 
-fn read_write(json: &str) -> Result<Record, Failure> {
-    let members = object(json, "An item of `persist`", &["record", "supersedes"])?;
+fn read_write(members: &Members<'_>) -> Result<Record, Failure> {
     let supersedes = match members.get("supersedes") {
         Some("true") => true,
         Some("false") | None => false,
-        Some(_) => return Err(wrong_member(&members, "supersedes", "true or false")),
+        Some(_) => return Err(wrong_member(members, "supersedes", "true or false")),
     };
     Ok(Record { json: members.get("record").unwrap_or("null").into(), supersedes })
 }
@@ -225,10 +232,8 @@ fn read_error(json: &str) -> Result<Failure, Failure> {
     Ok(Failure::new(reason, line_of(&members)).saying(&members.text("message").unwrap_or_default()))
 }
 
-/// A Maelstrom message also has `src`, which the lab knows anyway.
-fn read_send(json: &str, design: &Design) -> Result<(NodeId, Message), Failure> {
-    let members = object(json, "An item of `send`", &["dest", "body", "line", "src"])?;
-    let (dest, line) = (members.text("dest").unwrap_or_default(), line_of(&members));
+fn read_send(members: &Members<'_>, design: &Design) -> Result<(NodeId, Message), Failure> {
+    let (dest, line) = (members.text("dest").unwrap_or_default(), line_of(members));
     let to = design.node(&dest).ok_or_else(|| Failure::new(&notes::DESTINATION, line).saying(&format!("dest: \"{dest}\"")))?;
     let message = Message::from_json(members.get("body").unwrap_or("null"), line);
     if message.type_name().is_empty() { Err(Failure::new(&notes::BODY, line)) } else { Ok((to, message)) }

@@ -19,6 +19,9 @@ use netsplit_sim::trace::{Event, EventKind};
 use netsplit_toolkit::programs::{Halt, Lost, Printed, SentMessage};
 use std::rc::Rc;
 
+/// The most unknown keys of answers that the log names, each once.
+const UNKNOWN_KEYS_MAX: usize = 10;
+
 /// The records of a run up to its present, across restarts.
 #[derive(Clone, Default)]
 pub(crate) struct Journal {
@@ -26,6 +29,8 @@ pub(crate) struct Journal {
     links: Vec<(Place, SentList)>,
     losses: Chunked<Lost>,
     pub(super) log: Chunked<Printed>,
+    /// The unknown keys that the log has named.
+    unknown_keys: Vec<Rc<str>>,
     pub(crate) halts: Vec<Rc<Halt>>,
     absence: Option<Rc<Absence>>,
     /// The event of the first violation, with its message, timer or write.
@@ -97,6 +102,9 @@ impl Journal {
                 text: output.text.clone(),
                 line: output.line,
             }));
+            if let Some(key) = server.last_step().and_then(|step| step.answer.unknown_key.as_ref()) {
+                self.name_unknown_key(at_us, node, key);
+            }
             if let Some(failure) = server.failure() {
                 let (kind, key) = (failure.kind(), failure.reason.key);
                 self.halts.push(Rc::new(Halt { at_us, node, kind, key, message: failure.message.clone(), line: failure.line }));
@@ -120,6 +128,15 @@ impl Journal {
             let losses = receivers.filter_map(|node| self.last_loss(missing.value, node, design.first_client())).collect();
             self.absence = Some(Rc::new(Absence { value: missing.value, nodes: missing.nodes.to_vec(), losses }));
         }
+    }
+
+    fn name_unknown_key(&mut self, at_us: u64, node: NodeId, key: &Rc<str>) {
+        if self.unknown_keys.len() == UNKNOWN_KEYS_MAX || self.unknown_keys.contains(key) {
+            return;
+        }
+        self.unknown_keys.push(key.clone());
+        let text = format!("The lab ignores the unknown key {key} in this server's answer.").into();
+        self.log.push(Printed { at_us, node, text, line: None });
     }
 
     fn record_final_reads(&mut self, event: &Event, world: &World<Own>, checks: &Checks) {

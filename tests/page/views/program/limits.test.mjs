@@ -190,12 +190,19 @@ test("a wrong description is refused with its file, its key and what is allowed"
   for (const [key, value, hint] of [
     ["workload", "chess", /lin-kv/],
     ["servers", 12, /1 to 9/],
-    ["raft", "yes", /true or false/],
-    ["server", 5, /servers/],
   ]) {
     const message = `bad.wasm cannot run: the program answers \`describe\` with \`"${key}": ${JSON.stringify(value)}\`, which is not valid`;
     await assert.rejects(loadProgram("bad.wasm", program({ [key]: value })), { message, hint });
   }
+});
+
+test("a file with keys of its own runs, and the log names those of its answers", async () => {
+  const plan = await loadProgram("node.wasm", program({ name: "mine", answer: { sends: [] } }));
+  const lab = unwrap(Lab.open({ plan }));
+  await lab.seekTime(1e6);
+  assert.deepEqual(lab.programErrors(), []);
+  assert.match(JSON.stringify(lab.programLog()), /ignores the unknown key \\"sends/);
+  lab.free();
 });
 
 test("150 servers can take turns on a few memories, and each run stays as it is alone", async () => {
