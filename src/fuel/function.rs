@@ -18,6 +18,8 @@ const SHORT_STRETCH: u64 = 6;
 const SLOTS_PER_FUEL: u32 = 8;
 /// The fuel of a copy or a fill, beside one unit for each byte.
 const BULK_FUEL: i64 = 50;
+/// The fuel of a `memory.grow`, which calls into the browser.
+const GROW_FUEL: u64 = 5_000;
 /// A frame is counted at this size, plus a slot for each local and for each operand.
 const FRAME_BYTES: u32 = 64;
 const SLOT_BYTES: u32 = 8;
@@ -189,6 +191,7 @@ impl Rewriter {
 
     /// Beyond the file's own maximum, the result is -1. Beyond the lab's, the program halts.
     fn grow_memory(&mut self) {
+        self.stretch.fuel += GROW_FUEL;
         let growth = self.counters.growth();
         let operand = self.locals.operand;
         let mut code = InstructionSink::new(&mut self.code);

@@ -99,6 +99,7 @@ export const HARMFUL = {
     },
     "time",
   ],
+  "an endless loop that grows by nothing": [{ onN1: "(loop $again (drop (memory.grow (i32.const 0))) (br $again))" }, "time"],
   "endless allocation": [{ onN1: "(loop $again (drop (memory.grow (i32.const 100))) (br $again))" }, "memory"],
   "endless recursion": [{ fields: "(func $deeper (call $deeper))", onN1: "(call $deeper)" }, "stack"],
   "a trap": [{ onN1: "(drop (i32.load (i32.const -8)))" }, "thrown"],
