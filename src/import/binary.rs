@@ -36,7 +36,7 @@ pub fn check_text(start: &[u8]) -> Result<(), Finding> {
     if start.starts_with(b"JEPSEN\0") || (!is_utf16 && start.windows(3).any(|codes| codes == b"\xca\xf7\xcd")) {
         return Err(Finding::error("fressian", &[]));
     }
-    // Logs have tabs, line ends and colors, and zeros where they were truncated.
+    // Logs have tabs, line ends and colors. The decoder refuses a zero itself, and names its place.
     let controls = start.iter().filter(|byte| matches!(byte, 1..=8 | 14..=25 | 28..=31)).count();
     if !is_utf16 && !is_utf8 && 64 * controls > start.len() {
         return Err(Finding::error("binary", &[]));

@@ -161,7 +161,7 @@ pub struct Decoder {
     sample: Vec<u8>,
     /// Bytes that cannot be decoded until more arrive.
     rest: Vec<u8>,
-    /// In UTF-16, the bytes since the last character of Latin-1. Text in UTF-8 that someone has appended would be among them.
+    /// In UTF-16, the bytes since the last character of Latin-1. Appended text in another encoding would be among them.
     wide: Vec<u8>,
     text: String,
     lines: Vec<u32>,
@@ -176,8 +176,39 @@ pub struct Decoder {
     cut: bool,
 }
 
-/// The fewest bytes of a UTF-16 file that are taken for UTF-8. A shorter stretch of Chinese may be valid UTF-8 by chance.
-const APPENDED_MIN: usize = 16;
+/// The fewest units of UTF-16 that are taken for other text. A shorter stretch of Chinese may look like it by chance.
+const APPENDED_MIN: usize = 8;
+/// The byte order mark and the line feed in the other byte order. Neither is a character.
+const SWAPPED: [u16; 2] = [0xfffe, 0x0a00];
+
+/// Whether a stretch of UTF-16 without Latin-1 is text in another encoding. `www/base/text.ts` has the same rule.
+///
+/// Almost any bytes are valid UTF-16, and Thai, Russian and much Japanese consist of ASCII bytes. So this looks for the borders of
+/// words: three among ASCII bytes, or one in whole lines of UTF-8.
+fn is_appended(units: &[u16], bytes: &[u8]) -> bool {
+    if units.iter().any(|unit| SWAPPED.contains(unit)) {
+        return true;
+    }
+    let is_lines = bytes.ends_with(b"\n") && std::str::from_utf8(bytes).is_ok();
+    if is_lines && has_word_borders(units, 1) {
+        return true;
+    }
+    units.split(|unit| !unit.to_le_bytes().is_ascii()).any(|ascii| has_word_borders(ascii, 3))
+}
+
+/// A repeated unit counts once, because it may draw a line.
+fn has_word_borders(units: &[u16], least: usize) -> bool {
+    units.len() >= APPENDED_MIN && units.chunk_by(u16::eq).filter(|same| is_word_border(same[0])).count() >= least
+}
+
+/// Whether one byte of a unit separates words, and the other can stand beside it. Few common characters are like this. A zero is
+/// the rest of a character in the other byte order.
+fn is_word_border(unit: u16) -> bool {
+    let [low, high] = unit.to_le_bytes();
+    let separates = |byte: u8| b" \"=".contains(&byte);
+    let may_adjoin = |byte: u8| separates(byte) || byte == 0 || byte.is_ascii_alphanumeric();
+    (separates(low) && may_adjoin(high)) || (separates(high) && may_adjoin(low))
+}
 
 /// The text at the start of a file, up to any invalid byte. It serves to recognize the file's format.
 pub fn start_of(bytes: &[u8]) -> String {
@@ -319,7 +350,7 @@ impl Decoder {
         for pair in pairs {
             match u8::try_from(self.unit(*pair)) {
                 Ok(latin) => {
-                    self.end_wide(false);
+                    self.end_wide();
                     self.accept(char::from(latin).encode_utf8(&mut [0; 4]));
                 }
                 Err(_) => self.wide.extend_from_slice(pair),
@@ -332,28 +363,36 @@ impl Decoder {
         if self.mark == Some(Bom::Utf16Be) { u16::from_be_bytes(pair) } else { u16::from_le_bytes(pair) }
     }
 
-    /// Decodes the bytes in `wide`. Lines in UTF-8 are refused there, although they are also valid UTF-16.
-    fn end_wide(&mut self, ends_file: bool) {
+    /// Decodes the bytes in `wide`, unless they are in another encoding.
+    fn end_wide(&mut self) {
         if self.wide.is_empty() {
             return;
         }
         let bytes = std::mem::take(&mut self.wide);
-        let has_line = bytes.len() >= APPENDED_MIN && (ends_file || bytes.contains(&b'\n'));
-        if has_line && std::str::from_utf8(&bytes).is_ok() {
-            return self.refuse("UTF-8");
-        }
         let units: Vec<u16> = bytes.as_chunks().0.iter().map(|pair| self.unit(*pair)).collect();
         match String::from_utf16(&units) {
-            Ok(text) => self.accept(&text),
-            Err(_) => self.refuse("UTF-8"),
+            Ok(text) if !is_appended(&units, &bytes) => self.accept(&text),
+            _ => self.refuse(self.likely_in_utf16(&bytes)),
         }
+    }
+
+    /// The likely encoding of bytes that do not belong in a UTF-16 file.
+    fn likely_in_utf16(&self, bytes: &[u8]) -> &'static str {
+        let is_swapped = matches!(bytes, [0, _, ..] | [_, 0, ..] | [0xfe, 0xff, ..] | [0xff, 0xfe, ..]);
+        if is_swapped {
+            return if self.mark == Some(Bom::Utf16Be) { "UTF-16LE" } else { "UTF-16BE" };
+        }
+        if std::str::from_utf8(bytes).is_ok() { "UTF-8" } else { "Windows-1252" }
     }
 
     fn end_input(&mut self) {
         if self.rest.is_empty() {
-            self.end_wide(true);
+            self.end_wide();
+        } else if self.is_utf16() {
+            self.wide.append(&mut self.rest);
+            self.refuse(self.likely_in_utf16(&self.wide));
         } else {
-            self.refuse(if self.is_utf16() { "UTF-8" } else { "Windows-1252" });
+            self.refuse("Windows-1252");
         }
     }
 
@@ -369,7 +408,11 @@ impl Decoder {
 
     /// Stops at the end of the text so far, where the file probably has this other encoding.
     fn refuse(&mut self, likely: &str) {
-        let encoding = if self.is_utf16() { "UTF-16" } else { "UTF-8" };
+        let encoding = match self.mark {
+            Some(Bom::Utf16Le) => "UTF-16LE",
+            Some(Bom::Utf16Be) => "UTF-16BE",
+            _ => "UTF-8",
+        };
         self.refusal.get_or_insert_with(|| Finding::error("not-utf-8", &[("encoding", encoding), ("likely", likely)]));
     }
 

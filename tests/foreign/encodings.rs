@@ -35,8 +35,19 @@ fn decoded(bytes: &[u8]) -> Result<String, String> {
 
 #[test]
 fn a_file_with_a_byte_order_mark_is_read_in_any_script() {
-    for text in ["", "a\nb\rc\nñ😀\u{fffd}\n", "════════════════════\n节点一成为领导者以上服务器投票给它\n", "ਪੰਜਾਬੀ ਭਾਸ਼ਾ\n上"]
-    {
+    for text in [
+        "",
+        "a\nb\rc\nñ😀\u{fffd}\n",
+        "════════════════════\n节点一成为领导者以上服务器投票给它\n",
+        "ਪੰਜਾਬੀ ਭਾਸ਼ਾ\n上",
+        "请上传上一张照片\n上传失败，请删除后重新上传",
+        "以上のことから……《リーダー》がいないとわかります",
+        "리더가선출되었습니다\n서버가 응답하지 않습니다",
+        "नेतानिर्वाचनप्रक्रिया\nनेतानिर्वाचनप्रक्रिया",
+        "ผู้นำล้มเหลวช่วงเลือกตั้ง\nผู้นำล้มเหลวช่วงเลือกตั้ง",
+        "РАСПРЕДЕЛЕНИЕ\nсообщение",
+        "≡≡≡≡≡≡≡≡≡≡≡≡\n……………………\n────────────",
+    ] {
         let marked = format!("\u{feff}{}", text.replace('\n', "\r\n"));
         for bytes in [text.as_bytes().to_vec(), marked.as_bytes().to_vec(), little(&marked), big(&marked)] {
             assert_eq!(decoded(&bytes).as_deref(), Ok(text));
@@ -62,6 +73,12 @@ fn other_bytes_are_refused_where_they_begin() {
         (joined(&[&big(&marked), "S3 T1 成为领导者\n".as_bytes()]), "3:1", "probably UTF-8"),
         (joined(&[&little(&marked), even.as_bytes(), &little(first)]), "3:1", "probably UTF-8"),
         (joined(&[&little(&marked), odd.as_bytes(), &little(first), odd.as_bytes()]), "3:1", "probably UTF-8"),
+        (joined(&[&little(&marked), even.as_bytes(), b"Gr\xfc\xdfe\n"]), "3:1", "probably Windows-1252"),
+        (joined(&[&big(&marked), b"S3 in K\xf6ln: S3 T1 becomes leader\n"]), "3:1", "probably Windows-1252"),
+        (joined(&[&little(&marked), br#"{"host":"a","event":"pays","sum":50}"#]), "3:1", "probably UTF-8"),
+        (joined(&[&little(&marked), &big(&marked)]), "3:1", "not UTF-16LE. They are probably UTF-16BE"),
+        (joined(&[&big(&marked), &little(odd)]), "3:1", "not UTF-16BE. They are probably UTF-16LE"),
+        (joined(&[&little(&marked), &big(odd.trim_end())]), "3:1", "probably UTF-16BE"),
         (joined(&[&little(&marked), &[0x00, 0xd8], &little(first)]), "3:1", "not UTF-16"),
     ] {
         let refusal = decoded(&bytes).expect_err("it is no text");

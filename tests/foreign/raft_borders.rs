@@ -222,3 +222,15 @@ fn a_leader_of_no_known_cluster_keeps_all_clusters_from_passing() {
     let known = [starts(1), starts(2), leads(1), leads(2)].concat();
     assert_eq!([judged(&[&known]), judged(&[&(known.clone() + &leads(3))])], ["passes passes", "unknown unknown unknown"]);
 }
+
+#[test]
+fn a_leader_in_text_that_was_read_as_utf16_prevents_a_pass() {
+    let with = |more: &str| judged(&[&format!("{}{more}\n", run(WALL, 0))]);
+    for unit in [u16::from_le_bytes, u16::from_be_bytes] {
+        for bytes in [&b"S3 became leader"[..], b"Gr\xfc\xe4e\nS3 T1 becomes leader"] {
+            let units = Vec::from_iter(bytes.as_chunks().0.iter().map(|pair| unit(*pair)));
+            assert_eq!(with(&String::from_utf16_lossy(&units)), "unknown");
+        }
+    }
+    assert_eq!(with("测试已经结束"), "passes");
+}

@@ -19,21 +19,72 @@ function encodingOf([first, second]: Uint8Array) {
 export const preview = (bytes: Uint8Array) => new TextDecoder(encodingOf(bytes)).decode(bytes);
 
 export function decode(bytes: Uint8Array): string | BadBytes {
+  const encoding = encodingOf(bytes);
+  if (encoding !== "utf-8") return decodeUtf16(bytes, encoding);
+  // UTF-16 without its mark is valid UTF-8, in which every other character is a zero.
+  const hasZero = bytes.includes(0);
+  const text = strictly(bytes, encoding);
+  if (text !== undefined && !hasZero) return text;
+  const replaced = preview(bytes);
+  const place = placeOf(replaced, replaced.search(/[\0\ufffd]/));
+  return { ...place, encoding: "UTF-8", likely: hasZero ? "UTF-16" : "Windows-1252" };
+}
+
+function strictly(bytes: Uint8Array, encoding: string) {
   try {
-    const text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
-    // UTF-16 without its mark is valid UTF-8, in which every other character is a zero.
-    return text.includes("\0") ? badBytesIn(bytes) : text;
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
-    return badBytesIn(bytes);
+    return undefined;
   }
 }
 
-function badBytesIn(bytes: Uint8Array): BadBytes {
+function placeOf(text: string, index: number) {
+  const lines = text.slice(0, index).split(/\r\n?|\n/);
+  return { line: lines.length, column: [...(lines.at(-1) ?? "")].length + 1 };
+}
+
+/** Appended text in another encoding reads as a stretch without any character of Latin-1, so each such stretch is examined. */
+function decodeUtf16(bytes: Uint8Array, encoding: string): string | BadBytes {
   const text = preview(bytes);
-  const lines = text.slice(0, text.search(/[\0\ufffd]/)).split(/\r\n?|\n/);
-  const place = { line: lines.length, column: [...(lines.at(-1) ?? "")].length + 1 };
-  if (encodingOf(bytes) !== "utf-8") return { ...place, encoding: "UTF-16", likely: "UTF-8" };
-  return { ...place, encoding: "UTF-8", likely: bytes.includes(0) ? "UTF-16" : "Windows-1252" };
+  for (const { 0: wide, index } of text.matchAll(/\0|[\u0100-\uffff]+/g)) {
+    // The text has lost the two bytes of the mark.
+    const own = bytes.subarray(2 + 2 * index, 2 + 2 * (index + wide.length));
+    const isInvalid = wide === "\0" || (wide.includes("\ufffd") && strictly(own, encoding) === undefined);
+    if (isInvalid || isAppended(wide, own)) {
+      return { ...placeOf(text, index), encoding: encoding.toUpperCase(), likely: likelyInUtf16(own, encoding) };
+    }
+  }
+  return text;
+}
+
+function likelyInUtf16(bytes: Uint8Array, encoding: string) {
+  const isSwapped = bytes.subarray(0, 2).includes(0) || encodingOf(bytes) !== "utf-8";
+  if (isSwapped) return encoding === "utf-16be" ? "UTF-16LE" : "UTF-16BE";
+  return strictly(bytes, "utf-8") === undefined ? "Windows-1252" : "UTF-8";
+}
+
+const APPENDED_MIN = 8;
+const WORD_BORDER = /[ "=][ "=\0a-z\d]|[\0a-z\d][ "=]/i;
+
+/** The rule of `is_appended` in `src/import/text.rs`, which explains it. */
+function isAppended(wide: string, bytes: Uint8Array) {
+  if (wide.includes("\ufffe") || wide.includes("\u0a00")) return true;
+  if (wide.length < APPENDED_MIN) return false;
+  const isLines = bytes.at(-1) === 0x0a && strictly(bytes, "utf-8") !== undefined;
+  let asciiUnits = 0;
+  let borders = 0;
+  for (let index = 0; index < wide.length; index++) {
+    const unit = wide.charCodeAt(index);
+    if (unit & 0x8080) {
+      asciiUnits = 0;
+      borders = 0;
+      continue;
+    }
+    asciiUnits++;
+    if (wide[index] !== wide[index - 1] && WORD_BORDER.test(String.fromCharCode(unit >> 8, unit & 0xff))) borders++;
+    if ((isLines && borders >= 1) || (asciiUnits >= APPENDED_MIN && borders >= 3)) return true;
+  }
+  return false;
 }
 
 export const textIn = async (file: Blob) => decode(new Uint8Array(await file.arrayBuffer()));

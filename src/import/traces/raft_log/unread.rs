@@ -45,10 +45,26 @@ pub(super) fn finding(trace: &Trace, wordings: &[Wording]) -> Option<Finding> {
     }
     let text = trace.file();
     for line in trace.skipped.iter().flat_map(|span| text.slice(*span).lines()) {
-        let written = without_colors(line);
-        if looks_relevant(&written) || wordings.iter().any(|wording| wording.matches(&written)) {
+        let is_needed = |line: &str| {
+            let written = without_colors(line);
+            looks_relevant(&written) || wordings.iter().any(|wording| wording.matches(&written))
+        };
+        if is_needed(line) || in_other_encodings(line).lines().any(is_needed) {
             return Some(text.locate(Finding::notice(CODE, &[("n", "1")]), text.span(line).0));
         }
     }
     None
+}
+
+/// What a line says if it is other text that was read as UTF-16, in both byte orders. The decoder cannot tell a short piece from
+/// Chinese, and a tool that converts the file does not try.
+fn in_other_encodings(line: &str) -> String {
+    if line.is_ascii() {
+        return String::new();
+    }
+    let mut bytes: Vec<u8> = line.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    bytes.push(b'\n');
+    bytes.extend(line.encode_utf16().flat_map(u16::to_be_bytes));
+    bytes.retain(|byte| *byte != 0);
+    String::from_utf8_lossy(&bytes).into_owned()
 }
