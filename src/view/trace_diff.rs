@@ -126,7 +126,7 @@ impl Sentences<'_> {
         match (own(Side::A), own(Side::B)) {
             (&[a], &[b]) if difference.otherwise => {
                 let (key, [of_a, of_b]) = match field_between(traces, [a, b]) {
-                    Some(field) => ("diff.field", field.values.map(|value| self.field(field.name, value))),
+                    Some(field) => ("diff.field", field.values.map(|value| self.field(field.name, value.as_deref()))),
                     None => ("diff.otherwise", [self.heard(traces[0], a), self.heard(traces[1], b)]),
                 };
                 let args = [("host", &host), ("event", &number(Side::A)), ("text", &text(Side::A)), ("a", &of_a), ("b", &of_b)];
@@ -181,9 +181,12 @@ impl Sentences<'_> {
     }
 
     /// A field with its value, or that an event lacks it.
-    fn field(&self, name: &str, value: &str) -> String {
-        let [name, value] = [name, value].map(|text| findings::isolated(&shortened(text)).into_owned());
-        if value.is_empty() { self.say("diff.no-field", &[("name", &name)]) } else { format!("{name} = {value}") }
+    fn field(&self, name: &str, value: Option<&str>) -> String {
+        let shown = |text| findings::isolated(&shortened(text)).into_owned();
+        match value {
+            Some(value) => format!("{} = {}", shown(name), shown(value)),
+            None => self.say("diff.no-field", &[("name", &shown(name))]),
+        }
     }
 
     /// An event's direct predecessors at other hosts.

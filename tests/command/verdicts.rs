@@ -99,12 +99,37 @@ fn diff_compares_fields_but_no_times() {
         (r#","at_us":1,"t":3"#, r#","at_us":1,"t":4"#, 1, "t = 3"),
         (r#","span":3"#, r#","span":4"#, 1, "span = 3"),
         (r#","x":1,"y":2"#, r#","y":2,"x":1"#, 0, "No difference"),
-        (r#","at_us":1,"time_ms":7"#, r#","at_us":2,"time_ms":8"#, 0, "No difference"),
+        (r#","at_us":1,"time_ms":7"#, r#","at_us":2,"time_ms":8"#, 1, "time_ms = 7"),
+        (r#","at_us":1,"date":"2026-05-01T00:00:00Z""#, r#","at_us":1,"date":"2027-01-01T00:00:00Z""#, 1, "date = 2026"),
+        (r#","at_us":1,"ts":1800000000"#, r#","at_us":1,"ts":1900000000"#, 1, "ts = 1800000000"),
+        (r#","time_ms":1,"ts":1800000000"#, r#","time_ms":2,"ts":1900000000"#, 1, "ts = 1800000000"),
+        (r#","ts":1800000000"#, r#","ts":"never""#, 1, "ts = never"),
+        (r#","v":"10""#, r#","v":10"#, 1, r#"has v = "10" in A, but v = 10 in B."#),
+        (r#","v":null"#, r#","v":"null""#, 1, r#"v = "null" in B."#),
+        (r#","v":"""#, "", 1, r#"has v = "" in A, but no field v in B."#),
+        (r#","x":1,"x_":1"#, r#","x":1,"x_":2"#, 1, "x_ = 1"),
+        (r#","x":1"#, r#","x_":1"#, 1, "no field x in B"),
+        (r#","host_":1,"host__":1"#, r#","host_":1,"host__":2"#, 1, "host__ = 1"),
+        (r#","event":"start job","span":3"#, r#","event":"start job","span":4"#, 1, "span = 3"),
+        (r#","at_us":1"#, r#","time_ms":8"#, 0, "No difference"),
+        (r#","time_ms":7"#, r#","time_ms":8"#, 0, "No difference"),
         (r#","ts":"2026-05-01T10:00:00Z""#, r#","ts":"2026-05-02T11:00:00Z""#, 0, "No difference"),
     ] {
         check("diff a b", &[&event(a), &event(b)], status, part);
     }
     check("diff a b --ignore sum", &[&event(r#","sum":5"#), &event("")], 0, "No difference");
+}
+
+#[test]
+fn diff_ignores_the_times_and_ids_of_every_format() {
+    for file in [
+        "(?<timestamp>\\d+) (?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n#000 bank {\"bank\":1}\npays\n",
+        "10:00:0# bank {\"bank\":1}\npays\n10:00:1# bank {\"bank\":2}\nwaits\n",
+        r#"[{"traceId":"a#","id":"b#","name":"pay","timestamp":180000000000000#,"duration":#,"localEndpoint":{"serviceName":"bank"}}]"#,
+    ] {
+        let [a, b] = ["1", "2"].map(|digit| file.replace('#', digit));
+        check("diff a b", &[&a, &b], 0, "No difference");
+    }
 }
 
 #[test]

@@ -52,7 +52,7 @@ impl Arguments {
     fn import(&self, path: &Path) -> Result<Imported, Failure> {
         let mut imported = self.reading.import(path)?;
         for trace in &mut imported.traces {
-            self.ignore.iter().for_each(|field| trace.clear_field(field));
+            self.ignore.iter().for_each(|field| trace.ignore_field(field));
         }
         Ok(imported)
     }

@@ -5,7 +5,7 @@
 //! file counts the clock lines that would be left without a text on either side.
 
 use super::format::{FormatReader, Lines, Skipped};
-use super::trace::{EXECUTIONS_MAX, Entry, Executions};
+use super::trace::{EXECUTIONS_MAX, Entry, Executions, ValueKind};
 use super::{clock, clock_pairs, shiviz};
 use crate::finding::Finding;
 use crate::regex::{Outcome, Program, Search};
@@ -269,7 +269,9 @@ impl Reader {
         }
         draft.begin(parts.host);
         if parts.prefix.contains(char::is_alphanumeric) {
-            draft.detail(text, if parts.at_us().is_some() { "timestamp" } else { "prefix" }, text.span(parts.prefix), span.0);
+            let (name, kind) =
+                if parts.at_us().is_some() { ("timestamp", ValueKind::Ignored) } else { ("prefix", ValueKind::Untyped) };
+            draft.detail_of_kind(text, name, text.span(parts.prefix), span.0, kind);
         }
         let entry = Entry {
             host: parts.host,

@@ -9,7 +9,7 @@
 use super::clock;
 use super::clock_lines::ClockLine;
 use super::format::FormatReader;
-use super::trace::{Draft, EXECUTIONS_MAX, Entry, Executions};
+use super::trace::{Draft, EXECUTIONS_MAX, Entry, Executions, ValueKind};
 use crate::finding::Finding;
 use crate::regex::{Found, Outcome, PatternError, Program, Search};
 use crate::text::{File, Text};
@@ -452,18 +452,20 @@ impl Reader {
             return draft.leave_out(text, found.start as u32, Finding::error("no-host", &[]));
         }
         draft.begin(host);
-        for group in &parser.others {
-            // Skip empty groups.
-            if let Some(value) = span(*group).filter(|(from, to)| from < to) {
-                draft.detail(text, &parser.program.names()[*group], value, value.0);
-            }
-        }
-        let message = span(parser.event).unwrap_or(nothing);
-        self.message = message;
         let at_us = parser.timestamp.and_then(|(group, named)| {
             let written = text.slice(span(group)?);
             named.or(self.unit).unwrap_or(Unit::NS).read(written).or_else(|| Some(self.into.days.place(time::whole(written)?)))
         });
+        for group in &parser.others {
+            // Skip empty groups.
+            if let Some(value) = span(*group).filter(|(from, to)| from < to) {
+                let gave_time = at_us.is_some() && parser.timestamp.is_some_and(|(time_group, _)| time_group == *group);
+                let kind = if gave_time { ValueKind::Ignored } else { ValueKind::Untyped };
+                draft.detail_of_kind(text, &parser.program.names()[*group], value, value.0, kind);
+            }
+        }
+        let message = span(parser.event).unwrap_or(nothing);
+        self.message = message;
         let entry = Entry { host, line: text.line_of(found.start as u32), clock_at: clock.0, message, at_us };
         if parser.clock.is_some() { clock::add_event(draft, text, clock, entry) } else { draft.event_after(entry) }
     }

@@ -2,7 +2,7 @@
 
 mod record;
 
-pub(super) use record::{names_host, time_suffix};
+pub(super) use record::names_host;
 
 use super::format::{FormatReader, SLICE, Skipped};
 use super::trace::{Draft, Executions};

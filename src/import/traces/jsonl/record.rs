@@ -4,7 +4,7 @@ use crate::finding::Finding;
 use crate::text::Text;
 use crate::time::{self, Days, Unit};
 use crate::traces::clock;
-use crate::traces::trace::{Draft, Entry, Executions, Span, Texts};
+use crate::traces::trace::{Draft, Entry, Executions, Span, Texts, ValueKind};
 use netsplit_base::json_reader::{Json, Unexpected};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -30,6 +30,7 @@ struct Member<'a> {
     /// A string without its quotes, or any other value as written.
     value: Cow<'a, str>,
     span: Span,
+    kind: ValueKind,
 }
 
 pub(super) struct Record<'a> {
@@ -98,12 +99,6 @@ pub(in crate::traces) fn names_host(key: &str) -> bool {
     HOST.iter().any(|name| letters(key).eq(letters(name)))
 }
 
-/// The unit at the end of a key that can hold a time, such as `ms` in `time_ms`. It is empty for a key such as `ts`.
-pub(in crate::traces) fn time_suffix(key: &str) -> Option<&'static str> {
-    let fits = |suffix: &&str| TIME.iter().any(|name| letters(key).eq(name.bytes().chain(suffix.bytes())));
-    Unit::SUFFIXES.into_iter().map(|(suffix, _)| suffix).find(fits)
-}
-
 impl Member<'_> {
     fn is_name(&self) -> bool {
         matches!(self.first, b'"' | b'-' | b'0'..=b'9')
@@ -161,7 +156,8 @@ impl<'a> Record<'a> {
                 Cow::Borrowed(part) => text.span(part),
                 Cow::Owned(unescaped) => texts.make(unescaped),
             };
-            members.push(Member { key, first, at, value, span });
+            let kind = if first == b'"' { ValueKind::String } else { ValueKind::Literal };
+            members.push(Member { key, first, at, value, span, kind });
             Ok(())
         });
         let replaced_at = json.replaced().map(|at| start + at as u32);
@@ -229,10 +225,10 @@ impl<'a> Record<'a> {
     }
 
     /// The time in microseconds from the first readable member with a key such as `ts` or `time_ms`. Records the guess for a
-    /// notice; the member remains a field. `fallback` is the unit if neither the key nor the magnitude implies one. `days`
+    /// notice; the member remains a field, which is not compared. `fallback` is the unit if neither the key nor the magnitude implies one. `days`
     /// corrects a timestamp that rolls over at midnight or New Year.
     fn other_time(&mut self, days: &mut Days, fallback: Option<Unit>) -> Option<u64> {
-        for member in &self.members {
+        for member in &mut self.members {
             // The first letter rules out most keys before they are compared with every name and suffix.
             if !matches!(letters(&member.key).next(), Some(b'a' | b't')) {
                 continue;
@@ -243,10 +239,12 @@ impl<'a> Record<'a> {
                 && let Some(us) = unit.read(&member.value)
             {
                 self.guesses.push(member.guess("time-unit", unit.name));
+                member.kind = ValueKind::Ignored;
                 return Some(us);
             }
             if let Some(date_us) = time::whole(&member.value) {
                 self.guesses.push(member.guess("json-key", "at_us"));
+                member.kind = ValueKind::Ignored;
                 return Some(days.place(date_us));
             }
         }
@@ -281,7 +279,7 @@ impl<'a> Record<'a> {
         let unreadable_time = if at_us.is_none() { known.time.as_ref() } else { None };
         self.add_notices(unreadable_time, text, draft, assumed);
         for field in unreadable_time.into_iter().chain(&known.lamport).chain(&self.members) {
-            draft.detail(text, &field.key, field.span, field.at);
+            draft.detail_of_kind(text, &field.key, field.span, field.at, field.kind);
         }
         let clock_at = known.clock().map_or(self.start, |clock| clock.at);
         let message = known.event.as_ref().map_or((0, 0), |event| event.span);

@@ -12,7 +12,7 @@ use super::{SLICE, Span};
 use crate::finding::Finding;
 use crate::text::Text;
 use crate::traces::format::FormatReader;
-use crate::traces::trace::{Draft, Entry, Executions, Texts};
+use crate::traces::trace::{Draft, Entry, Executions, Texts, ValueKind};
 use netsplit_base::sorted;
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, HashMap, VecDeque};
@@ -214,14 +214,18 @@ impl Execution {
 
     fn add(&mut self, text: &Text, texts: &mut Texts, number: usize, edge: Edge) {
         let span = &self.family.spans[number];
-        let mut detail = |key: &str, value: &str| self.draft.detail(text, key, texts.make(value), span.at);
+        let mut detail = |key: &str, value: &str, kind| self.draft.detail_of_kind(text, key, texts.make(value), span.at, kind);
         if edge == Edge::Start {
-            span.tags.iter().for_each(|(key, value)| detail(key, value));
+            span.tags.iter().for_each(|(key, value)| detail(key, value, ValueKind::Untyped));
+            if !span.kind.is_empty() {
+                detail("span.kind", &span.kind, ValueKind::Untyped);
+            }
             let links = span.links.iter().map(|link| link.join("/")).collect::<Vec<_>>().join(", ");
-            let more = [("span.kind", &span.kind), ("links", &links)];
-            more.into_iter().filter(|(_, value)| !value.is_empty()).for_each(|(key, value)| detail(key, value));
+            if !links.is_empty() {
+                detail("links", &links, ValueKind::Ignored);
+            }
         }
-        detail("span", &span.id);
+        detail("span", &span.id, ValueKind::Ignored);
         self.draft.begin(&span.service);
         self.draft.event_after(match edge {
             Edge::Start => span.entry(text, texts, "start", span.start_us),

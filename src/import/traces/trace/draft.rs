@@ -1,6 +1,6 @@
 //! The events of one execution, as they are read.
 
-use super::{Span, entry};
+use super::{Detail, Span, ValueKind, entry};
 use crate::finding::{Finding, Findings, Weight};
 use crate::text::Text;
 use netsplit_base::sorted;
@@ -51,9 +51,9 @@ pub struct Draft {
     begun: Vec<u32>,
     pub(super) raws: Vec<Raw>,
     pub(super) clocks: Vec<(u32, u32)>,
-    pub(super) details: Vec<(u32, Span)>,
+    pub(super) details: Vec<Detail>,
     pub(super) fields: Vec<String>,
-    field_numbers: HashMap<String, u32>,
+    field_numbers: HashMap<String, u16>,
     /// The position of each field's latest occurrence in `details`.
     latest_at: Vec<u32>,
     pub(super) findings: Findings,
@@ -146,30 +146,35 @@ impl Draft {
 
     /// Adds a field to the current event; `at` is its byte offset in the file. The last value of a field wins.
     pub fn detail(&mut self, text: &Text, field: &str, value: Span, at: u32) {
+        self.detail_of_kind(text, field, value, at, ValueKind::Untyped);
+    }
+
+    /// Like [`detail`](Draft::detail), for a reader that knows more about the value.
+    pub(in crate::traces) fn detail_of_kind(&mut self, text: &Text, field: &str, value: Span, at: u32, kind: ValueKind) {
         let Some(field) = self.field(field) else {
             if !std::mem::replace(&mut self.too_many_fields, true) {
                 self.find_at(text, at, Finding::error("fields", &[("max", &FIELDS_MAX.to_string()), ("field", field)]));
             }
             return;
         };
-        let latest_at = &mut self.latest_at[field as usize];
+        let latest_at = &mut self.latest_at[usize::from(field)];
         match self.details.get_mut(*latest_at as usize) {
-            Some(detail) if *latest_at >= self.details_from && detail.0 == field => detail.1 = value,
+            Some(detail) if *latest_at >= self.details_from && detail.field == field => *detail = Detail { field, kind, value },
             _ => {
                 *latest_at = self.details.len() as u32;
-                self.details.push((field, value));
+                self.details.push(Detail { field, kind, value });
             }
         }
     }
 
-    fn field(&mut self, field: &str) -> Option<u32> {
+    fn field(&mut self, field: &str) -> Option<u16> {
         if let Some(number) = self.field_numbers.get(field) {
             return Some(*number);
         }
         if self.fields.len() == FIELDS_MAX {
             return None;
         }
-        let number = self.fields.len() as u32;
+        let number = self.fields.len() as u16;
         self.fields.push(field.to_owned());
         self.field_numbers.insert(field.to_owned(), number);
         self.latest_at.push(0);

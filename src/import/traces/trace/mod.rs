@@ -90,6 +90,28 @@ pub struct Event {
     parents: (u32, u32),
 }
 
+/// What a reader knows about a field's value. It matters only to a comparison.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum ValueKind {
+    /// Text from a format without types.
+    Untyped,
+    /// A string in JSON.
+    String,
+    /// Any other value in JSON, as written.
+    Literal,
+    /// Not compared, because it differs between any two executions, as the event's own time does.
+    Ignored,
+}
+
+/// A field of one event.
+#[derive(Clone, Copy, Debug)]
+struct Detail {
+    /// The index in [`Trace::fields`], below [`FIELDS_MAX`].
+    field: u16,
+    kind: ValueKind,
+    value: Span,
+}
+
 /// One execution, recorded by another program.
 #[derive(Debug)]
 pub struct Trace {
@@ -114,7 +136,7 @@ pub struct Trace {
     pub(super) has_unread_text: bool,
     texts: Arc<Texts>,
     clocks: Vec<(u32, u32)>,
-    details: Vec<(u32, Span)>,
+    details: Vec<Detail>,
     parents: Vec<u32>,
 }
 
@@ -173,14 +195,19 @@ impl Trace {
 
     /// Like [`details`](Trace::details), with indexes into [`fields`](Trace::fields) instead of names.
     pub fn numbered_details(&self, event: &Event) -> impl Iterator<Item = (usize, &str)> {
-        self.details[range(event.details)].iter().map(|(field, span)| (*field as usize, self.texts.slice(*span)))
+        self.details[range(event.details)].iter().map(|detail| (usize::from(detail.field), self.texts.slice(detail.value)))
     }
 
-    /// Empties a field in all events, so that a comparison ignores it.
-    pub fn clear_field(&mut self, name: &str) {
-        for (field, value) in &mut self.details {
-            if self.fields[*field as usize] == name {
-                *value = (0, 0);
+    /// The kinds of the values of [`details`](Trace::details), in the same order.
+    pub(super) fn value_kinds(&self, event: &Event) -> impl Iterator<Item = ValueKind> {
+        self.details[range(event.details)].iter().map(|detail| detail.kind)
+    }
+
+    /// Makes a comparison ignore a field in all events.
+    pub fn ignore_field(&mut self, name: &str) {
+        for detail in &mut self.details {
+            if self.fields[usize::from(detail.field)] == name {
+                detail.kind = ValueKind::Ignored;
             }
         }
     }

@@ -35,6 +35,9 @@ pub fn shiviz(traces: &[&Trace], out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
+/// The keys of JSON Lines. A field with such a name is written with a trailing `_`.
+pub(super) const RESERVED_KEYS: [&str; 7] = ["execution", "host", "clock", "after", "event", "at_us", "netsplit-trace"];
+
 /// Writes traces as JSON Lines, one event per line.
 pub fn jsonl(traces: &[&Trace], out: &mut dyn Write) -> io::Result<()> {
     let executions = names::of_executions(traces, str::to_owned);

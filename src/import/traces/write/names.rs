@@ -1,5 +1,6 @@
 //! Makes names valid and unique for an output format.
 
+use super::RESERVED_KEYS;
 use crate::regex::spaces;
 use crate::traces::trace::Trace;
 use netsplit_base::sorted;
@@ -69,9 +70,8 @@ const PARSER_GROUPS: [&str; 4] = ["host", "clock", "event", "timestamp"];
 
 /// Field names converted to unique JSON keys that are not reserved.
 pub(super) fn of_keys(fields: &[&str]) -> Vec<String> {
-    const RESERVED: [&str; 7] = ["execution", "host", "clock", "after", "event", "at_us", "netsplit-trace"];
     let wish = |field: &&str| {
-        let reserved = RESERVED.contains(field);
+        let reserved = RESERVED_KEYS.contains(field);
         (if reserved { format!("{field}_") } else { (*field).to_owned() }, !reserved)
     };
     unique(&fields.iter().map(wish).collect::<Vec<_>>(), '_')
