@@ -1,4 +1,4 @@
-//! The checks, a test's `order`, the space-time diagram and the clocks' time lines have one happens-before relation.
+//! The checks, a test's `order`, the space-time diagram, exported traces and the clocks' time lines have one happens-before relation.
 
 use crate::support::cases::{case_count, one_in};
 use crate::support::lab::{lab_at, lab_of};
@@ -13,6 +13,7 @@ use netsplit_contract::system::CheckedWorld;
 use netsplit_contract::verdict::Status;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_lab::playback::Playback;
+use netsplit_lab::recorder::Recorder;
 use netsplit_sim::plan::{Action, ClockPlan, Cluster, Operation, Plan, PlannedOperation};
 use netsplit_testing::{Options, simulate};
 use netsplit_timeline::causal_graph::chain;
@@ -82,6 +83,27 @@ fn assert_graph_agrees(lab: &mut Playback, events: &[Stamped], case: &str) {
     });
 }
 
+fn assert_export_agrees(lab: &mut Playback, events: &[Stamped], case: &str) {
+    let mut recorder = Recorder::new(lab);
+    while !recorder.work(lab, &mut || true) {}
+    let trace = recorder.trace().expect("it is done");
+    assert!(!trace.partial(), "{case}");
+    let hosts = Vec::from_iter(trace.hosts.iter().map(|host| host.name.as_str()));
+    assert_eq!(hosts[5..], ["S2#2", "S3#2", "S2#3"], "{case}");
+    let exported = |event: &Stamped| {
+        let node = format!("S{}", event.id.place().node().0 + 1);
+        let mut own = trace.hosts.iter().filter(|host| host.name.starts_with(&node)).flat_map(|host| &host.events);
+        &trace.events[*own.nth(event.id.n() as usize).expect("it was exported") as usize]
+    };
+    let all = Vec::from_iter(events.iter().map(exported));
+    for (index, later) in events.iter().enumerate() {
+        for (earlier, in_trace) in events[..index].iter().zip(&all) {
+            let is_before = earlier.vector.compare(&later.vector) == Order::Before;
+            assert_eq!(trace.happened_before(in_trace, all[index]), is_before, "{case}: {} and {}", earlier.id, later.id);
+        }
+    }
+}
+
 #[test]
 fn every_diagram_orders_events_as_the_checked_vectors_do() {
     let mut keys = BTreeSet::new();
@@ -94,6 +116,7 @@ fn every_diagram_orders_events_as_the_checked_vectors_do() {
             assert_eq!(others(lab.run().session().run(), Status::Holds), [""; 0], "{case}");
             keys.extend(lab.run_mut().events(0..u64::MAX).into_iter().flat_map(|row| row.notes).map(|note| note.key));
             assert_graph_agrees(&mut lab, &events, &case);
+            assert_export_agrees(&mut lab, &events, &case);
             for pair in one_in(4, events.windows(9)) {
                 let (a, b) = (&pair[0], &pair[8]);
                 let wanted = if a.vector.compare(&b.vector) == Order::Before { ". A before B." } else { ". Concurrent." };
