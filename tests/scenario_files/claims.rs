@@ -48,6 +48,8 @@ fn a_claim_that_checks_nothing_fails() {
         (PLAN, "no server with term < 0", "true whatever the run does"),
         (PLAN, "S2.role = follower or S2.role != follower", "true whatever the run does"),
         (PLAN, "time >= 1 ms", "only about the time"),
+        (PLAN, "time >= 0 s", "only about the time"),
+        (PLAN, "S2.term = 99 or time >= 0 s", "true whatever the run does"),
         (PLAN, "S2.term < 5 s", "not a time"),
         (PLAN, "S2.role > candidate", "does not suit"),
         (PLAN, "S2.store != S3.store", "`S3.store` is compared as text"),
@@ -63,6 +65,12 @@ fn a_claim_that_checks_nothing_fails() {
         assert!(result.failures[0].to_string().contains(reason), "{claim}: {result:?}");
         assert_eq!(result.failures[0].place.line as usize, plan.lines().count() + 2);
     }
+}
+
+#[test]
+fn a_goal_may_leave_the_end_to_the_steps() {
+    let result = verified(&format!("goal = 'time >= 0 s'\n{PLAN}[[steps]]\ntext = 'Wait'\nuntil = 'event raft.becomes-leader'"));
+    assert!(result.passed, "{result:?}");
 }
 
 #[test]

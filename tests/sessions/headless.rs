@@ -296,6 +296,10 @@ fn a_condition_that_types_or_the_number_of_nodes_decide_is_refused() {
         ("raft/play", "no event world.crashed or event world.crashed", true),
         ("lock/play", "client 1.believes <= 1", true),
         ("store/play", "second no client with stale < 0", true),
+        ("raft/play", "time >= 0 s", true),
+        ("raft/play", "time >= 1 s or not time >= 2 s", true),
+        ("raft/play", "S1.role = leader or time >= 0 s", true),
+        ("raft/play", "time >= 2 s and not time >= 1 s", false),
         ("raft/play", "1 server with term < 0", false),
     ] {
         let message = failure(scenario, Options::new(), |cluster| cluster.throughout("1 ms", condition));
@@ -315,6 +319,7 @@ fn a_condition_that_could_be_false_is_accepted() {
             "no server with votes >= 0",
             "S1.term >= 0 and S1.term < 50",
             "S1.term > 3 or S2.term <= 3",
+            "time >= 1 us and not time >= 2 h",
             "at most 1 server with term > 50 or 3 servers with term > 50",
         ] {
             cluster.within("5 s", condition);

@@ -22,6 +22,8 @@ const TRIES_MAX: u32 = 2_000;
 /// Something that a run decides.
 #[derive(Clone, PartialEq)]
 enum Unknown {
+    /// The time in microseconds, which both runs of a pair share.
+    Time,
     Field(NodeId, String),
     /// The result of a node's test whose field has no known values, such as a text.
     Test(NodeId, Test),
@@ -66,6 +68,9 @@ fn numbers_near(atoms: &[(RunSide, Predicate)]) -> Vec<i64> {
             && let Count::AtLeast(n) | Count::AtMost(n) | Count::Exactly(n) = count
         {
             written.push(i64::from(*n));
+        }
+        if let Predicate::Time { at_us } = atom {
+            written.push(i64::try_from(*at_us).unwrap_or(i64::MAX));
         }
         let Predicate::Nodes { tests, .. } = atom else { continue };
         for test in tests {
@@ -137,6 +142,11 @@ impl Search<'_> {
                 let wanted = std::mem::take(status);
                 let found = self.number(which, subject, &|| (0..statuses.len() as i64).collect())?;
                 Ok(statuses[found] == wanted)
+            }
+            Predicate::Time { at_us } => {
+                let times = || self.numbers_from(0, i64::MAX).into_iter().map(|us| Some(FieldValue::Int(us))).collect();
+                let now = self.value(RunSide::First, Unknown::Time, &times)?;
+                Ok(matches!(now, Some(FieldValue::Int(now_us)) if now_us.unsigned_abs() >= *at_us))
             }
             _ => self.either(which, Unknown::Subject(subject)),
         }

@@ -74,6 +74,10 @@ pub(crate) fn check_condition(text: &str, plan: &Plan) -> Result<(), Failure> {
     conditions.parse(text, &session)?;
     // In a file, a role does not imply that its node is running.
     let as_in_file = parse_in(text, session.whole())?;
+    // A file writes this for a goal that leaves the end to its steps. `verify` refuses it as a claim.
+    if as_in_file == (Predicate::Time { at_us: 0 }) {
+        return Ok(());
+    }
     conditions.check_undecided(text, &as_in_file, &session)
 }
 
