@@ -118,12 +118,6 @@ impl Action {
         }
     }
 
-    /// Whether it is of a kind that ends faults. A new rule for a channel can end one as well as begin one.
-    pub(crate) fn can_repair(&self) -> bool {
-        matches!(self, Action::Channel(_) | Action::Restart { .. })
-            || KINDS.iter().any(|kind| kind.repairs.contains(&self.name()))
-    }
-
     /// The node that it targets, if it targets a single node.
     pub fn node(&self) -> Option<NodeId> {
         match *self {

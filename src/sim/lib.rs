@@ -20,6 +20,7 @@ pub mod naming;
 pub mod pair;
 pub mod panics;
 pub mod plan;
+pub mod repairs;
 pub mod repartition;
 pub mod resize;
 pub mod trace;

@@ -138,8 +138,12 @@ impl Links {
     }
 
     fn resolve(&self, link: Link, class: Class, kind: Option<u8>) -> Channel {
+        self.resolve_with(&self.rules, link, class, kind)
+    }
+
+    fn resolve_with(&self, rules: &[ChannelRule], link: Link, class: Class, kind: Option<u8>) -> Channel {
         let mut channel = self.unruled_channel(link);
-        for rule in self.rules.iter().filter(|rule| selects(rule, link, class, kind)) {
+        for rule in rules.iter().filter(|rule| selects(rule, link, class, kind)) {
             patch(&mut channel, &rule.set);
         }
         channel
@@ -294,6 +298,49 @@ impl Links {
     pub fn stalled_count(&self, now_us: u64) -> usize {
         let by_link = self.clogs.chunk_by(|a, b| a.link == b.link);
         by_link.filter(|clogs| clogs.iter().any(|clog| clog.end_us > now_us)).count()
+    }
+
+    /// The number of cut links, plus those of held and of stalled ones.
+    pub(super) fn blocked_count(&self, now_us: u64) -> usize {
+        self.cut_links.iter().len() + self.held.iter().len() + self.stalled_count(now_us)
+    }
+
+    /// Whether some messages fare better than they would with the `earlier` rules.
+    pub(super) fn has_better_channel(&self, earlier: &[ChannelRule]) -> bool {
+        if self.rules == earlier {
+            return false;
+        }
+        let mut named = Vec::new();
+        let mut kinds = vec![None];
+        for rule in self.rules.iter().chain(earlier) {
+            named.extend(rule.select.from.iter().chain(&rule.select.to));
+            if !kinds.contains(&rule.select.kind) {
+                kinds.push(rule.select.kind);
+            }
+        }
+        // Two nodes stand for all that no rule names, because a thousand nodes have a million links.
+        let mut nodes: Vec<NodeId> = sorted::distinct(named);
+        let unnamed = Vec::from_iter((0..self.cluster.nodes() as u16).map(NodeId).filter(|node| !nodes.contains(node)).take(2));
+        nodes.extend(unnamed);
+        for &from in &nodes {
+            for &to in &nodes {
+                if from != to && kinds.iter().any(|kind| self.is_link_better(earlier, (from, to), *kind)) {
+                    return true;
+                }
+            }
+        }
+        false
+    }
+
+    fn is_link_better(&self, earlier: &[ChannelRule], link: Link, kind: Option<u8>) -> bool {
+        [Class::Request, Class::Reply, Class::OneWay].into_iter().any(|class| {
+            let now = self.resolve(link, class, kind);
+            let before = self.resolve_with(earlier, link, class, kind);
+            now.loss_ppm < before.loss_ppm
+                || now.delay_us_max < before.delay_us_max
+                || now.duplicate_ppm < before.duplicate_ppm
+                || now.reorder_ppm < before.reorder_ppm
+        })
     }
 
     /// The plan's rules, followed by those that actions have added.

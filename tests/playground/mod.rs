@@ -23,6 +23,7 @@ mod pictures;
 mod presses;
 mod random_play;
 mod random_questions;
+mod repairs;
 mod rift;
 pub(crate) mod ring_and_logs;
 mod rules;

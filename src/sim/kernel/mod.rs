@@ -16,6 +16,7 @@ use super::fault_counts::FaultCounts;
 use super::links::{Link, Links};
 use super::plan::Plan;
 use super::trace::{Event, EventKind, Loss};
+use crate::repairs::Repairs;
 use netsplit_base::ids::PlaceKind;
 use netsplit_base::{EventId, NodeId, Place, RunHash, Sorted};
 use queue::Entry;
@@ -108,8 +109,8 @@ pub struct Kernel {
     pub hash: RunHash,
     /// Which faults took effect, and how often.
     pub fired: FaultCounts,
-    /// The time of the latest action that can end a fault; 0 without one. No event depends on it.
-    pub repaired_us: u64,
+    /// When a fault last ended or became smaller.
+    pub repairs: Repairs,
 }
 
 impl Kernel {
@@ -148,7 +149,7 @@ impl Kernel {
             early: Sorted::default(),
             hash: RunHash::default(),
             fired: FaultCounts::default(),
-            repaired_us: 0,
+            repairs: Repairs::default(),
         };
         for (n, planned) in plan.faults.iter().enumerate() {
             kernel.push(planned.at_us, EventId::new(Place::plan(), n as u32), 0);

@@ -2,6 +2,7 @@
 
 use super::{Deployment, World};
 use crate::action::{check_verb, known_verbs};
+use crate::action_facts::Subject;
 use crate::fault_counts::FaultKind;
 use crate::kernel::{EventPlace, Process};
 use crate::plan::{Action, ClockAct, Cut, DiskAct, MessageAct, Refusal};
@@ -61,14 +62,45 @@ impl<D: Deployment> World<D> {
 
     /// Applies an action with the id `item` and counts its fault. All checks come first, so a refused action changes nothing.
     fn perform(&mut self, item: EventId, action: &Action, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {
+        let is_on_network = matches!(action.subject(), Some(Subject::Links | Subject::Channels));
+        if is_on_network {
+            let now_us = self.kernel.now_us();
+            self.kernel.repairs.remember_network(&self.kernel.links, now_us);
+        }
+        let repairs_node = self.lessens_fault_of_node(action);
         let event = self.carry_out(item, action, sink)?;
         if let Some(kind) = fault_kind(action) {
             self.kernel.fired.count(kind);
         }
-        if action.can_repair() {
-            self.kernel.repaired_us = event.at_us;
+        if is_on_network {
+            self.kernel.repairs.judge_network(&self.kernel.links);
+        } else if repairs_node {
+            self.kernel.repairs.note_repair_of_node(event.at_us);
         }
         Ok(event)
+    }
+
+    /// Whether an action ends or lessens a fault of its node, unless it is refused.
+    fn lessens_fault_of_node(&self, action: &Action) -> bool {
+        let Some(node) = action.node() else { return false };
+        let (Some(state), Some(host)) = (self.kernel.node(node), self.hosts.get(node.index())) else { return false };
+        match *action {
+            Action::Restart { .. } | Action::Resume(_) => true,
+            Action::Slow { service_us, queue, .. } => state
+                .slow
+                .is_some_and(|slow| service_us < slow.service_us || (service_us == slow.service_us && queue > slow.capacity)),
+            Action::Clock { act: ClockAct::Rate(rate_ppm), .. } => {
+                rate_ppm.unsigned_abs() < state.clock.rate_ppm().unsigned_abs()
+            }
+            Action::Clock { act: ClockAct::Jump(by_us), .. } => {
+                let now_us = self.kernel.now_us();
+                let skew_us = state.clock.read(now_us).wall_us.saturating_sub_unsigned(now_us);
+                skew_us.saturating_add(by_us).unsigned_abs() < skew_us.unsigned_abs()
+            }
+            Action::Disk { act: DiskAct::Full(false), .. } => host.disk.is_full(),
+            Action::Disk { act: DiskAct::Fsync(_, max_us), .. } => max_us < host.disk.settings().fsync_us_max,
+            _ => false,
+        }
     }
 
     fn carry_out(&mut self, item: EventId, action: &Action, sink: &mut (impl Sink + ?Sized)) -> Result<Event, Refusal> {

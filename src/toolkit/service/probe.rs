@@ -222,9 +222,9 @@ impl Probe<'_> {
         slow.service_us.saturating_mul(slow.waiting.max(1).into())
     }
 
-    /// Whether a fault may have ended since a request began. Its failure then says nothing about the next request.
+    /// Whether a fault has ended or shrunk since a request began. Its failure then says nothing about the next request.
     pub fn is_repaired_since(&self, invoked_us: u64) -> bool {
-        invoked_us < self.kernel.repaired_us
+        invoked_us < self.kernel.repairs.latest_us()
     }
 
     /// The longest pause between a client's generated requests; `None` without such traffic.

@@ -5,6 +5,7 @@ use netsplit_base::{NodeId, Note};
 use netsplit_contract::inspect::{FieldValue, NodeStatus, NodeView, OperationView};
 use netsplit_contract::run::Run;
 use netsplit_lab::playback::Playback;
+use netsplit_sim::links::Links;
 use netsplit_sim::plan::{Action, Plan};
 use netsplit_sim::trace::EventKind;
 use netsplit_view::rows::EventRow;
@@ -175,11 +176,26 @@ impl<'a> Observer<'a> {
         })
     }
 
-    /// The time of the latest restart, resume or heal; 0 without one.
+    /// The latest time at which a node restarted or resumed, or after which fewer links were cut; 0 without one.
     pub(super) fn repaired_us(&self) -> u64 {
-        let mut done = self.plan.interventions.iter().take_while(|done| done.at.at_us < self.now_us).collect::<Vec<_>>();
-        done.retain(|done| matches!(done.action, Action::Restart { .. } | Action::Resume(_) | Action::Heal(_)));
-        done.last().map_or(0, |done| done.at.at_us)
+        let mut links = Links::new(self.plan.cluster, &self.plan.network);
+        let mut repaired_us = 0;
+        let instants = self.plan.interventions.chunk_by(|a, b| a.at.at_us == b.at.at_us);
+        for instant in instants.take_while(|instant| instant[0].at.at_us < self.now_us) {
+            let cut_before = links.all_cut().count();
+            for done in instant {
+                match &done.action {
+                    Action::Cut(cut) => links.cut(cut).expect("it was taken"),
+                    Action::Heal(healed) => drop(links.heal(healed).expect("it was taken")),
+                    Action::Restart { .. } | Action::Resume(_) => repaired_us = done.at.at_us,
+                    _ => {}
+                }
+            }
+            if links.all_cut().count() < cut_before {
+                repaired_us = instant[0].at.at_us;
+            }
+        }
+        repaired_us
     }
 
     pub(super) fn count_members(&self, fits: impl Fn(NodeId) -> bool) -> usize {
