@@ -12,8 +12,8 @@ use super::schema::GoalPart;
 use super::switch::Switch;
 use netsplit_base::sorted;
 use netsplit_contract::validate::OpenError;
-use netsplit_sim::plan::{Action, KEPT_BEHAVIOUR, Plan, Setting};
-use netsplit_sim::repartition::repartitions;
+use netsplit_sim::plan::{KEPT_BEHAVIOUR, Plan, Setting};
+use netsplit_sim::repartition::{renewals, repartitions};
 use netsplit_timeline::Session;
 use netsplit_timeline::steps::End;
 use netsplit_toolkit as systems;
@@ -154,9 +154,14 @@ impl Compiled {
         replaced.retain(|range| range.end <= taken.len() || (end.is_none() && range.start < taken.len()));
         let cut_heals = challenge.cut_heals(&self.plan);
         // A cut that only comes back after the heal is no action of the reader.
-        let is_renewed = |n: &usize| {
-            matches!(taken[*n].action, Action::Cut(_)) && replaced.iter().any(|range| (range.start..range.end - 1).contains(n))
-        };
+        let mut renewed = renewals(&plan);
+        if challenge.may.iter().chain(&challenge.once).any(|name| name == "heal") {
+            replaced.retain(|range| !renewed.contains(&(range.end - 1)));
+        } else {
+            // Version 0.2.0 let a one-way partition replace itself, and counted that as a cut.
+            renewed.retain(|n| replaced.iter().all(|range| range.end - 1 != *n));
+        }
+        let is_renewed = |n: &usize| renewed.contains(n);
         let is_included = |n: &usize| is_renewed(n) || (cut_heals && replaced.iter().any(|range| range.start == *n));
         let names = || (0..taken.len()).filter(|n| !is_included(n)).map(|n| taken[n].action.name());
         let unused = challenge.once.iter().filter(|once| names().all(|name| name != *once)).cloned().collect();

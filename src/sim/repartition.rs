@@ -8,11 +8,7 @@ use std::ops::Range;
 /// ended, and a partition that cuts something. No event lies between them.
 pub fn repartitions(plan: &Plan) -> Vec<Range<usize>> {
     let script = &plan.interventions;
-    // An action is an event in each run of a pair.
-    let events = plan.runs().len() as u32;
-    let are_adjacent = |two: &[Intervention]| {
-        two[0].at.at_us == two[1].at.at_us && two[1].at.executed <= two[0].at.executed.saturating_add(events)
-    };
+    let are_adjacent = |two: &[Intervention]| follows_at_once(plan, &two[0], &two[1]);
     let partitions = |cut: &Cut| {
         !matches!(cut, Cut::Links(_))
             && Links::new(plan.cluster, &plan.network).links_of(cut).is_ok_and(|links| !links.is_empty())
@@ -34,6 +30,43 @@ pub fn repartitions(plan: &Plan) -> Vec<Range<usize>> {
         (script[start..=last].windows(2).all(are_adjacent) && partitions(cut)).then_some(start..last + 1)
     };
     (0..script.len()).filter_map(starting_at).collect()
+}
+
+/// The indexes of a plan's interventions that only bring back a cut, right after the heal that ended it.
+pub fn renewals(plan: &Plan) -> Vec<usize> {
+    let script = &plan.interventions;
+    let mut found = Vec::new();
+    for heal in (0..script.len()).filter(|index| matches!(script[*index].action, Action::Heal(_))) {
+        for index in heal + 1..script.len() {
+            if !follows_at_once(plan, &script[index - 1], &script[index]) {
+                break;
+            }
+            if renews(&script[index].action, &script[..heal]) {
+                found.push(index);
+            } else if !matches!(script[index].action, Action::Hold(_)) {
+                break;
+            }
+        }
+    }
+    found
+}
+
+/// The actions of a press, without the cuts that only come back after its heal. The script may have that press already.
+pub fn without_renewals(press: &[Action], at_us: u64, script: &[Intervention]) -> Vec<Action> {
+    let mut own = press.to_vec();
+    if let [Action::Heal(_), _, ..] = press {
+        let is_press = |index: usize| script[index..].iter().take(press.len()).map(|done| &done.action).eq(press);
+        let is_reached =
+            |index: &usize| script[*index].at.at_us > at_us || (script[*index].at.at_us == at_us && is_press(*index));
+        let start = (0..script.len()).find(is_reached).unwrap_or(script.len());
+        own.retain(|action| !renews(action, &script[..start]));
+    }
+    own
+}
+
+/// Whether no event lies between two actions. An action is an event in each run of a pair.
+fn follows_at_once(plan: &Plan, first: &Intervention, second: &Intervention) -> bool {
+    first.at.at_us == second.at.at_us && second.at.executed <= first.at.executed.saturating_add(plan.runs().len() as u32)
 }
 
 /// Whether an action repeats a cut that is no partition, and that is in effect after the `earlier` actions.

@@ -111,8 +111,9 @@ impl Lab {
         let admits = self.with(|opened, read| {
             let actions = opened.read_actions(&read.untyped(&actions, "actions")?)?;
             let context = context(read, &options)?;
+            let branch = opened.playback.run().session().cursor().branch;
             Ok(match at_us.as_f64() {
-                Some(at_us) => context.limits.allow(&actions, at_us as u64),
+                Some(at_us) => context.limits.allow(&actions, at_us as u64, opened.playback.run().session().script_on(branch)),
                 None => opened.playback.admit(&actions, &context).is_ok(),
             })
         });

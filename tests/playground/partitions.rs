@@ -145,3 +145,28 @@ fn the_readers_partition_replaces_the_one_that_the_plan_would_add() {
         assert_eq!(cut_links(&lab), around(&lab, NodeId(0), &[]));
     }
 }
+
+#[test]
+fn a_heal_that_keeps_another_cut_is_judged_and_named_as_a_heal() {
+    let only = |name: &str| Limits { actions: Some(vec![name.into()]), ..Limits::default() };
+    let within = |name: &str| Context { limits: only(name), ..Context::default() };
+    let (from, to) = (NodeId(1), NodeId(2));
+    for kept in [Cut::OneWay { from: vec![from], to: vec![to] }, Cut::Links(vec![(from, to)])] {
+        for id in ["raft/play", "raft/challenge-lost-entry"] {
+            let mut lab = open(id, None, Lang::En);
+            add(&mut lab, kept.clone());
+            press(&mut lab, "split S1");
+            let later_us = lab.cursor().at_us + 1_000;
+            seek(&mut lab, later_us);
+            assert_eq!(lab.check_press(Intent::Heal, &within("cut")).map_err(|problem| problem.code), Err("embed-forbids"));
+            lab.press(Intent::Heal, &within("heal")).expect("it is allowed");
+            assert_eq!(cut_links(&lab), [(from, to)], "{id}");
+            if let Some(challenge) = lab.run_mut().challenge() {
+                assert_eq!((challenge.status, challenge.actions), ("open", 3));
+            }
+            assert_eq!(lab.movable().pop().expect("it has a flag").name, "Heal the network", "{id}");
+            assert!(lab.can_undo(&only("heal")) && !lab.can_undo(&only("cut")), "{id}");
+            assert!(press(&mut lab, "undo").caption.starts_with("Undone: Heal the network."), "{id}");
+        }
+    }
+}

@@ -2,7 +2,8 @@
 
 use super::Context;
 use crate::playback::Playback;
-use netsplit_sim::plan::{Action, Cut};
+use netsplit_sim::plan::{Action, Cut, Intervention};
+use netsplit_sim::repartition::without_renewals;
 use netsplit_view::problem::Problem;
 use netsplit_view::rows::ChallengeRow;
 
@@ -30,10 +31,15 @@ impl Limits {
         self.actions.as_ref().is_none_or(|names| names.iter().any(|allowed| allowed == name))
     }
 
-    /// Whether the embed allows these actions together at a time.
-    pub fn allow(&self, actions: &[Action], at_us: u64) -> bool {
-        let counted = if replaces_partition(actions) { &actions[actions.len() - 1..] } else { actions };
-        (self.from_us..=self.to_us).contains(&at_us) && counted.iter().all(|action| self.offers(action.name()))
+    pub(super) fn include(&self, at_us: u64) -> bool {
+        (self.from_us..=self.to_us).contains(&at_us)
+    }
+
+    /// Whether the embed allows these actions together at a time, on the branch with this script.
+    pub fn allow(&self, actions: &[Action], at_us: u64, script: &[Intervention]) -> bool {
+        let own = without_renewals(actions, at_us, script);
+        let counted = if replaces_partition(&own) { &own[own.len() - 1..] } else { &own[..] };
+        self.include(at_us) && counted.iter().all(|action| self.offers(action.name()))
     }
 }
 
@@ -62,11 +68,13 @@ impl Playback {
         if self.run.is_recording() {
             return Err(self.refusal("recorded"));
         }
-        if !context.limits.allow(actions, self.cursor().at_us) {
+        let at_us = self.cursor().at_us;
+        if !context.limits.allow(actions, at_us, self.run.interventions()) {
             return Err(self.refusal("embed-forbids"));
         }
         let challenge = if context.is_by_host { None } else { self.run.challenge() };
-        if challenge.is_some_and(|challenge| !keeps_rules(&challenge, actions)) {
+        let own = without_renewals(actions, at_us, self.run.interventions());
+        if challenge.is_some_and(|challenge| !keeps_rules(&challenge, &own)) {
             return Err(self.refusal("challenge-forbids"));
         }
         Ok(())

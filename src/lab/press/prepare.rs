@@ -126,7 +126,9 @@ fn check_undo(lab: &mut Playback, context: &Context) -> Result<(), Problem> {
 }
 
 fn check_undo_experiment(lab: &mut Playback, context: &Context) -> Result<(), Problem> {
-    if lab.experiment().is_some_and(|experiment| !context.limits.allow(&experiment.actions, experiment.from_us)) {
+    if let Some(experiment) = lab.experiment()
+        && !context.limits.allow(&experiment.actions, experiment.from_us, lab.run.interventions())
+    {
         return Err(lab.refusal("embed-forbids"));
     }
     if lab.run.session().extra_actions().0.is_empty() {

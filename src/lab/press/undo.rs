@@ -2,6 +2,7 @@
 
 use super::{Limits, Pressed, sentence};
 use crate::playback::{MovableRow, Playback};
+use crate::run::presses::own_actions;
 use netsplit_base::Level;
 use netsplit_sim::plan::Intervention;
 use netsplit_timeline::session::new_cut;
@@ -11,12 +12,13 @@ use netsplit_words as words;
 impl Playback {
     /// Whether there is a move or a press to undo. In an embed, it must be one that the reader could have made.
     pub fn can_undo(&self, limits: &Limits) -> bool {
+        let script = self.run.interventions();
         if let Some((moved, was_us)) = self.last_moved() {
-            return limits.allow(&moved.actions, moved.at_us) && limits.allow(&moved.actions, was_us);
+            return limits.allow(&moved.actions, moved.at_us, script) && limits.include(was_us);
         }
         let press = self.run.session().last_press();
         let actions = Vec::from_iter(press.iter().map(|done| done.action.clone()));
-        press.first().is_some_and(|first| limits.allow(&actions, first.at.at_us))
+        press.first().is_some_and(|first| limits.allow(&actions, first.at.at_us, script))
     }
 
     /// The press whose move Undo would take back, and its earlier time.
@@ -62,9 +64,10 @@ impl Playback {
         let (press, later) = gone.split_at(gone.iter().take_while(|done| done.shares_press(first)).count());
         let cut = new_cut(press, left);
         let title = sentence(self.run.action_title(cut.unwrap_or(&first.action)));
+        let count = own_actions(press, left).len();
         // A playground's buttons take many actions, for which no single one stands.
-        let what = if self.run.is_live() && press.len() > 1 && cut.is_none() {
-            words::format(lang, "press.last-actions", &[("n", &gone.len().to_string())])
+        let what = if self.run.is_live() && count > 1 && cut.is_none() {
+            words::format(lang, "press.last-actions", &[("n", &(count + later.len()).to_string())])
         } else if later.is_empty() {
             title
         } else {

@@ -5,7 +5,7 @@ use netsplit_contract::program::unchangeable;
 use netsplit_contract::run::Run;
 use netsplit_scenario::Lesson;
 use netsplit_sim::plan::{Action, Intervention};
-use netsplit_sim::repartition::repartitions;
+use netsplit_sim::repartition::{repartitions, without_renewals};
 use netsplit_timeline::moving::{Press, is_movable, range_of};
 use netsplit_timeline::{BranchId, Session};
 use netsplit_toolkit::controls::Change;
@@ -52,8 +52,9 @@ impl OpenRun {
     /// The titles of the actions of one press.
     pub(crate) fn press_name(&self, press: &[Intervention]) -> String {
         // The messages that are lost with a fault do not lengthen its name.
-        let named = press.iter().filter(|done| done.n == press[0].n || done.action.emptied_link().is_none());
-        self.joined_instructions(named.map(|done| self.action_title(&done.action)).collect())
+        let own = own_actions(press, &self.interventions);
+        let named = own.iter().enumerate().filter(|(index, action)| *index == 0 || action.emptied_link().is_none());
+        self.joined_instructions(named.map(|(_, action)| self.action_title(action)).collect())
     }
 
     /// All titles or, if they are many, the first one and the number of the others.
@@ -136,6 +137,12 @@ pub(super) fn guess_repartitions(session: &mut Session) {
             session.join_press(&numbers(actions));
         }
     }
+}
+
+/// The actions of a press on the branch with this script, without the cuts that only come back after its heal.
+pub(crate) fn own_actions(press: &[Intervention], script: &[Intervention]) -> Vec<Action> {
+    let actions = Vec::from_iter(press.iter().map(|done| done.action.clone()));
+    without_renewals(&actions, press.first().map_or(0, |first| first.at.at_us), script)
 }
 
 fn numbers(actions: &[Intervention]) -> Vec<u32> {
