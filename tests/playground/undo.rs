@@ -6,7 +6,7 @@ use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence};
 use netsplit_lab::playback::{FilmPhase, Playback};
 use netsplit_lab::press::{Context, Intent};
-use netsplit_sim::plan::Action;
+use netsplit_sim::plan::{Action, ClockAct};
 use netsplit_timeline::MarkShape;
 use netsplit_words::Lang;
 
@@ -57,6 +57,50 @@ fn a_repair_drops_the_later_faults_of_a_link_and_of_a_fork() {
         seek(&mut lab, 5_000_000);
         assert_eq!(lab.run().node_counts().down, 0);
     }
+}
+
+#[test]
+fn a_repair_drops_the_later_faults_of_a_lessons_link() {
+    let mut lab = open("raft/leader-crash", None, Lang::En);
+    for (at_us, words) in [(3_000_000, "crash S2"), (4_000_000, "crash S4")] {
+        seek(&mut lab, at_us);
+        press(&mut lab, words);
+    }
+    seek(&mut lab, 3_500_000);
+    let mut linked = through_link("raft/leader-crash", &mut lab, Lang::En);
+    assert!(press(&mut linked, "repair").branched);
+    seek(&mut linked, 5_000_000);
+    assert_eq!(linked.run().node_counts().down, 0);
+}
+
+#[test]
+fn a_press_keeps_the_later_steps_of_a_lesson() {
+    for id in ["raft/leader-crash", "raft/acknowledged-write", "lock/holder-crash"] {
+        let mut lab = open(id, None, Lang::En);
+        for step in 0..lab.run().steps().done().len() {
+            let later_us = lab.cursor().at_us + 20_000_000;
+            seek(&mut lab, later_us);
+            lab.press(Intent::Step(step), &Context::default()).expect("it is a step");
+        }
+        let steps = actions(&lab);
+        assert!(!steps.is_empty(), "{id}");
+        let mut unplayed = open(id, Some(lab.run().session().plan()), Lang::En);
+        let clock = Action::Clock { node: NodeId(0), act: ClockAct::Jump(1) };
+        unplayed.press(Intent::Actions(vec![clock.clone()].into()), &Context::default()).expect("it applies");
+        let mut kept = actions(&unplayed);
+        kept.retain(|action| *action != clock);
+        assert_eq!(kept, steps, "{id}");
+    }
+}
+
+#[test]
+fn a_press_during_a_film_takes_over_from_its_remaining_steps() {
+    let film = press(&mut open("raft/play", None, Lang::En), "show minority").film.expect("a rehearsal");
+    let mut lab = open("raft/play", Some(film.plan.clone()), Lang::En);
+    assert!(press(&mut lab, "put x 7").branched);
+    assert!(actions(&lab).len() < film.plan.interventions.len());
+    lab.switch_branch(0).expect("the film is saved");
+    assert_eq!(lab.run().session().plan(), film.plan);
 }
 
 /// Each action has happened within the time bar, and has its flag or mark there.

@@ -132,9 +132,9 @@ impl Playback {
         let parent = self.run.session().cursor().branch;
         let shows_effect = self.is_free() && !matches!(&actions[..], [only] if is_on_one_item(only));
         let count = actions.len();
-        // A link's later actions have no flags yet, so they must not follow the reader's. Those of a lesson are its steps.
-        let has_lesson = self.run.lesson().is_some();
-        self.run.session_mut().keep_later_actions(has_lesson);
+        // A link's later actions have no flags yet, so they must not follow the reader's. A lesson's steps may.
+        let are_steps = self.run.lesson().is_some() && self.run.session().has_only_steps_ahead();
+        self.run.session_mut().keep_later_actions(are_steps);
         let acted = self.act_everywhere(actions);
         self.run.session_mut().keep_later_actions(true);
         let acted = acted?;

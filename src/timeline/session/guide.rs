@@ -130,11 +130,20 @@ impl Session {
 
     /// Whether the open step comes true if the reader only plays on, or first takes this action.
     pub fn leads_on(&self, action: Option<Action>) -> bool {
-        let (steps, player) = (&self.tree.steps, self.player_here());
-        let mut judge = Judge::new(steps);
+        let mut outlook = self.outlook();
+        action.is_none_or(|action| outlook.act(action)) && outlook.leads_on(&self.tree.steps)
+    }
+
+    /// Whether each action after the cursor belongs to one of the lesson's steps.
+    pub fn has_only_steps_ahead(&self) -> bool {
+        !self.has_actions_ahead() || self.outlook().takes_only_steps(&self.tree.steps, self.script_on(self.here.branch))
+    }
+
+    fn outlook(&self) -> Outlook {
+        let player = self.player_here();
+        let mut judge = Judge::new(&self.tree.steps);
         judge.watches.iter_mut().for_each(|watch| self.tree.recount(self.here.branch, player.position(), watch));
-        let mut outlook = Outlook { player, judge, found: self.findings() };
-        action.is_none_or(|action| outlook.act(action)) && outlook.leads_on(steps)
+        Outlook { player, judge, found: self.findings() }
     }
 
     /// The reader's actions that belong to no step, up to the cursor or a later ending. If some came after the ending, only those

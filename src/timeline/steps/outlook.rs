@@ -49,6 +49,32 @@ impl Outlook {
         }
         true
     }
+
+    /// Whether each remaining action of a script belongs to a step. A traitor's messages are its part in the lesson.
+    pub(crate) fn takes_only_steps(mut self, steps: &Steps, script: &[Intervention]) -> bool {
+        for _ in 0..EVENTS_MAX {
+            if self.player.next_intervention() >= script.len() {
+                return true;
+            }
+            let (run, point) = (self.player.run(), self.player.point());
+            self.judge.evaluate(steps, &mut self.found, run, point);
+            if let Some(alarm_us) = self.judge.alarm_us(steps, &self.found, run, point.at_us)
+                && self.player.next_us(script).is_some_and(|next_us| point.at_us < alarm_us && alarm_us <= next_us)
+            {
+                self.player.advance_to(alarm_us, script);
+                continue;
+            }
+            let next = self.player.next_action(script);
+            let step = next.and_then(|next| self.found.step_of(steps, run, &next.action));
+            if step.is_none() && next.is_some_and(|next| next.action.teller().is_none()) {
+                return false;
+            }
+            if let Stepped::Acted(_) = self.player.step(script, &mut self.judge) {
+                self.found.acted(step, self.player.point());
+            }
+        }
+        false
+    }
 }
 
 impl Sink for Judge {
