@@ -124,6 +124,7 @@ fn diff_compares_fields_but_no_times() {
 fn diff_ignores_the_times_and_ids_of_every_format() {
     for file in [
         "(?<timestamp>\\d+) (?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n#000 bank {\"bank\":1}\npays\n",
+        "(?<date>\\S+) (?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n10:00:0#,123 bank {\"bank\":1}\npays\n",
         "10:00:0# bank {\"bank\":1}\npays\n10:00:1# bank {\"bank\":2}\nwaits\n",
         r#"[{"traceId":"a#","id":"b#","name":"pay","timestamp":180000000000000#,"duration":#,"localEndpoint":{"serviceName":"bank"}}]"#,
     ] {

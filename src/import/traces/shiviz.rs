@@ -459,9 +459,14 @@ impl Reader {
         for group in &parser.others {
             // Skip empty groups.
             if let Some(value) = span(*group).filter(|(from, to)| from < to) {
-                let gave_time = at_us.is_some() && parser.timestamp.is_some_and(|(time_group, _)| time_group == *group);
-                let kind = if gave_time { ValueKind::Ignored } else { ValueKind::Untyped };
-                draft.detail_of_kind(text, &parser.program.names()[*group], value, value.0, kind);
+                let name = &parser.program.names()[*group];
+                let is_time = match parser.timestamp {
+                    Some((time_group, _)) => time_group == *group && at_us.is_some(),
+                    // Many parsers for ShiViz give this name to a line's time.
+                    None => *name == "date",
+                };
+                let kind = if is_time { ValueKind::Ignored } else { ValueKind::Untyped };
+                draft.detail_of_kind(text, name, value, value.0, kind);
             }
         }
         let message = span(parser.event).unwrap_or(nothing);
