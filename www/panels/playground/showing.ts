@@ -51,7 +51,7 @@ export class Showing {
   async #conclude() {
     const { run, time, caption } = this.app;
     await time.seekTime(this.rehearsal.end_us);
-    if (run.branchKey !== this.#branch) return;
+    if (run.branchKey !== this.#branch || run.hidesAnswers) return;
     if (caption.violatedCount > 0) caption.tell("violation", { text: this.rehearsal.result });
     else caption.show({ text: this.rehearsal.result, event: null, verdict: null, isResult: true });
   }

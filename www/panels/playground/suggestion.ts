@@ -53,6 +53,7 @@ class Suggestions extends Part<
   setUp() {
     this.on(["open"], () => this.#opened());
     this.on(["moment"], () => this.#follow());
+    this.on(["look"], () => this.#draw());
     this.#opened();
   }
 
@@ -191,7 +192,7 @@ class Suggestions extends Part<
     const step = films.showing?.state === "playing" && films.showing.step;
     if (step) return [step];
     const [first, second] = films.results;
-    if (!films.hasEnded || !first) return [question];
+    if (!films.hasEnded || !first || this.app.run.hidesAnswers) return [question];
     return second ? [t("Before: {result}", { result: first }), t("Now: {result}", { result: second })] : [first];
   }
 
