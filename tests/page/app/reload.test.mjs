@@ -161,3 +161,34 @@ test("whoever looks an event up finds the way back, and is told that acting ther
   await page.waitForFunction((event) => document.querySelector("netsplit-lab").app.lab.cursor().event === event, before.event);
   assert.equal(await page.getByText("Any action here starts a new branch.").count(), 0);
 });
+
+for (const path of ["#raft/play", "#raft/leader-crash"])
+  test(`a reload keeps the flags after the cursor, and a repair drops them: ${path}`, async (t) => {
+    const visit = await lab.visit(t, { path, calm: true });
+    const { page } = visit;
+    await page.evaluate(async () => {
+      const { time, actions } = document.querySelector("netsplit-lab").app;
+      await time.seekTime(3_000_000);
+      actions.act({ crash: 1 });
+      await time.seekTime(4_000_000);
+      actions.act({ crash: 3 });
+      await time.seekTime(5_000_000);
+      await time.seekTime(3_500_000);
+    });
+    await page.waitForFunction(() => location.hash.startsWith("#v1."));
+    const before = await run(page);
+    await page.reload();
+    await visit.started();
+    await page.waitForFunction(() => {
+      const { at_us, end_us } = document.querySelector("netsplit-lab").app.lab.cursor();
+      return at_us === 3_500_000 && end_us === 5_000_000;
+    });
+    await page.getByRole("slider", { name: "Crash S4" }).waitFor();
+    assert.deepEqual(await run(page), before);
+    const actions = await page.evaluate(() => {
+      const { lab, actions } = document.querySelector("netsplit-lab").app;
+      actions.press("repair");
+      return lab.plan().interventions.filter(({ action }) => "crash" in action).length;
+    });
+    assert.equal(actions, 1);
+  });

@@ -5,7 +5,7 @@
 
 import type { Parts } from "../app.ts";
 import { borrowedRun, restoreFirstRun, type StoredFirstRun } from "../lesson/first-run.ts";
-import { joined, storedIds, type Tree } from "../run/branches.ts";
+import { currentBranchOf, joined, storedIds, type Tree } from "../run/branches.ts";
 import type { BranchPlace, Kept } from "../run/run.ts";
 import { isLink } from "./address.ts";
 import { packedOf, textNow } from "./link.ts";
@@ -154,7 +154,20 @@ export async function restoreLeftBranches(app: App, left: Left) {
     const packed = text === null ? null : await packedOf(text);
     read.set(id, { name, link: packed?.ok ? packed.value : null, place });
   }
+  const isUndisturbed = await replayLaterActions(app, at_us, branches.get(branch)?.place);
   const cursor = app.lab?.cursor();
-  if (cursor && (cursor.event !== event || cursor.at_us < at_us)) await app.time.seekEvent(event, at_us);
+  if (isUndisturbed && cursor && (cursor.event !== event || cursor.at_us < at_us)) await app.time.seekEvent(event, at_us);
   await app.runs.restoreBranches({ branch, compared, branches: read, storedId: ids });
+}
+
+/**
+ * Plays to the branch's stored end if it has actions after the cursor, because only played actions have flags.
+ * @returns false if the reader has taken over meanwhile
+ */
+async function replayLaterActions({ lab }: App, at_us: number, place: BranchPlace | undefined) {
+  const last = lab && currentBranchOf(lab)?.interventions.at(-1);
+  if (!lab || !place || !last || last.at_us < at_us || place.events <= lab.cursor().events) return true;
+  const reached = await lab.seekEvent(place.events);
+  if (!reached.ok || lab.cursor().at_us >= place.end_us) return reached.ok;
+  return (await lab.seekTime(place.end_us)).ok;
 }
