@@ -24,6 +24,7 @@ pub mod exploration;
 pub mod foreign;
 #[cfg(feature = "tools")]
 pub mod foreign_diagram;
+mod headroom;
 #[cfg(feature = "tools")]
 pub mod history_file;
 #[cfg(feature = "tools")]

@@ -1,6 +1,7 @@
 //! Promises for long work, done in slices so that the browser can paint and handle input in between.
 
 use super::answers::{Fallible, answer};
+use super::headroom;
 use js_sys::{Function, Promise};
 use std::cell::{OnceCell, RefCell};
 use std::collections::VecDeque;
@@ -31,14 +32,14 @@ pub(super) fn stopwatch(ms: f64) -> impl FnMut() -> bool {
 /// A promise of the result of `slice`, which is called at once and then in a new task for as long as it returns `None`. Each call
 /// has a time budget of 7 ms.
 pub(super) fn promise(mut slice: impl FnMut(&mut dyn FnMut() -> bool) -> Option<JsValue> + 'static) -> Promise {
-    if let Some(answer) = slice(&mut stopwatch(SLICE_MS)) {
+    if let Some(answer) = next_slice(&mut slice) {
         return Promise::resolve(&answer);
     }
     let mut slice = Some(slice);
     Promise::new(&mut |resolve, _| {
         let Some(mut slice) = slice.take() else { return };
         let resolve: Function = resolve;
-        later(Box::new(move || match slice(&mut stopwatch(SLICE_MS)) {
+        later(Box::new(move || match next_slice(&mut slice) {
             Some(answer) => {
                 // The promise's handlers run later, so their exceptions cannot reach this code.
                 let _ = resolve.call1(&JsValue::UNDEFINED, &answer);
@@ -47,6 +48,11 @@ pub(super) fn promise(mut slice: impl FnMut(&mut dyn FnMut() -> bool) -> Option<
             None => true,
         }));
     })
+}
+
+fn next_slice(slice: &mut impl FnMut(&mut dyn FnMut() -> bool) -> Option<JsValue>) -> Option<JsValue> {
+    headroom::keep();
+    slice(&mut stopwatch(SLICE_MS))
 }
 
 /// A promise that calls `slice` with the begun work until it returns a value or fails.
