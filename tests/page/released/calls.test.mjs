@@ -63,5 +63,5 @@ test("the package's types mark all members of Lab as internal but the documented
   const marked = withInternalMarks(await read(join(DIST, "netsplit.d.ts")));
   const promised = calls(marked.replace(/@internal .*\n.*\n.*/g, ""));
   const ofLab = (found) => [...found.keys()].filter((name) => name.startsWith("Lab.")).sort();
-  assert.deepEqual(ofLab(promised), [...ofLab(calls(released("cc01600/netsplit.d.ts"))), "Lab.press"].sort());
+  assert.deepEqual(ofLab(promised), [...ofLab(calls(released("cc01600/netsplit.d.ts"))), "Lab.press", "Lab.checkPress"].sort());
 });
