@@ -83,8 +83,9 @@ test("Help on a list of lessons has the terms of that list's system", async (t) 
   const { page } = await lab.visit(t, { path: "#lock/lessons", calm: true });
   await settled(page);
   await pressInHeader(page, "Help");
-  const terms = (await page.getByRole("dialog").locator("dl.glossary").first().locator("dt").allInnerTexts()).join();
-  assert.match(terms, /fencing token/i);
+  const terms = page.getByRole("dialog").locator("dl.glossary").first().locator("dt");
+  await terms.first().waitFor();
+  assert.match((await terms.allInnerTexts()).join(), /fencing token/i);
 });
 
 test("a saved run opens at its last action, with a flag for each press", async (t) => {

@@ -79,7 +79,10 @@ test("bad input names its cause, and writes nothing", async () => {
   const project = await installedPackage();
   const saved = JSON.parse(readFileSync(join(ROOT, "tests/links/saved-run.json"), "utf8"));
   writeFileSync(join(project, "null.json"), JSON.stringify({ ...saved, cluster: { servers: null, clients: 1 } }));
-  writeFileSync(join(project, "typo.json"), JSON.stringify({ ...saved, settings: [{ name: "hartbeat_us", value: 1 }] }));
+  writeFileSync(
+    join(project, "typo.json"),
+    JSON.stringify({ ...saved, behaviour: "latest", settings: [{ name: "hartbeat_us", value: 1 }] }),
+  );
   const cases = [
     [["missing.toml"], /no such file/],
     [["null.json"], /null\.json: cluster\.servers: /],

@@ -72,6 +72,8 @@ test("the course page scrolls to a control that gets the focus above its window"
   const { page } = await hostPage(lab, t, ({ lab }) => `${frame(lab + LESSON)}<div style="height: 300vh"></div>`);
   const embed = page.frameLocator("iframe");
   const button = embed.locator("netsplit-predict button");
+  await button.waitFor();
+  await embed.locator("html[data-settled]").waitFor();
   await button.press("Tab");
   await page.evaluate(() => scrollTo(0, 100));
   await page.keyboard.press("Shift+Tab");

@@ -145,7 +145,7 @@ test("a film opens with its question, holds its last frame, and Start over clear
   await watchFailure(page);
   await page.locator("netsplit-caption", { hasText: "Which came first" }).waitFor();
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.setSpeed(20_000));
-  await results.getByText("No process can tell").waitFor();
+  await results.getByText("No process could tell").waitFor();
   await page.waitForFunction(() => !document.querySelector("netsplit-lab").app.run.playing);
   const { at_us, end_us } = await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.cursor());
   assert.deepEqual([at_us, end_us], [1_370_000, 1_370_000]);
