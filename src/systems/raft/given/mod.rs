@@ -1,6 +1,6 @@
 //! A run that starts from given logs, and the usual questions about them: who can win, and which entries are safe?
 //!
-//! `logs` puts them on the disks. The rest is the [`Question`], which the small modules leave out: `typed` reads a form's text,
+//! `logs` puts them on the disks. The rest is the [`Question`], which Raft's small module leaves out: `typed` reads a form's text,
 //! `random` writes one, `forecast` reasons about logs, `facts` applies that to a run, and `answer` and `picture` tell the result.
 
 mod answer;
