@@ -68,6 +68,10 @@ fn a_closed_pipe_does_not_hide_a_verdict() {
 
 #[test]
 fn the_built_in_scenarios_expect_their_violations() {
+    // Until it is solved, this challenge violates a property that its goal demands.
+    const UNSOLVED: &str = "run bus/challenge-billing";
+    assert_eq!(netsplit(UNSOLVED, &[]).0, 1);
+
     let mut failed = Vec::new();
     for written in library::all().iter().step_by(sample_or_all(90, 1)) {
         let scenario = library::compiled(&written.id).expect("built in").expect("it compiles");
@@ -79,7 +83,9 @@ fn the_built_in_scenarios_expect_their_violations() {
         variants.extend(scenario.lesson.fix.as_ref().map(|_| " --fix"));
         for flags in variants {
             let line = format!("run {}{flags}", written.id);
-            failed.extend((netsplit(&line, &[]).0 != 0).then_some(line));
+            if line != UNSOLVED && netsplit(&line, &[]).0 != 0 {
+                failed.push(line);
+            }
         }
     }
     assert!(failed.is_empty(), "{failed:#?}");
