@@ -1,4 +1,4 @@
-// The entry `netsplit/testing`, which testing.d.ts documents. The logic is in src/lab/testing/. This file checks the types of
+// The entry `netsplit/testing`, which testing.d.ts documents. The logic is in src/app/lab/testing/. This file checks the types of
 // arguments, and turns failures into exceptions.
 import init, { loadEngine, Simulation } from "./netsplit.js";
 
@@ -126,7 +126,7 @@ class Run {
     return this.#call({ [name]: args.length === 1 ? args[0] : args });
   }
 
-  /** @param {string | object} call a `Call` of src/web/testing.rs */
+  /** @param {string | object} call a `Call` of src/browser/web/testing.rs */
   #call(call) {
     if (this.#hasEnded) throw new Error("This cluster's test has ended. Is an await missing?");
     const result = this.#simulation.call(this.#lab, call);

@@ -1,7 +1,7 @@
 //! A program file: the bytes themselves, a valid module that is generated from them, and that module with one byte changed.
 #![no_main]
 
-#[path = "../../src/fuel/tests/generated.rs"]
+#[path = "../../src/browser/fuel/tests/generated.rs"]
 mod generated;
 
 use libfuzzer_sys::fuzz_target;

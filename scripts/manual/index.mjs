@@ -57,7 +57,7 @@ function documentsOf(root) {
 function scenarioIds(root) {
   const ids = new Set();
   for (const path of readdirSync(join(root, "src/systems"), { recursive: true, encoding: "utf8" })) {
-    if (/^\w+\/(play|scenarios\/.+)\.toml$/.test(path)) ids.add(path.replaceAll(/scenarios\/|\.toml$/g, ""));
+    if (/^\w+\/(lab\/play|scenarios\/.+)\.toml$/.test(path)) ids.add(path.replaceAll(/lab\/|scenarios\/|\.toml$/g, ""));
   }
   return ids;
 }

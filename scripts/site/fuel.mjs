@@ -1,4 +1,4 @@
-// Compiles `src/fuel/`, the loader of program files, to a wasm file of its own.
+// Compiles `src/browser/fuel/`, the loader of program files, to a wasm file of its own.
 
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";

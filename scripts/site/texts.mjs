@@ -13,7 +13,7 @@ import { join } from "node:path";
 export function textsIn(root, lang, systems = readdirSync(join(root, "src/systems")), owners = systems) {
   const { page } = JSON.parse(readFileSync(join(root, "www/data/words", `${lang}.json`), "utf8"));
   const texts = { page, lab: {}, rules: {} };
-  const crates = ["words", ...systems.map((system) => `systems/${system}`)];
+  const crates = ["kit/words", ...systems.map((system) => `systems/${system}/lab`)];
   for (const file of crates.map((crate) => join(root, "src", crate, `words.${lang}.json`)).filter(existsSync)) {
     const { lab, rules } = JSON.parse(readFileSync(file, "utf8"));
     // Only a scenario's keys begin with a system and a slash. Only the full module has the interview questions.

@@ -320,7 +320,7 @@ fn a_plan_without_a_version_gets_old_rules_only_if_the_first_release_saved_it() 
         assert_eq!(with(key, value), (0, "k03".to_owned()), "{key}");
     }
 
-    for line in include_str!("../../src/share/link/released.jsonl").lines().skip(1).step_by(netsplit_base::sample_or_all(15, 1)) {
+    for line in include_str!("../../src/app/share/link/released.jsonl").lines().skip(1).step_by(netsplit_base::sample_or_all(15, 1)) {
         let mut lesson: Value = netsplit_json::parse(line).expect("JSON");
         let version = lesson.as_object_mut().and_then(|keys| keys.shift_remove("behaviour")).expect("a version");
         assert_eq!(version, read(&lesson).behaviour, "{}", lesson["scenario"]);

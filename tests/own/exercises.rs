@@ -254,7 +254,7 @@ fn the_systematic_search_finds_a_repeated_id_and_does_not_claim_to_be_complete()
 fn the_command_line_skips_or_refuses_code_and_says_what_to_use() {
     let netsplit = |words: &[&str]| netsplit_command().args(words).output().unwrap();
     let temporary = tempfile::tempdir().unwrap();
-    let (template, folder) = ("src/systems/own/template.toml", temporary.path().to_str().unwrap());
+    let (template, folder) = ("src/systems/own/lab/template.toml", temporary.path().to_str().unwrap());
     let link = String::from_utf8(netsplit(&["link", template]).stdout).unwrap();
     for (words, status) in [
         (&["verify", "own/broadcast", template][..], 0),

@@ -100,7 +100,7 @@ fn keys_queues_holders_and_values_agree_with_the_run() {
 
 #[test]
 fn a_lease_runs_out_while_no_event_happens() {
-    let mut lab = lab_at(from_toml(include_str!("../../src/systems/lock/free-play.toml")).plan, 1_000_000);
+    let mut lab = lab_at(from_toml(include_str!("../../src/systems/lock/lab/free-play.toml")).plan, 1_000_000);
     lab.act_all(vec![Action::Pause(NodeId(6)), Action::Pause(NodeId(7))]).expect("both clients run");
     wait(&mut lab, 2_000_000);
     assert_shows(&picture(&lab), &["7.5 s left", "5 of 5 keys, token 1", "holds the lock"]);

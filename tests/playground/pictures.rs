@@ -34,7 +34,7 @@ impl Player {
 
     /// The released free play, which has little or no traffic.
     fn free(system: &str) -> Player {
-        let path = format!("{}/src/systems/{system}/free-play.toml", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/src/systems/{system}/lab/free-play.toml", env!("CARGO_MANIFEST_DIR"));
         Player::new(file::read(system, &std::fs::read_to_string(path).expect(system)).expect(system).1)
     }
 

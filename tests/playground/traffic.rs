@@ -40,7 +40,7 @@ fn opened(plan: Plan) -> Playback {
 }
 
 fn free_play(system: &str) -> Plan {
-    let text = std::fs::read_to_string(format!("{}/src/systems/{system}/free-play.toml", env!("CARGO_MANIFEST_DIR")));
+    let text = std::fs::read_to_string(format!("{}/src/systems/{system}/lab/free-play.toml", env!("CARGO_MANIFEST_DIR")));
     file::read(system, &text.expect(system)).expect(system).1.plan
 }
 

@@ -24,7 +24,7 @@ fn watch(lab: &mut Playback, seconds: u32) -> u64 {
 #[test]
 fn free_play_starts_at_once_and_leaves_room_for_the_reader() {
     for id in SYSTEMS.iter().filter(|entry| !entry.runs_programs).map(|entry| entry.id) {
-        let (_, Compiled { plan, lesson }) = file::read(id, &read(&format!("src/systems/{id}/free-play.toml"))).expect(id);
+        let (_, Compiled { plan, lesson }) = file::read(id, &read(&format!("src/systems/{id}/lab/free-play.toml"))).expect(id);
         let scripted = plan.workload.operations.len();
         let mut lab = lab(plan, lesson.pace_us_per_ms);
         assert_eq!(lab.run().changes(), [], "{id} is recognized");
@@ -42,7 +42,7 @@ fn free_play_starts_at_once_and_leaves_room_for_the_reader() {
 
 #[test]
 fn the_clocks_released_free_play_is_still_recognized() {
-    let (_, released) = file::read("clock", &read("src/systems/clock/released/free-play.toml")).expect("it compiles");
+    let (_, released) = file::read("clock", &read("src/systems/clock/lab/released/free-play.toml")).expect("it compiles");
     assert_eq!(released.plan.workload.operations.len(), 4);
     assert_eq!(lab(released.plan, 1).run().changes(), []);
 }
@@ -59,9 +59,9 @@ fn an_empty_cluster_has_no_requests_and_no_changes() {
 #[test]
 fn suggestions_quote_only_labels_that_exist() {
     // The page's German file has the English labels as its keys.
-    let mut labels = read("www/data/words/de.json") + &read("src/words/words.de.json") + &read("src/words/common.rs");
+    let mut labels = read("www/data/words/de.json") + &read("src/kit/words/words.de.json") + &read("src/kit/words/common.rs");
     labels.extend(SYSTEMS.iter().flat_map(|entry| entry.words).map(|(_, text)| format!("{text:?}")));
-    labels.extend(SYSTEMS.iter().map(|entry| read(&format!("src/systems/{}/words.de.json", entry.id))));
+    labels.extend(SYSTEMS.iter().map(|entry| read(&format!("src/systems/{}/lab/words.de.json", entry.id))));
     let labels = labels.replace('…', "");
     for (entry, lang) in SYSTEMS.iter().flat_map(|entry| Lang::ALL.map(|lang| (entry, lang))) {
         for (key, _) in entry.words.iter().filter(|(key, _)| key.contains("play.try.")) {

@@ -51,7 +51,7 @@ fn played(system: &str) -> Playback {
 
 /// A playground that has shown each of its suggestions.
 fn suggested(system: &str) -> Vec<Playback> {
-    let path = format!("{}/src/systems/{system}/play.toml", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/src/systems/{system}/lab/play.toml", env!("CARGO_MANIFEST_DIR"));
     let playground = file::read(&path, &std::fs::read_to_string(&path).expect(system)).expect(system).0;
     let mut labs = Vec::new();
     for suggestion in suggestions(&playground) {

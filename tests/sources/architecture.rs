@@ -6,6 +6,9 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+/// The folders of `src/` that group crates, from the bottom up. The systems stand beside the last two.
+const LAYERS: [&str; 4] = ["engine", "kit", "app", "browser"];
+
 /// The crates of the application. A system uses none of them, and they use no system.
 const APPLICATION: [&str; 7] = ["timeline", "search", "scenario", "share", "view", "lab", "web"];
 
@@ -157,10 +160,15 @@ fn forbidden_uses(module: &str, source: &str) -> Vec<String> {
     found
 }
 
-/// The path of a source's module.
+/// The path of a source's module. It names no layer but `systems`, and a system exports its `lab/` at its root.
 fn module(root: &Path, file: &Path) -> String {
     let path = file.strip_prefix(root).expect("a source").with_extension("");
-    let names: Vec<&str> = path.iter().filter_map(|name| name.to_str()).filter(|name| *name != "mod").collect();
+    let mut names: Vec<&str> = path.iter().filter_map(|name| name.to_str()).filter(|name| *name != "mod").collect();
+    if names[0] == "systems" {
+        names.retain(|name| *name != "lab");
+    } else if LAYERS.contains(&names[0]) {
+        names.remove(0);
+    }
     names.join("::")
 }
 
@@ -180,19 +188,52 @@ fn modules_use_only_what_they_may() {
     assert!(complaints.is_empty(), "{}", complaints.join("\n"));
 }
 
+/// The folders of the crates in a layer, each with its manifest.
+fn crates_of(layer: &str) -> Vec<(PathBuf, String)> {
+    let mut crates = Vec::new();
+    for entry in fs::read_dir(Path::new("src").join(layer)).expect("a layer") {
+        let folder = entry.expect("an entry").path();
+        let manifest = fs::read_to_string(folder.join("Cargo.toml")).expect("a manifest");
+        crates.push((folder, manifest));
+    }
+    crates
+}
+
+/// The crates of one layer that depend on a crate of another, outside their tests.
+fn dependents(layer: &str, other: &str) -> Vec<PathBuf> {
+    let mut found = Vec::new();
+    for (folder, manifest) in crates_of(layer) {
+        let dependencies = manifest.split("dev-dependencies]").next().unwrap_or("");
+        for (used, _) in crates_of(other) {
+            let name = used.file_name().expect("a folder").display();
+            if dependencies.contains(&format!("\nnetsplit-{name}.")) || dependencies.contains(&format!("\nnetsplit-{name} ")) {
+                found.push(folder.clone());
+            }
+        }
+    }
+    found
+}
+
+#[test]
+fn a_layer_uses_only_the_layers_below_it() {
+    for (height, layer) in LAYERS.iter().enumerate() {
+        for above in &LAYERS[height + 1..] {
+            assert_eq!(dependents(layer, above), [] as [PathBuf; 0], "they use {above}/");
+            assert!(!dependents(above, layer).is_empty(), "{above}/ uses {layer}/");
+        }
+    }
+}
+
 #[test]
 fn the_systems_and_the_application_stand_beside_each_other() {
-    let uses = |folder: &str, other: &str| {
-        let manifest = fs::read_to_string(format!("src/{folder}/Cargo.toml")).expect("a manifest");
-        manifest.split("dev-dependencies]").next().unwrap_or("").contains(&format!("\nnetsplit-{other}"))
-    };
-    assert!(uses("lab", "view") && uses("systems/lock", "raft"));
-    // The importers name the systems whose logs they read, but use none of their code.
-    for part in APPLICATION.into_iter().chain(["import"]) {
-        assert!(!uses(part, "registry"), "{part}");
-        for entry in SYSTEMS {
-            assert!(!uses(part, entry.id) && !uses(&format!("systems/{}", entry.id), part), "{part} and {}", entry.id);
-        }
+    for layer in ["app", "browser"] {
+        assert_eq!(dependents("systems", layer), [] as [PathBuf; 0], "they use {layer}/");
+    }
+    for layer in LAYERS {
+        let mut users = dependents(layer, "systems");
+        // Each small module is a program, which joins the two sides.
+        users.retain(|folder| !folder.ends_with("modules"));
+        assert_eq!(users, [] as [PathBuf; 0], "they use a system");
     }
 }
 
@@ -301,8 +342,8 @@ fn a_pair_forwards_every_method_of_a_run() {
     // A pair is never searched systematically, and the other defaults call methods that it forwards.
     let of_search = ["next_items", "certain_losses", "can_lose_writes", "reads_clocks", "is_stepped", "interchangeable"];
     let derived = ["fingerprint_up_to", "brief_nodes", "node_before", "brief_messages", "cut_links"];
-    let declared = methods(include_str!("../../src/contract/run.rs"), "pub trait Run {");
-    let forwarded = methods(include_str!("../../src/contract/pair.rs"), "impl Run for Pair {");
+    let declared = methods(include_str!("../../src/engine/contract/run.rs"), "pub trait Run {");
+    let forwarded = methods(include_str!("../../src/engine/contract/pair.rs"), "impl Run for Pair {");
     assert_eq!(&declared - &forwarded, of_search.into_iter().chain(derived).collect::<BTreeSet<_>>());
 }
 

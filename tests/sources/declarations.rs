@@ -120,7 +120,7 @@ fn declarations() -> String {
 
 #[test]
 fn the_typescript_declarations_of_rows_are_current() {
-    let (path, text) = (concat!(env!("CARGO_MANIFEST_DIR"), "/src/web/rows.d.ts"), declarations());
+    let (path, text) = (concat!(env!("CARGO_MANIFEST_DIR"), "/src/browser/web/rows.d.ts"), declarations());
     if env::var_os("NETSPLIT_REWRITE").is_some() {
         fs::write(path, &text).unwrap();
     }

@@ -27,7 +27,7 @@ fn the_guide_shows_the_shortest_example() {
 
 #[test]
 fn every_crate_that_can_be_published_has_the_licenses_and_a_readme() {
-    for parent in ["src", "src/systems"] {
+    for parent in ["src", "src/app", "src/browser", "src/engine", "src/kit", "src/systems"] {
         for entry in fs::read_dir(parent).expect("a folder of crates") {
             let folder = entry.expect("an entry").path();
             let Ok(manifest) = fs::read_to_string(folder.join("Cargo.toml")) else { continue };

@@ -14,8 +14,8 @@ const AVOID: [(&str, &str); 5] = [
 ];
 
 fn files() -> Vec<PathBuf> {
-    let systems = fs::read_dir("src/systems").unwrap().map(|entry| entry.unwrap().path().join("words.de.json"));
-    let shared = ["www/data/words/de.json", "src/words/words.de.json", "www/course/glossary/shared.de.json"].map(PathBuf::from);
+    let systems = fs::read_dir("src/systems").unwrap().map(|entry| entry.unwrap().path().join("lab/words.de.json"));
+    let shared = ["www/data/words/de.json", "src/kit/words/words.de.json", "www/course/glossary/shared.de.json"].map(PathBuf::from);
     systems.filter(|file| file.exists()).chain(shared).collect()
 }
 

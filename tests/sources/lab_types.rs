@@ -18,7 +18,7 @@ use regex_lite::Regex;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-const DECLARED: &str = concat!(include_str!("../../src/web/types.d.ts"), include_str!("../../src/web/rows.d.ts"));
+const DECLARED: &str = concat!(include_str!("../../src/browser/web/types.d.ts"), include_str!("../../src/browser/web/rows.d.ts"));
 
 /// The text of each declaration without comments, by name.
 type Declarations = BTreeMap<String, String>;

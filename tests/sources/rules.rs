@@ -41,7 +41,7 @@ fn words_of(system: &str, language: &str) -> BTreeMap<String, String> {
     struct File {
         rules: BTreeMap<String, String>,
     }
-    let text = std::fs::read_to_string(format!("src/systems/{system}/words.{language}")).expect("a file");
+    let text = std::fs::read_to_string(format!("src/systems/{system}/lab/words.{language}")).expect("a file");
     serde_json::from_str::<File>(&text).expect("texts of rules").rules
 }
 

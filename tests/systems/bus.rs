@@ -501,7 +501,7 @@ fn a_saga_stays_open_while_any_copy_of_a_dropped_event_is_left() {
 
 #[test]
 fn samples_of_one_type_differ_in_their_fields_and_totals() {
-    let mut design: Value = netsplit_json::parse(include_str!("../../src/systems/bus/design/choreographed.json")).unwrap();
+    let mut design: Value = netsplit_json::parse(include_str!("../../src/systems/bus/lab/design/choreographed.json")).unwrap();
     let sample =
         |country: &str, total: u32| json!({ "detail-type": "OrderPlaced", "detail": { "country": country, "total": total } });
     design["events"] = json!([sample("DE", 10), sample("CH", 300)]);

@@ -66,7 +66,7 @@ function likelyInUtf16(bytes: Uint8Array, encoding: string) {
 const APPENDED_MIN = 8;
 const WORD_BORDER = /[ "=][ "=\0a-z\d]|[\0a-z\d][ "=]/i;
 
-/** The rule of `is_appended` in `src/import/text.rs`, which explains it. */
+/** The rule of `is_appended` in `src/app/import/text.rs`, which explains it. */
 function isAppended(wide: string, bytes: Uint8Array) {
   if (wide.includes("\ufffe") || wide.includes("\u0a00")) return true;
   if (wide.length < APPENDED_MIN) return false;

@@ -1,4 +1,4 @@
-// Gives a module of the lab its start function, which installs the panic hook. src/web/panic.rs says why the crates have none.
+// Gives a module of the lab its start function, which installs the panic hook. src/browser/web/panic.rs says why the crates have none.
 
 import { readFileSync, writeFileSync } from "node:fs";
 

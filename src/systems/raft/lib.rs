@@ -5,13 +5,11 @@
 
 pub mod core;
 
-// With a path, the modules that it declares stand beside it.
 #[cfg(feature = "lab")]
-#[path = "system.rs"]
-mod system;
+mod lab;
 
 #[cfg(feature = "lab")]
-pub use system::*;
+pub use lab::*;
 
 pub use netsplit_node::prelude;
 // The crates whose types the core takes and returns.

@@ -18,7 +18,7 @@ fn drawn(id: &str) -> Scene {
 
 /// The scenarios that have an entry in a `cards.txt`, with its items.
 fn entries() -> Vec<(&'static Scenario, String)> {
-    let files = std::fs::read_dir("src/systems").unwrap().map(|folder| folder.unwrap().path().join("cards.txt"));
+    let files = std::fs::read_dir("src/systems").unwrap().map(|folder| folder.unwrap().path().join("lab/cards.txt"));
     let text = files.flat_map(std::fs::read_to_string).collect::<String>().replace("\n ", " ");
     let entries = text.lines().filter_map(|line| line.split_once(':')).filter(|(id, _)| id.contains('/'));
     entries.map(|(id, items)| (library::find(id).unwrap_or_else(|| panic!("{id} is no scenario")), items.to_owned())).collect()

@@ -31,7 +31,7 @@ faults = [
 ]"#;
 
 pub(super) fn free_play(system: &str) -> Playback {
-    let text = std::fs::read_to_string(format!("{}/src/systems/{system}/free-play.toml", env!("CARGO_MANIFEST_DIR")));
+    let text = std::fs::read_to_string(format!("{}/src/systems/{system}/lab/free-play.toml", env!("CARGO_MANIFEST_DIR")));
     lab_of(file::read(system, &text.expect("it has one")).expect("it compiles").1.plan)
 }
 

@@ -49,7 +49,7 @@ for (const file of await readdir(WORDS)) {
   });
 }
 
-for (const file of (await readdir(WORDS)).flatMap((file) => [file, `../../../src/words/words.${file}`])) {
+for (const file of (await readdir(WORDS)).flatMap((file) => [file, `../../../src/kit/words/words.${file}`])) {
   test(`${file} says nothing twice`, async () => {
     const seen = new Set();
     for (const [line] of (await readFile(new URL(file, WORDS), "utf8")).matchAll(/^ {2}"\w+": \{$|^ {4}"(?:[^"\\]|\\.)*":/gm)) {

@@ -12,7 +12,7 @@ const RELEASED = (await readFile(new URL("../../links/released.txt", import.meta
   .filter((line) => line && !line.startsWith("#"))
   .map((line) => line.split(" "));
 
-/** What stands before the fingerprint: see `src/share/link/phrases.rs`. */
+/** What stands before the fingerprint: see `src/app/share/link/phrases.rs`. */
 const FINGERPRINT = 22;
 
 /** @param page opens Share and reads a field of it */

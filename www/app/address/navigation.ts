@@ -315,7 +315,7 @@ export class Navigation {
     this.frames.changed("branches", "look");
     const told = this.run.provenance?.text ?? this.run.provenance?.keeps;
     if (told) this.caption.say(told);
-    // The link of a failed test names its branch after the failure (src/lab/testing/report.rs).
+    // The link of a failed test names its branch after the failure (src/app/lab/testing/report.rs).
     const name = currentBranchOf(lab)?.name ?? "";
     if (/^Test failed: /.test(name)) this.address.report([{ name: "", value: name }]);
   }

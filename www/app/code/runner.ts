@@ -16,7 +16,7 @@ const PLANNED_US_MAX = 30e6;
 /** The requests after a workload that had none. */
 const GENERATOR = { start_us: 0, end_us: 4e6, every_us_min: 200e3, every_us_max: 400e3, keys: 1 };
 
-/** The limit of a design in `src/contract/design.rs`, less room for its other keys. */
+/** The limit of a design in `src/engine/contract/design.rs`, less room for its other keys. */
 const BYTES_MAX = 65_000;
 
 /** The reason that a plan cannot hold this code, or null. */

@@ -67,7 +67,7 @@ export class Limits {
 }
 
 /**
- * An action's name in scenario files, as `Action::name` in `src/sim/action_facts.rs` gives it.
+ * An action's name in scenario files, as `Action::name` in `src/engine/sim/action_facts.rs` gives it.
  * @param action may come from the host page; a form that the page itself never writes has an empty name
  */
 export function nameOf(action: Action): string {

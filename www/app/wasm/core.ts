@@ -30,7 +30,7 @@ export type Source = Parameters<typeof Lab.open>[0];
 
 export type OnTrap = (error: unknown, report: PanicReport | null) => void;
 
-/** The calls that only the full module has; see the feature `tools` of `src/web/`. A Lab's own tools need `Wasm.withTools`. */
+/** The calls that only the full module has; see the feature `tools` of `src/browser/web/`. A Lab's own tools need `Wasm.withTools`. */
 type ToolCall =
   | "scenarios"
   | "course"

@@ -1,6 +1,6 @@
 /**
  * Tells from a link's text whether one system's small module can open it. This runs before any wasm has loaded, and also in the
- * inline script, so it only looks for a few marks in the packed form (`src/share/link/`). The lab validates the link.
+ * inline script, so it only looks for a few marks in the packed form (`src/app/share/link/`). The lab validates the link.
  */
 
 /** The only packed format that small modules read. */

@@ -1,4 +1,4 @@
-/** The shortest run drops the user actions that a violation does not need (`src/timeline/shrink.rs`). */
+/** The shortest run drops the user actions that a violation does not need (`src/app/timeline/shrink.rs`). */
 
 import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";

@@ -14,7 +14,7 @@ export class CompiledFile implements ProgramFile {
 
   /**
    * Runs none of the file's code. Throws if the module cannot be instantiated.
-   * @param module the result of `src/fuel/`
+   * @param module the result of `src/browser/fuel/`
    */
   constructor(
     readonly name: string,

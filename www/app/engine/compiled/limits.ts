@@ -1,4 +1,4 @@
-/** The limits of a program file. They count work and bytes, never real time. `src/fuel/` has those of the memory and the code. */
+/** The limits of a program file. They count work and bytes, never real time. `src/browser/fuel/` has those of the memory and the code. */
 
 export const LIMITS = {
   /** The size of a file with its debug information. */

@@ -1,10 +1,10 @@
-/** Turns a program file's bytes into a module with limits, through the wasm of `src/fuel/`. None of the file's code runs here. */
+/** Turns a program file's bytes into a module with limits, through the wasm of `src/browser/fuel/`. None of the file's code runs here. */
 
 import { t } from "../../../base/language.ts";
 import { CompiledFile } from "./file.ts";
 import { LIMITS } from "./limits.ts";
 
-/** The exports of `src/fuel/exports.rs`. */
+/** The exports of `src/browser/fuel/exports.rs`. */
 type Fuel = {
   memory: WebAssembly.Memory;
   fuel_reserve(length: number): void;
@@ -24,7 +24,7 @@ export function checkSize(name: string, bytes: number) {
 
 /**
  * Rejects with {@link Refused} if the file cannot run.
- * @param fuel the wasm of `src/fuel/`
+ * @param fuel the wasm of `src/browser/fuel/`
  */
 export async function compileFile(fuel: WebAssembly.Module, name: string, bytes: Uint8Array): Promise<CompiledFile> {
   checkSize(name, bytes.length);

@@ -1,4 +1,4 @@
-/** One instance of a metered file. `src/fuel/lib.rs` describes its exports. */
+/** One instance of a metered file. `src/browser/fuel/lib.rs` describes its exports. */
 
 import type { Failure } from "../limits.ts";
 import { LIMITS } from "./limits.ts";

@@ -1,0 +1,182 @@
+//! The system in the lab: its deployment, its settings and its entry in the registry.
+
+pub(crate) mod board;
+pub(crate) mod event_kinds;
+pub(crate) mod key_events;
+pub(crate) mod playground;
+pub(crate) mod service;
+pub(crate) mod views;
+pub(crate) mod words;
+
+use self::core::config::{Config, Settings};
+use self::core::message::{Message, Record};
+use self::core::replica::Replica;
+use self::core::rules::{MUTANTS, Rules};
+use crate::core;
+use netsplit_base::NodeId;
+use netsplit_contract::corrections::Correction;
+use netsplit_contract::inspect::{Detail, FieldKind, FieldValue, Fill, Mutant, RoleView, SystemInfo, field, int};
+use netsplit_contract::promises::{Premise, Promises};
+use netsplit_contract::settings::{self, HOUR_US, SettingOf, setting};
+use netsplit_contract::system::NodeDisplay;
+use netsplit_contract::validate::OpenError;
+use netsplit_judge::Model;
+use netsplit_node::{Message as _, TimerName};
+use netsplit_pbft::byzantine::core::node::Timer;
+use netsplit_pbft::byzantine::core::notes as shared_notes;
+use netsplit_pbft::byzantine::core::signature::Statement;
+use netsplit_pbft::byzantine::deployment::{self, ProtocolAdapter, Replicas};
+use netsplit_pbft::byzantine::{checks, show};
+use netsplit_raft as raft;
+use netsplit_sim::plan::{KEPT_BEHAVIOUR, Plan};
+use netsplit_sim::traitor::{Lie, LieKind};
+use netsplit_toolkit::node_kinds::NodeKinds;
+use netsplit_toolkit::replicated::requests;
+use netsplit_toolkit::service::Probe;
+use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, live};
+use std::sync::OnceLock;
+
+netsplit_toolkit::rows!();
+#[cfg(test)]
+netsplit_base::link![rows::ENGLISH];
+
+const NODE_KINDS: NodeKinds = NodeKinds {
+    kinds: &[
+        (
+            "leader follower timed-out retired",
+            "stored.* last-request order epoch executed pending store leader last-voted certified locked committed-view",
+        ),
+        ("client", "outstanding replies"),
+    ],
+    texts: &[("store outstanding last-request order stored.*", "0a:")],
+    ..NodeKinds::NONE
+};
+
+/// This system's registry entry.
+pub static ENTRY: Entry = Entry {
+    corrections: &[Correction { since: 2, mutant: None, settings: &[(KEPT_BEHAVIOUR, 1)], concerns: Correction::all }],
+    records: Record::KINDS,
+    reuses: &["pbft"],
+    rules: include_str!("../core/rules.rs"),
+    says: checks::notes::ALL,
+    words: words::TEXTS,
+    node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    shelf: Category { id: "byzantine", broken_rules: true },
+    teaching_order: 10,
+    template: "hotstuff/three-blocks",
+    usual_verb: "put",
+    numbers: requests::NUMBERS,
+    playground: Playground { setup: Some(&playground::SETUP), board: board::spec, ..Playground::NONE },
+    pictures: Pictures { views: &[views::BLOCKS], below_ring: views::chain::draw, ..Pictures::NONE },
+    narration: Narration { key_events: key_events::EVENTS, ..Narration::NONE },
+    ..Entry::new("hotstuff", Replica::info, live::<HotStuff>)
+};
+
+/// Version of the behavior: bumped whenever a pinned fingerprint changes.
+const BEHAVIOUR: u32 = 2;
+
+/// The deployment of HotStuff.
+pub type HotStuff = Replicas<Replica>;
+
+const SETTINGS: &[SettingOf<Settings>] = &[
+    setting("tolerated", 0..=21, |all| &mut all.shared.tolerated),
+    setting("view_timeout_us", 1_000..=HOUR_US, |all| &mut all.shared.view_timeout_us),
+    setting("resend_us", 1_000..=HOUR_US, |all| &mut all.shared.resend_us),
+    setting("views_per_leader", 4..=100, |all| &mut all.views_per_leader),
+    setting("propose_delay_us", 0..=HOUR_US, |all| &mut all.shared.propose_delay_us),
+    setting("client_retry_us", 1_000..=HOUR_US, |all| &mut all.shared.client_retry_us),
+    setting("client_deadline_us", 1..=HOUR_US, |all| &mut all.shared.client_deadline_us),
+];
+
+const LEADER: RoleView = RoleView { key: "hotstuff.role.leader", letter: 'L', fill: Fill::Solid };
+const FOLLOWER: RoleView = RoleView { key: "hotstuff.role.follower", letter: 'F', fill: Fill::Outline };
+const TIMED_OUT: RoleView = RoleView { key: "hotstuff.role.timed-out", letter: 'C', fill: Fill::Half };
+
+const FIELDS: &[(&str, FieldKind)] = &[
+    ("hotstuff.field.leader", FieldKind::Node),
+    ("hotstuff.field.last-voted", FieldKind::Int),
+    ("hotstuff.field.certified", FieldKind::Int),
+    ("hotstuff.field.locked", FieldKind::Int),
+    ("hotstuff.field.committed-view", FieldKind::Int),
+];
+
+fn role(replica: &Replica) -> RoleView {
+    match (replica.has_timed_out(), replica.leader() == replica.id()) {
+        (true, _) => TIMED_OUT,
+        (_, true) => LEADER,
+        _ => FOLLOWER,
+    }
+}
+
+#[allow(private_interfaces)] // The trait cannot be named outside the crate.
+impl ProtocolAdapter for Replica {
+    const LIES: &[Lie] = &[
+        Lie { id: "equivocate", kind: LieKind::Equivocation },
+        Lie { id: "wrong-reply", kind: LieKind::Behavior },
+        Lie { id: "hide-certificate", kind: LieKind::Behavior },
+        Lie { id: "old-certificate", kind: LieKind::Behavior },
+        Lie { id: "forge-vote", kind: LieKind::Forgery },
+        Lie { id: "forge-request", kind: LieKind::Forgery },
+    ];
+
+    fn info() -> &'static SystemInfo {
+        static INFO: OnceLock<SystemInfo> = OnceLock::new();
+        INFO.get_or_init(|| SystemInfo {
+            id: "hotstuff",
+            behaviour: BEHAVIOUR,
+            messages: Message::KINDS,
+            timers: Timer::NAMES,
+            properties: Vec::leak([checks::PROPERTIES, &[Model::Linearizable.name()]].concat()),
+            mutants: Mutant::catalog(MUTANTS),
+            settings: settings::catalog(SETTINGS),
+            scopes: &[],
+            choices: &[],
+            verbs: requests::VERBS,
+            views: &["blocks", "cluster", "space-time", "history"],
+            promises: Promises {
+                premises: &[("bft-progress", Premise::Delivery)],
+                survives_damaged_disks: true,
+                ..Promises::default()
+            },
+            notes: Vec::leak([core::notes::ALL, shared_notes::ALL].concat()),
+            roles: &[LEADER, FOLLOWER, TIMED_OUT, show::RETIRED, raft::show::CLIENT],
+            fields: Vec::leak([FIELDS, show::FIELDS].concat()),
+        })
+    }
+
+    fn config(plan: &Plan) -> Result<Config, OpenError> {
+        let Settings { shared, views_per_leader } = settings::config(SETTINGS, plan);
+        Ok(Config { group: deployment::group(plan, shared)?, rules: Rules::named(&plan.mutants), views_per_leader })
+    }
+
+    fn quorum_size(config: &Config) -> usize {
+        config.quorum()
+    }
+
+    fn display(&self, detail: Detail) -> NodeDisplay {
+        let mut fields = Vec::new();
+        if detail == Detail::Whole {
+            fields.push(field("hotstuff.field.leader", FieldValue::Node(Some(self.leader()))));
+            fields.push(field("hotstuff.field.last-voted", int(self.last_voted)));
+            fields.push(field("hotstuff.field.certified", int(self.position.highest.statement().view)));
+            fields.push(field("hotstuff.field.locked", int(self.lock.view)));
+            fields.push(field("hotstuff.field.committed-view", int(self.tree.root().view)));
+            fields.extend(show::service_fields(&self.service));
+        }
+        NodeDisplay { epoch: Some(self.view()), ..NodeDisplay::plain(role(self), fields, Some(Timer::View)) }
+    }
+
+    fn statement(message: &Message) -> Option<Statement> {
+        message.statement()
+    }
+
+    fn is_routine(message: &Message) -> bool {
+        !matches!(message, Message::Proposal(..) | Message::Vote(_) | Message::Reply(_) | Message::Timeout(..))
+    }
+
+    fn lie(&self, lie: &str, to: NodeId, truth: &Message) -> Option<Message> {
+        core::lies::tell(lie, self, to, truth)
+    }
+}

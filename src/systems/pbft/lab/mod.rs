@@ -1,0 +1,199 @@
+//! The system in the lab: its deployment, its settings and its entry in the registry.
+
+pub(crate) mod board;
+pub(crate) mod event_kinds;
+pub(crate) mod key_events;
+pub(crate) mod playground;
+pub(crate) mod service;
+pub(crate) mod views;
+pub(crate) mod words;
+pub(crate) mod written;
+
+use self::core::config::{Config, Settings};
+use self::core::message::{Message, Record};
+use self::core::replica::Replica;
+use self::core::rules::{MUTANTS, Rules};
+use crate::byzantine::core::node::Timer;
+use crate::byzantine::core::notes as shared_notes;
+use crate::byzantine::core::signature::Statement;
+use crate::byzantine::deployment::{self, ProtocolAdapter, Replicas};
+use crate::byzantine::{checks, show};
+use crate::core;
+use netsplit_base::NodeId;
+use netsplit_contract::corrections::Correction;
+use netsplit_contract::inspect::{Detail, Field, FieldKind, FieldValue, Fill, Mutant, RoleView, SystemInfo, field, int};
+use netsplit_contract::promises::{Premise, Promises};
+use netsplit_contract::settings::{self, HOUR_US, SettingOf, setting};
+use netsplit_contract::system::NodeDisplay;
+use netsplit_contract::validate::OpenError;
+use netsplit_judge::Model;
+use netsplit_node::{Message as _, TimerName};
+use netsplit_raft as raft;
+use netsplit_sim::World;
+use netsplit_sim::plan::{Action, KEPT_BEHAVIOUR, Plan};
+use netsplit_sim::traitor::{Lie, LieKind, TraitorAct};
+use netsplit_toolkit::node_kinds::NodeKinds;
+use netsplit_toolkit::replicated::requests;
+use netsplit_toolkit::service::Probe;
+use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, live};
+use std::sync::OnceLock;
+
+netsplit_toolkit::rows!();
+#[cfg(test)]
+netsplit_base::link![rows::ENGLISH];
+
+const NODE_KINDS: NodeKinds = NodeKinds {
+    kinds: &[
+        (
+            "primary backup changing retired",
+            "stored.* last-request order told-proposal told-commit epoch executed pending prepared primary stable store",
+        ),
+        ("client", "outstanding replies"),
+    ],
+    unprompted: "told-proposal told-commit",
+    texts: &[("store outstanding last-request order stored.*", "0a:")],
+    ..NodeKinds::NONE
+};
+
+/// This system's registry entry.
+pub static ENTRY: Entry = Entry {
+    corrections: &[
+        Correction { since: 2, mutant: None, settings: &[(KEPT_BEHAVIOUR, 1)], concerns: Correction::all },
+        Correction { since: 3, mutant: None, settings: &[(KEPT_BEHAVIOUR, 2)], concerns: writes_by_hand },
+    ],
+    records: Record::KINDS,
+    rules: include_str!("../core/rules.rs"),
+    says: checks::notes::ALL,
+    words: words::TEXTS,
+    node_kinds: &NODE_KINDS,
+    event_kinds: &event_kinds::EVENT_KINDS,
+    service: |run, at_us| Probe::judge(run, at_us, service::judge),
+    shelf: Category { id: "byzantine", broken_rules: true },
+    teaching_order: 10,
+    template: "pbft/silent-primary",
+    usual_verb: "put",
+    numbers: requests::NUMBERS,
+    playground: Playground { setup: Some(&playground::SETUP), board: board::spec, ..Playground::NONE },
+    pictures: Pictures { views: &[views::REPLICAS, views::PHASES, views::NUMBERS], ..Pictures::NONE },
+    narration: Narration {
+        key_events: key_events::EVENTS,
+        failures: &["pbft.client-abandons", "pbft.client-gives-up"],
+        ..Narration::NONE
+    },
+    ..Entry::new("pbft", Replica::info, live::<Pbft>)
+};
+
+/// Version of the behavior: bumped whenever a pinned fingerprint changes.
+const BEHAVIOUR: u32 = 3;
+
+fn writes_by_hand(plan: &Plan) -> bool {
+    let mut actions = plan.faults.iter().map(|fault| &fault.action).chain(plan.interventions.iter().map(|done| &done.action));
+    actions.any(|action| matches!(action, Action::Traitor { act: TraitorAct::Write, .. }))
+}
+
+/// The deployment of PBFT.
+pub type Pbft = Replicas<Replica>;
+
+const SETTINGS: &[SettingOf<Settings>] = &[
+    setting("tolerated", 0..=21, |all| &mut all.shared.tolerated),
+    setting("view_timeout_us", 1_000..=HOUR_US, |all| &mut all.shared.view_timeout_us),
+    setting("resend_us", 1_000..=HOUR_US, |all| &mut all.shared.resend_us),
+    setting("checkpoint_period", 1..=100, |all| &mut all.checkpoint_period),
+    setting("in_flight", 1..=100, |all| &mut all.in_flight),
+    setting("propose_delay_us", 0..=HOUR_US, |all| &mut all.shared.propose_delay_us),
+    setting("client_retry_us", 1_000..=HOUR_US, |all| &mut all.shared.client_retry_us),
+    setting("client_deadline_us", 1..=HOUR_US, |all| &mut all.shared.client_deadline_us),
+];
+
+const PRIMARY: RoleView = RoleView { key: "pbft.role.primary", letter: 'P', fill: Fill::Solid };
+const BACKUP: RoleView = RoleView { key: "pbft.role.backup", letter: 'B', fill: Fill::Outline };
+const CHANGING: RoleView = RoleView { key: "pbft.role.changing", letter: 'C', fill: Fill::Half };
+
+const FIELDS: &[(&str, FieldKind)] =
+    &[("pbft.field.primary", FieldKind::Node), ("pbft.field.prepared", FieldKind::Int), ("pbft.field.stable", FieldKind::Int)];
+
+#[allow(private_interfaces)] // The trait cannot be named outside the crate.
+impl ProtocolAdapter for Replica {
+    const LIES: &[Lie] = &[
+        Lie { id: "equivocate", kind: LieKind::Equivocation },
+        Lie { id: "wrong-reply", kind: LieKind::Behavior },
+        Lie { id: "hide-certificate", kind: LieKind::Behavior },
+        Lie { id: "wrong-number", kind: LieKind::Detail },
+        Lie { id: "wrong-new-view", kind: LieKind::Detail },
+        Lie { id: "wrong-state", kind: LieKind::Detail },
+        Lie { id: "forge-vote", kind: LieKind::Forgery },
+        Lie { id: "forge-request", kind: LieKind::Forgery },
+    ];
+
+    fn info() -> &'static SystemInfo {
+        static INFO: OnceLock<SystemInfo> = OnceLock::new();
+        INFO.get_or_init(|| SystemInfo {
+            id: "pbft",
+            behaviour: BEHAVIOUR,
+            messages: Message::KINDS,
+            timers: Timer::NAMES,
+            properties: Vec::leak([checks::PROPERTIES, &[Model::Linearizable.name()]].concat()),
+            mutants: Mutant::catalog(MUTANTS),
+            settings: settings::catalog(SETTINGS),
+            scopes: &[],
+            choices: &[],
+            verbs: requests::VERBS,
+            views: &["replicas", "phases", "numbers", "cluster", "space-time", "history"],
+            promises: Promises {
+                premises: &[("bft-progress", Premise::Delivery)],
+                survives_damaged_disks: true,
+                ..Promises::default()
+            },
+            notes: Vec::leak([core::notes::ALL, shared_notes::ALL].concat()),
+            roles: &[PRIMARY, BACKUP, CHANGING, show::RETIRED, raft::show::CLIENT],
+            fields: Vec::leak([FIELDS, show::FIELDS, written::FIELDS].concat()),
+        })
+    }
+
+    fn config(plan: &Plan) -> Result<Config, OpenError> {
+        let Settings { shared, checkpoint_period, in_flight } = settings::config(SETTINGS, plan);
+        let (group, rules) = (deployment::group(plan, shared)?, Rules::named(&plan.mutants));
+        Ok(Config { group, rules, checkpoint_period, in_flight, follows_up: !plan.predates(3) })
+    }
+
+    fn quorum_size(config: &Config) -> usize {
+        config.quorum()
+    }
+
+    fn display(&self, detail: Detail) -> NodeDisplay {
+        let role = match (self.is_changing, self.is_primary()) {
+            (true, _) => CHANGING,
+            (_, true) => PRIMARY,
+            _ => BACKUP,
+        };
+        let mut fields = Vec::new();
+        if detail == Detail::Whole {
+            let prepared = self.log.iter().rev().find(|(_, slot)| slot.prepared.is_some());
+            fields.push(field("pbft.field.primary", FieldValue::Node(Some(self.primary()))));
+            fields.push(field("pbft.field.prepared", int(prepared.map_or(self.low_watermark(), |(number, _)| *number))));
+            fields.push(field("pbft.field.stable", int(self.low_watermark())));
+            fields.extend(show::service_fields(&self.service));
+        }
+        NodeDisplay { epoch: Some(self.view), ..NodeDisplay::plain(role, fields, Some(Timer::View)) }
+    }
+
+    fn statement(message: &Message) -> Option<Statement> {
+        message.statement()
+    }
+
+    fn is_routine(message: &Message) -> bool {
+        matches!(message, Message::Status(_) | Message::Request(_))
+    }
+
+    fn lie(&self, lie: &str, to: NodeId, truth: &Message) -> Option<Message> {
+        core::lies::tell(lie, self, to, truth)
+    }
+
+    fn follow_up(&self, received: &Message) -> Option<Message> {
+        core::lies::follow_up(self, received)
+    }
+
+    fn world_fields(world: &World<Pbft>, node: NodeId) -> Vec<Field> {
+        written::fields(world, node)
+    }
+}
