@@ -1,9 +1,9 @@
 //! The Lab handle as a page uses it: through its JavaScript, in a browser.
 #![cfg(target_arch = "wasm32")]
 
-#[path = "sessions/own_systems.rs"]
+#[path = "course/sessions/own_systems.rs"]
 mod own_systems;
-#[path = "programs/on_both_targets.rs"]
+#[path = "protocols/programs/on_both_targets.rs"]
 mod programs;
 
 use js_sys::{Array, Function, JSON, Promise, Reflect};

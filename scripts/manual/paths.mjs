@@ -4,7 +4,7 @@ import { posix } from "node:path";
 /** The page that lists all others. */
 export const CONTENTS = "docs/README.md";
 /** The tested pictures. The site gets only those that a page shows. */
-export const PICTURES = "tests/golden/";
+export const PICTURES = "tests/course/golden/";
 /** The README's animation. The site shows its first frame instead, which keeps the offline copies small and the manual still. */
 export const ANIMATION = "docs/page.gif";
 export const FIRST_FRAME = "docs/page.png";

@@ -11,7 +11,7 @@
 //! ```
 //!
 //! [`judge`] takes a whole history, and a [`Monitor`] follows a growing one. Hash tables are only looked up, never iterated, so
-//! judgments are the same on every platform. Every shortcut must survive the comparison with brute force in `tests/judge/`.
+//! judgments are the same on every platform. Every shortcut must survive the comparison with brute force in `tests/tools/judge/`.
 
 mod arrays;
 mod assessment;

@@ -1,4 +1,4 @@
-// The page and the package read UTF-16 as the command does in `tests/foreign/encodings.rs`. These tests need no browser.
+// The page and the package read UTF-16 as the command does in `tests/tools/foreign/encodings.rs`. These tests need no browser.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { importFromPage } from "../support/in-node.mjs";

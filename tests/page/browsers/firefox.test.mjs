@@ -94,7 +94,7 @@ test("in Firefox, the explorer searches in workers", async (t) => {
 });
 
 test("in Firefox, a lesson of every system has its native fingerprint", async (t) => {
-  const table = await readFile(new URL("../../pinned.txt", import.meta.url), "utf8");
+  const table = await readFile(new URL("../../support/pinned.txt", import.meta.url), "utf8");
   const pinned = new Map([...table.matchAll(/^(\S+) steps (\w+)$/gm)].map(([, id, fingerprint]) => [id, fingerprint]));
   const page = await visit(t);
   const found = await page.evaluate(async () => {

@@ -117,7 +117,7 @@ describe("in WebKit", { skip }, () => {
   });
 
   test("a lesson of every system has its native fingerprint, in the module that its address loads", async () => {
-    const table = await readFile(join(ROOT, "tests/pinned.txt"), "utf8");
+    const table = await readFile(join(ROOT, "tests/support/pinned.txt"), "utf8");
     const pinned = new Map([...table.matchAll(/^(\S+) steps (\w+)$/gm)].map(([, id, fingerprint]) => [id, fingerprint]));
     await page.goto(`${site.url}embed.html`);
     const found = await page.evaluate(async () => {

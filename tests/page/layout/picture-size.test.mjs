@@ -1,5 +1,5 @@
 // In short windows the picture keeps one sufficient height from a lesson's opening to the ending of its fix.
-// The page is in German, whose texts are longer. `tests/legibility/` checks what is drawn at these sizes.
+// The page is in German, whose texts are longer. `tests/course/legibility/` checks what is drawn at these sizes.
 // `course/catalog/course-walk.test.mjs` checks the same for every lesson on a laptop.
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -248,7 +248,7 @@ test("a solution that stalls stops only itself, and Ctrl+C keeps the results so 
 
 test("a built-in exercise passes its solution, and a command that cannot work says why", async () => {
   const project = await projectWith("few", {
-    "right/a.js": readFileSync(join(ROOT, "tests/solutions/echo.js")),
+    "right/a.js": readFileSync(join(ROOT, "tests/support/solutions/echo.js")),
     "none/a.pdf": "",
     "typo.toml": EXERCISE.replace("title", "titel"),
   });

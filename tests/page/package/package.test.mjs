@@ -15,7 +15,7 @@ const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 
 const manual = await readFile(join(ROOT, "docs/reference/javascript.md"), "utf8");
 const [, example = ""] = /```js\n(import init, \{ Lab, unwrap \}[\s\S]*?)```/.exec(manual) ?? [];
-// `tests/sessions/playback.rs` does the same natively, and holds the fingerprint in the manual against that.
+// `tests/course/sessions/playback.rs` does the same natively, and holds the fingerprint in the manual against that.
 const [, said = ""] = /"([0-9a-f]{32})"/.exec(example) ?? [];
 assert(said, "the manual has an example in JavaScript, which names a fingerprint");
 

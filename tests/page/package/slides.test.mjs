@@ -77,7 +77,7 @@ test("a new deck replaces an earlier one, and never an edited file", async () =>
 
 test("bad input names its cause, and writes nothing", async () => {
   const project = await installedPackage();
-  const saved = JSON.parse(readFileSync(join(ROOT, "tests/links/saved-run.json"), "utf8"));
+  const saved = JSON.parse(readFileSync(join(ROOT, "tests/tools/links/saved-run.json"), "utf8"));
   writeFileSync(join(project, "null.json"), JSON.stringify({ ...saved, cluster: { servers: null, clients: 1 } }));
   writeFileSync(
     join(project, "typo.json"),

@@ -1,4 +1,4 @@
-// What `netsplit/testing` adds to the logic that tests/sessions/headless.rs covers, and the Lab calls that share that logic.
+// What `netsplit/testing` adds to the logic that tests/course/sessions/headless.rs covers, and the Lab calls that share that logic.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
@@ -162,7 +162,7 @@ test("random faults find a broken rule, whose link is a test until the rule is f
 });
 
 test("the user's code runs under random faults, and its failure's link tests the next version", async () => {
-  const code = await read("tests/solutions/unique-ids.js");
+  const code = await read("tests/support/solutions/unique-ids.js");
   // The scenario itself crashes only n1.
   const forgetful = code.replace("await node.save", 'if (node.id === "n1") await node.save');
   await simulate("own/unique-ids", { code: forgetful }, (cluster) => cluster.run("10 s"));
@@ -183,12 +183,12 @@ test("a test of code plays on until its checks are decided", async () => {
   await simulate("own/broadcast", { code: keepsToItself, allow: ["values-spread"] }, briefly);
   const silent = 'node.on("generate", () => new Promise(() => {}));';
   await assert.rejects(simulate("own/unique-ids", { code: silent }, briefly), /The check `requests-succeed` is undecided/);
-  await simulate("own/broadcast", { code: await read("tests/solutions/broadcast.js") }, (cluster) => cluster.partition("n0"));
+  await simulate("own/broadcast", { code: await read("tests/support/solutions/broadcast.js") }, (cluster) => cluster.partition("n0"));
 });
 
 test("the solutions of the exercises survive random faults, with the exercises' optional checks", async () => {
   for (const name of ["unique-ids", "broadcast", "counter", "register", "lock", "election", "replicated-log"]) {
-    const code = await read(`tests/solutions/${name}.js`);
+    const code = await read(`tests/support/solutions/${name}.js`);
     await simulate(`own/${name}`, { code, seeds: 10 }, async (cluster) => {
       await cluster.nemesis("3 s");
       await cluster.run("10 s");

@@ -119,7 +119,7 @@ test("the download starts before the page's scripts arrive, with the full module
     ["an own lesson", await linkTo({ plan: lesson }), FULL],
     ["given logs", await textOf(givenLogs), FULL],
     ["a recording", await linkTo({ plan: JSON.parse(read("tests/released/1b2b049/saved-run-recording.json")) }), FULL],
-    ["an old format", /#v1\.[\w-]+/.exec(read("tests/links/v2.txt"))[0], FULL],
+    ["an old format", /#v1\.[\w-]+/.exec(read("tests/tools/links/v2.txt"))[0], FULL],
     ["a truncated link", plain.slice(0, -20), FULL],
   ];
   const prepare = (page) => page.route(/\.(js|wasm)$/, () => {});

@@ -1,4 +1,4 @@
-// The wasm computes every pinned run bit for bit as the native build does, which `tests/simulator/determinism.rs` checks.
+// The wasm computes every pinned run bit for bit as the native build does, which `tests/protocols/simulator/determinism.rs` checks.
 // It also gives every released link its run, unless `tests/released/corrected.txt` lists the link.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -66,7 +66,7 @@ test("every pinned run has its native fingerprint, in the module that opens it",
   const folder = await mkdtemp(join(tmpdir(), "netsplit-pinned-"));
   t.after(() => rm(folder, { recursive: true }));
 
-  const table = await readFile(new URL("../../pinned.txt", import.meta.url), "utf8");
+  const table = await readFile(new URL("../../support/pinned.txt", import.meta.url), "utf8");
   const rows = [];
   for (const line of table.split("\n").filter((line) => line.trim() !== "" && !line.startsWith("#"))) {
     const [id, seed, pinned] = line.split(" ");

@@ -7,7 +7,7 @@ import { caption, cursor, cursorWhere, drawn, go, until } from "../support/readi
 
 const lab = laboratory();
 /** Links of scenarios as they were released: scenario, fingerprint at the cursor, events, link. */
-const RELEASED = (await readFile(new URL("../../links/released.txt", import.meta.url), "utf8"))
+const RELEASED = (await readFile(new URL("../../tools/links/released.txt", import.meta.url), "utf8"))
   .split("\n")
   .filter((line) => line && !line.startsWith("#"))
   .map((line) => line.split(" "));

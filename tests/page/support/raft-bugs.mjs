@@ -1,4 +1,4 @@
-/** Breaches of the rules of Raft's four stages, as edits of the solutions in tests/solutions/raft/. They are model-labelled. */
+/** Breaches of the rules of Raft's four stages, as edits of the solutions in tests/support/solutions/raft/. They are model-labelled. */
 
 /**
  * @typedef {(string | RegExp)[][]} Edits

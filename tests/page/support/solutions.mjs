@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 
-/** The exercise's solution from tests/solutions/, after these replacements. */
+/** The exercise's solution from tests/support/solutions/, after these replacements. */
 export function solution(name, ...edits) {
-  let code = readFileSync(new URL(`../../solutions/${name}.js`, import.meta.url), "utf8");
+  let code = readFileSync(new URL(`../../support/solutions/${name}.js`, import.meta.url), "utf8");
   for (const [from, to] of edits) {
     assert.notEqual(code.replace(from, to), code, `${name}.js lacks ${from}`);
     code = code.replace(from, to);

@@ -18,7 +18,7 @@ type Unpacked = {
 } & ({ ok: true; value: Uint8Array<ArrayBuffer> } | { ok: false; error: Wrong });
 
 export const PREFIX = "#v1.";
-/** Maximum decompressed size in bytes. Matches the lab's limit (`tests/links/`). */
+/** Maximum decompressed size in bytes. Matches the lab's limit (`tests/tools/links/`). */
 export const PACKED_MAX = 1 << 18;
 const LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const HEAD = 4;

@@ -7,7 +7,7 @@
 //!
 //! Why no crate does this: `regex` adds 217 kB to the compressed wasm;
 //! `regex-lite` adds 26 kB, but it reads real logs at 6 MB/s, cannot be interrupted, and needs five seconds a megabyte for
-//! `(a?){100}b`. Both promise linear time for one match, not for all. `tests/foreign/patterns.rs` compares what is found here with what
+//! `(a?){100}b`. Both promise linear time for one match, not for all. `tests/tools/foreign/patterns.rs` compares what is found here with what
 //! `regex-lite` finds, after rewriting the dialect for it.
 //!
 //! ## The dialect
@@ -26,7 +26,7 @@
 //! | `(?=` `(?!` `(?<=` `(?<!` | look-around: an error with its position |
 //! | `\1` `\k<name>` | a back-reference: an error with its position |
 //!
-//! Alternatives and repetitions prefer what JavaScript prefers; `tests/foreign/javascript.jsonl` holds what JavaScript itself finds.
+//! Alternatives and repetitions prefer what JavaScript prefers; `tests/tools/foreign/javascript.jsonl` holds what JavaScript itself finds.
 //! There are three differences:
 //! - A group inside a repetition keeps its last capture; JavaScript clears it at each iteration.
 //! - A counted repetition accepts an empty iteration; JavaScript looks for a longer one first.

@@ -4,7 +4,7 @@
 //! *concurrent*, sending without incrementing, resetting counters on restart, and pruning entries.
 //!
 //! The page shows these functions verbatim, with correct and broken lines side by side, so they all have the same shape
-//! (checked by `tests/sources/rules.rs`): each mutant is a separate `if` that returns, followed by the correct rule. Each doc comment
+//! (checked by `tests/tools/sources/rules.rs`): each mutant is a separate `if` that returns, followed by the correct rule. Each doc comment
 //! ends with its source: `(see Lamport 1978)`.
 
 use super::dvv::Dot;

@@ -3,7 +3,7 @@
 //! A mutant replaces exactly one rule, here and nowhere else. Many are common bugs in lock managers: cleanup that releases by
 //! resource name, a timer that is never canceled or reset, an expired key that is never removed, a timestamp as lock value.
 //!
-//! The page shows these functions verbatim, with correct and broken lines side by side, and `tests/sources/rules.rs` checks their shape:
+//! The page shows these functions verbatim, with correct and broken lines side by side, and `tests/tools/sources/rules.rs` checks their shape:
 //! each mutant is a separate `if` that returns, followed by the correct rule. Each doc comment ends with the rule's source:
 //! `(see Kleppmann 2016)`.
 

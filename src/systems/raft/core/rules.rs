@@ -2,7 +2,7 @@
 //!
 //! A mutant replaces exactly one rule, here and nowhere else. Each is a bug that real implementations have had.
 //!
-//! The page shows these functions verbatim, with correct and broken lines side by side (see `tests/sources/rules.rs`). So
+//! The page shows these functions verbatim, with correct and broken lines side by side (see `tests/tools/sources/rules.rs`). So
 //! each has the same shape: a mutant is an `if` of its own that returns, and what follows is the correct rule. A doc comment
 //! ends its sentence with the rule's source: `(paper 5.2)`, `(thesis 6.2)`.
 

@@ -4,7 +4,7 @@
 //! That index may fall, which figure 2 allows when messages are reordered.
 //!
 //! A check demands only what every correct design does, and never interprets a message or a saved value. The designs in
-//! `tests/solutions/raft/` must pass. The explanation of a failure marks only the lines of code that took part in it.
+//! `tests/support/solutions/raft/` must pass. The explanation of a failure marks only the lines of code that took part in it.
 
 mod breaches;
 mod commits;
