@@ -150,5 +150,5 @@ pub mod search {
 
 /// The event patterns of EventBridge.
 pub mod pattern {
-    pub use netsplit_pattern::{Cause, Decision, Json, Pattern, Place, Reason, Refusal};
+    pub use netsplit_event_patterns::{Cause, Decision, Json, Pattern, Place, Reason, Refusal};
 }

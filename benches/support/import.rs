@@ -4,8 +4,8 @@
 use super::{Figure, Place};
 use netsplit_base::random::{Purpose, Sequence};
 use netsplit_import::traces::{Format, Importer, Options, Trace};
+use netsplit_shared_views::space_time::foreign::TraceGraph;
 use netsplit_timeline::causal_graph::Axis;
-use netsplit_view::space_time::foreign::TraceGraph;
 
 const EVENTS: u64 = 1_000_000;
 const HOSTS: usize = 8;

@@ -10,7 +10,7 @@ use netsplit_drawing::svg::to_svg;
 use netsplit_sim::plan::{Cluster, Plan, Setting};
 use netsplit_sim::trace::NoTrace;
 use netsplit_toolkit::past::Past;
-use netsplit_toolkit::{self as systems, ViewInput};
+use netsplit_toolkit::{self as toolkit, ViewInput};
 use netsplit_words::Names;
 use std::cell::OnceCell;
 
@@ -26,7 +26,7 @@ fn run() -> Box<dyn Run> {
     plan.cluster = Cluster { servers: 39, clients: 21 };
     let settings = [("regions", 21), ("policy", 3), ("resolvers", 14), ("requests", 1_000)];
     plan.settings = settings.map(|(name, value)| Setting { name: name.to_owned(), value }).into();
-    let mut run = systems::open(&plan).expect("the plan opens");
+    let mut run = toolkit::open(&plan).expect("the plan opens");
     while run.next_due_us().is_some_and(|due| due <= 20 * SECOND) {
         run.step(&mut NoTrace);
     }
@@ -35,7 +35,7 @@ fn run() -> Box<dyn Run> {
 
 pub fn frames() -> Work {
     let view =
-        systems::entry("router").and_then(|entry| entry.pictures.views.iter().find(|view| view.id == "map")).expect("a map");
+        toolkit::entry("router").and_then(|entry| entry.pictures.views.iter().find(|view| view.id == "map")).expect("a map");
     let options = ViewOptions { naming: Naming::None, ..ViewOptions::sized(1140.0, 600.0) };
     RUN.with(|cell| {
         let run = &**cell.get_or_init(run);

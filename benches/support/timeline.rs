@@ -11,7 +11,7 @@ use netsplit_sim::trace::NoTrace;
 use netsplit_testing::{Options, simulate};
 use netsplit_timeline::causal_graph::diff::{Content, Differences, Side};
 use netsplit_timeline::{Config, Replay, Session, StepKind};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_words::Lang;
 
 const EVENTS: u64 = 1_000_000;
@@ -23,7 +23,7 @@ pub fn measure(place: &Place, mut say: impl FnMut(String)) {
         say(place.figure(&Figure { name: &name, value, unit, fingerprint }));
     };
     let before = (place.memory_bytes)();
-    let mut session = Session::open(plan(), Config::default(), systems::open).expect("a good plan");
+    let mut session = Session::open(plan(), Config::default(), toolkit::open).expect("a good plan");
     let took = place.timed(|| {
         session.seek(EVENTS);
     });
@@ -76,7 +76,7 @@ pub fn measure(place: &Place, mut say: impl FnMut(String)) {
     compare(place, &mut session, &mut tell);
     drop(session);
 
-    let mut run = systems::open(&plan()).expect("a good plan");
+    let mut run = toolkit::open(&plan()).expect("a good plan");
     let took = place.timed(|| {
         for _ in 0..EVENTS / 4 {
             run.step(&mut NoTrace);
@@ -116,7 +116,7 @@ fn lesson(place: &Place) -> (f64, u128) {
     let scenario = library::compiled("raft/leader-crash").and_then(Result::ok).expect("a built-in lesson");
     let mut fingerprint = 0;
     let seek_once = |_| {
-        let session = Session::open(scenario.plan.clone(), Config::default(), systems::open).expect("a good plan");
+        let session = Session::open(scenario.plan.clone(), Config::default(), toolkit::open).expect("a good plan");
         let mut playback = Playback::of_lesson(session, Lang::En, scenario.clone());
         let took = place.timed(|| {
             playback.seek_event(EVENTS);

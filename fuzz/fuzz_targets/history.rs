@@ -5,7 +5,7 @@ use libfuzzer_sys::fuzz_target;
 use netsplit_import::histories::{Loaded, Options, Reader, looks_like_history};
 use netsplit_judge::{Budget, Isolation, Model};
 use netsplit_registry as _;
-use netsplit_view::history::{Check, Judged};
+use netsplit_shared_views::history::{Check, Judged};
 use netsplit_words::Lang;
 
 fuzz_target!(|bytes: &[u8]| {

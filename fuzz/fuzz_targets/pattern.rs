@@ -2,9 +2,9 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use netsplit_pattern::{Json, Pattern};
+use netsplit_event_patterns::{Json, Pattern};
 use netsplit_registry as _;
-use netsplit_view::pattern_match::PatternMatch;
+use netsplit_shared_views::pattern_match::PatternMatch;
 use netsplit_words::Lang;
 
 fuzz_target!(|text: &str| {

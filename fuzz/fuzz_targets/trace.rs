@@ -4,7 +4,7 @@
 use libfuzzer_sys::fuzz_target;
 use netsplit_import::traces::{Format, Importer, Options, Trace, write};
 use netsplit_registry as _;
-use netsplit_view::trace_checks::{Meaning, Wording, verdict};
+use netsplit_shared_views::trace_checks::{Meaning, Wording, verdict};
 use netsplit_words::Lang;
 
 fuzz_target!(|bytes: &[u8]| {

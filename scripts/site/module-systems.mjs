@@ -1,4 +1,4 @@
-// Reads which systems a small module of src/browser/modules/ links.
+// Reads which systems a small module of src/browser/small-modules/ links.
 
 import { readFileSync } from "node:fs";
 
@@ -8,6 +8,6 @@ import { readFileSync } from "node:fs";
  * @returns {string[]}
  */
 export function systemsOf(name, row) {
-  const source = readFileSync(new URL(`../../src/browser/modules/src/bin/${name}.rs`, import.meta.url), "utf8");
+  const source = readFileSync(new URL(`../../src/browser/small-modules/src/bin/${name}.rs`, import.meta.url), "utf8");
   return source.match(new RegExp(`(?<=netsplit_)\\w+(?=::rows::${row})`, "g")) ?? [];
 }

@@ -1,4 +1,4 @@
-// Links the small wasm modules of src/browser/modules/, and writes the data that they need beside them. www/app/wasm/wasm.ts loads both.
+// Links the small wasm modules of src/browser/small-modules/, and writes the data that they need beside them. www/app/wasm/wasm.ts loads both.
 
 import { execFile } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
@@ -22,7 +22,7 @@ const WASM = "wasm32-unknown-unknown";
  * @returns {Promise<Map<string, Buffer>>} the new and changed files, by path
  */
 export async function smallModules(root, profile, { lab, languages }, site) {
-  const sources = join(root, "src/browser/modules/src/bin");
+  const sources = join(root, "src/browser/small-modules/src/bin");
   const all = readdirSync(sources).map((file) => basename(file, ".rs"));
   // The quick tests make do with the opening's module.
   const names = all.filter((name) => profile === "page" || String(site.get("index.html")).includes(`data-home="${name}/`));
@@ -68,7 +68,7 @@ async function link(root, profile, names) {
   const folder = join(process.env.CARGO_TARGET_DIR ?? join(root, "target"), WASM, profile);
   const finished = [];
   for (const name of names) {
-    const target = ["--package", "netsplit-modules", "--bin", name, "--target", WASM, "--profile", profile];
+    const target = ["--package", "netsplit-small-modules", "--bin", name, "--target", WASM, "--profile", profile];
     if (name === "own") target.push("--features", "code");
     if (name === "cores") target.push("--features", "lessons");
     await run("cargo", ["build", "--quiet", "--locked", ...target], { cwd: root });

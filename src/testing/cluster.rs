@@ -6,7 +6,7 @@ use netsplit_lab::playback::{Playback, ServiceState};
 use netsplit_lab::testing::{Case, Conditions, Driver, Failure, Faults, Request, Tested, duration_us, reading};
 use netsplit_scenario::schema::Action;
 use netsplit_timeline::{Config, Session};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_words::Lang;
 use serde::de::DeserializeOwned;
 use std::cell::{Cell, OnceCell, Ref, RefCell};
@@ -329,7 +329,7 @@ impl<'a> Cluster<'a> {
     pub(super) fn open(case: &'a Case, seed: u64) -> Cluster<'a> {
         let plan = case.plan(seed);
         let config = Config { checkpoint_bytes: CACHE_BYTES, trace_bytes: CACHE_BYTES, ..Config::default() };
-        let session = Session::open(plan, config, systems::open).expect("the case has opened this plan");
+        let session = Session::open(plan, config, toolkit::open).expect("the case has opened this plan");
         let naming = session.run().naming();
         let playback = case.playback_of(session, Lang::En);
         let cluster = Cluster {

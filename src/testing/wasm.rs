@@ -43,6 +43,6 @@ pub(crate) fn paint(playback: &Playback, target: &HtmlCanvasElement) -> Tested<(
     let options = ViewOptions { width: target.width().into(), height: target.height().into(), ..ViewOptions::default() };
     let scene = playback.scene("cluster", &options).ok_or_else(|| Failure::mistake("This run has no cluster diagram", ""))?;
     let Ok(Some(context)) = target.get_context("2d") else { return Err(Failure::mistake("This canvas has no 2D context", "")) };
-    let painted = netsplit_canvas::paint(context.unchecked_ref(), &scene, Theme::default().palette(), 1.0);
+    let painted = netsplit_canvas_painter::paint(context.unchecked_ref(), &scene, Theme::default().palette(), 1.0);
     painted.map_err(|thrown| Failure::unmet(format!("Painting failed: {thrown:?}")))
 }

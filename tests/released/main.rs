@@ -13,7 +13,7 @@ use netsplit_contract::inspect::NodeStatus;
 use netsplit_scenario::{self as scenario, library, toml};
 use netsplit_sim::plan::Action;
 use netsplit_sim::trace::Event;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 // It links all systems.
 use netsplit as _;
 use std::collections::BTreeSet;
@@ -52,7 +52,7 @@ fn systems() -> Lists {
     let mut add = |name: String, words: &mut dyn Iterator<Item = &str>| lists.push((name, words.map(str::to_owned).collect()));
     add("world events".to_owned(), &mut Event::KEYS.into_iter().chain(Action::KEYS));
     add("statuses".to_owned(), &mut NodeStatus::ALL.iter().map(|status| status.name()));
-    for info in systems::systems() {
+    for info in toolkit::systems() {
         let of = |what: &str| format!("{} {what}", info.id);
         add(of("settings"), &mut info.settings.iter().map(|setting| setting.name));
         add(of("properties"), &mut info.properties.iter().copied());
@@ -65,7 +65,7 @@ fn systems() -> Lists {
         add(of("roles"), &mut info.roles.iter().map(|role| role.key));
         add(of("fields"), &mut info.fields.iter().map(|(key, _)| *key));
         // Each of a system's own actions has the text `<system>.action.<verb>`.
-        let (texts, prefix) = (systems::entry(info.id).expect("a system").words, format!("{}.action.", info.id));
+        let (texts, prefix) = (toolkit::entry(info.id).expect("a system").words, format!("{}.action.", info.id));
         add(of("actions"), &mut texts.iter().filter_map(|(key, _)| key.strip_prefix(&prefix)).filter(|verb| !verb.contains('.')));
         for (setting, choices) in info.choices {
             add(of(&format!("choices of {setting}")), &mut choices.iter().copied());
@@ -108,7 +108,7 @@ fn a_scenario_with_every_field_and_every_action_is_still_one() {
         ("25 x slower", "10 x faster"),
     ] {
         let scenario = toml::parse("scenario.toml", &TEXT.replace(was, is)).unwrap_or_else(|wrong| panic!("{is}: {wrong:#?}"));
-        let compiled = scenario::compile(&scenario, systems::info("raft").expect("Raft"));
+        let compiled = scenario::compile(&scenario, toolkit::info("raft").expect("Raft"));
         compiled.unwrap_or_else(|wrong| panic!("{is}: {wrong:#?}"));
     }
 }

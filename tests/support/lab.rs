@@ -3,12 +3,12 @@
 use netsplit_lab::playback::{Goals, Playback};
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::{Config, Session};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_words::Lang;
 
 #[track_caller]
 pub(crate) fn session_of(plan: Plan) -> Session {
-    Session::open(plan, Config::default(), systems::open).expect("the plan opens")
+    Session::open(plan, Config::default(), toolkit::open).expect("the plan opens")
 }
 
 #[track_caller]

@@ -2,10 +2,10 @@
 
 use netsplit_scenario::Diagnostic;
 use netsplit_share::{Origin, SavedRun};
+use netsplit_shared_views::rows::EventRow;
+use netsplit_shared_views::trace_diff::DifferenceRow;
+use netsplit_shared_views::trace_report::FindingRow;
 use netsplit_sim::plan::Action;
-use netsplit_view::rows::EventRow;
-use netsplit_view::trace_diff::DifferenceRow;
-use netsplit_view::trace_report::FindingRow;
 use serde::Serialize;
 
 /// The whole input of a run, as `Lab.plan` and the other calls return it. They declare it as `object`, so write `lab.plan() as Plan`.

@@ -3,10 +3,10 @@
 use crate::playback::{Playback, TickRow};
 use crate::run::{OpenRun, SLICE, Spent};
 use netsplit_base::Level;
+use netsplit_shared_views::rows::{About, EventRow};
 use netsplit_sim::plan::{Action, Intervention};
 use netsplit_timeline::{Acted, BranchId, BranchName, Error, Graft, Progress, Stop};
 use netsplit_toolkit::fault_log::FaultLog;
-use netsplit_view::rows::{About, EventRow};
 use netsplit_words as words;
 use serde::Serialize;
 

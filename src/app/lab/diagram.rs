@@ -5,15 +5,15 @@ use crate::stage::Stage;
 use netsplit_base::{EventId, NodeId};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
+use netsplit_shared_views::cluster::Chip;
+use netsplit_shared_views::rows::RowContext;
+use netsplit_shared_views::space_time::{Compared, Diagram, DiagramOptions, Now, Texts, role_of};
 use netsplit_sim::naming::NodeNames;
 use netsplit_sim::plan::Cluster;
 use netsplit_sim::trace::Event;
 use netsplit_timeline::causal_graph::diff::{Content, Differences, Side};
 use netsplit_timeline::causal_graph::{CausalGraph, LaneKind, RunGraph};
 use netsplit_timeline::{BranchId, Replay, Session};
-use netsplit_view::cluster::Chip;
-use netsplit_view::rows::RowContext;
-use netsplit_view::space_time::{Compared, Diagram, DiagramOptions, Now, Texts, role_of};
 use netsplit_words as words;
 
 /// A session's causal graph and its diagram.

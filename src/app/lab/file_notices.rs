@@ -5,11 +5,11 @@ use netsplit_contract::consistency;
 use netsplit_contract::inspect::Status;
 use netsplit_scenario::schema::{EACH_CLIENT, Scenario};
 use netsplit_scenario::{self as scenario, Compiled, Diagnostic, Report};
+use netsplit_shared_views::notices::{NoticeRow, notices};
+use netsplit_shared_views::skipped::{self, Extent};
 use netsplit_sim::plan::{Plan, PlannedAction};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::given::Question;
-use netsplit_view::notices::{NoticeRow, notices};
-use netsplit_view::skipped::{self, Extent};
 use netsplit_words::Lang;
 use std::collections::BTreeSet;
 
@@ -86,7 +86,7 @@ impl Origin {
 
     /// The reason why the form would refuse the text of a scenario's starting point, with its line.
     pub fn unclear_question(&self, Compiled { plan, .. }: &Compiled) -> Vec<Diagnostic> {
-        let doubts = if Question::of(plan).is_some() { systems::design_notices(plan, Lang::En) } else { Vec::new() };
+        let doubts = if Question::of(plan).is_some() { toolkit::design_notices(plan, Lang::En) } else { Vec::new() };
         self.with_lines(doubts.into_iter().map(|(path, text)| Diagnostic::at(path, text, "")).collect())
     }
 }
@@ -102,7 +102,7 @@ pub fn at_fix(mut rows: Vec<NoticeRow>) -> Vec<NoticeRow> {
 /// A notice for each broken rule whose property passes. A consistency model may always pass.
 pub fn harmless_rules(scenario: &Compiled, report: &Report) -> Vec<NoticeRow> {
     let mut rows = Vec::new();
-    let Some(info) = systems::info(&scenario.plan.system).filter(|_| scenario.lesson.challenge.is_none()) else { return rows };
+    let Some(info) = toolkit::info(&scenario.plan.system).filter(|_| scenario.lesson.challenge.is_none()) else { return rows };
     for (i, rule) in scenario.plan.mutants.iter().enumerate() {
         for property in info.falls_with(std::slice::from_ref(rule)) {
             let verdict = report.verdicts.iter().find(|verdict| verdict.property == property);
@@ -141,7 +141,7 @@ fn written_operation(path: &str, written: &Scenario) -> Option<String> {
 /// A notice for each setting, broken rule and fault that has no effect; for equal ones, only the first.
 pub fn without_effect(scenario: &Compiled) -> Vec<NoticeRow> {
     let plan = &scenario.plan;
-    let (names, info) = (systems::naming(plan).0, systems::info(&plan.system));
+    let (names, info) = (toolkit::naming(plan).0, toolkit::info(&plan.system));
     // A step's action is looked at as if it were the plan's only fault. One that names a role is left out.
     let of_steps = scenario.lesson.steps.iter().enumerate().filter_map(|(i, step)| {
         let action = scenario::compile::action(step.action.as_ref()?, names, info?, &[]).ok()?;

@@ -8,10 +8,10 @@ use netsplit_contract::inspect::{FieldValue, NodeStatus};
 use netsplit_contract::run::Run;
 use netsplit_contract::stored::Item;
 use netsplit_scenario::Compiled;
+use netsplit_shared_views::rows::{RowContext, lesson_text, plain_prose};
 use netsplit_sim::history::PENDING;
 use netsplit_timeline::Session;
-use netsplit_toolkit as systems;
-use netsplit_view::rows::{RowContext, lesson_text, plain_prose};
+use netsplit_toolkit as toolkit;
 use netsplit_words::{self as words, Lang, Names};
 
 /// The names of the fields that hold clocks.
@@ -50,7 +50,7 @@ pub fn outcome(lang: Lang, run: &dyn Run) -> String {
         .filter(|(_, n)| *n > 0)
         .map(|(outcome, n)| words::format(lang, &format!("narration.{outcome}"), &[("n", &words::render::count(lang, *n))]));
     let list = parts.reduce(|list, part| list + ", " + &part);
-    let requests = match ((systems::narration_of(run).summary)(run, lang), list) {
+    let requests = match ((toolkit::narration_of(run).summary)(run, lang), list) {
         (Some(own), Some(list)) if own.omits_operations => {
             Some(own.requests + " " + &words::format(lang, "narration.operations", &[("list", &list)]))
         }
@@ -64,7 +64,7 @@ pub fn outcome(lang: Lang, run: &dyn Run) -> String {
 
 /// The answers that no single event gives: where requests went, and what the servers store in the end.
 pub fn details(lang: Lang, run: &dyn Run) -> Vec<String> {
-    let mut lines = (systems::narration_of(run).summary)(run, lang).map(|own| own.details).unwrap_or_default();
+    let mut lines = (toolkit::narration_of(run).summary)(run, lang).map(|own| own.details).unwrap_or_default();
     lines.extend(last_values(lang, run));
     lines
 }

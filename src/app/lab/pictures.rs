@@ -8,10 +8,10 @@ use netsplit_drawing::scene::Scene;
 use netsplit_drawing::thumbnail::thumbnail;
 use netsplit_scenario::Compiled;
 use netsplit_scenario::verify::{ends_us, with_steps};
+use netsplit_shared_views::rows::ScenarioText;
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::Session;
-use netsplit_toolkit as systems;
-use netsplit_view::rows::ScenarioText;
+use netsplit_toolkit as toolkit;
 use netsplit_words::Lang;
 
 /// Width and height of a card's picture, logical pixels.
@@ -68,7 +68,7 @@ impl<'a> Still<'a> {
     }
 
     fn at(scenario: &'a Compiled, plan: Plan, at_us: u64) -> Result<Self, OpenError> {
-        let session = Session::open(plan, Default::default(), systems::open)?;
+        let session = Session::open(plan, Default::default(), toolkit::open)?;
         let mut playback = Playback::of_lesson(session, Lang::En, scenario.clone());
         playback.seek_time(at_us);
         playback.work(&mut |_| false);

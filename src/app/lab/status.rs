@@ -7,7 +7,7 @@ use netsplit_contract::pair::part;
 use netsplit_contract::run::Run;
 use netsplit_sim::trace::{Event, EventKind, Sink};
 use netsplit_timeline::outages::{ServiceChange, ServiceLog, lasting};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::service::ServiceState;
 use netsplit_words::{self as words, Lang, Names};
 use serde::Serialize;
@@ -98,7 +98,7 @@ impl Monitor {
             side.log.record(run, &Event { at_us: self.end_us, ..last }, 0, side.revision + 1);
         }
         let names = Names::of(run);
-        let card = ServiceRow::of(&systems::service_at(run, self.end_us)?, lang, &names);
+        let card = ServiceRow::of(&toolkit::service_at(run, self.end_us)?, lang, &names);
         Some(Status { card, outages: outages(&side.log, self.end_us, lang, &names) })
     }
 }

@@ -9,9 +9,9 @@ use netsplit_contract::validate::OpenError;
 use netsplit_scenario::predicate::{AsWritten, parse_for_test, parse_in, with_units};
 use netsplit_scenario::schema::{Expect, Scenario};
 use netsplit_scenario::{Compiled, Diagnostic, Report, library, verify, verify_fix, verify_twin};
+use netsplit_shared_views::notices::NoticeRow;
 use netsplit_timeline::Predicate;
-use netsplit_toolkit as systems;
-use netsplit_view::notices::NoticeRow;
+use netsplit_toolkit as toolkit;
 
 /// The reports on the runs of one scenario. Their flaws have the lines of the file.
 pub struct VerifiedRuns {
@@ -41,7 +41,7 @@ impl VerifiedRuns {
             Origin::BuiltIn | Origin::Other => library::find(&scenario.lesson.id),
         };
         let claims = written.map(conditions).unwrap_or_default();
-        let run = systems::open(&scenario.plan)?;
+        let run = toolkit::open(&scenario.plan)?;
         for (path, text) in &claims {
             runs.use_written(path, text, &*run);
         }
@@ -98,7 +98,7 @@ impl VerifiedRuns {
             }
         }
         // A time in `when` or `until` is no condition.
-        let run = systems::open(&other.unwrap_or(&self.own).plan);
+        let run = toolkit::open(&other.unwrap_or(&self.own).plan);
         let Some(condition) = run.ok().and_then(|run| parse_in(text, &*run).ok()) else { return Ok(()) };
         if let Err(failure) = check_condition(text, &plans[0])
             && plans[1..].iter().all(|plan| check_condition(text, plan).is_err())

@@ -16,7 +16,7 @@ use netsplit_sim::plan::{KEPT_BEHAVIOUR, Plan, Setting};
 use netsplit_sim::repartition::{renewals, repartitions};
 use netsplit_timeline::Session;
 use netsplit_timeline::steps::End;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use serde::{Deserialize, Serialize};
 
 /// The rules, hints and solution of a challenge.
@@ -204,7 +204,7 @@ impl Compiled {
 
     pub(super) fn played_to_limit(&self, plan: Plan) -> Result<Session, OpenError> {
         let steps = self.steps_of(&plan);
-        let mut session = Session::open(plan, Default::default(), systems::open)?;
+        let mut session = Session::open(plan, Default::default(), toolkit::open)?;
         session.set_steps(steps);
         session.seek_time(self.lesson.end_us);
         Ok(session)
@@ -254,7 +254,7 @@ fn canonical(mut plan: Plan) -> Plan {
 }
 
 fn tidy(system: &str, settings: &mut Vec<Setting>, mutants: &mut [String]) {
-    let known = systems::info(system).map_or(&[][..], |info| info.settings);
+    let known = toolkit::info(system).map_or(&[][..], |info| info.settings);
     let is_default = |setting: &Setting| known.iter().any(|known| known.name == setting.name && known.default == setting.value);
     // The last mention of a setting wins, and the sort is stable.
     settings.reverse();

@@ -10,7 +10,7 @@ use netsplit_sim::plan::{Plan, Setting};
 use netsplit_sim::resize::resized;
 use netsplit_timeline::predicate::Predicate;
 use netsplit_timeline::steps::Steps;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::corrections::{as_of, since};
 use netsplit_toolkit::size::servers_for;
 
@@ -170,7 +170,7 @@ impl Comparison<'_> {
 }
 
 fn known_settings(plan: &Plan) -> &'static [SettingInfo] {
-    match systems::info(&plan.system) {
+    match toolkit::info(&plan.system) {
         Some(info) => info.settings,
         None => &[],
     }

@@ -6,7 +6,7 @@ use super::fix;
 use super::schema::Scenario;
 use super::{recorded, refusal, toml};
 use netsplit_sim::plan::Plan;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 /// Values that are judged against another one, and that other value. They are not judged against a placeholder.
 const DEPENDENT: [(&str, &str); 7] = [
@@ -29,8 +29,8 @@ pub fn read_changed(name: &str, text: &str, change: impl FnOnce(&mut Scenario)) 
     let (scenario, mut source) = toml::draft(name, text);
     let Some(mut scenario) = scenario.filter(|_| !source.is_damaged("system")) else { return Err(source.report(Vec::new())) };
     change(&mut scenario);
-    let Some(info) = systems::info(&scenario.system) else {
-        let hint = did_you_mean(&scenario.system, systems::systems().iter().map(|info| info.id));
+    let Some(info) = toolkit::info(&scenario.system) else {
+        let hint = did_you_mean(&scenario.system, toolkit::systems().iter().map(|info| info.id));
         return Err(source.report(vec![Diagnostic::at("system", format!("unknown system `{}`", scenario.system), hint)]));
     };
     // A placeholder must not make other values look wrong: names depend on the cluster and the design, and times on the end.
@@ -65,5 +65,5 @@ pub fn read_changed(name: &str, text: &str, change: impl FnOnce(&mut Scenario)) 
 }
 
 fn check_opens(root: &str, plan: &Plan, written: &Scenario) -> Result<(), Vec<Diagnostic>> {
-    systems::open(plan).map(drop).map_err(|error| vec![refusal::diagnostic(root, error, plan, &written.plan)])
+    toolkit::open(plan).map(drop).map_err(|error| vec![refusal::diagnostic(root, error, plan, &written.plan)])
 }

@@ -8,7 +8,7 @@ use super::lesson::Lesson;
 use super::schema::{self, FixPlan, Scenario};
 use netsplit_base::NodeId;
 use netsplit_contract::program::TestTerms;
-use netsplit_format::schema::Table;
+use netsplit_scenario_syntax::schema::Table;
 use netsplit_sim::plan::{Cluster, Plan};
 use netsplit_sim::resize::resized;
 use netsplit_timeline::predicate::Predicate;

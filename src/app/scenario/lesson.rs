@@ -17,7 +17,7 @@ use netsplit_sim::plan::{Action, Plan};
 use netsplit_sim::trace::NoTrace;
 use netsplit_timeline::predicate::Predicate;
 use netsplit_timeline::steps::{Step, Steps, TRIAL_N};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -220,7 +220,7 @@ impl Lesson {
     /// that stay broken in the second run.
     pub fn incidental(&self) -> Vec<&'static str> {
         let keeps_rules = |written: &&schema::Scenario| written.fix.as_ref().is_some_and(|fix| fix.plan.mutants.is_none());
-        let Some((written, info)) = library::find(&self.id).filter(keeps_rules).zip(systems::info(&self.system)) else {
+        let Some((written, info)) = library::find(&self.id).filter(keeps_rules).zip(toolkit::info(&self.system)) else {
             return Vec::new();
         };
         let mut properties = info.falls_with(&written.plan.mutants);

@@ -9,7 +9,7 @@ use netsplit_contract::inspect::SystemInfo;
 use netsplit_contract::validate::MAX_NODES;
 use netsplit_sim::plan::{Cluster, Plan};
 use netsplit_sim::resize::resized;
-use netsplit_toolkit::{self as systems, playground};
+use netsplit_toolkit::{self as toolkit, playground};
 
 /// Changes to a plan. The default changes nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -32,7 +32,7 @@ impl Overrides {
         let changes_setup = self.servers.is_some() || self.clients.is_some() || !self.settings.is_empty();
         if changes_setup
             && plan.is_playground()
-            && let Some(setup) = systems::playground_of(&plan.system).setup
+            && let Some(setup) = toolkit::playground_of(&plan.system).setup
         {
             (setup.adjust)(&mut plan);
             // The adjustment may change settings, but the caller's values win.
@@ -44,7 +44,7 @@ impl Overrides {
         for id in &self.mutants {
             break_rule(&mut plan, id)?;
         }
-        let plan = systems::sized(plan);
+        let plan = toolkit::sized(plan);
         if self.servers.is_some_and(|servers| servers != plan.cluster.servers) {
             let message = format!("the settings and the design of this plan call for {} servers", plan.cluster.servers);
             return Err(Diagnostic::at("servers", message, "leave out `servers`"));
@@ -97,7 +97,7 @@ fn system_of(plan: &Plan, which: RunSide, path: &str) -> Result<&'static SystemI
         return Err(Diagnostic::at(path, "this plan has no second run", "leave out `second.`"));
     }
     let system = plan.alone(which).system;
-    systems::info(&system).ok_or_else(|| Diagnostic::at(path, format!("unknown system `{system}`"), ""))
+    toolkit::info(&system).ok_or_else(|| Diagnostic::at(path, format!("unknown system `{system}`"), ""))
 }
 
 fn setting_value(info: &SystemInfo, name: &str, text: &str) -> Result<i64, Diagnostic> {
@@ -108,7 +108,7 @@ fn setting_value(info: &SystemInfo, name: &str, text: &str) -> Result<i64, Diagn
         return Err(Diagnostic::at("settings", format!("{} has no setting `{name}`", info.id), did_you_mean(meant, known)));
     };
     let choices = info.choices(name);
-    if let Some(index) = choices.iter().position(|choice| choice.eq_ignore_ascii_case(systems::listed_choice(text))) {
+    if let Some(index) = choices.iter().position(|choice| choice.eq_ignore_ascii_case(toolkit::listed_choice(text))) {
         return Ok(index as i64);
     }
     if let Some(value) = parse_setting(name, text)

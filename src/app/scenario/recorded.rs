@@ -8,7 +8,7 @@ use super::diagnostic::Diagnostic;
 use super::schema::{self, Time};
 use netsplit_contract::inspect::SystemInfo;
 use netsplit_sim::plan::{Action, Intervention, Moment, Plan};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -33,7 +33,7 @@ pub(super) struct Recorded {
 
 /// Resolves the names in recorded actions and reports every error.
 pub(super) fn interventions(all: &[Recorded], plan: &Plan, info: &SystemInfo) -> Result<Vec<Intervention>, Vec<Diagnostic>> {
-    let names = systems::naming(plan).0;
+    let names = toolkit::naming(plan).0;
     let (mut script, mut wrong) = (Vec::new(), Vec::new());
     let (mut numbers, mut last_us) = (BTreeSet::new(), 0);
     for (i, recorded) in (0..).zip(all) {
@@ -53,7 +53,7 @@ pub(super) fn interventions(all: &[Recorded], plan: &Plan, info: &SystemInfo) ->
             );
         }
         let action = match (&recorded.action, recorded.redraw, recorded.stop_drawing) {
-            (Some(action), None, None) => compile::action_of_either(action, names, systems::beside(info, plan), &[]),
+            (Some(action), None, None) => compile::action_of_either(action, names, toolkit::beside(info, plan), &[]),
             (None, Some(number), None) => Ok(Action::Redraw(number)),
             (None, None, Some(true)) => Ok(Action::StopDrawing),
             _ => Err(Diagnostic::at(

@@ -4,9 +4,9 @@
 use super::diagnostic::Diagnostic;
 use super::schema as text;
 use netsplit_contract::validate::OpenError;
-use netsplit_format::schema::Table;
+use netsplit_scenario_syntax::schema::Table;
 use netsplit_sim::plan::{Plan, Setting};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 /// The most values that are tried as the cause. Each trial opens the plan.
 const TRIALS_MAX: usize = 100;
@@ -75,7 +75,7 @@ fn conflicting_setting(error: &OpenError, plan: &Plan, written: &text::Plan) -> 
     let without = |name: &str, list: &dyn Fn(&mut Plan) -> Option<&mut Vec<Setting>>| {
         let mut trial = plan.clone();
         list(&mut trial).into_iter().for_each(|settings| settings.retain(|own| own.name != name));
-        systems::open(&trial).err()
+        toolkit::open(&trial).err()
     };
     let of_second =
         written.second.iter().flat_map(|own| own.settings.keys().chain(own.choices.keys()).map(move |name| (own, name)));

@@ -12,7 +12,7 @@ use super::{library, schema, verify};
 use netsplit_contract::validate::OpenError;
 use netsplit_sim::plan::{Intervention, Plan};
 use netsplit_timeline::{Predicate, Session};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_words::Lang;
 use serde::{Deserialize, Serialize};
 
@@ -132,7 +132,7 @@ impl Compiled {
 
     /// Like [`performed`](Compiled::performed), but it gives up after this many events.
     pub fn performed_within(&self, plan: &Plan, steps: usize, events: u64) -> Result<Session, OpenError> {
-        let mut session = Session::open(Plan { interventions: Vec::new(), ..plan.clone() }, Default::default(), systems::open)?;
+        let mut session = Session::open(Plan { interventions: Vec::new(), ..plan.clone() }, Default::default(), toolkit::open)?;
         session.set_steps(self.steps_of(plan));
         session.perform_steps(steps, events);
         Ok(session)

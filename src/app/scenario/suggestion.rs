@@ -9,7 +9,7 @@ use super::schema::{Scenario, Suggestion};
 use netsplit_contract::inspect::FieldValue;
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::{Config, Session, Stop};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 
@@ -74,7 +74,7 @@ pub fn rehearse(playground: &Scenario, suggestion: &Suggestion, with_remedy: boo
         result = text("remedy.result", &remedy.result);
     }
     let Compiled { plan, lesson } = compiled(playground, suggestion, with_remedy)?;
-    let mut session = Session::open(plan, Config::default(), systems::open).map_err(|error| failure(error.to_string()))?;
+    let mut session = Session::open(plan, Config::default(), toolkit::open).map_err(|error| failure(error.to_string()))?;
 
     session.seek_time(first_step_us(&lesson));
     let mut steps = Vec::new();
@@ -117,7 +117,7 @@ pub(crate) fn compiled(playground: &Scenario, suggestion: &Suggestion, with_reme
         }
     }
     let unknown = || Diagnostic::at(suggestion.id.as_str(), "its system is unknown", "");
-    let info = systems::info(&scenario.system).ok_or_else(unknown)?;
+    let info = toolkit::info(&scenario.system).ok_or_else(unknown)?;
     compile(&scenario, info).map_err(|mut errors| errors.swap_remove(0))
 }
 

@@ -5,7 +5,7 @@ use super::fix::is_same_plan;
 use netsplit_base::RunSide;
 use netsplit_sim::plan::{Cluster, Plan, Setting};
 use netsplit_sim::resize::resized;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use serde::{Deserialize, Serialize};
 
 /// A choice that the page offers beside the stage.
@@ -67,7 +67,7 @@ impl SwitchOption {
     /// Whether a plan has this option's size, settings and rules.
     pub(crate) fn is_chosen(&self, plan: &Plan) -> bool {
         let default = |plan: &Plan, name: &str| {
-            systems::info(&plan.system)?.settings.iter().find(|setting| setting.name == name).map(|setting| setting.default)
+            toolkit::info(&plan.system)?.settings.iter().find(|setting| setting.name == name).map(|setting| setting.default)
         };
         let has = |plan: &Plan, name: &str, value: Option<i64>| {
             plan.setting(name).or(default(plan, name)) == value.or(default(plan, name))
@@ -82,7 +82,7 @@ impl SwitchOption {
         if let Some(servers) = self.servers.filter(|servers| *servers != plan.cluster.servers) {
             plan = resized(&plan, Cluster { servers, ..plan.cluster });
         }
-        let (names, _) = systems::naming(&plan);
+        let (names, _) = toolkit::naming(&plan);
         for (run, name, value) in &self.settings {
             let (settings, _) = lists_of(&mut plan, *run);
             let place = settings.iter().position(|setting| setting.name == *name).unwrap_or(settings.len());
@@ -94,7 +94,7 @@ impl SwitchOption {
             mutants.retain(|mutant| mutant != id);
             mutants.extend(is_broken.then(|| id.clone()));
         }
-        systems::sized_by_name(plan, names)
+        toolkit::sized_by_name(plan, names)
     }
 }
 

@@ -5,7 +5,7 @@ use netsplit_contract::program::{is_recording, unchangeable};
 use netsplit_contract::validate::OpenError;
 use netsplit_sim::plan::{Moment, Plan};
 use netsplit_timeline::player::Player;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 /// The greatest number of events before the start of a search. Every worker plays them.
 const EVENTS_MAX: u64 = 2_000_000;
@@ -28,7 +28,7 @@ impl Origin {
         if is_recording(plan) {
             return Err(unchangeable());
         }
-        let (mut player, mut monitor) = (Player::new(systems::open(plan)?), GoalMonitor::new(goal));
+        let (mut player, mut monitor) = (Player::new(toolkit::open(plan)?), GoalMonitor::new(goal));
         while player.is_before(from, &plan.interventions) {
             if player.position() >= EVENTS_MAX {
                 let message = "a search begins within the first two million events of a run";

@@ -3,7 +3,7 @@
 use super::goal::Goal;
 use super::systematic::Bounds;
 use netsplit_sim::plan::{Moment, Plan};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
@@ -62,8 +62,8 @@ pub fn first_plan(system: &str) -> Option<Plan> {
     let open = |servers| {
         let mut plan = Plan::new(system, servers, 1);
         plan.cluster.clients = 1;
-        let plan = systems::sized(plan);
-        systems::open(&plan).ok().map(|run| (plan, run))
+        let plan = toolkit::sized(plan);
+        toolkit::open(&plan).ok().map(|run| (plan, run))
     };
     match SIZES.into_iter().find_map(open)? {
         (_, run) if run.lies().is_some_and(|lies| !lies.is_empty()) => Some(open(BYZANTINE_SIZE)?.0),

@@ -21,7 +21,7 @@
 use netsplit_json::Value;
 use netsplit_json::{DecodeError, decode};
 use netsplit_sim::plan::Plan;
-use netsplit_toolkit::{self as systems, corrections};
+use netsplit_toolkit::{self as toolkit, corrections};
 use serde::de::Error;
 use serde::{Serialize, Serializer};
 
@@ -74,7 +74,7 @@ impl Serialize for SavedRun {
 
 /// The current version of a system's behavior; 0 if there is no such system.
 fn latest(system: &str) -> u32 {
-    systems::info(system).map_or(0, |info| info.behaviour)
+    toolkit::info(system).map_or(0, |info| info.behaviour)
 }
 
 impl SavedRun {

@@ -2,7 +2,7 @@
 
 use netsplit_contract::run::Run;
 use netsplit_sim::trace::{Event, EventKind};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::service::{Service, ServiceState};
 use std::ops::Range;
 
@@ -49,14 +49,14 @@ impl ServiceLog {
         }
         // An action can come before the event that was due.
         while self.changes.pop_if(|change| change.at_us > event.at_us).is_some() {}
-        let Some(service) = systems::service_at(run, event.at_us) else { return };
+        let Some(service) = toolkit::service_at(run, event.at_us) else { return };
         self.push(&service, position, event.at_us);
         self.role_changes = role_changes;
         self.watched = service.watched;
         self.alarm_us = service.alarm_us;
         let mut at_us = service.alarm_us;
         while at_us <= next_us
-            && let Some(later) = systems::service_at(run, at_us)
+            && let Some(later) = toolkit::service_at(run, at_us)
         {
             self.push(&later, position, at_us);
             at_us = later.alarm_us;

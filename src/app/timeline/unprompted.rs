@@ -5,7 +5,7 @@ use super::watch::compares;
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::pair::part;
 use netsplit_contract::run::Run;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 /// How far the search looks ahead in a run without events: one day.
 const QUIET_US_MAX: u64 = 86_400_000_000;
@@ -58,7 +58,7 @@ impl Unprompted {
     }
 
     fn add_nodes(&mut self, which: RunSide, mut of: Vec<NodeId>, mut tests: Vec<Test>, run: &dyn Run) {
-        let kinds = systems::node_kinds(run.info().id);
+        let kinds = toolkit::node_kinds(run.info().id);
         tests.retain(|test| kinds.is_timed(&test.field, run.info()));
         if tests.is_empty() {
             return;
@@ -113,10 +113,10 @@ impl Unprompted {
 }
 
 fn service_change_us(run: &dyn Run, now_us: u64, until_us: u64) -> Option<u64> {
-    let now = systems::service_at(run, now_us)?;
+    let now = toolkit::service_at(run, now_us)?;
     let mut at_us = now.alarm_us;
     while at_us <= until_us {
-        let later = systems::service_at(run, at_us)?;
+        let later = toolkit::service_at(run, at_us)?;
         if later.state != now.state {
             return Some(at_us);
         }

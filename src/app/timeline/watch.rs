@@ -15,7 +15,7 @@ use netsplit_contract::run::Run;
 use netsplit_contract::stored;
 use netsplit_judge::Model;
 use netsplit_sim::trace::{Event, EventKind};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_words::{Lang, operations};
 use std::borrow::Cow;
 use std::cmp::Ordering;
@@ -240,7 +240,7 @@ impl State {
             State::Nodes { of, count, passing, .. } => count.holds(passing.as_ref().map_or(0, Passing::count), of.len()),
             State::Event { times, seen, .. } => times.holds(*seen as usize, *seen as usize),
             State::Verdict { property, status } if property == SERVICE => {
-                systems::service_at(pair::part(run, RunSide::First), now_us).is_some_and(|service| service.state.name() == status)
+                toolkit::service_at(pair::part(run, RunSide::First), now_us).is_some_and(|service| service.state.name() == status)
             }
             State::Verdict { property, status } => {
                 let run = pair::part(run, RunSide::First);

@@ -14,9 +14,9 @@ use netsplit_import::traces::Finding;
 use netsplit_judge::{Budget, DataType, Isolation};
 use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::{Diagnostic, Location};
-use netsplit_view::findings;
-use netsplit_view::history::{Check, Judged, Report};
-use netsplit_view::trace_report::FindingRow;
+use netsplit_shared_views::findings;
+use netsplit_shared_views::history::{Check, Judged, Report};
+use netsplit_shared_views::trace_report::FindingRow;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 

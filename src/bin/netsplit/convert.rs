@@ -8,7 +8,7 @@ use netsplit_drawing::palette::Theme;
 use netsplit_drawing::svg::to_svg;
 use netsplit_import::traces::{self, Trace};
 use netsplit_scenario::Diagnostic;
-use netsplit_view::space_time::foreign::{picture, picture_by_time};
+use netsplit_shared_views::space_time::foreign::{picture, picture_by_time};
 use std::io::Write;
 use std::path::PathBuf;
 

@@ -8,9 +8,9 @@ use netsplit_drawing::svg::to_svg;
 use netsplit_import::traces::compare::{Comparison, Side, may_differ_unread};
 use netsplit_import::traces::{Imported, Trace};
 use netsplit_scenario::Diagnostic;
-use netsplit_view::findings::isolated;
-use netsplit_view::space_time::beside::picture;
-use netsplit_view::trace_diff::{DifferenceRow, Sentences, TraceDiffRow};
+use netsplit_shared_views::findings::isolated;
+use netsplit_shared_views::space_time::beside::picture;
+use netsplit_shared_views::trace_diff::{DifferenceRow, Sentences, TraceDiffRow};
 use netsplit_words::exact_time;
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -129,7 +129,7 @@ fn tell(comparison: &Comparison, traces: [&Trace; 2], sentences: Sentences<'_>, 
         }
     }
     if comparison.rough() {
-        warn(netsplit_view::findings::of_trace(sentences.lang, "diff.rough", &[]));
+        warn(netsplit_shared_views::findings::of_trace(sentences.lang, "diff.rough", &[]));
     }
     Ok(())
 }

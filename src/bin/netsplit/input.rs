@@ -6,7 +6,7 @@ use flate2::read::MultiGzDecoder;
 use netsplit_import::binary::{GZIP, check_text};
 use netsplit_import::text::{BYTES_MAX, Decoder};
 use netsplit_scenario::{Diagnostic, Location};
-use netsplit_view::findings;
+use netsplit_shared_views::findings;
 use netsplit_words::Lang;
 use std::fs::File;
 use std::io::{self, Read};

@@ -38,7 +38,7 @@ use clap::{Args, Parser, Subcommand};
 use netsplit_contract::validate::OpenError;
 use netsplit_scenario::{self as scenario, Compiled, Diagnostic, library, schema};
 use netsplit_share::{Link, LinkError};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_words::Lang;
 use notices::{Origin, print_notices, without_effect};
 use output::{Escaping, UntilClosed, json_line, warn};
@@ -302,8 +302,8 @@ fn compile(text: &schema::Scenario) -> Result<Compiled, Vec<Diagnostic>> {
 }
 
 fn system_named(name: &str) -> Result<&'static netsplit_contract::inspect::SystemInfo, Diagnostic> {
-    systems::info(name).ok_or_else(|| {
-        let known: Vec<&str> = systems::systems().iter().map(|info| info.id).collect();
+    toolkit::info(name).ok_or_else(|| {
+        let known: Vec<&str> = toolkit::systems().iter().map(|info| info.id).collect();
         let hint = match scenarios::system_about(name) {
             Some(id) => format!("did you mean `{id}`?"),
             None => scenario::diagnostic::did_you_mean(name, known.iter().copied()),

@@ -3,9 +3,9 @@
 use super::input::{self, Kind};
 use super::output::warn;
 use super::{Done, Failure, Language, json_line, yaml};
-use netsplit_pattern::{BYTES_MAX, Cause};
+use netsplit_event_patterns::{BYTES_MAX, Cause};
 use netsplit_scenario::Diagnostic;
-use netsplit_view::pattern_match::PatternMatch;
+use netsplit_shared_views::pattern_match::PatternMatch;
 use netsplit_words::{self as words, Lang};
 use std::io::Write;
 use std::path::{Path, PathBuf};

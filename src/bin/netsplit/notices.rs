@@ -2,7 +2,7 @@
 
 use super::warn;
 use netsplit_scenario::Compiled;
-use netsplit_view::notices::NoticeRow;
+use netsplit_shared_views::notices::NoticeRow;
 
 pub(super) use netsplit_lab::file_notices::{Origin, at_fix, without_effect};
 

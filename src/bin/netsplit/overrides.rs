@@ -5,7 +5,7 @@ use netsplit_scenario::Diagnostic;
 use netsplit_scenario::diagnostic::Location;
 use netsplit_scenario::schema::{Scenario, Second};
 use netsplit_scenario::toml::parse_setting;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 /// The name and the value, without the quotes that a file would need.
 pub(super) fn setting(text: &str) -> Result<(String, String), String> {
@@ -63,7 +63,7 @@ pub(super) fn locate(overrides: &[(String, String)], mut failure: Failure) -> Fa
 }
 
 fn takes_only_numbers(system: &str, name: &str) -> bool {
-    let Some(info) = systems::info(system) else { return false };
+    let Some(info) = toolkit::info(system) else { return false };
     let is_known = info.settings.iter().any(|known| known.name == name);
     is_known && info.choices(name).is_empty() || matches!(name, "closed_loop" | "playground" | "behaviour")
 }

@@ -5,7 +5,7 @@ use super::{json_line, seconds};
 use netsplit_base::RunSide;
 use netsplit_lab::playback::{FigureRow, PairRow, Playback, RunRow};
 use netsplit_lab::status::Status;
-use netsplit_view::history::StandingRow;
+use netsplit_shared_views::history::StandingRow;
 use serde::Serialize;
 use std::io::{self, Write};
 

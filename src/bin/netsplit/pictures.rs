@@ -10,7 +10,7 @@ use netsplit_lab::pictures::{CARD, Kind, Still};
 use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::schema::Scenario;
 use netsplit_scenario::{Compiled, Diagnostic, library};
-use netsplit_view::rows::ScenarioText;
+use netsplit_shared_views::rows::ScenarioText;
 use netsplit_words::Lang;
 use std::path::PathBuf;
 

@@ -3,8 +3,8 @@
 use super::{Done, Language, json_line};
 use netsplit_scenario::diagnostic::nearest;
 use netsplit_scenario::{Card, Diagnostic, library};
-use netsplit_toolkit as systems;
-use netsplit_view::rows;
+use netsplit_shared_views::rows;
+use netsplit_toolkit as toolkit;
 use netsplit_words::Lang;
 use std::io::Write;
 
@@ -51,7 +51,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
 fn is_about(card: &Card, words: &str) -> bool {
     let keywords = card.keywords.join(" ");
     let text = [card.id, card.system_name, card.kind, card.title, card.looks_for, keywords.as_str()].join(" ").to_lowercase();
-    let has = |word: &str| if systems::info(word).is_some() { card.system == word } else { text.contains(word) };
+    let has = |word: &str| if toolkit::info(word).is_some() { card.system == word } else { text.contains(word) };
     words.to_lowercase().split_whitespace().all(has)
 }
 
@@ -64,7 +64,7 @@ pub(super) fn system_about(subject: &str) -> Option<&'static str> {
 
 /// The hint for a name that is no scenario's id.
 pub(super) fn hint(name: &str) -> String {
-    if systems::info(name).is_some() {
+    if toolkit::info(name).is_some() {
         return format!("run `netsplit scenarios {name}` for the scenarios of this system");
     }
     let ids = Vec::from_iter(library::all().iter().chain(library::playgrounds()).map(|scenario| scenario.id.as_str()));

@@ -9,8 +9,8 @@ use netsplit_lab::playback::{Goals, Playback};
 use netsplit_scenario::Diagnostic;
 use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::verify::{ends_us, with_steps};
+use netsplit_shared_views::notices::old_version;
 use netsplit_timeline::Session;
-use netsplit_view::notices::old_version;
 use std::io::Write;
 
 /// Playback speed without a scenario, as on the page: virtual microseconds per real millisecond.

@@ -5,7 +5,7 @@ use super::output::{counted, warn};
 use super::{Failure, Language};
 use netsplit_import::traces::{Finding, Format, Imported, Importer, Options, Trace, Weight};
 use netsplit_scenario::{Diagnostic, Location};
-use netsplit_view::findings;
+use netsplit_shared_views::findings;
 use std::path::Path;
 
 /// How a file is to be read.

@@ -3,7 +3,7 @@
 //! The parser must accept brackets that are indented less than YAML 1.2 demands, because templates often have them.
 
 use granit_parser::{Event, Marker, Parser, ScalarStyle, StrInput, Tag};
-use netsplit_pattern::{BYTES_MAX, Json};
+use netsplit_event_patterns::{BYTES_MAX, Json};
 use std::collections::{HashMap, HashSet};
 
 /// The most levels of mappings and sequences, with aliases expanded.

@@ -3,7 +3,7 @@
 use js_sys::{JSON, Object, Reflect};
 use netsplit_drawing::scene::Target;
 use netsplit_json::to_json;
-use netsplit_view::problem::Problem;
+use netsplit_shared_views::problem::Problem;
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 

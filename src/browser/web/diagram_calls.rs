@@ -2,7 +2,6 @@
 
 use super::answers::{Fallible, answer, row, targets};
 use super::arguments::{Arguments, is_absent};
-use super::canvas;
 #[cfg(feature = "tools")]
 use super::foreign_diagram::TraceDiagram;
 use super::lab::Lab;
@@ -10,16 +9,17 @@ use super::lab_drawing::SIDE_MAX;
 use super::promises::stopwatch;
 use netsplit_base::Level;
 use netsplit_base::sorted;
+use netsplit_canvas_painter as canvas_painter;
 use netsplit_drawing::palette::Theme;
 use netsplit_drawing::svg::to_svg;
 use netsplit_lab::call_rows::{
     SpaceTimeBetween, SpaceTimeEvent, SpaceTimeFound, SpaceTimeHit, SpaceTimeLane, SpaceTimePainted, SpaceTimeSearch,
     SpaceTimeWhere,
 };
+use netsplit_shared_views::space_time::{Detail, DiagramOptions, Hit, SearchState, Way};
 use netsplit_timeline::causal_graph::cone::Cones;
 use netsplit_timeline::causal_graph::motif::Motif;
 use netsplit_timeline::causal_graph::{Axis, LaneKind, NONE, chain};
-use netsplit_view::space_time::{Detail, DiagramOptions, Hit, SearchState, Way};
 use serde::Deserialize;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
@@ -134,7 +134,7 @@ macro_rules! diagram_calls {
                         let (left, right) = diagram.plot(graph, &look);
                         (scene, SpaceTimePainted { from, to, left, right, by_time, detail, whole })
                     };
-                    canvas::paint(context, &scene, theme.palette(), dpr).map_err(|_| wrong())?;
+                    canvas_painter::paint(context, &scene, theme.palette(), dpr).map_err(|_| wrong())?;
                     Ok(row(&painted))
                 }))
             }

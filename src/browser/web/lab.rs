@@ -16,13 +16,13 @@ use netsplit_scenario::{Compiled, Lesson, free_play, library};
 use netsplit_share::Link;
 use netsplit_share::Origin;
 use netsplit_share::link::Attachments;
+use netsplit_shared_views::problem::Problem;
+use netsplit_shared_views::rows::{self, ScenarioText};
 use netsplit_sim::plan::{Cluster, Plan};
 use netsplit_sim::resize::resized;
 use netsplit_timeline::{self as timeline, Session};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::given::Question;
-use netsplit_view::problem::Problem;
-use netsplit_view::rows::{self, ScenarioText};
 use netsplit_words as words;
 use netsplit_words::Lang;
 use serde::Serialize;
@@ -142,7 +142,7 @@ impl Lab {
             }
             (Some(plan), id) => {
                 let lesson = lesson_for(read, id.as_deref(), own.as_deref())?;
-                (systems::sized(plan), lesson)
+                (toolkit::sized(plan), lesson)
             }
         };
         let seed = if is_absent(&seed) { plan.seed } else { read.seed(&seed, "source.seed")? };
@@ -168,7 +168,7 @@ impl From<OpenLab> for Lab {
 
 fn plan_of_system(read: Arguments, source: &JsValue) -> Fallible<Plan> {
     let system = read.property(source, "system", "source")?;
-    let choices: Vec<_> = systems::entries().map(|entry| (entry.id, entry.id)).collect();
+    let choices: Vec<_> = toolkit::entries().map(|entry| (entry.id, entry.id)).collect();
     let system = (!is_absent(&system)).then(|| read.choice(&system, "source.system", &choices)).transpose()?;
     let is_free_play = read.flag_or_not(&read.property(source, "free_play", "source")?, "source.free_play")?;
     let plan = |id| if is_free_play { free_play::of_system(id).next().map(|free| free.plan) } else { library::empty_cluster(id) };
@@ -221,7 +221,7 @@ impl OpenLab {
         let lesson = scenario.clone().map(|scenario| scenario.lesson_of(&plan));
         let seed = plan.seed.to_string();
         let session =
-            Session::open(plan, timeline::Config::default(), systems::open).map_err(|error| Problem::of_plan(lang, error))?;
+            Session::open(plan, timeline::Config::default(), toolkit::open).map_err(|error| Problem::of_plan(lang, error))?;
         let mut playback = match scenario {
             Some(scenario) => Playback::of_lesson(session, lang, scenario),
             None => {
@@ -464,7 +464,7 @@ impl Lab {
                 [("servers", &servers), ("clients", &clients)].map(|(name, n)| read.whole(n, name, MAX_NODES as u64));
             let plan = opened.playback.run().session().plan();
             let cluster =
-                Cluster { servers: systems::size::servers_for(&plan).unwrap_or(servers? as u16), clients: clients? as u16 };
+                Cluster { servers: toolkit::size::servers_for(&plan).unwrap_or(servers? as u16), clients: clients? as u16 };
             Ok(row(&opened.saved(resized(&plan, cluster))))
         });
         plan.unwrap_or(JsValue::NULL)
@@ -473,7 +473,7 @@ impl Lab {
     /// The rules of a system's core as its source has them; null if there is no such system.
     #[wasm_bindgen(js_name = ruleSource, unchecked_return_type = "Excerpts | null")]
     pub fn rule_source(&self, #[wasm_bindgen(unchecked_param_type = "string")] system: JsValue) -> JsValue {
-        row(&system.as_string().and_then(|system| systems::excerpts(&system)))
+        row(&system.as_string().and_then(|system| toolkit::excerpts(&system)))
     }
 
     /// The seed, as digits.

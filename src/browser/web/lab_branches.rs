@@ -9,8 +9,8 @@ use netsplit_lab::call_rows::Acted;
 use netsplit_lab::playback::BranchList;
 use netsplit_lab::press::named_node;
 use netsplit_scenario::compile;
+use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::{Action, Operation};
-use netsplit_view::problem::Problem;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -2,17 +2,17 @@
 
 use super::answers::{Fallible, answer, targets};
 use super::arguments::{Arguments, is_absent};
-use super::canvas::{self, Ground};
 use super::lab::{Lab, OpenLab};
 use super::lab_history::HistoryLook;
 use netsplit_base::NodeId;
+use netsplit_canvas_painter::{self as canvas_painter, Ground};
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::layout::{Camera, LOGS, LayoutKind, LogPart, Naming, ViewOptions};
 use netsplit_drawing::palette::Theme;
 use netsplit_drawing::scene::Scene;
 use netsplit_drawing::svg::to_svg;
 use netsplit_lab::playback::Playback;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::Axis;
 use serde::Deserialize;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -166,7 +166,7 @@ impl Picture {
             canvas.set_width(width);
             canvas.set_height(height);
         }
-        canvas::paint_on(ground, context, scene, theme.palette(), *dpr).map_err(|_| wrong())
+        canvas_painter::paint_on(ground, context, scene, theme.palette(), *dpr).map_err(|_| wrong())
     }
 }
 
@@ -179,10 +179,10 @@ impl OpenLab {
 
     /// The option `span`, if this view has a time axis.
     pub(super) fn span_for(&self, read: Arguments, view: &str, options: &JsValue) -> Fallible<Option<(f64, f64)>> {
-        let timed = |own: &systems::View| own.id == view && matches!(own.axis, Axis::Time(_) | Axis::Ahead);
-        let entries = self.playback.run().session().systems().0.map(|info| systems::entry(info.id));
+        let timed = |own: &toolkit::View| own.id == view && matches!(own.axis, Axis::Time(_) | Axis::Ahead);
+        let entries = self.playback.run().session().systems().0.map(|info| toolkit::entry(info.id));
         let takes_span =
-            systems::is_close_up(view) || entries.iter().flatten().any(|entry| entry.pictures.views.iter().any(timed));
+            toolkit::is_close_up(view) || entries.iter().flatten().any(|entry| entry.pictures.views.iter().any(timed));
         if takes_span { span_of(read, options) } else { Ok(None) }
     }
 

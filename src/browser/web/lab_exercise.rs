@@ -11,9 +11,9 @@ use netsplit_lab::call_rows::RunWithLesson;
 use netsplit_scenario::Compiled;
 use netsplit_scenario::exercise::{FailingRun, Grader, Shortener, Untestable};
 use netsplit_share::SavedRun;
-use netsplit_toolkit as systems;
-use netsplit_view::problem::Problem;
-use netsplit_view::rows::RowContext;
+use netsplit_shared_views::problem::Problem;
+use netsplit_shared_views::rows::RowContext;
+use netsplit_toolkit as toolkit;
 use netsplit_words::Names;
 use serde::Serialize;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -88,7 +88,7 @@ impl Lab {
             Ok(Box::new(move |spent| {
                 let Some(FailingRun { plan, event, at_us, flaw, blame, .. }) = shortener.work(spent)? else { return Ok(None) };
                 // A test may have more servers than its exercise.
-                let names = Names::of(&*systems::open(&plan).map_err(Untestable::Plan)?);
+                let names = Names::of(&*toolkit::open(&plan).map_err(Untestable::Plan)?);
                 let reason = RowContext { names, ..context }.flaw(&flaw, &blame);
                 let plan = RunWithLesson { engine: None, run: SavedRun::new(plan), lesson: None, origin: None };
                 Ok(Some(row(&FailingRunRow { plan, event, at_us, reason, line: blame.line, error: blame.error })))
@@ -113,7 +113,7 @@ impl Lab {
 /// The exercise, and the names of its own nodes: the open run may have others.
 fn exercise_of(opened: &OpenLab) -> Fallible<(&Compiled, RowContext)> {
     let scenario = opened.playback.run().exercise().ok_or_else(|| problem(opened.read(), Untestable::NoTest))?;
-    Ok((scenario, RowContext { lang: opened.read().lang, names: Names::of(&*systems::open(&scenario.plan)?) }))
+    Ok((scenario, RowContext { lang: opened.read().lang, names: Names::of(&*toolkit::open(&scenario.plan)?) }))
 }
 
 pub(super) fn progress_listener(read: Arguments, options: &JsValue) -> Fallible<Option<Function>> {

@@ -7,7 +7,7 @@ use super::lab_drawing::view_options;
 use netsplit_drawing::layout::Naming;
 use netsplit_judge::Model;
 use netsplit_lab::playback::Playback;
-use netsplit_view::history::{Position, standings, workload_check};
+use netsplit_shared_views::history::{Position, standings, workload_check};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

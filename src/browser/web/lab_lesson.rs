@@ -9,10 +9,10 @@ use netsplit_lab::call_rows::SwitchedRun;
 use netsplit_scenario::Compiled;
 use netsplit_scenario::verify::with_own_steps;
 use netsplit_share::Origin;
+use netsplit_shared_views::problem::Problem;
+use netsplit_shared_views::rows::LessonParts;
 use netsplit_sim::plan::{Action, Intervention, Plan};
 use netsplit_sim::traitor::TraitorAct;
-use netsplit_view::problem::Problem;
-use netsplit_view::rows::LessonParts;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -4,7 +4,7 @@ use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab, empty_list};
 use netsplit_base::RunSide;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -42,7 +42,7 @@ impl Lab {
     /// Like `plan()`, for the first run by itself: without the second run and the actions that reached only that one.
     #[wasm_bindgen(js_name = firstPlan, unchecked_return_type = "object | null")]
     pub fn first_plan(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.saved(systems::alone(&opened.playback.run().session().plan(), RunSide::First)))
+        self.get(JsValue::NULL, |opened| opened.saved(toolkit::alone(&opened.playback.run().session().plan(), RunSide::First)))
     }
 
     /// Like `verdicts()`, for either run.

@@ -5,9 +5,9 @@ use super::arguments::{Arguments, is_absent};
 use super::lab::Lab;
 use netsplit_lab::call_rows::RunWithLesson;
 use netsplit_lab::playback::Playback;
+use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::Plan;
-use netsplit_toolkit as systems;
-use netsplit_view::problem::Problem;
+use netsplit_toolkit as toolkit;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -34,7 +34,7 @@ impl Lab {
             if read.flag_or_not(&keep_actions, "keep_actions")? {
                 plan = opened.playback.run().with_actions(plan);
             }
-            systems::open(&plan).map_err(|error| Problem::of_plan(read.lang, error))?;
+            toolkit::open(&plan).map_err(|error| Problem::of_plan(read.lang, error))?;
             Ok(row(&opened.saved(plan)))
         }))
     }

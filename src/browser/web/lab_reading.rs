@@ -10,7 +10,7 @@ use netsplit_json::SAFE_INTEGER_MAX;
 use netsplit_lab::call_rows::StepState;
 use netsplit_lab::playback::TimeBarRow;
 use netsplit_scenario::predicate::Shown;
-use netsplit_view::rows;
+use netsplit_shared_views::rows;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;

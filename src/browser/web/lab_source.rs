@@ -7,8 +7,8 @@ use netsplit_json::Value;
 use netsplit_json::to_json;
 use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::overrides::Overrides;
+use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::Plan;
-use netsplit_view::problem::Problem;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -7,9 +7,9 @@ use super::lab::Lab;
 use super::promises::stopwatch;
 use netsplit_lab::call_rows::{SpaceTimeDiff, SpaceTimeRead};
 use netsplit_lab::diagram::Read;
+use netsplit_shared_views::space_time::{Diagram, Now, Texts};
 use netsplit_timeline::causal_graph::CausalGraph;
 use netsplit_timeline::causal_graph::diff::Side;
-use netsplit_view::space_time::{Diagram, Now, Texts};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -72,6 +72,3 @@ mod stills;
 pub mod testing;
 pub mod tools;
 mod types;
-
-#[doc(inline)]
-pub use netsplit_canvas as canvas;

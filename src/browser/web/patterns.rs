@@ -3,8 +3,8 @@
 use super::answers::{Fallible, answer, row};
 use super::arguments::Arguments;
 use js_sys::JsString;
-use netsplit_pattern::BYTES_MAX;
-use netsplit_view::pattern_match::PatternMatch;
+use netsplit_event_patterns::BYTES_MAX;
+use netsplit_shared_views::pattern_match::PatternMatch;
 use netsplit_words::Lang;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};

@@ -7,7 +7,7 @@ use netsplit_contract::program::Program;
 use netsplit_contract::program_file::{ProgramFile, set_file};
 use netsplit_lab::playback::{Playback, ProvenanceRow};
 use netsplit_scenario::program_file::with_file;
-use netsplit_view::problem::Problem;
+use netsplit_shared_views::problem::Problem;
 use netsplit_words as words;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;

@@ -15,7 +15,7 @@ use netsplit_drawing::scene::Scene;
 use netsplit_drawing::still::{Still, stage_size};
 use netsplit_json::{Map, Value};
 use netsplit_lab::playback::{Playback, StillCaption};
-use netsplit_view::space_time::DiagramOptions;
+use netsplit_shared_views::space_time::DiagramOptions;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -13,7 +13,7 @@ use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::program_file::with_file;
 use netsplit_scenario::schema::Action;
 use netsplit_scenario::{library, write};
-use netsplit_view::problem::Problem;
+use netsplit_shared_views::problem::Problem;
 use netsplit_words::Lang;
 use serde::Deserialize;
 use std::cell::RefCell;

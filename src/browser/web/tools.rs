@@ -12,9 +12,9 @@ use netsplit_scenario::{Compiled, Diagnostic, file, written_action};
 use netsplit_share::Link;
 use netsplit_share::link::{Attachments, OLD_LINKS, OldLinks};
 use netsplit_share::saved::{FIRST_LESSONS, FirstLessons};
+use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::{Action, Plan};
 use netsplit_timeline::Predicate;
-use netsplit_view::problem::Problem;
 
 /// The readers of old links and of written actions, the player of a lesson's steps, and conveniences that the page does not use.
 #[derive(Debug)]

@@ -2,5 +2,5 @@
 
 fn main() {
     #[cfg(feature = "lab")]
-    netsplit_format::build_script::gather();
+    netsplit_scenario_syntax::build_script::gather();
 }

@@ -28,7 +28,7 @@ macro_rules! register {
             #[cfg(feature = "translations")] netsplit_words::lang::TRANSLATIONS,
             #[cfg(feature = "raft")] raft::given::QUESTION,
             #[cfg(feature = "raft")] raft::given::ENGLISH,
-            #[cfg(feature = "bus")] netsplit_pattern::sentences::ENGLISH,
+            #[cfg(feature = "bus")] netsplit_event_patterns::sentences::ENGLISH,
         ];
     };
 }

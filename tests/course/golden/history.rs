@@ -7,7 +7,7 @@ use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::palette::Theme;
 use netsplit_judge::Model::Linearizable;
 use netsplit_judge::{Budget, Call, History, Labels, Model, Operation, Outcome, Value, judge};
-use netsplit_view::history::{Judged, Position};
+use netsplit_shared_views::history::{Judged, Position};
 use netsplit_words::Lang;
 
 /// Operations that follow each other, as `client verb number`. A trailing `y` is the second key, `!` a refusal, `?` no answer.

@@ -18,9 +18,9 @@ use netsplit_node::{Class, MessageKind, Shape as Glyph};
 use netsplit_rpc::requests::LoadSecond;
 use netsplit_rpc::views::plot::{PlotInput, plot_scene};
 use netsplit_scenario::{Compiled, compile, library};
+use netsplit_shared_views::{Chip, ClusterInput, cluster_scene};
 use netsplit_sim::plan::{Action, Cluster, Cut, PlannedAction};
 use netsplit_toolkit::replicated::log_grid::{LogGridInput, log_rows, log_scene, log_window};
-use netsplit_view::{Chip, ClusterInput, cluster_scene};
 use netsplit_words::{Lang, Names};
 
 static KINDS: &[MessageKind] = &[

@@ -9,10 +9,10 @@ use netsplit_drawing::palette::Theme;
 use netsplit_drawing::svg::to_svg;
 use netsplit_import::traces::{Format, Importer, Options};
 use netsplit_lab::playback::{JobState, Playback};
+use netsplit_shared_views::space_time::{Detail, DiagramOptions, Hit, beside, foreign};
 use netsplit_sim::plan::{Action, Operation};
 use netsplit_timeline::causal_graph::diff::Side;
 use netsplit_timeline::causal_graph::{Axis, Kind};
-use netsplit_view::space_time::{Detail, DiagramOptions, Hit, beside, foreign};
 use netsplit_words::Lang;
 
 fn playback(id: &str, until_us: u64) -> Playback {
@@ -289,7 +289,7 @@ looks on
 
 #[test]
 fn two_executions_stand_beside_each_other_and_what_differs_is_marked() {
-    use netsplit_view::trace_diff::Sentences;
+    use netsplit_shared_views::trace_diff::Sentences;
     let options = Options { format: Some(Format::Shiviz), parser: None, delimiter: None };
     let imported = Importer::read(options, TWO.as_bytes());
     let named = |name: &str| imported.traces.iter().find(|trace| trace.name == name).expect("the execution");

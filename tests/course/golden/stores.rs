@@ -14,8 +14,8 @@ use netsplit_judge::Model;
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::file;
 use netsplit_scenario::verify::with_steps;
+use netsplit_shared_views::history::Position;
 use netsplit_sim::plan::{Plan, Setting};
-use netsplit_view::history::Position;
 use netsplit_words::Lang;
 
 const LESSONS: [&str; 5] = ["one-partition", "latency", "sloppy-quorum", "conflict-rule", "shopping-cart"];

@@ -9,7 +9,7 @@ use netsplit_json::Value;
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::schema::Scenario;
 use netsplit_scenario::{Compiled, Lesson, library};
-use netsplit_view::rows::{LessonParts, ScenarioText};
+use netsplit_shared_views::rows::{LessonParts, ScenarioText};
 use netsplit_words::Lang;
 use std::collections::BTreeSet;
 

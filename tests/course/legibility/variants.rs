@@ -4,7 +4,7 @@ use super::moments::ended;
 use crate::support::scenarios::built_in;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::{Form, Role};
-use netsplit_view::rows::LessonParts;
+use netsplit_shared_views::rows::LessonParts;
 use netsplit_words::Lang;
 use std::collections::BTreeSet;
 

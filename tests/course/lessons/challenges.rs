@@ -9,9 +9,9 @@ use netsplit_lab::playback::Playback;
 use netsplit_scenario::verify::with_steps;
 use netsplit_scenario::{Compiled, file, library, verify, write};
 use netsplit_share::{Link, link_text};
+use netsplit_shared_views::rows::{self, ChallengeRow};
 use netsplit_sim::plan::{Action, Cut, Intervention, Moment, Operation, Plan, Setting};
-use netsplit_toolkit as systems;
-use netsplit_view::rows::{self, ChallengeRow};
+use netsplit_toolkit as toolkit;
 use netsplit_words::Lang;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -212,7 +212,7 @@ may = ["request", "crash", "restart"]
 #[test]
 fn a_run_of_an_old_version_counts_only_if_its_actions_also_solve_the_challenge_today() {
     let challenge = from_toml(DEAD_LETTER);
-    let old = systems::corrections::as_of(challenge.plan.clone(), 1);
+    let old = toolkit::corrections::as_of(challenge.plan.clone(), 1);
     assert_ne!(old, challenge.plan);
     let (client, consumer) = (old.cluster.client(0), NodeId(8));
     let operation = Operation { verb: "poison".to_owned(), key: "book".to_owned(), args: Vec::new(), target: None };

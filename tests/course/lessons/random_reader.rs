@@ -9,10 +9,10 @@ use netsplit_lab::playback::{PauseOn, Playback, SPEED_MAX, StoryRow};
 use netsplit_scenario::schema::Scenario;
 use netsplit_scenario::verify::with_steps;
 use netsplit_scenario::{Compiled, file, library, predicate, verify, write};
+use netsplit_shared_views::rows::EndingRow;
 use netsplit_sim::plan::{Action, ClockAct, Cut, Moment, Plan};
 use netsplit_sim::traitor::TraitorAct;
 use netsplit_timeline::{NextMove, StepMark};
-use netsplit_view::rows::EndingRow;
 use netsplit_words::Lang;
 use std::collections::BTreeSet;
 

@@ -8,11 +8,11 @@ use netsplit_lab::file_notices::Origin;
 use netsplit_lab::verified_runs::VerifiedRuns;
 use netsplit_scenario::schema::Scenario;
 use netsplit_scenario::{self as scenario, Compiled, Diagnostic, library, toml};
+use netsplit_shared_views::rows::{About, RowContext};
 use netsplit_sim::plan::{Action, Plan, PlannedAction};
 use netsplit_sim::trace::{Event, EventKind, NoTrace, Sink};
 use netsplit_timeline::{Predicate, Watch};
-use netsplit_toolkit as systems;
-use netsplit_view::rows::{About, RowContext};
+use netsplit_toolkit as toolkit;
 use netsplit_words as words;
 use netsplit_words::Lang;
 use proptest::prelude::*;
@@ -20,11 +20,11 @@ use std::collections::BTreeSet;
 
 /// The scenarios that run without an engine. The others are exercises, which `tests/page/` runs.
 fn native() -> impl Iterator<Item = &'static Scenario> {
-    library::all().iter().filter(|scenario| !systems::runs_programs(&scenario.system))
+    library::all().iter().filter(|scenario| !toolkit::runs_programs(&scenario.system))
 }
 
 fn native_systems() -> impl Iterator<Item = &'static SystemInfo> {
-    systems::systems().into_iter().filter(|info| !systems::runs_programs(info.id))
+    toolkit::systems().into_iter().filter(|info| !toolkit::runs_programs(info.id))
 }
 
 /// The scenarios that have steps: all but the challenges and searches, which have their own tests.
@@ -33,7 +33,7 @@ fn guided() -> impl Iterator<Item = &'static Scenario> {
 }
 
 fn compiled(scenario: &Scenario) -> Compiled {
-    let info = systems::info(&scenario.system).expect("a system of the catalog");
+    let info = toolkit::info(&scenario.system).expect("a system of the catalog");
     scenario::compile(scenario, info).unwrap_or_else(|wrong| panic!("{}: {wrong:#?}", scenario.id))
 }
 
@@ -42,7 +42,7 @@ fn by_system(plan: Plan) -> Vec<Plan> {
     if plan.other_system().is_none() {
         return vec![plan];
     }
-    plan.runs().iter().map(|side| systems::alone(&plan, *side)).collect()
+    plan.runs().iter().map(|side| toolkit::alone(&plan, *side)).collect()
 }
 
 // ---- the library
@@ -71,7 +71,7 @@ fn every_event_of_every_scenario_is_a_sentence_that_says_what_it_means() {
     let plans = scenario_sample(20, native())
         .flat_map(|scenario| by_system(compiled(scenario).plan).into_iter().map(move |plan| (scenario, plan)));
     for (scenario, plan) in plans {
-        let mut run = systems::open(&plan).expect("it opens");
+        let mut run = toolkit::open(&plan).expect("it opens");
         let names = words::Names::new(run.info(), run.cluster());
         let mut teller = Teller { row_context: RowContext { lang: Lang::En, names }, told: Vec::new() };
         while teller.told.len() < EVENTS && run.step(&mut teller).is_some() {}
@@ -182,7 +182,7 @@ fn a_lesson_ends_under_changed_rules() {
         let lesson = compiled.clone().lesson_of(&plan);
         let own = compiled.plan.clone();
         assert!(lesson.other_rules && !compiled.lesson_of(&own).other_rules, "{}", scenario.id);
-        let run = systems::open(&plan).expect("it opens");
+        let run = toolkit::open(&plan).expect("it opens");
         for until in lesson.steps.iter().map(|step| &step.until).chain([&lesson.goal]) {
             assert!(Watch::new(until.clone()).holds(&*run, lesson.end_us), "{}", scenario.id);
         }
@@ -194,7 +194,7 @@ fn scenarios_lead_on_to_each_other() {
     let ids: BTreeSet<&str> = library::all().iter().map(|scenario| scenario.id.as_str()).collect();
     assert_eq!(ids.len(), library::all().len(), "an id stands for one scenario");
     for scenario in library::all() {
-        assert!(!scenario.next.is_empty() || systems::runs_programs(&scenario.system), "{} leads nowhere", scenario.id);
+        assert!(!scenario.next.is_empty() || toolkit::runs_programs(&scenario.system), "{} leads nowhere", scenario.id);
         for next in &scenario.next {
             assert!(ids.contains(next.as_str()) && *next != scenario.id, "{} leads to {next}", scenario.id);
         }
@@ -294,7 +294,7 @@ fn systems_list_the_events_the_roles_and_the_fields_that_their_runs_show() {
             });
             // Some roles and fields appear only after the reader's first steps, which here are a second apart.
             let after_steps = |count: usize| {
-                let (mut plan, start) = (plan.clone(), systems::open(&plan).expect("it opens"));
+                let (mut plan, start) = (plan.clone(), toolkit::open(&plan).expect("it opens"));
                 for step in 0..count {
                     let action = lesson.action(step, &*start)?.ok()?;
                     plan.faults.push(PlannedAction { at_us: lesson.start_us + step as u64 * 1_000_000, action });
@@ -304,7 +304,7 @@ fn systems_list_the_events_the_roles_and_the_fields_that_their_runs_show() {
             let plans =
                 [plan.clone()].into_iter().chain(twin).chain([1, 2].into_iter().filter_map(after_steps)).flat_map(by_system);
             for plan in plans.filter(|plan| plan.system == info.id) {
-                let mut run = systems::open(&plan).expect("it opens");
+                let mut run = toolkit::open(&plan).expect("it opens");
                 while run.next_due_us().is_some_and(|due_us| due_us <= lesson.end_us) {
                     let node = run.step(&mut names).and_then(|event| run.node(event.node()?));
                     node.iter().for_each(|node| names.look(node, info));
@@ -342,7 +342,7 @@ fn built_in_scenarios_have_all_their_texts() {
 
 #[test]
 fn each_track_has_a_few_numbered_lessons_and_every_other_scenario_is_a_variant_of_one() {
-    let entry = |system: &str| systems::entry(system).expect("a system of the catalog");
+    let entry = |system: &str| toolkit::entry(system).expect("a system of the catalog");
     for info in native_systems() {
         let track = entry(info.id).shelf.id;
         let own = || library::all().iter().filter(|scenario| entry(&scenario.system).shelf_of(&scenario.id).id == track);
@@ -388,7 +388,7 @@ fn a_lesson_has_a_prediction_actions_paragraphs_a_takeaway_switches_and_a_tested
 
 #[test]
 fn every_system_begins_with_a_walkthrough() {
-    let course = netsplit_view::rows::course(Lang::En);
+    let course = netsplit_shared_views::rows::course(Lang::En);
     let lessons = Vec::from_iter(course.tracks.iter().flat_map(|track| track.lessons.iter().copied()));
     assert_eq!(course.playgrounds.len(), 12);
     for playground in &course.playgrounds {
@@ -407,7 +407,7 @@ fn a_search_must_reach_the_goal_of_its_lesson_and_not_that_of_the_fix() {
     let unfixed = read(&SEARCH.replace("plan = { mutants = [] }", "plan = { seed = 2 }")).expect("a scenario");
     assert_eq!(failures(scenario::verify_fix(&unfixed).unwrap().expect("a fix"))[0], "it finds a run that reaches the goal");
 
-    let mut ordinary = systems::open(&shallow.plan).expect("it opens");
+    let mut ordinary = toolkit::open(&shallow.plan).expect("it opens");
     while ordinary.next_due_us().is_some_and(|due_us| due_us <= shallow.lesson.end_us) {
         ordinary.step(&mut NoTrace);
     }
@@ -419,7 +419,7 @@ fn a_search_must_reach_the_goal_of_its_lesson_and_not_that_of_the_fix() {
 
 #[test]
 fn the_course_has_eleven_tracks_with_every_lesson_once_and_a_tour_of_some_of_them() {
-    let course = netsplit_view::rows::course(Lang::En);
+    let course = netsplit_shared_views::rows::course(Lang::En);
     let lessons: Vec<&str> = course.tracks.iter().flat_map(|track| track.lessons.iter().copied()).collect();
     let cards = library::cards();
     assert_eq!(course.tracks.len(), 11);
@@ -575,7 +575,7 @@ fn bad_lock_settings_have_a_position_and_a_hint() {
         let (line, column) = (marked[..at].matches('\n').count() + 1, at - marked[..at].rfind('\n').expect("a line before"));
         let text = marked.replacen('|', "", 1);
         let scenario = toml::parse("locks.toml", &text).expect(by);
-        let mut wrong = scenario::compile(&scenario, systems::info("lock").expect("the system")).expect_err(by);
+        let mut wrong = scenario::compile(&scenario, toolkit::info("lock").expect("the system")).expect_err(by);
         toml::locate("locks.toml", &text, &mut wrong);
         let found = wrong.iter().find(|wrong| wrong.message.contains(message));
         let found = found.unwrap_or_else(|| panic!("{by}: {wrong:#?}"));
@@ -638,7 +638,7 @@ proptest! {
         for text in [changed, truncated] {
             match read(&text) {
                 Ok(compiled) => {
-                    if let Ok(mut run) = systems::open(&compiled.plan) {
+                    if let Ok(mut run) = toolkit::open(&compiled.plan) {
                         for _ in 0..500 {
                             run.step(&mut NoTrace);
                         }

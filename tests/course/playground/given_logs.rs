@@ -15,8 +15,8 @@ use netsplit_lab::playback::{LessonForm, Playback};
 use netsplit_raft::Raft;
 use netsplit_raft::core::Server;
 use netsplit_scenario::{file, write};
+use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::{Action, Cut, Plan, Setting};
-use netsplit_view::problem::Problem;
 use netsplit_words::Lang;
 
 type Logs = Vec<Vec<u64>>;

@@ -12,7 +12,7 @@ use netsplit_judge::Model;
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::write;
 use netsplit_share::{SavedRun, link_text};
-use netsplit_view::history::Position;
+use netsplit_shared_views::history::Position;
 
 const STALE_READ: &str = "raft/local-leader-read";
 const END_US: u64 = 4_000_000;

@@ -9,9 +9,9 @@ use netsplit_lab::press::{Context, Intent, Limits, NodeVerb, Pressed};
 use netsplit_scenario::{free_play, library};
 use netsplit_share::link::Attachments;
 use netsplit_share::{Link, SavedRun};
+use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::{Action, Operation, Plan};
 use netsplit_timeline::{Config, Session};
-use netsplit_view::problem::Problem;
 use netsplit_words::Lang;
 
 pub(super) fn open(id: &str, plan: Option<Plan>, lang: Lang) -> Playback {

@@ -7,8 +7,8 @@ use crate::support::scenarios::{built_in, plan_of, plan_with_steps};
 use netsplit_base::NodeId;
 use netsplit_base::time::MS;
 use netsplit_lab::playback::Playback;
+use netsplit_shared_views::rows::NoteRow;
 use netsplit_sim::plan::{Action, ClockPlan, Plan};
-use netsplit_view::rows::NoteRow;
 use netsplit_words::Lang;
 
 const CLOCKS: [&str; 4] = ["lamport", "vector", "hybrid", "itc"];

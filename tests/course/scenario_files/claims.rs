@@ -9,7 +9,7 @@ use netsplit_scenario::schema::Time;
 use netsplit_scenario::{compile, library, predicate};
 use netsplit_sim::trace::NoTrace;
 use netsplit_timeline::Watch;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_words::{self as words, Lang, Names};
 use std::collections::BTreeSet;
 
@@ -141,11 +141,11 @@ fn every_field_equals_what_the_lab_prints() {
     let mut wrong = BTreeSet::new();
     let mut forms = BTreeSet::new();
     for scenario in library::all().iter() {
-        let plan = compile(scenario, systems::info(&scenario.system).unwrap()).unwrap().plan;
+        let plan = compile(scenario, toolkit::info(&scenario.system).unwrap()).unwrap().plan;
         if needs_engine(&plan) || plan.second.is_some() || plan.cluster.nodes() > 12 {
             continue;
         }
-        let mut run = systems::open(&plan).unwrap();
+        let mut run = toolkit::open(&plan).unwrap();
         for events in one_in(3, [30, 60, 100, 150, 500, 1_200]) {
             while run.executed() < events && run.step(&mut NoTrace).is_some() {}
             for claim in printed_claims(&*run) {

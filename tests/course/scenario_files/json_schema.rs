@@ -5,7 +5,7 @@ use crate::support::json::sort_keys;
 use netsplit_contract::inspect::SystemInfo;
 use netsplit_json::{Map, Value, json};
 use netsplit_scenario::toml::grammar::{Key, SCENARIO, Shape};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 pub(super) fn schema() -> Value {
     let mut definitions = Map::new();
@@ -13,8 +13,8 @@ pub(super) fn schema() -> Value {
     schema["$schema"] = json!("http://json-schema.org/draft-07/schema#");
     schema["title"] = json!("Netsplit scenario");
     schema["definitions"] = Value::Object(definitions);
-    schema["properties"]["system"]["enum"] = systems::systems().iter().map(|info| info.id).collect();
-    schema["allOf"] = systems::systems().into_iter().map(of_system).collect();
+    schema["properties"]["system"]["enum"] = toolkit::systems().iter().map(|info| info.id).collect();
+    schema["allOf"] = toolkit::systems().into_iter().map(of_system).collect();
     sort_keys(&mut schema);
     schema
 }
@@ -65,7 +65,7 @@ fn of_system(info: &SystemInfo) -> Value {
             json!({ "minimum": it.min, "maximum": it.max, "default": it.default, "description": about_setting(info, it.name) }),
         )
     }));
-    if !systems::runs_programs(info.id) {
+    if !toolkit::runs_programs(info.id) {
         for name in ["closed_loop", "playground"] {
             settings["properties"][name] = json!({ "minimum": 0, "maximum": 1, "default": 0 });
         }

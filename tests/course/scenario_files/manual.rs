@@ -2,7 +2,7 @@
 
 use super::{json_schema, reference};
 use netsplit_scenario::library;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use std::{env, fs};
 
 /// The line that separates a page's prose from its generated part.
@@ -33,7 +33,7 @@ fn the_generated_tables_and_the_json_schema_are_current() {
         (format!("{:#}\n", json_schema::schema()), "docs/scenario.schema.json".to_owned()),
     ];
     files.extend(reference::keys().into_iter().map(|(path, tables)| page(path.to_owned(), tables)));
-    files.extend(systems::systems().into_iter().map(|info| page(reference_path(info.id), reference::system(info))));
+    files.extend(toolkit::systems().into_iter().map(|info| page(reference_path(info.id), reference::system(info))));
     for (text, path) in files {
         if env::var_os("NETSPLIT_REWRITE").is_some() {
             fs::write(&path, &text).unwrap();
@@ -45,7 +45,7 @@ fn the_generated_tables_and_the_json_schema_are_current() {
 #[test]
 fn every_system_has_a_page_with_its_checks_its_limits_and_existing_scenarios() {
     let contents = fs::read_to_string("docs/README.md").unwrap();
-    for info in systems::systems() {
+    for info in toolkit::systems() {
         let path = guide_path(info.id);
         let text = prose(&path);
         for (page, heading) in [(&path, "## What the model leaves out"), (&reference_path(info.id), "## What is checked")] {

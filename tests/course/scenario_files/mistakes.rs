@@ -3,7 +3,7 @@
 use crate::scenario_files::{errors, read};
 use crate::support::command::{netsplit_command, output_for};
 use netsplit_scenario::file;
-use netsplit_view::notices::notices;
+use netsplit_shared_views::notices::notices;
 use netsplit_words::Lang;
 use regex_lite::Regex;
 

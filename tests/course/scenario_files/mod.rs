@@ -15,7 +15,7 @@ use crate::support::command::netsplit_command;
 use netsplit_json::Value;
 use netsplit_scenario::toml::grammar::{SCENARIO, Shape};
 use netsplit_scenario::{Compiled, file, library, toml, verify, verify_twin};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use std::fs;
 
 /// The pages whose TOML blocks are whole scenario files.
@@ -153,7 +153,7 @@ fn a_violation_without_a_broken_rule_passes_only_if_it_is_expected_and_happens()
 #[test]
 fn every_template_and_every_example_of_the_manual_verifies() {
     let new = |id| netsplit_command().args(["new", id]).output().unwrap().stdout;
-    let templates = systems::systems().into_iter().map(|info| String::from_utf8(new(info.id)).unwrap());
+    let templates = toolkit::systems().into_iter().map(|info| String::from_utf8(new(info.id)).unwrap());
     for text in templates.chain(examples().map(str::to_owned)) {
         assert_eq!(failures(&text), [""; 0], "{text}");
         read(&text.replace("# {", "{"));

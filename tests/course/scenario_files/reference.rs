@@ -3,11 +3,11 @@
 use netsplit_contract::inspect::{FieldKind, NodeStatus, Scope, SystemInfo};
 use netsplit_scenario::library;
 use netsplit_scenario::toml::grammar::{Key, SCENARIO, Shape};
+use netsplit_shared_views::rows;
+use netsplit_shared_views::sentences::system_text;
 use netsplit_sim::plan::Action;
 use netsplit_sim::trace::Event;
-use netsplit_toolkit as systems;
-use netsplit_view::rows;
-use netsplit_view::sentences::system_text;
+use netsplit_toolkit as toolkit;
 use netsplit_words::{self as words, Lang};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -17,7 +17,7 @@ pub(super) fn reference() -> String {
     format!(
         "\n## All systems\n\nEach system's page lists its names, settings, properties, broken rules and fields, and links to its [events](events.md):\n\n{}\n\
          In every system, a node has a `role` and a `status`: {}.\n\nEvents of every system: {}.\n",
-        systems::systems().into_iter().map(link).collect::<String>(),
+        toolkit::systems().into_iter().map(link).collect::<String>(),
         list(NodeStatus::ALL.map(NodeStatus::name)),
         list(Event::KEYS.into_iter().chain(Action::KEYS).collect::<BTreeSet<_>>()),
     )
@@ -119,7 +119,7 @@ pub(super) fn events() -> String {
 
 /// The keys of all events, grouped by the ids of the systems that have them.
 fn event_groups() -> BTreeMap<Vec<&'static str>, Vec<&'static str>> {
-    let all = systems::systems();
+    let all = toolkit::systems();
     let keys: BTreeSet<_> = all.iter().flat_map(|info| info.notes.iter().map(|kind| kind.key)).collect();
     let mut groups = BTreeMap::<_, Vec<_>>::new();
     for key in keys {

@@ -4,7 +4,7 @@ use super::read;
 use netsplit_lab::verification::{VerifyOptions, verify_file};
 use netsplit_scenario::verify;
 use netsplit_timeline::Session;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 const RAFT: &str = "system = 'raft'\nstart_at = '1 s'\n[plan]\ncluster = { servers = 3, clients = 1 }\nend = '4 s'\n";
 const WRITE: &str = "operations = [{ at = '800 ms', client = 'c1', ask = 'put x 7' }]\n";
@@ -111,7 +111,7 @@ fn a_goal_a_step_and_an_expectation_see_an_expiry_at_its_time() {
         "goal = '{free}'\n{LOCK}[[steps]]\ntext = 'Wait'\nuntil = '{free}'\n[[expect]]\nwhen = '{free}'\nthat = 'c1.status = crashed'"
     );
     let scenario = read(&text);
-    let mut waiting = Session::open(scenario.plan.clone(), Default::default(), systems::open).unwrap();
+    let mut waiting = Session::open(scenario.plan.clone(), Default::default(), toolkit::open).unwrap();
     let _ = waiting.run_until(scenario.lesson.goal.clone(), scenario.lesson.end_us);
     let expiry_us = waiting.point().at_us;
     assert!((11_000_000..11_100_000).contains(&expiry_us) && waiting.player().is_between_events());
@@ -134,7 +134,7 @@ fn a_step_sees_an_outage_when_a_request_becomes_overdue() {
     let text = "system = 'rpc'\ngoal = 'service = down'\n[plan]\ncluster = { servers = 1, clients = 1 }\nend = '30 s'
 operations = [{ at = '1 s', client = 'c1', ask = 'read x 20000' }]\nsettings = { timeout_us = '25 s', deadline_us = '25 s' }";
     let scenario = read(text);
-    let mut waiting = Session::open(scenario.plan.clone(), Default::default(), systems::open).unwrap();
+    let mut waiting = Session::open(scenario.plan.clone(), Default::default(), toolkit::open).unwrap();
     let _ = waiting.run_until(scenario.lesson.goal.clone(), scenario.lesson.end_us);
     assert!(waiting.player().is_between_events());
     assert_eq!(verify(&scenario).unwrap().checks[0].at_us, Some(waiting.point().at_us));

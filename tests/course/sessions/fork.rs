@@ -11,7 +11,7 @@ use netsplit_sim::plan::{
 };
 use netsplit_sim::trace::Event;
 use netsplit_timeline::{BranchId, Config, Session};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use proptest::prelude::*;
 use proptest::test_runner::TestRunner;
 
@@ -21,9 +21,9 @@ fn plans() -> impl Strategy<Value = Plan> {
 }
 
 fn scenarios() -> impl Strategy<Value = Plan> {
-    let native: Vec<_> = library::all().iter().filter(|scenario| !systems::runs_programs(&scenario.system)).collect();
+    let native: Vec<_> = library::all().iter().filter(|scenario| !toolkit::runs_programs(&scenario.system)).collect();
     (prop::sample::select(native), any::<u64>()).prop_map(|(scenario, seed)| {
-        let info = systems::info(&scenario.system).expect("a known system");
+        let info = toolkit::info(&scenario.system).expect("a known system");
         Plan { seed, ..compile(scenario, info).expect("a built-in scenario").plan }
     })
 }
@@ -152,7 +152,7 @@ fn preparation(kind: u8, draw: u64, plan: &Plan) -> Option<Action> {
 }
 
 fn open(plan: &Plan) -> Session {
-    Session::open(plan.clone(), Config { checkpoint_gap: 256, ..Config::default() }, systems::open).expect("a good plan")
+    Session::open(plan.clone(), Config { checkpoint_gap: 256, ..Config::default() }, toolkit::open).expect("a good plan")
 }
 
 /// Events and notes of the current branch from a position on.

@@ -6,8 +6,8 @@ use netsplit_json::json;
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::verify::{ends_us, with_steps};
 use netsplit_scenario::{Compiled, file, verify, verify_fix, write};
+use netsplit_shared_views::rows::{LessonParts, ScenarioText};
 use netsplit_sim::plan::Plan;
-use netsplit_view::rows::{LessonParts, ScenarioText};
 use netsplit_words::Lang;
 
 const LESSON: &str = r#"

@@ -8,9 +8,9 @@ use netsplit_lab::playback::{PauseOn, Playback};
 use netsplit_registry::SYSTEMS;
 use netsplit_scenario::verify::with_steps;
 use netsplit_scenario::{Compiled, file, library, verify};
+use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::{Action, NodePlan, Operation, Plan, Setting};
 use netsplit_toolkit::corrections::as_of;
-use netsplit_view::problem::Problem;
 use netsplit_words::Lang;
 
 /// A lesson on three Raft servers and a client.

@@ -10,7 +10,7 @@ use netsplit_share::{Link, SavedRun};
 use netsplit_sim::pair::SecondRun;
 use netsplit_sim::plan::{Action, Cut, MessageAct, Operation, Plan, PlannedAction, Setting};
 use netsplit_timeline::{Config, Session};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_words::Lang;
 
 const SECOND: u64 = 1_000_000;
@@ -26,7 +26,7 @@ fn plan() -> Plan {
 }
 
 fn open(plan: Plan) -> Playback {
-    let session = Session::open(plan, Config { checkpoint_gap: 16, ..Config::default() }, systems::open).unwrap();
+    let session = Session::open(plan, Config { checkpoint_gap: 16, ..Config::default() }, toolkit::open).unwrap();
     Playback::new(session, Lang::default(), Goals::default(), 1_000.0)
 }
 
@@ -167,7 +167,7 @@ fn links_and_saved_runs_keep_both_runs() {
 
 #[test]
 fn a_violation_in_the_second_run_counts() {
-    let info = systems::info("raft").unwrap();
+    let info = toolkit::info("raft").unwrap();
     let mut text = library::find("raft/no-persist-vote").unwrap().clone();
     let untils = text.steps.iter_mut().map(|step| &mut step.until);
     untils.chain([&mut text.goal]).for_each(|until| *until = format!("second ({until})"));
@@ -191,7 +191,7 @@ fn a_violation_in_the_second_run_counts() {
 fn an_error_names_the_second_run() {
     let mut plan = plan();
     plan.second.as_mut().unwrap().settings[0].value = 0;
-    assert_eq!(systems::open(&plan).err().unwrap().place, "second.settings.heartbeat_us");
+    assert_eq!(toolkit::open(&plan).err().unwrap().place, "second.settings.heartbeat_us");
 }
 
 #[test]

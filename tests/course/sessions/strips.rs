@@ -6,7 +6,7 @@ use crate::support::lab::session_of;
 use crate::support::scenarios::{built_in, is_walkthrough};
 use netsplit_lab::playback::{MovableRow, Playback, SampleRow, SweepRow};
 use netsplit_scenario::{Compiled, library};
-use netsplit_view::rows::EndingRow;
+use netsplit_shared_views::rows::EndingRow;
 use netsplit_words::Lang;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 

@@ -10,7 +10,7 @@ use netsplit_sim::pair::SecondRun;
 use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, Plan, Selector};
 use netsplit_sim::trace::EventKind;
 use netsplit_timeline::{Config, Session};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_words::Lang;
 
 const SECOND: u64 = 1_000_000;
@@ -45,7 +45,7 @@ fn refusal(text: &str) -> String {
 }
 
 fn played(plan: Plan, until_us: u64) -> Playback {
-    let session = Session::open(plan, Config { checkpoint_gap: 16, ..Config::default() }, systems::open).unwrap();
+    let session = Session::open(plan, Config { checkpoint_gap: 16, ..Config::default() }, toolkit::open).unwrap();
     let mut lab = Playback::new(session, Lang::default(), Goals::default(), 1_000.0);
     seek(&mut lab, until_us);
     lab
@@ -79,7 +79,7 @@ fn each_run_has_the_events_and_sentences_that_it_has_alone() {
         let mut pair = played(plan.clone(), 2 * SECOND);
         pair.run_mut().set_focus(focus);
         for run in RunSide::BOTH {
-            let mut alone = played(systems::alone(&plan, run), 2 * SECOND);
+            let mut alone = played(toolkit::alone(&plan, run), 2 * SECOND);
             assert_eq!(pair.run().session().part(run).run_fingerprint(), alone.run().session().fingerprint());
             assert_eq!(sentences(&mut pair, run), sentences(&mut alone, RunSide::First));
             assert_eq!(pair.with_focus(run, |lab| lab.run().nodes()), alone.run().nodes());
@@ -91,11 +91,11 @@ fn each_run_has_the_events_and_sentences_that_it_has_alone() {
 
 #[test]
 fn links_saved_runs_and_files_keep_the_second_system() {
-    let plan = compiled(&text("", &lose(systems::info("store").unwrap().messages[2].name))).plan;
+    let plan = compiled(&text("", &lose(toolkit::info("store").unwrap().messages[2].name))).plan;
     let mut lab = played(plan.clone(), 2 * SECOND);
     lab.run_mut().set_focus(RunSide::Second);
     let link = lab.run_mut().link(None);
-    assert_eq!(link.behaviour, systems::info("raft").unwrap().behaviour);
+    assert_eq!(link.behaviour, toolkit::info("raft").unwrap().behaviour);
     assert_eq!(Link::unpack(&link.pack().unwrap()).unwrap(), link);
     let json = serde_json::to_string(&SavedRun::new(plan.clone())).unwrap();
     assert_eq!(SavedRun::from_json(&json).unwrap().today().unwrap(), plan);
@@ -114,7 +114,7 @@ fn each_system_of_a_saved_run_has_its_own_version() {
         let second = Some(SecondRun { behaviour: version, ..second.clone() });
         SavedRun { behaviour: first, plan: Plan { second, ..Plan::new("store", 3, 1) } }.today()
     };
-    let latest = systems::info("store").unwrap().behaviour;
+    let latest = toolkit::info("store").unwrap().behaviour;
     assert_eq!(saved(1, None).unwrap().second.unwrap(), second);
     assert_eq!(saved(latest, Some(1)).unwrap().second.unwrap().mutants, ["dead_leader_bars"]);
     assert_eq!(saved(latest, Some(99)).unwrap_err().place, ".second.behaviour");
@@ -155,7 +155,7 @@ fn a_fault_on_a_kind_of_message_reaches_only_the_system_that_has_it() {
         acted.act(Action::Channel(ChannelRule { select: Selector { kind, ..Selector::default() }, set })).unwrap();
         seek(&mut acted, 2 * SECOND);
         for lab in [planned, acted] {
-            let other = systems::alone(&lab.run().session().plan(), run.other());
+            let other = toolkit::alone(&lab.run().session().plan(), run.other());
             assert!(other.faults.is_empty() && other.interventions.is_empty());
             assert_eq!(losses(&lab).map(|lost| lost > 0), RunSide::BOTH.map(|each| each == run), "{name}");
             let told =

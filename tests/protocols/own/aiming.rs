@@ -6,7 +6,7 @@ use netsplit_json::{Value, json};
 use netsplit_scenario::exercise::{Grade, Grader, Shortener, early_ends};
 use netsplit_scenario::{file, write};
 use netsplit_sim::plan::Action;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -112,7 +112,7 @@ fn an_aimed_failure_shrinks_to_one_strike_with_its_repair_and_replays() {
     let found = Shortener::new(&from_toml(&text(test)), "", 0, 77).unwrap().work(&mut || false).unwrap().unwrap();
     let faults = Vec::from_iter(found.plan.faults.iter().map(|fault| (fault.at_us, &fault.action)));
     assert!(matches!(faults[..], [(3_000_001, Action::Crash(_)), (3_050_001, Action::Restart { .. })]), "{faults:?}");
-    let mut run = systems::open(&found.plan).unwrap();
+    let mut run = toolkit::open(&found.plan).unwrap();
     kit::play(&mut run, found.at_us);
     assert_eq!((run.violation_count(), run.executed(), found.plan.seed), (1, found.event, 77));
 }

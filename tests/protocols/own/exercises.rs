@@ -9,7 +9,7 @@ use netsplit_scenario::exercise::{FailingRun, Grade, Grader, Shortener, Untestab
 use netsplit_scenario::{file, library, write};
 use netsplit_search::{Bounds, Coordinator, Explorer, Gap, Goal, Method, Query, Searcher, Seeds, Worker};
 use netsplit_sim::plan::{Action, Moment, Plan};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use std::collections::BTreeSet;
 
 const EXERCISE: &str = r#"system = "own"
@@ -130,7 +130,7 @@ fn a_failure_shrinks_to_one_request_and_one_healed_partition_which_a_solution_su
     assert!(matches!(faults[..], [Action::Cut(_), Action::Heal(_)]), "{faults:?}");
     assert_eq!((plan.workload.operations.len(), &plan.workload.generator), (1, &None));
     let violations = || {
-        let mut run = systems::open(&plan).unwrap();
+        let mut run = toolkit::open(&plan).unwrap();
         kit::play(&mut run, at_us);
         run.violation_count()
     };

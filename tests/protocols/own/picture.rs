@@ -12,9 +12,9 @@ use netsplit_drawing::palette::Theme;
 use netsplit_drawing::svg;
 use netsplit_json::{Value, json};
 use netsplit_lab::playback::Playback;
+use netsplit_shared_views::sentences::action_title;
 use netsplit_sim::plan::{Action, Cut, MessageAct, Operation, Plan};
 use netsplit_toolkit::open;
-use netsplit_view::sentences::action_title;
 use netsplit_words::{Lang, Names};
 
 const SIZES: [(f64, f64); 4] = [(540.0, 434.0), (1026.0, 434.0), (640.0, 288.0), (360.0, 280.0)];

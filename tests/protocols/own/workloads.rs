@@ -7,9 +7,9 @@ use netsplit_contract::inspect::{FieldValue, Status};
 use netsplit_contract::run::Run;
 use netsplit_json::{Value, json};
 use netsplit_judge::Model;
+use netsplit_shared_views::history::{HistoryView, standings};
 use netsplit_sim::plan::{Action, Cut, DiskAct, Generator, Operation, Plan, PlannedAction, PlannedOperation};
 use netsplit_toolkit::open;
-use netsplit_view::history::{HistoryView, standings};
 use netsplit_words::{Lang, Names, verdict_sentence};
 
 const N0: NodeId = NodeId(0);

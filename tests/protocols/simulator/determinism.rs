@@ -6,7 +6,7 @@ use crate::support::lab::session_of;
 use netsplit_scenario::verify::with_steps;
 use netsplit_scenario::{compile, library};
 use netsplit_sim::plan::Plan;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use std::fmt::Write as _;
 
 const TABLE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/support/pinned.txt");
@@ -16,8 +16,8 @@ const SEEDS: [u64; 2] = [1, u64::MAX];
 /// The table as this build would write it: scenario, seed or `steps`, run fingerprint at the scenario's end.
 fn rows() -> String {
     let mut rows = String::new();
-    for scenario in library::all().iter().filter(|scenario| !systems::runs_programs(&scenario.system)) {
-        let info = systems::info(&scenario.system).expect("built-in scenarios name systems that exist");
+    for scenario in library::all().iter().filter(|scenario| !toolkit::runs_programs(&scenario.system)) {
+        let info = toolkit::info(&scenario.system).expect("built-in scenarios name systems that exist");
         let compiled = compile(scenario, info).expect("built-in scenarios compile");
         let own = compiled.plan.seed;
         let seeds = [own].into_iter().chain(SEEDS.into_iter().filter(|seed| *seed != own));

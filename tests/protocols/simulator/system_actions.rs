@@ -12,13 +12,13 @@ use netsplit_contract::validate::OpenError;
 use netsplit_node::{self as node, Core, Effects, Input, Outcome, messages};
 use netsplit_scenario::{compile, file, toml, write};
 use netsplit_share::saved::SavedRun;
+use netsplit_shared_views::sentences::{action_sentence, action_title};
 use netsplit_sim::pair::SecondRun;
 use netsplit_sim::plan::{Action, Cluster, Generator, Intervention, Operation, Plan, PlannedAction, Refusal, Setting};
 use netsplit_sim::trace::{Event, EventKind};
 use netsplit_sim::{Deployment, World};
 use netsplit_timeline::{Error, Session};
-use netsplit_toolkit::{self as systems, Entry, live, open_with};
-use netsplit_view::sentences::{action_sentence, action_title};
+use netsplit_toolkit::{self as toolkit, Entry, live, open_with};
 use netsplit_words::{Lang, Names};
 use std::convert::Infallible;
 use std::sync::LazyLock;
@@ -136,7 +136,7 @@ impl System for Bells {
             id: "bells",
             messages: <Message as node::Message>::KINDS,
             views: &["cluster"],
-            settings: systems::info("raft").expect("Raft").settings,
+            settings: toolkit::info("raft").expect("Raft").settings,
             ..SystemInfo::default()
         });
         &INFO

@@ -19,9 +19,9 @@ use crate::support::lab::session_of;
 use netsplit_base::Level;
 use netsplit_lab::playback::{Goals, Playback};
 use netsplit_scenario::{self as scenario, Compiled, compile, library, predicate, toml};
+use netsplit_shared_views::rows::RowContext;
 use netsplit_timeline::{Session, StepKind, Stop};
-use netsplit_toolkit as systems;
-use netsplit_view::rows::RowContext;
+use netsplit_toolkit as toolkit;
 use netsplit_words::{Lang, Names};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -94,12 +94,12 @@ impl Stage {
     fn open(what: &str) -> Result<Stage, String> {
         let (id, seed) = what.split_once(" seed ").map_or((what, None), |(id, seed)| (id, Some(seed)));
         let text = library::find(id).ok_or_else(|| format!("no scenario {id}"))?;
-        let info = systems::info(&text.system).ok_or("no such system")?;
+        let info = toolkit::info(&text.system).ok_or("no such system")?;
         let mut scenario = scenario::compile(text, info).map_err(|wrong| format!("{wrong:?}"))?;
         if let Some(seed) = seed {
             scenario.plan.seed = seed.parse().map_err(|_| "a seed is a number".to_owned())?;
         }
-        let session = Session::open(scenario.plan.clone(), Default::default(), systems::open).map_err(|e| e.to_string())?;
+        let session = Session::open(scenario.plan.clone(), Default::default(), toolkit::open).map_err(|e| e.to_string())?;
         let context = RowContext { lang: Lang::En, names: Names::new(info, scenario.plan.cluster) };
         Ok(Stage { scenario, session, row_context: context, untold: 0 })
     }

@@ -6,12 +6,12 @@ use netsplit_base::{NodeId, Note};
 use netsplit_contract::inspect::{EntryState, FieldValue};
 use netsplit_contract::run::Run;
 use netsplit_contract::verdict::Status;
+use netsplit_shared_views::notices::notices;
 use netsplit_sim::plan::{
     Action, ChannelPatch, ChannelRule, Cluster, Cut, DiskAct, Generator, Plan, PlannedAction, Selector, Setting,
 };
 use netsplit_sim::trace::{Event, EventKind, Sink};
 use netsplit_toolkit::{info, open};
-use netsplit_view::notices::notices;
 use netsplit_words::Lang;
 use std::ops::Range;
 

@@ -3,9 +3,9 @@
 use crate::foreign::shiviz;
 use netsplit_import::traces::compare::{Comparison, Mark, Side};
 use netsplit_import::traces::{Imported, Trace};
+use netsplit_shared_views::space_time::beside::BesideGraph;
+use netsplit_shared_views::trace_diff::Sentences;
 use netsplit_timeline::causal_graph::Axis;
-use netsplit_view::space_time::beside::BesideGraph;
-use netsplit_view::trace_diff::Sentences;
 use netsplit_words::Lang;
 use proptest::prelude::*;
 

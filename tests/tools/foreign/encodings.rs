@@ -3,7 +3,7 @@
 use netsplit_import::finding::Finding;
 use netsplit_import::histories;
 use netsplit_import::text::Decoder;
-use netsplit_view::findings;
+use netsplit_shared_views::findings;
 use netsplit_words::Lang;
 
 fn little(text: &str) -> Vec<u8> {

@@ -2,7 +2,7 @@
 
 use crate::foreign::{found, jsonl, read, shiviz};
 use netsplit_import::traces::{Format, Imported, Importer, Options};
-use netsplit_view::findings;
+use netsplit_shared_views::findings;
 use netsplit_words::Lang;
 
 const GO: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";

@@ -2,7 +2,7 @@
 
 use netsplit_import::traces::shiviz::{PARSER, PARSER_GO, PARSER_TIMES};
 use netsplit_import::traces::{Event, Imported, Importer, Options};
-use netsplit_view::findings;
+use netsplit_shared_views::findings;
 use netsplit_words::Lang;
 
 const DETECT: Options = Options { format: None, parser: None, delimiter: None };

@@ -3,7 +3,7 @@
 use crate::foreign::{found, jsonl};
 use netsplit_import::traces::trace::FIELDS_MAX;
 use netsplit_import::traces::{Format, Imported, Importer, Options, Trace};
-use netsplit_view::findings;
+use netsplit_shared_views::findings;
 use netsplit_words::Lang;
 
 fn only(imported: &Imported) -> &Trace {

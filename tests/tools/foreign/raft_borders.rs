@@ -1,7 +1,7 @@
 //! Raft logs: which lines belong to one run, and that no guess about it gives a pass. All lines are invented.
 
 use netsplit_import::traces::{Imported, Importer, Options, write};
-use netsplit_view::trace_checks::{Meaning, Wording, checks, verdict};
+use netsplit_shared_views::trace_checks::{Meaning, Wording, checks, verdict};
 use netsplit_words::Lang;
 
 fn import(files: &[&str], parser: Option<&str>) -> Imported {

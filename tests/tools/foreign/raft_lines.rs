@@ -1,7 +1,7 @@
 //! Raft logs: how a line is split into time, server and text, in homework and in the logs of libraries. All lines are invented.
 
 use netsplit_import::traces::{Imported, Importer, Options, Trace};
-use netsplit_view::trace_checks::checks;
+use netsplit_shared_views::trace_checks::checks;
 use netsplit_words::Lang;
 
 fn import(files: &[&str], expects_raft: bool) -> Imported {

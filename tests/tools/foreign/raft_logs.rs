@@ -1,7 +1,7 @@
 //! Raft homework: what its lines state, and what they do and do not prove.
 
 use netsplit_import::traces::{Importer, Options, Trace};
-use netsplit_view::trace_checks::checks;
+use netsplit_shared_views::trace_checks::checks;
 use netsplit_words::Lang;
 
 const EXAMPLE: &str = include_str!("../../../examples/traces/raft-homework.log");

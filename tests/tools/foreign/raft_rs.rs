@@ -2,7 +2,7 @@
 
 use crate::foreign::forms::{open, open_all};
 use netsplit_import::traces::{Imported, Trace};
-use netsplit_view::trace_checks::{Meaning, Wording, verdict};
+use netsplit_shared_views::trace_checks::{Meaning, Wording, verdict};
 use netsplit_words::Lang;
 
 /// A server, a message, and its keys as `key=value;…`.

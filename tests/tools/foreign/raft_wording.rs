@@ -1,7 +1,7 @@
 //! The many wordings of Raft homework: what is understood, what keeps a log from passing, and the user's own patterns.
 
 use netsplit_import::traces::{Importer, Options, Trace};
-use netsplit_view::trace_checks::{Meaning, Wording, verdict};
+use netsplit_shared_views::trace_checks::{Meaning, Wording, verdict};
 use netsplit_words::Lang;
 
 fn import(log: &str, parser: Option<&str>) -> Trace {

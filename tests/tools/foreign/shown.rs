@@ -2,8 +2,8 @@
 
 use netsplit_drawing::palette::Theme;
 use netsplit_drawing::svg::to_svg;
-use netsplit_view::space_time::foreign::{TraceGraph, TraceTexts};
-use netsplit_view::space_time::{Diagram, DiagramOptions};
+use netsplit_shared_views::space_time::foreign::{TraceGraph, TraceTexts};
+use netsplit_shared_views::space_time::{Diagram, DiagramOptions};
 use netsplit_words::Lang;
 
 #[test]

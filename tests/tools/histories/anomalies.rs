@@ -3,7 +3,7 @@
 use crate::histories::{read, script};
 use netsplit_import::histories::Loaded;
 use netsplit_judge::{Budget, Isolation, Model};
-use netsplit_view::history::{Judged, Report};
+use netsplit_shared_views::history::{Judged, Report};
 use netsplit_words::Lang;
 
 fn report(text: &str, model: &str) -> Report {

@@ -1,7 +1,7 @@
 //! Failures whose errors leave the outcome open.
 
 use crate::histories::{judged, script};
-use netsplit_view::history::Check;
+use netsplit_shared_views::history::Check;
 use netsplit_words::Lang;
 
 /// The sentence and the rows of a violation.

@@ -3,7 +3,7 @@
 use crate::histories::{judged, read, script};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::{Form, Scene};
-use netsplit_view::history::{Check, Position};
+use netsplit_shared_views::history::{Check, Position};
 use netsplit_words::Lang;
 
 /// The records of the nemesis for `kill [n1] | start :all`, each written `times` times.

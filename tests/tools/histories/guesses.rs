@@ -4,7 +4,7 @@ use crate::histories::{judged, log, script};
 use netsplit_base::random::{Purpose, Sequence};
 use netsplit_import::histories::{Loaded, Options, Reader};
 use netsplit_judge::{Budget, Isolation, Model};
-use netsplit_view::history::{Check, Judged};
+use netsplit_shared_views::history::{Check, Judged};
 use netsplit_words::Lang;
 
 const LINEARIZABLE: Check = Check::Model(Model::Linearizable);

@@ -3,7 +3,7 @@
 use crate::histories::{judged, script};
 use netsplit_base::random::{Purpose, Sequence};
 use netsplit_judge::{Isolation, Model};
-use netsplit_view::history::Check;
+use netsplit_shared_views::history::Check;
 use netsplit_words::Lang;
 
 #[derive(Clone, Copy, Debug, PartialEq)]

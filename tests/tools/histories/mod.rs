@@ -17,8 +17,8 @@ mod transactions;
 use netsplit_import::histories::{Loaded, Options, Reader};
 use netsplit_import::traces::Finding;
 use netsplit_judge::{Budget, Model};
-use netsplit_view::findings;
-use netsplit_view::history::{Check, Judged, Report};
+use netsplit_shared_views::findings;
+use netsplit_shared_views::history::{Check, Judged, Report};
 use netsplit_words::Lang;
 
 /// Reads a file at once and byte by byte, and checks what every result must satisfy.

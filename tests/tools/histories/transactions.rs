@@ -3,7 +3,7 @@
 use crate::histories::{log, read};
 use netsplit_import::histories::{Loaded, Question};
 use netsplit_judge::{Budget, Model, judge};
-use netsplit_view::history::{Judged, Report};
+use netsplit_shared_views::history::{Judged, Report};
 use netsplit_words::Lang;
 
 fn report_for(model: Model, text: &str) -> Report {

@@ -2,7 +2,7 @@
 
 use crate::judge::generator::Random;
 use netsplit_judge::{Batch, Call, History, Labels, Operation, Outcome, Value};
-use netsplit_view::history::Judged;
+use netsplit_shared_views::history::Judged;
 use netsplit_words::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -7,7 +7,7 @@ use netsplit_scenario::{compile, toml};
 use netsplit_share::{Link, Marks, SavedRun};
 use netsplit_sim::plan::{Moment, Plan};
 use netsplit_sim::trace::NoTrace;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_words::{self as words, Lang, Names};
 
 const NODES: &str = r#"
@@ -31,7 +31,7 @@ settings = { max_inflight = 8 }
 /// Raft, as if single nodes and pairs of them could have settings of their own, and one had names for its values.
 fn info() -> SystemInfo {
     let scopes = &[("heartbeat_us", Scope::Node), ("pre_vote", Scope::Node), ("max_inflight", Scope::Pair)];
-    SystemInfo { scopes, choices: &[("pre_vote", &["off", "on"])], ..*systems::info("raft").expect("Raft") }
+    SystemInfo { scopes, choices: &[("pre_vote", &["off", "on"])], ..*toolkit::info("raft").expect("Raft") }
 }
 
 /// The scenario of a crashed leader with named nodes.
@@ -65,7 +65,7 @@ fn a_scenario_gives_nodes_names_and_settings() {
 
 #[test]
 fn sentences_and_predicates_use_the_names() {
-    let run = systems::open(&with_names()).expect("it opens");
+    let run = toolkit::open(&with_names()).expect("it opens");
     let names = Names::of(&*run);
     assert_eq!(words::node_name(Lang::En, NodeId(1), names.nodes), "New York");
     assert_eq!(words::node_name(Lang::De, NodeId(2), names.nodes), "S3");
@@ -76,8 +76,8 @@ fn sentences_and_predicates_use_the_names() {
 
 #[test]
 fn names_change_no_event() {
-    let mut named = systems::open(&with_names()).expect("it opens");
-    let mut plain = systems::open(&Plan { nodes: Vec::new(), ..with_names() }).expect("it opens");
+    let mut named = toolkit::open(&with_names()).expect("it opens");
+    let mut plain = toolkit::open(&Plan { nodes: Vec::new(), ..with_names() }).expect("it opens");
     for _ in 0..500 {
         named.step(&mut NoTrace);
         plain.step(&mut NoTrace);
@@ -114,5 +114,5 @@ fn invalid_node_names_and_settings_are_refused_with_their_position() {
         assert!(told.contains(place), "{to}: {told}");
     }
     // The system itself has no such settings, and says so.
-    assert!(systems::open(&plan()).err().expect("a refusal").message.contains("cannot be set here"));
+    assert!(toolkit::open(&plan()).err().expect("a refusal").message.contains("cannot be set here"));
 }

@@ -1,7 +1,7 @@
 //! The field that decides, and the sentences about it.
 
 use super::rows;
-use netsplit_view::pattern_match::PatternMatch;
+use netsplit_shared_views::pattern_match::PatternMatch;
 use netsplit_words::Lang;
 
 #[test]

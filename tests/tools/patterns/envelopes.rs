@@ -2,7 +2,7 @@
 
 use super::{list, rows};
 use netsplit_json::{Value, json};
-use netsplit_view::pattern_match::PatternMatch;
+use netsplit_shared_views::pattern_match::PatternMatch;
 use netsplit_words::Lang;
 
 const PATTERN: &str = r#"{"source":["shop"],"detail":{"n":[1]}}"#;

@@ -1,7 +1,7 @@
 //! The likely causes of misses and syntax errors, and the notices about valid patterns.
 
 use super::{list, rows};
-use netsplit_view::pattern_match::PatternMatch;
+use netsplit_shared_views::pattern_match::PatternMatch;
 use netsplit_words::Lang;
 
 #[test]

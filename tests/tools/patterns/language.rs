@@ -1,7 +1,7 @@
 //! What each test accepts, and how fields combine.
 
 use super::{decide, rows};
-use netsplit_pattern::{Json, Pattern};
+use netsplit_event_patterns::{Json, Pattern};
 
 /// Each row has a test, values that it accepts, and values that it rejects. Semicolons separate the values.
 #[track_caller]

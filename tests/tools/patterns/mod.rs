@@ -9,7 +9,7 @@ mod reference;
 mod refusals;
 mod worst_cases;
 
-use netsplit_pattern::{Decision, Pattern};
+use netsplit_event_patterns::{Decision, Pattern};
 
 #[track_caller]
 fn decide(pattern: &str, event: &str) -> Decision {

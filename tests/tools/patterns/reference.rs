@@ -2,7 +2,7 @@
 
 use super::{decide, list};
 use crate::support::cases::case_count;
-use netsplit_pattern::Json;
+use netsplit_event_patterns::Json;
 use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use std::collections::BTreeMap;

@@ -1,8 +1,8 @@
 //! Every cause of a refusal, with its place.
 
 use super::{decide, list, rows};
-use netsplit_pattern::sentences::pattern_refusal;
-use netsplit_pattern::{Cause, Pattern, Place, Refusal};
+use netsplit_event_patterns::sentences::pattern_refusal;
+use netsplit_event_patterns::{Cause, Pattern, Place, Refusal};
 use netsplit_words::Lang;
 
 #[track_caller]

@@ -1,7 +1,7 @@
 //! Inputs at the limits. Backtracking would not finish any of them, and careless recursion would overflow the stack.
 
 use super::{decide, list};
-use netsplit_pattern::{Cause, Json, Pattern, Reason};
+use netsplit_event_patterns::{Cause, Json, Pattern, Reason};
 
 #[test]
 fn the_deepest_inputs_fit_in_the_stack_of_wasm() {

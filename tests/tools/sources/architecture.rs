@@ -10,11 +10,11 @@ use std::path::{Path, PathBuf};
 const LAYERS: [&str; 4] = ["engine", "kit", "app", "browser"];
 
 /// The crates of the application. A system uses none of them, and they use no system.
-const APPLICATION: [&str; 7] = ["timeline", "search", "scenario", "share", "view", "lab", "web"];
+const APPLICATION: [&str; 7] = ["timeline", "search", "scenario", "share", "shared_views", "lab", "web"];
 
 /// The modules that each part of a system may use.
 const PARTS: [(&str, &[&str]); 3] = [
-    ("core", &["base", "json", "node", "pattern", "replicated", "systems::*::core"]),
+    ("core", &["base", "json", "node", "event_patterns", "replicated", "systems::*::core"]),
     (
         "checks",
         &[
@@ -23,7 +23,7 @@ const PARTS: [(&str, &[&str]); 3] = [
             "replicated",
             "judge",
             "node",
-            "pattern",
+            "event_patterns",
             "contract",
             "sim",
             "systems::*::core",
@@ -153,7 +153,7 @@ fn forbidden_uses(module: &str, source: &str) -> Vec<String> {
         let said = words.iter().filter(|word| code.contains(*word) && !ALLOWED.contains(&(module, **word)));
         found.extend(said.map(|word| format!("says {word}: {why}")));
     }
-    let knows_the_browser = ["web", "canvas", "testing", "program::lib"].iter().any(|name| is_in(module, name));
+    let knows_the_browser = ["web", "canvas_painter", "testing", "program::lib"].iter().any(|name| is_in(module, name));
     if code.replace(NATIVE_TESTS, "").contains("target_arch") && !knows_the_browser {
         found.push("says target_arch: only web, canvas, testing and the macro `export!` may".to_owned());
     }
@@ -169,7 +169,7 @@ fn module(root: &Path, file: &Path) -> String {
     } else if LAYERS.contains(&names[0]) {
         names.remove(0);
     }
-    names.join("::")
+    names.join("::").replace('-', "_")
 }
 
 #[test]
@@ -232,7 +232,7 @@ fn the_systems_and_the_application_stand_beside_each_other() {
     for layer in LAYERS {
         let mut users = dependents(layer, "systems");
         // Each small module is a program, which joins the two sides.
-        users.retain(|folder| !folder.ends_with("modules"));
+        users.retain(|folder| !folder.ends_with("small-modules"));
         assert_eq!(users, [] as [PathBuf; 0], "they use a system");
     }
 }
@@ -260,7 +260,7 @@ fn a_forbidden_use_is_noticed() {
     assert!(noticed("systems::raft::journal::roles", "use netsplit_drawing::scene::Scene;"));
     assert!(noticed("search::breadth", "use std::thread;"));
     assert!(noticed("search::work", "use std::collections::HashMap;"));
-    assert!(noticed("view::cluster", "#[cfg(target_arch = \"wasm32\")]"));
+    assert!(noticed("shared_views::cluster", "#[cfg(target_arch = \"wasm32\")]"));
     assert!(!noticed("systems::lock::core::message", "use netsplit_raft::core::Message;"));
 }
 
@@ -272,7 +272,7 @@ const NAME_SYSTEMS: [&str; 9] = [
     "share::saved",
     "share::link::phrases",
     // Examples and defaults.
-    "format::toml::grammar",
+    "scenario_syntax::toml::grammar",
     "bin::netsplit::mutants",
     "bin::netsplit::new",
     // The names for `--model`.
@@ -288,9 +288,9 @@ const NAMESAKES: [(&str, &str); 8] = [
     ("toolkit::programs", "own"),
     ("scenario::library", "clock"),
     ("lab::cards", "clock"),
-    ("view::cluster::conflict", "clock"),
+    ("shared_views::cluster::conflict", "clock"),
     ("lab::run::reading", "commit"),
-    ("view::history::transactions", "own"),
+    ("shared_views::history::transactions", "own"),
     ("scenario::program_file", "raft"),
 ];
 
@@ -311,7 +311,8 @@ fn the_application_names_no_system() {
     let mut complaints = Vec::new();
     for file in sources(&root) {
         let module = module(&root, &file);
-        let is_above = APPLICATION.iter().chain(&["bin", "format", "testing", "toolkit"]).any(|name| is_in(&module, name));
+        let is_above =
+            APPLICATION.iter().chain(&["bin", "scenario_syntax", "testing", "toolkit"]).any(|name| is_in(&module, name));
         if is_above && !module.contains("tests") && !NAME_SYSTEMS.iter().any(|free| is_in(&module, free)) {
             let named = systems_in(&fs::read_to_string(&file).expect("a readable source"));
             let named = named.into_iter().filter(|id| !NAMESAKES.contains(&(&module, id)));

@@ -5,7 +5,7 @@
 
 use netsplit_lab as lab;
 use netsplit_scenario as scenario;
-use netsplit_view as view;
+use netsplit_shared_views as shared_views;
 use regex_lite::{Captures, Regex};
 use std::collections::BTreeMap;
 use std::{env, fs};
@@ -81,20 +81,20 @@ fn declarations() -> String {
         netsplit_search { Progress }
         netsplit_sim::action_facts { ActionKind }
         netsplit_toolkit::controls { CommandGroup, SwitchGroup }
-        view::notices { NoticeRow }
-        view::pattern_match { PatternMatch }
-        view::problem { Problem }
-        view::rows { AskRow, CutRow, EnabledRow, EntryRow, FateRow, GroupRow, LinkRow, MessageRow, NodeRow, OperationRow }
-        view::rows { LessonParts, RulesText, ScenarioText, CategoryRow, SystemText, VerdictRow }
-        view::rows { ChallengeRow, CourseRow }
-        view::rows { LieRow, TraitorRow, TurnRow }
-        view::rows::exercise { ExerciseRow, TestReport }
-        view::sentences { FindingRow }
-        view::trace_checks { TraceVerdict }
-        view::trace_diff { TraceDiffRow }
-        view::help { HelpText }
-        view::history { CheckRow, Page, Report }
-        view::trace_report { FileRow }
+        shared_views::notices { NoticeRow }
+        shared_views::pattern_match { PatternMatch }
+        shared_views::problem { Problem }
+        shared_views::rows { AskRow, CutRow, EnabledRow, EntryRow, FateRow, GroupRow, LinkRow, MessageRow, NodeRow, OperationRow }
+        shared_views::rows { LessonParts, RulesText, ScenarioText, CategoryRow, SystemText, VerdictRow }
+        shared_views::rows { ChallengeRow, CourseRow }
+        shared_views::rows { LieRow, TraitorRow, TurnRow }
+        shared_views::rows::exercise { ExerciseRow, TestReport }
+        shared_views::sentences { FindingRow }
+        shared_views::trace_checks { TraceVerdict }
+        shared_views::trace_diff { TraceDiffRow }
+        shared_views::help { HelpText }
+        shared_views::history { CheckRow, Page, Report }
+        shared_views::trace_report { FileRow }
         lab::compare { ComparedRow, DivergenceRow }
         lab::cue { StopsRow }
         lab::explore { ExplorableRow }

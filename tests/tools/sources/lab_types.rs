@@ -8,11 +8,11 @@ use netsplit_drawing::layout::ViewOptions;
 use netsplit_json::Value;
 use netsplit_judge::Model;
 use netsplit_lab::playback::{StoryStepRow, TickRow};
+use netsplit_shared_views::notices::notices;
 use netsplit_sim::plan::{
     Action, ChannelPatch, ChannelRule, ClockAct, ClockPlan, Cluster, Cut, Generator, MessageAct, Plan, Selector,
 };
 use netsplit_timeline::Stop;
-use netsplit_view::notices::notices;
 use netsplit_words::Lang;
 use regex_lite::Regex;
 use serde::Serialize;
@@ -209,13 +209,13 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
 #[test]
 fn cards_and_texts_of_all_scenarios_fit_their_declared_types() {
     let mut seen = Seen { types: declarations(), count: BTreeMap::new() };
-    seen.all("ScenarioCard", &netsplit_view::rows::cards(Lang::En));
-    seen.all("Shelf", &netsplit_view::rows::shelves(Lang::En));
-    seen.check("Course", &netsplit_view::rows::course(Lang::En));
+    seen.all("ScenarioCard", &netsplit_shared_views::rows::cards(Lang::En));
+    seen.all("Shelf", &netsplit_shared_views::rows::shelves(Lang::En));
+    seen.check("Course", &netsplit_shared_views::rows::course(Lang::En));
     for scenario in scenario_sample(15, netsplit_scenario::library::all()) {
         let info = netsplit_toolkit::info(&scenario.system).expect("the system exists");
         let compiled = netsplit_scenario::compile(scenario, info).expect("built-in scenarios compile");
-        seen.check("ScenarioText", &netsplit_view::rows::ScenarioText::new(Lang::En, &compiled.lesson));
+        seen.check("ScenarioText", &netsplit_shared_views::rows::ScenarioText::new(Lang::En, &compiled.lesson));
         seen.check("Plan", &netsplit_share::SavedRun::new(compiled.plan.clone()));
         let lab = lab_of(compiled.plan);
         seen.check("SystemText", &lab.run().system());
@@ -238,8 +238,8 @@ fn cards_and_texts_of_all_scenarios_fit_their_declared_types() {
 fn rows_of_foreign_traces_fit_their_declared_types() {
     use netsplit_import::traces::compare::Comparison;
     use netsplit_import::traces::{Format, Importer, Options};
-    use netsplit_view::trace_diff::{Sentences, TraceDiffRow};
-    use netsplit_view::trace_report::{FileRow, TraceEventRow};
+    use netsplit_shared_views::trace_diff::{Sentences, TraceDiffRow};
+    use netsplit_shared_views::trace_report::{FileRow, TraceEventRow};
     let mut seen = Seen { types: declarations(), count: BTreeMap::new() };
     let lines = concat!(
         r#"{"host":"a","clock":{"a":1},"event":"x","at_us":1,"size":2}"#,

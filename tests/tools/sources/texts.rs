@@ -9,13 +9,13 @@ use netsplit_contract::verdict::ViolationEvidence;
 use netsplit_node::{Class, MessageKind, Shape};
 use netsplit_raft::core::notes;
 use netsplit_registry::SYSTEMS;
+use netsplit_shared_views::findings;
+use netsplit_shared_views::sentences::*;
 use netsplit_sim::plan::{Action, Cluster, Refusal};
 use netsplit_sim::plan::{ChannelPatch, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Operation, Plan, Selector};
 use netsplit_sim::trace::Event;
 use netsplit_sim::trace::{EventKind, Loss, NoTrace};
 use netsplit_sim::traitor::{self, TraitorAct};
-use netsplit_view::findings;
-use netsplit_view::sentences::*;
 use netsplit_words::*;
 use std::collections::BTreeSet;
 
@@ -788,7 +788,7 @@ fn a_server_that_refuses_a_request_gives_its_reason_and_a_hint() {
         notes::ALL.iter().map(|kind| kind.key).skip_while(|key| *key != notes::REFUSES_NOT_LEADER.key).collect();
     assert_eq!(keys.len(), 12);
     for (lang, key) in Lang::ALL.into_iter().flat_map(|lang| keys.iter().map(move |key| (lang, *key))) {
-        let problem = netsplit_view::problem::Problem::refused(lang, &Refusal::NothingToDo(key), &names());
+        let problem = netsplit_shared_views::problem::Problem::refused(lang, &Refusal::NothingToDo(key), &names());
         assert_eq!(
             (problem.code, Some(problem.message.as_str())),
             ("refused", text(lang, &format!("error.nothing-to-do.{key}")))

@@ -16,12 +16,12 @@ use netsplit_contract::pair::part;
 use netsplit_scenario::schema::{Expect, Scenario, Story};
 use netsplit_scenario::write::played::{EVENTS_MAX, Obstacle, PlayedRun, STEPS_MAX, followed, refusal};
 use netsplit_scenario::{file, write};
+use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::Intervention;
 use netsplit_timeline::player::Player;
 use netsplit_timeline::steps::Point;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::given::{Answers, GivenAnswer};
-use netsplit_view::problem::Problem;
 use netsplit_words::{self as words, render};
 use stops::Account;
 
@@ -97,7 +97,7 @@ fn own_question(open: &OpenRun, played: &PlayedRun) -> String {
     if let Some(asked) = last_question(open, played, Answers::Hidden) {
         return asked.headline;
     }
-    let service = systems::service_at(part(played.end.run(), RunSide::First), played.end_us());
+    let service = toolkit::service_at(part(played.end.run(), RunSide::First), played.end_us());
     let key = if service.is_none_or(|service| service.has_users) { "made.question" } else { "made.question.nodes" };
     words::word(open.lang(), key).to_owned()
 }
@@ -140,7 +140,7 @@ fn expect_ending(open: &OpenRun, played: &PlayedRun, which: RunSide, scenario: &
     let prefix = if which == RunSide::Second { "second " } else { "" };
     let when = played.when_ended();
     let mut sentences = Vec::new();
-    if let Some(service) = systems::service_at(run, played.end_us()) {
+    if let Some(service) = toolkit::service_at(run, played.end_us()) {
         let state = service.state.name();
         let subject = if service.has_users { "service" } else { "nodes" };
         let why = words::format(lang, &format!("made.{subject}.{state}"), &[]);

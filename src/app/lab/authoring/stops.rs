@@ -7,10 +7,10 @@ use netsplit_base::RunSide;
 use netsplit_base::sorted::sort_few;
 use netsplit_scenario::measure::as_template;
 use netsplit_scenario::write::played::PlayedRun;
+use netsplit_shared_views::problem::Problem;
 use netsplit_timeline::player::Player;
 use netsplit_timeline::steps::Point;
 use netsplit_toolkit::given::Answers;
-use netsplit_view::problem::Problem;
 use netsplit_words as words;
 
 /// The most stops for key events, and likewise for a run's outages. A longer run keeps a sample, and its longest outages.

@@ -3,7 +3,7 @@
 use crate::playback::Playback;
 use crate::press::{Pressed, sentence};
 use netsplit_base::{Level, RunSide};
-use netsplit_view::rows::{EventRow, VerdictRow};
+use netsplit_shared_views::rows::{EventRow, VerdictRow};
 use netsplit_words as words;
 use serde::Serialize;
 

@@ -4,11 +4,11 @@ use crate::run::OpenRun;
 use netsplit_contract::inspect::Status;
 use netsplit_scenario::predicate;
 use netsplit_search::{Bounds, Goal, Method, Query, Seeds};
+use netsplit_shared_views::problem::Problem;
+use netsplit_shared_views::sentences;
 use netsplit_sim::plan::{Cluster, Moment, Plan};
 use netsplit_sim::resize::resized;
-use netsplit_toolkit as systems;
-use netsplit_view::problem::Problem;
-use netsplit_view::sentences;
+use netsplit_toolkit as toolkit;
 use serde::Serialize;
 use std::ops::RangeInclusive;
 
@@ -68,7 +68,7 @@ impl Explorer<'_> {
     pub fn explorable(&self) -> ExplorableRow {
         let (plan, run) = (self.focused_plan(false), self.run.session().part(self.run.focus()));
         let servers = plan.cluster.servers;
-        let opens = |size: &u16| *size == servers || with_servers(&plan, *size).is_some_and(|plan| systems::open(&plan).is_ok());
+        let opens = |size: &u16| *size == servers || with_servers(&plan, *size).is_some_and(|plan| toolkit::open(&plan).is_ok());
         let mut sizes: Vec<u16> = SIZES.filter(opens).collect();
         if !SIZES.contains(&servers) {
             sizes.insert(sizes.partition_point(|size| *size < servers), servers);
@@ -105,7 +105,7 @@ impl Explorer<'_> {
         if !with_actions {
             plan.interventions.clear();
         }
-        if self.run.is_pair() { systems::alone(&plan, self.run.focus()) } else { plan }
+        if self.run.is_pair() { toolkit::alone(&plan, self.run.focus()) } else { plan }
     }
 
     fn goal_of(&self, options: &Options, plan: &Plan) -> Result<Goal, Problem> {
@@ -118,7 +118,7 @@ impl Explorer<'_> {
             }
             (Some(property), None) => Ok(Goal::Violation(property.clone())),
             (None, Some(until)) => {
-                let run = systems::open(plan).map_err(|error| Problem::of_plan(lang, error))?;
+                let run = toolkit::open(plan).map_err(|error| Problem::of_plan(lang, error))?;
                 let condition = predicate::parse_in(until, &*run);
                 condition.map(Goal::Condition).map_err(|wrong| Problem::of_text("bad-predicate", "options.until", &wrong))
             }
@@ -137,5 +137,5 @@ impl Explorer<'_> {
 
 /// The plan with this many servers; `None` if their number follows from its settings.
 fn with_servers(plan: &Plan, servers: u16) -> Option<Plan> {
-    systems::size::servers_for(plan).is_none().then(|| resized(plan, Cluster { servers, ..plan.cluster }))
+    toolkit::size::servers_for(plan).is_none().then(|| resized(plan, Cluster { servers, ..plan.cluster }))
 }

@@ -7,13 +7,13 @@ use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::pair::part;
 use netsplit_contract::run::Run;
+use netsplit_shared_views::rows::RowContext;
+use netsplit_shared_views::sentences::action_sentence;
 use netsplit_sim::links::Link;
 use netsplit_sim::plan::Action;
 use netsplit_timeline::player::Player;
 use netsplit_toolkit::topology::Topology;
 use netsplit_toolkit::topology_of;
-use netsplit_view::rows::RowContext;
-use netsplit_view::sentences::action_sentence;
 use netsplit_words::render::Arg;
 use netsplit_words::{self as words, render};
 

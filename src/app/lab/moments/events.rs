@@ -4,7 +4,7 @@ use super::lookahead::KeyEvent;
 use super::{KeyMoment, MomentKind, Part};
 use crate::run::OpenRun;
 use netsplit_base::Level;
-use netsplit_view::rows::{EventRow, RowContext};
+use netsplit_shared_views::rows::{EventRow, RowContext};
 use netsplit_words::render::Arg;
 use netsplit_words::{self as words, render};
 

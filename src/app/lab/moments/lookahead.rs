@@ -2,13 +2,13 @@
 
 use netsplit_base::{NodeId, Note, RunSide};
 use netsplit_contract::pair::part;
+use netsplit_shared_views::rows::is_action;
 use netsplit_sim::plan::Intervention;
 use netsplit_sim::trace::{Event, Sink};
 use netsplit_timeline::player::Player;
 use netsplit_timeline::{Session, Stepped};
 use netsplit_toolkit::key_events::{KeyEventKind, Occurrence};
 use netsplit_toolkit::narration_of;
-use netsplit_view::rows::is_action;
 
 // These times are on screen, at the chosen speed, in milliseconds.
 /// How far the lookahead looks ahead.

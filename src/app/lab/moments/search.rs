@@ -7,6 +7,7 @@ use crate::run::replica::all_of;
 use crate::run::{OpenRun, SLICE, Spent};
 use netsplit_base::{RunSide, sorted};
 use netsplit_contract::pair::part;
+use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::{Action, Moment};
 use netsplit_sim::trace::{Boot, Event};
 use netsplit_timeline::MarkShape;
@@ -16,7 +17,6 @@ use netsplit_timeline::steps::Point;
 use netsplit_toolkit::board::BoardSpec;
 use netsplit_toolkit::board::OwnFault;
 use netsplit_toolkit::narration_of;
-use netsplit_view::problem::Problem;
 
 /// Finds the places first, and then visits each one for its words.
 pub(crate) struct KeyMomentSearch {

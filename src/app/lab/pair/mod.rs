@@ -10,9 +10,9 @@ use crate::stage::Stage;
 use netsplit_base::RunSide;
 use netsplit_contract::run::Run;
 use netsplit_judge::Model;
+use netsplit_shared_views::history::StandingRow;
+use netsplit_shared_views::rows::MutantRow;
 use netsplit_toolkit::{entry, mode_of, views_of};
-use netsplit_view::history::StandingRow;
-use netsplit_view::rows::MutantRow;
 use netsplit_words as words;
 use serde::Serialize;
 

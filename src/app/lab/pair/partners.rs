@@ -8,7 +8,7 @@ use netsplit_contract::pair::part;
 use netsplit_contract::run::Run;
 use netsplit_sim::pair::SecondRun;
 use netsplit_sim::plan::{Action, Operation, Plan, Setting};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use serde::Serialize;
 
 /// A second run of another system that the page can offer.
@@ -30,8 +30,8 @@ impl OpenRun {
         let plan = self.session().plan().alone(RunSide::First);
         let own = self.session().part(RunSide::First);
         let shared_verbs = |info: &SystemInfo| info.verbs.iter().filter(|verb| own.info().verbs.contains(verb)).count();
-        let mut others = systems::systems();
-        others.retain(|info| info.id != plan.system && !systems::runs_programs(info.id) && shared_verbs(info) > 0);
+        let mut others = toolkit::systems();
+        others.retain(|info| info.id != plan.system && !toolkit::runs_programs(info.id) && shared_verbs(info) > 0);
         sort_few(&mut others, |a, b| shared_verbs(a) > shared_verbs(b));
         let mut partners: Vec<Partner> = Vec::new();
         for info in others {
@@ -40,7 +40,7 @@ impl OpenRun {
             });
             for settings in [Vec::new()].into_iter().chain(choices) {
                 let second = SecondRun { system: Some(info.id.to_owned()), settings, ..SecondRun::default() };
-                let Ok(pair) = systems::open(&Plan { second: Some(second.clone()), ..plan.clone() }) else { continue };
+                let Ok(pair) = toolkit::open(&Plan { second: Some(second.clone()), ..plan.clone() }) else { continue };
                 let other = part(&*pair, RunSide::Second);
                 let title = self.title_of(other, self.own_name(other));
                 if takes_the_same_requests(own, other, &plan) && partners.iter().all(|known| known.title != title) {

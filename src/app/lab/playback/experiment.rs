@@ -5,14 +5,14 @@ use super::rows::CursorRow;
 use super::transport::JobId;
 use netsplit_contract::run::Run;
 use netsplit_scenario::measure::Reading;
+use netsplit_shared_views::rows::{RowContext, outcome};
+use netsplit_shared_views::sentences::{action_title, extra_actions_sentence};
 use netsplit_sim::action_facts::Repair;
 use netsplit_sim::links::Links;
 use netsplit_sim::plan::{Action, Cut, Plan};
 use netsplit_timeline::steps::after;
 use netsplit_timeline::{Error, NextMove};
 use netsplit_toolkit::controls::{Change, Switch};
-use netsplit_view::rows::{RowContext, outcome};
-use netsplit_view::sentences::{action_title, extra_actions_sentence};
 use netsplit_words::Lang;
 use serde::Serialize;
 

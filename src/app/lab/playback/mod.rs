@@ -65,10 +65,10 @@ use moves::Moves;
 use netsplit_base::Level;
 use netsplit_scenario::Compiled;
 use netsplit_share::link::Link;
+use netsplit_shared_views::rows::EventRow;
 use netsplit_sim::plan::Moment;
 use netsplit_timeline::{Predicate, Session, StepKind, Stop};
 use netsplit_toolkit::given::Answers;
-use netsplit_view::rows::EventRow;
 use netsplit_words as words;
 use transport::{CALL_EVENTS, Transport};
 

@@ -11,10 +11,10 @@ use crate::moments::{KeyEvent, Lookahead, press_length};
 use crate::run::Spent;
 use crate::run::kind::RunKind;
 use crate::stage::MomentCallout;
+use netsplit_shared_views::rows::EventRow;
 use netsplit_sim::plan::Action;
 use netsplit_timeline::player::Player;
 use netsplit_timeline::{BranchId, Session, Stop};
-use netsplit_view::rows::EventRow;
 use serde::Serialize;
 
 // Distances are times on screen at the chosen speed, in milliseconds. A factor multiplies that speed.

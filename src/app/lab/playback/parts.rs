@@ -11,8 +11,8 @@ use netsplit_base::RunSide;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
 use netsplit_scenario::schema::Scenario;
+use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::Moment;
-use netsplit_view::problem::Problem;
 
 impl Playback {
     /// The run, with its rows at the cursor.

@@ -2,8 +2,8 @@
 
 use super::Playback;
 use super::transport::PausedBy;
+use netsplit_shared_views::rows::EventRow;
 use netsplit_timeline::Stop;
-use netsplit_view::rows::EventRow;
 use serde::Serialize;
 
 /// The result of one tick.

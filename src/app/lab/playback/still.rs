@@ -8,7 +8,7 @@ use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
 pub use netsplit_drawing::still::Still;
 use netsplit_judge::Model;
-use netsplit_view::history::Position;
+use netsplit_shared_views::history::Position;
 use netsplit_words as words;
 
 /// Where the sentence about the moment goes.

@@ -5,10 +5,10 @@
 use super::Playback;
 use crate::run::Spent;
 use crate::run::moved_ending::{SampleRow, is_on_time};
+use netsplit_shared_views::problem::Problem;
 use netsplit_timeline::BranchId;
 use netsplit_timeline::moving::Press;
 use netsplit_timeline::session::Trial;
-use netsplit_view::problem::Problem;
 use netsplit_words::{self as words, Lang, render};
 use serde::Serialize;
 use std::sync::Arc;

@@ -4,8 +4,8 @@ use crate::run::OpenRun;
 use netsplit_base::NodeId;
 use netsplit_scenario::compile;
 use netsplit_scenario::lesson::node_named;
+use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::{Action, Cut, Operation};
-use netsplit_view::problem::Problem;
 
 /// What the reader asks for with one press. The lab finds the actions for it at the cursor.
 #[derive(Clone, Debug, PartialEq)]

@@ -2,10 +2,10 @@
 
 use super::Context;
 use crate::playback::Playback;
+use netsplit_shared_views::problem::Problem;
+use netsplit_shared_views::rows::ChallengeRow;
 use netsplit_sim::plan::{Action, Cut, Intervention};
 use netsplit_sim::repartition::without_renewals;
-use netsplit_view::problem::Problem;
-use netsplit_view::rows::ChallengeRow;
 
 /// An embed's range of time and choice of actions.
 #[derive(Clone, Debug)]

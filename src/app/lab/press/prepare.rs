@@ -4,10 +4,10 @@ use super::{Chosen, Context, Intent};
 use crate::playback::Playback;
 use crate::run::OpenRun;
 use crate::run::branches::aimed;
+use netsplit_shared_views::problem::Problem;
 use netsplit_sim::links::Links;
 use netsplit_sim::plan::{Action, Cut};
 use netsplit_timeline::Error;
-use netsplit_view::problem::Problem;
 
 /// A press that is not refused.
 pub(super) enum Prepared {

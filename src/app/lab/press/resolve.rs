@@ -4,8 +4,8 @@ use super::{Chosen, Context, Intent, NodeVerb};
 use crate::board::Press;
 use crate::playback::Playback;
 use netsplit_base::NodeId;
+use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::{Action, Cut};
-use netsplit_view::problem::Problem;
 use netsplit_words as words;
 
 impl From<Press> for Chosen {

@@ -3,8 +3,8 @@
 use super::{Context, Pressed, is_on_one_item, sentence};
 use crate::playback::Playback;
 use netsplit_base::RunSide;
+use netsplit_shared_views::problem::Problem;
 use netsplit_timeline::NextMove;
-use netsplit_view::problem::Problem;
 use serde::Serialize;
 
 /// The step whose button takes its actions now.

@@ -4,9 +4,9 @@ use super::{Limits, Pressed, sentence};
 use crate::playback::{MovableRow, Playback};
 use crate::run::presses::own_actions;
 use netsplit_base::Level;
+use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::Intervention;
 use netsplit_timeline::session::new_cut;
-use netsplit_view::problem::Problem;
 use netsplit_words as words;
 
 impl Playback {

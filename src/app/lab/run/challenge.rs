@@ -5,10 +5,10 @@ use super::kind::RunKind;
 use netsplit_scenario::Compiled;
 use netsplit_scenario::challenge::{Attempt, AttemptStatus, LastReplay};
 use netsplit_scenario::measure::Reading;
+use netsplit_shared_views::rows::{ChallengePart, ChallengeResult, ChallengeRow};
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::Session;
 use netsplit_timeline::steps::Point;
-use netsplit_view::rows::{ChallengePart, ChallengeResult, ChallengeRow};
 use netsplit_words::Lang;
 
 /// Finding a result may take a replay, and the page asks in every frame.

@@ -5,13 +5,13 @@ use netsplit_base::NodeId;
 use netsplit_contract::holds;
 use netsplit_contract::inspect::{NodeStatus, Scope};
 use netsplit_contract::run::Run;
+use netsplit_shared_views::notices::{NoticeRow, notices};
+use netsplit_shared_views::skipped;
+use netsplit_shared_views::skipped::Extent;
 use netsplit_sim::links::Link;
 use netsplit_sim::plan::{Action, Cut, Plan};
 use netsplit_toolkit::controls::{Board, CommandGroup, Switch, SwitchGroup};
 use netsplit_toolkit::{Entry, Playground, entry, mode_of, playground_of, size};
-use netsplit_view::notices::{NoticeRow, notices};
-use netsplit_view::skipped;
-use netsplit_view::skipped::Extent;
 use netsplit_words as words;
 use serde::Serialize;
 

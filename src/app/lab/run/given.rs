@@ -4,13 +4,13 @@ use super::OpenRun;
 use netsplit_base::RunSide;
 use netsplit_contract::pair::part;
 use netsplit_drawing::layout::ViewOptions;
+use netsplit_shared_views::problem::Problem;
+use netsplit_shared_views::rows::RowContext;
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::player::Player;
 use netsplit_toolkit::given::{Answers, GivenAnswer, Mistake, Question};
 use netsplit_toolkit::past::Past;
-use netsplit_toolkit::{self as systems, ViewInput};
-use netsplit_view::problem::Problem;
-use netsplit_view::rows::RowContext;
+use netsplit_toolkit::{self as toolkit, ViewInput};
 use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 
@@ -39,13 +39,13 @@ pub struct GivenRow {
 
 impl OpenRun {
     pub(crate) fn question(&self) -> Option<&'static Question> {
-        systems::question(self.session.run().info().id)
+        toolkit::question(self.session.run().info().id)
     }
 
     /// The form for a starting point; `None` if the system has none.
     pub fn given(&self) -> Option<GivenRow> {
         let plan = &self.plans[0];
-        let question = systems::question(&plan.system)?;
+        let question = toolkit::question(&plan.system)?;
         let word =
             |part: &str| words::text(self.row_context().lang, &format!("{}.given.{part}", plan.system)).unwrap_or_default();
         let text = (question.text)(plan);
@@ -68,12 +68,12 @@ impl OpenRun {
     /// The plan of a playground that starts from this text. An error's place is `text`, or `text:LINE`.
     pub fn given_plan(&self, text: &str) -> Result<Plan, Problem> {
         let lang = self.row_context().lang;
-        let question = systems::question(&self.plans[0].system).ok_or_else(|| Problem::new(lang, "nothing-given", "", &[]))?;
+        let question = toolkit::question(&self.plans[0].system).ok_or_else(|| Problem::new(lang, "nothing-given", "", &[]))?;
         if text.chars().count() > TEXT_MAX {
             return Err(Problem::new(lang, "given-too-long", "text", &[("max", &TEXT_MAX.to_string())]));
         }
         let plan = (question.read)(text, lang).map_err(|mistake| problem_of(lang, mistake))?;
-        systems::open(&plan).map_err(|error| Problem::of_plan(lang, error))?;
+        toolkit::open(&plan).map_err(|error| Problem::of_plan(lang, error))?;
         Ok(plan)
     }
 

@@ -37,6 +37,7 @@ use netsplit_contract::run::Run;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_scenario::{Compiled, Lesson};
 use netsplit_share::Origin;
+use netsplit_shared_views::rows::RowContext;
 use netsplit_sim::plan::{Intervention, Plan};
 use netsplit_timeline::steps::Steps;
 use netsplit_timeline::{Predicate, Session};
@@ -44,7 +45,6 @@ use netsplit_toolkit::ViewInput;
 use netsplit_toolkit::fault_log::FaultLog;
 use netsplit_toolkit::given::Answers;
 use netsplit_toolkit::past::Past;
-use netsplit_view::rows::RowContext;
 use netsplit_words::{self as words, Names};
 use std::cell::RefCell;
 

@@ -6,8 +6,8 @@ use netsplit_contract::inspect::{FieldValue, Status};
 use netsplit_contract::pair::part;
 use netsplit_scenario::Lesson;
 use netsplit_scenario::measure::{Reading, measures_in};
+use netsplit_shared_views::rows::{EndingRow, filled_text, lesson_text};
 use netsplit_sim::plan::Intervention;
-use netsplit_view::rows::{EndingRow, filled_text, lesson_text};
 use netsplit_words::{self as words, Lang, render};
 use serde::Serialize;
 

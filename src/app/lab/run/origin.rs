@@ -6,8 +6,8 @@ use netsplit_json::to_json;
 use netsplit_scenario::suggestion::{Rehearsal, rehearse, suggestions};
 use netsplit_scenario::{free_play, library};
 use netsplit_share::{Origin, SavedRun};
+use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::Plan;
-use netsplit_view::problem::Problem;
 use serde::Serialize;
 
 /// Where the cursor is in the film with which a run opened.

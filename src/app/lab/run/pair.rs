@@ -5,12 +5,12 @@ use netsplit_base::{Level, RunSide};
 use netsplit_contract::inspect::{OperationView, SettingInfo};
 use netsplit_contract::pair::Difference;
 use netsplit_contract::run::Run;
+use netsplit_shared_views::rows::{EventRow, RowContext, is_action, system_name};
+use netsplit_shared_views::sentences;
 use netsplit_sim::plan::Action;
 use netsplit_sim::trace::Event;
 use netsplit_toolkit::no_effect;
 use netsplit_toolkit::no_effect::Part;
-use netsplit_view::rows::{EventRow, RowContext, is_action, system_name};
-use netsplit_view::sentences;
 use netsplit_words as words;
 use serde::Serialize;
 

@@ -7,7 +7,7 @@ use netsplit_scenario::suggestion::{suggestions, translated};
 use netsplit_scenario::{free_play, library};
 use netsplit_sim::plan::{Cluster, KEPT_BEHAVIOUR, Plan};
 use netsplit_sim::resize::resized;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::given::Question;
 use netsplit_toolkit::playground::{CLOCK, Control, Options, TRAFFIC, setting_value};
 use netsplit_words::{self as words, Lang};
@@ -119,7 +119,7 @@ impl OpenRun {
 
     /// The ids that [`Setup::omitted`] lists for every run.
     pub(crate) fn omitted(&self) -> Vec<&'static str> {
-        let omitted_for = |plan: &Plan| systems::playground_of(&plan.system).setup.map_or(&[][..], |setup| (setup.omitted)(plan));
+        let omitted_for = |plan: &Plan| toolkit::playground_of(&plan.system).setup.map_or(&[][..], |setup| (setup.omitted)(plan));
         let mut ids = omitted_for(&self.plans[0]).to_vec();
         ids.retain(|id| self.plans.iter().all(|plan| omitted_for(plan).contains(id)));
         ids
@@ -181,13 +181,13 @@ fn with_steady_traffic(playground: &PlaygroundRun, scripted: &Plan, usual: &Plan
     }
     for setting in &scripted.settings {
         if setting.value != setting_value(original, &setting.name) {
-            systems::playground::set(&mut plan, &setting.name, setting.value);
+            toolkit::playground::set(&mut plan, &setting.name, setting.value);
         }
     }
     if scripted.second != original.second {
         plan.second = scripted.second.clone();
     }
-    systems::sized(plan)
+    toolkit::sized(plan)
 }
 
 fn suggestion_row(lang: Lang, playground: &Scenario, suggestion: &'static Suggestion) -> SuggestionRow {

@@ -4,13 +4,13 @@ use super::OpenRun;
 use netsplit_contract::program::unchangeable;
 use netsplit_contract::run::Run;
 use netsplit_scenario::Lesson;
+use netsplit_shared_views::problem::Problem;
+use netsplit_shared_views::rows::lesson_text;
 use netsplit_sim::plan::{Action, Intervention};
 use netsplit_sim::repartition::{repartitions, without_renewals};
 use netsplit_timeline::moving::{Press, is_movable, range_of};
 use netsplit_timeline::{BranchId, Session};
 use netsplit_toolkit::controls::Change;
-use netsplit_view::problem::Problem;
-use netsplit_view::rows::lesson_text;
 use netsplit_words as words;
 use std::ops::{Range, RangeInclusive};
 

@@ -3,12 +3,12 @@
 use super::OpenRun;
 use netsplit_base::{EventId, Level, NodeId, RunSide};
 use netsplit_drawing::selectable::Selectable;
+use netsplit_shared_views::rows::{EventRow, NoteRow, RowContext};
+use netsplit_shared_views::sentences::message_sentence;
 use netsplit_sim::trace::{Event, EventKind};
 use netsplit_timeline::causal_graph::CausalGraph;
 use netsplit_toolkit::program_facts;
 use netsplit_toolkit::programs::{Cause, CodePlace, Halt, ProgramFacts, SentMessage};
-use netsplit_view::rows::{EventRow, NoteRow, RowContext};
-use netsplit_view::sentences::message_sentence;
 use netsplit_words as words;
 use serde::Serialize;
 

@@ -7,16 +7,16 @@ use netsplit_base::{EventId, Level, NodeId, Note, RunSide};
 use netsplit_contract::inspect::{NodeBefore, NodeStatus, SystemInfo, Verdict};
 use netsplit_contract::mixed::Systems;
 use netsplit_contract::run::Run;
+use netsplit_shared_views::help::HelpText;
+use netsplit_shared_views::rows::{
+    About, AskRow, CutRow, EnabledRow, EntryRow, EventRow, FateRow, GroupRow, LinkRow, MessageRow, NodeRow, NumberRow,
+    OperationRow, RowContext, RulesText, SystemText, VerdictRow, is_action,
+};
+use netsplit_shared_views::sentences;
 use netsplit_sim::plan::{Action, Intervention, Operation};
 use netsplit_sim::trace::Event;
 use netsplit_timeline::{Before, Mark, MarkShape};
 use netsplit_toolkit::{Number, caption_facts, entry, narration_of, pictures_of, program_facts, topology_of, views_of};
-use netsplit_view::help::HelpText;
-use netsplit_view::rows::{
-    About, AskRow, CutRow, EnabledRow, EntryRow, EventRow, FateRow, GroupRow, LinkRow, MessageRow, NodeRow, NumberRow,
-    OperationRow, RowContext, RulesText, SystemText, VerdictRow, is_action,
-};
-use netsplit_view::sentences;
 use netsplit_words::{self as words, playground_sentence};
 use std::ops::Range;
 

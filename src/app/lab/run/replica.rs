@@ -3,11 +3,11 @@
 use super::kind::RunKind;
 use super::{Goals, OpenRun, SLICE, Spent};
 use netsplit_scenario::{Lesson, free_play, library};
+use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::Moment;
 use netsplit_timeline::{Config, Session};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::given::Question;
-use netsplit_view::problem::Problem;
 
 /// The speed of a system without a scenario, in microseconds per millisecond on screen.
 const PLAIN_SPEED: f64 = 100.0;
@@ -19,7 +19,7 @@ impl OpenRun {
         if self.code_waits() {
             return Err(Problem::new(lang, "code-waits", "", &[]));
         }
-        let opened = Session::open(self.session.plan(), Config::default(), systems::open);
+        let opened = Session::open(self.session.plan(), Config::default(), toolkit::open);
         let session = opened.map_err(|error| Problem::of_plan(lang, error))?;
         let mut replica = match (&self.kind, self.kind.scenario()) {
             (RunKind::Playground(run), _) => {

@@ -5,14 +5,14 @@ use netsplit_base::{Level, NodeId};
 use netsplit_contract::inspect::{NodeStatus, OperationView};
 use netsplit_contract::keys;
 use netsplit_drawing::sides::sides_of;
+use netsplit_shared_views::rows::{EventRow, RowContext};
+use netsplit_shared_views::sentences;
 use netsplit_sim::history::PENDING;
 use netsplit_sim::links::Link;
 use netsplit_sim::plan::{Action, Cut, Operation, Plan};
 use netsplit_toolkit::controls::Prefill;
 use netsplit_toolkit::no_effect::NoEffect;
 use netsplit_toolkit::{mode_of, no_effect};
-use netsplit_view::rows::{EventRow, RowContext};
-use netsplit_view::sentences;
 use netsplit_words as words;
 use serde::Serialize;
 

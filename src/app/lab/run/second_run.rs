@@ -3,7 +3,7 @@
 use super::OpenRun;
 use netsplit_scenario::library;
 use netsplit_timeline::Session;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 /// The real time for which a second run plays before the action that leads to its difference, milliseconds.
 const LEAD_MS: u64 = 1_500;
@@ -17,7 +17,7 @@ impl OpenRun {
         let first = self.first_run()?;
         let lesson = self.lesson()?;
         let plan = self.session.plan();
-        let second = Session::open(plan.clone(), Default::default(), systems::open).ok()?;
+        let second = Session::open(plan.clone(), Default::default(), toolkit::open).ok()?;
         let actions_us = plan.interventions.iter().map(|done| done.at.at_us).chain(plan.faults.iter().map(|fault| fault.at_us));
         let cause_us = match first_difference_us(&first, second) {
             Some(differs_us) => actions_us.filter(|at_us| *at_us <= differs_us).max().unwrap_or(differs_us),

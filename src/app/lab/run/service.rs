@@ -4,11 +4,11 @@ use super::OpenRun;
 use netsplit_base::RunSide;
 use netsplit_base::sorted::sort_few;
 use netsplit_contract::pair::part;
+use netsplit_shared_views::rows::RowContext;
 use netsplit_timeline::outages::{ServiceChange, lasting};
 use netsplit_timeline::player::Player;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::service::{Phrase, Service, ServiceState};
-use netsplit_view::rows::RowContext;
 use netsplit_words::{self as words, Lang, Names};
 use serde::Serialize;
 
@@ -77,7 +77,7 @@ impl OpenRun {
     /// What the clients of a run get at the cursor; `None` for a system that is not built in.
     pub fn service(&self, which: RunSide) -> Option<ServiceRow> {
         let RowContext { lang, names } = self.context_of(which);
-        let mut service = systems::service_at(self.session.part(which), self.session.cursor().moment.at_us)?;
+        let mut service = toolkit::service_at(self.session.part(which), self.session.cursor().moment.at_us)?;
         if service.is_intermittent {
             service.headline = Phrase::new("service.intermittent");
         }
@@ -88,7 +88,7 @@ impl OpenRun {
     /// The same at any moment, without the run's name. Its headline is that of this very moment, however short that is.
     pub(crate) fn service_in(&self, player: &Player, which: RunSide) -> Option<ServiceRow> {
         let RowContext { lang, names } = self.context_of(which);
-        let service = systems::service_at(part(player.run(), which), player.moment().at_us)?;
+        let service = toolkit::service_at(part(player.run(), which), player.moment().at_us)?;
         Some(ServiceRow::of(&service, *lang, names))
     }
 

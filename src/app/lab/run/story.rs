@@ -7,9 +7,9 @@ use netsplit_scenario::Compiled;
 use netsplit_scenario::lesson::node_named;
 use netsplit_scenario::measure::Reading;
 use netsplit_scenario::story::Explanation;
+use netsplit_shared_views::rows::{EndingRow, filled_text, outcome};
 use netsplit_timeline::steps::Point;
 use netsplit_timeline::{BranchId, NextMove, Session, StepMark};
-use netsplit_view::rows::{EndingRow, filled_text, outcome};
 use netsplit_words::Lang;
 use serde::Serialize;
 

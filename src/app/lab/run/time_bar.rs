@@ -3,11 +3,11 @@
 use super::OpenRun;
 use super::reading::Marks;
 use netsplit_base::RunSide;
+use netsplit_shared_views::rows::RowContext;
 use netsplit_sim::plan::Action;
 use netsplit_timeline::spans::{Condition, Span};
 use netsplit_timeline::{Mark, MarkShape};
 use netsplit_toolkit::controls::Overlay;
-use netsplit_view::rows::RowContext;
 use netsplit_words as words;
 use serde::Serialize;
 

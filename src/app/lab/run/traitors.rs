@@ -2,8 +2,8 @@
 
 use super::OpenRun;
 use netsplit_base::EventId;
+use netsplit_shared_views::rows::{LieRow, TraitorRow, TurnRow};
 use netsplit_sim::plan::Intervention;
-use netsplit_view::rows::{LieRow, TraitorRow, TurnRow};
 
 impl OpenRun {
     /// The truth, the system's lies, and silence; `None` if it has no traitors.

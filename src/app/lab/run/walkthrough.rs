@@ -6,9 +6,9 @@ use super::story::caption_key;
 use netsplit_scenario::Compiled;
 use netsplit_scenario::measure::Reading;
 use netsplit_scenario::walkthrough::Route;
+use netsplit_shared_views::rows::filled_text;
 use netsplit_sim::plan::{FROM_STOP, Plan};
 use netsplit_toolkit::{playground, playground_of};
-use netsplit_view::rows::filled_text;
 use serde::Serialize;
 
 /// The reader's place in a walkthrough.

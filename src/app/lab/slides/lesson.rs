@@ -10,9 +10,9 @@ use crate::run::OpenRun;
 use crate::run::kind::RunKind;
 use netsplit_base::RunSide;
 use netsplit_scenario::{Compiled, Lesson, library};
+use netsplit_shared_views::problem::Problem;
+use netsplit_shared_views::rows::{EndingRow, ScenarioText, lesson_text};
 use netsplit_sim::plan::Plan;
-use netsplit_view::problem::Problem;
-use netsplit_view::rows::{EndingRow, ScenarioText, lesson_text};
 use netsplit_words::{self as words, Lang};
 
 /// The number of events after which a lesson counts as endless.

@@ -16,8 +16,8 @@ use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::still::Still;
 use netsplit_judge::Model;
 use netsplit_share::link::Attachments;
-use netsplit_view::history::Position;
-use netsplit_view::problem::Problem;
+use netsplit_shared_views::history::Position;
+use netsplit_shared_views::problem::Problem;
 use serde::Serialize;
 use std::ops::RangeInclusive;
 

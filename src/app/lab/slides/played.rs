@@ -10,11 +10,11 @@ use netsplit_base::RunSide;
 use netsplit_contract::inspect::Status;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_scenario::suggestion::Rehearsal;
+use netsplit_shared_views::problem::Problem;
+use netsplit_shared_views::rows::{RowContext, lesson_text, system_name};
 use netsplit_sim::plan::Moment;
 use netsplit_toolkit::given::Question;
 use netsplit_toolkit::playground::TRAFFIC;
-use netsplit_view::problem::Problem;
-use netsplit_view::rows::{RowContext, lesson_text, system_name};
 use netsplit_words as words;
 
 /// How long a run that nobody has played goes on after its last action, in milliseconds on screen.

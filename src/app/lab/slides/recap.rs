@@ -3,9 +3,9 @@
 use crate::request_results;
 use crate::run::OpenRun;
 use netsplit_base::{Level, RunSide, sorted};
+use netsplit_shared_views::rows::EventRow;
+use netsplit_shared_views::sentences::action_sentence;
 use netsplit_timeline::Predicate;
-use netsplit_view::rows::EventRow;
-use netsplit_view::sentences::action_sentence;
 
 /// The number of a step's last story events from which the sentences are chosen.
 const EVENTS_MAX: usize = 200;

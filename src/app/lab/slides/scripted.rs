@@ -5,11 +5,11 @@ use crate::run::{OpenRun, Spent};
 use crate::stage::Stage;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_scenario::{Compiled, Lesson};
+use netsplit_shared_views::problem::Problem;
+use netsplit_shared_views::rows::lesson_text;
 use netsplit_sim::plan::{Intervention, Moment, Plan};
 use netsplit_timeline::{Config, Session};
-use netsplit_toolkit as systems;
-use netsplit_view::problem::Problem;
-use netsplit_view::rows::lesson_text;
+use netsplit_toolkit as toolkit;
 use netsplit_words::{self as words, Lang};
 
 /// The most characters of a title, if a shorter one can take its place.
@@ -57,7 +57,7 @@ impl Performance {
             return Err(Problem::new(lang, "code-waits", "", &[]));
         }
         let actions = std::mem::take(&mut plan.interventions);
-        let session = Session::open(plan, Config::default(), systems::open).map_err(|error| Problem::of_plan(lang, error))?;
+        let session = Session::open(plan, Config::default(), toolkit::open).map_err(|error| Problem::of_plan(lang, error))?;
         let mut own = OpenRun::of_lesson(session, lang, scenario.clone());
         own.set_answers(open.answers());
         Ok(Performance { open: own, actions, taken: 0 })

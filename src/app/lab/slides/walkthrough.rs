@@ -3,9 +3,9 @@
 use super::Storyboard;
 use super::scripted::{Performance, ScriptedDeck, Shot};
 use crate::run::OpenRun;
+use netsplit_shared_views::problem::Problem;
+use netsplit_shared_views::rows::{ScenarioText, lesson_text};
 use netsplit_sim::plan::Plan;
-use netsplit_view::problem::Problem;
-use netsplit_view::rows::{ScenarioText, lesson_text};
 
 /// `None` if the run is no walkthrough, has another plan or other actions, or hides its answers. It is then told as a played run.
 pub(super) fn storyboard(open: &OpenRun) -> Result<Option<Box<dyn Storyboard>>, Problem> {

@@ -11,7 +11,7 @@ use netsplit_drawing::layout::{Naming, ViewOptions};
 use netsplit_drawing::scene::{Scene, Shape};
 use netsplit_scenario::Compiled;
 use netsplit_scenario::measure::split_run;
-use netsplit_view::rows::lesson_text;
+use netsplit_shared_views::rows::lesson_text;
 use netsplit_words::Lang;
 use std::cell::RefCell;
 

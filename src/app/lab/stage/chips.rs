@@ -6,10 +6,10 @@ use netsplit_contract::shared_fault;
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::layout::{STRIP, ViewOptions};
 use netsplit_drawing::scene::Scene;
+use netsplit_shared_views::cluster::{Chip, draw_chips};
+use netsplit_shared_views::rows::RowContext;
 use netsplit_sim::plan::Action;
 use netsplit_toolkit::past::Past;
-use netsplit_view::cluster::{Chip, draw_chips};
-use netsplit_view::rows::RowContext;
 use netsplit_words as words;
 
 /// The x of the first chip, pixels.

@@ -10,10 +10,10 @@ use netsplit_drawing::geometry::Point;
 use netsplit_drawing::layout::{Camera, LOGS, LayoutKind, ViewOptions};
 use netsplit_drawing::scene::Scene;
 use netsplit_drawing::sides::sides_of;
+use netsplit_shared_views::cluster::{ClusterInput, Context, run_scene};
 use netsplit_toolkit::diagram::DiagramInput;
 use netsplit_toolkit::past::Past;
 use netsplit_toolkit::{ViewInput, entry, pictures_of};
-use netsplit_view::cluster::{ClusterInput, Context, run_scene};
 use netsplit_words::{self as words, Lang};
 
 /// The duration of the pulse animation after a role change, in milliseconds of real time.

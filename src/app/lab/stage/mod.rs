@@ -21,12 +21,12 @@ use netsplit_drawing::layout::{Naming, ViewOptions};
 use netsplit_drawing::scene::{Role, Scene, Shape};
 use netsplit_drawing::text::shortened;
 use netsplit_judge::Model;
+use netsplit_shared_views::history::{HistoryView, Position};
+use netsplit_shared_views::space_time;
 use netsplit_toolkit::given::Answers;
 use netsplit_toolkit::past::Past;
 use netsplit_toolkit::replicated::log_grid::{log_rows, log_window};
-use netsplit_toolkit::{self as systems, ViewInput, entry, pictures_of, views_of};
-use netsplit_view::history::{HistoryView, Position};
-use netsplit_view::space_time;
+use netsplit_toolkit::{self as toolkit, ViewInput, entry, pictures_of, views_of};
 use netsplit_words as words;
 
 /// The font size of the sentence that stands in for a missing view.
@@ -179,7 +179,7 @@ impl<'a> Stage<'a> {
     }
 
     fn own_question_view(&self) -> Option<&'static str> {
-        let question = systems::question(self.run.session().run().info().id)?;
+        let question = toolkit::question(self.run.session().run().info().id)?;
         if (question.text)(&self.run.plans()[self.run.focus().index()]).is_some() {
             return Some(question.view);
         }

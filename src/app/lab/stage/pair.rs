@@ -9,7 +9,7 @@ use netsplit_drawing::layout::{NARROW, ViewOptions};
 use netsplit_drawing::scene::{Anchor, Role, Scene, Shape, Text};
 use netsplit_drawing::text::shortened;
 use netsplit_judge::Model;
-use netsplit_view::history::Position;
+use netsplit_shared_views::history::Position;
 
 const MARGIN: f64 = 12.0;
 const LINE: f64 = 20.0;

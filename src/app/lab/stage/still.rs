@@ -3,8 +3,8 @@
 use super::Stage;
 use netsplit_drawing::layout::{Naming, ViewOptions};
 use netsplit_drawing::still::{StatusCard, stage_size};
+use netsplit_shared_views::rows::{EndingRow, VerdictRow};
 use netsplit_toolkit::pictures_of;
-use netsplit_view::rows::{EndingRow, VerdictRow};
 use netsplit_words as words;
 
 /// The stage of a pair is at least as large as that of so many nodes, because each run gets only half of it.

@@ -12,10 +12,10 @@ use netsplit_scenario::Compiled;
 use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::overrides::Overrides;
 use netsplit_scenario::program_file::with_file;
+use netsplit_shared_views::notices::notices;
+use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::Plan;
-use netsplit_toolkit as systems;
-use netsplit_view::notices::notices;
-use netsplit_view::problem::Problem;
+use netsplit_toolkit as toolkit;
 use netsplit_words::Lang;
 use std::cell::RefCell;
 use std::ops::RangeInclusive;
@@ -67,7 +67,7 @@ impl Case {
         let supplied = link_program(&mut source, &options)?;
         let seeds = seeds_of(&source, &options, environment)?;
         let plan = changed_plan(&source, &options)?;
-        if let Err(error) = systems::open(&plan) {
+        if let Err(error) = toolkit::open(&plan) {
             let Problem { place, message, hint, .. } = Problem::of_plan(Lang::En, error);
             let hint = if hint.is_empty() { hint } else { format!("Hint: {hint}") };
             let cause = if plan == source.plan { "This run has an invalid" } else { "These options give the run an invalid" };
@@ -185,7 +185,7 @@ fn changed_plan(source: &Source, options: &Options) -> Tested<Plan> {
         plan = with_control(plan, source, "traffic", 0)?;
     }
     if let Some(code) = &options.code {
-        if !systems::runs_programs(&plan.system) {
+        if !toolkit::runs_programs(&plan.system) {
             return Err(Failure::mistake(&format!("The servers of {} run no code", source.name()), "Open an exercise instead"));
         }
         plan = with_code(&plan, code);
@@ -199,7 +199,7 @@ fn changed_plan(source: &Source, options: &Options) -> Tested<Plan> {
 /// The plan with a control of the playground's setup at this value.
 fn with_control(plan: Plan, source: &Source, id: &str, value: i64) -> Tested<Plan> {
     if plan.is_playground()
-        && let Some(setup) = systems::playground_of(&plan.system).setup
+        && let Some(setup) = toolkit::playground_of(&plan.system).setup
         && let Some(control) = setup.controls.iter().find(|control| control.id == id)
     {
         return Ok(setup.changed(plan, control, value, &source.plan));
@@ -219,7 +219,7 @@ fn check_effect(plan: &Plan, overrides: &Overrides) -> Tested<()> {
 }
 
 fn check_properties(plan: &Plan, allowed: &[String]) -> Tested<()> {
-    let infos = [Some(plan.system.as_str()), plan.other_system()].into_iter().flatten().filter_map(systems::info);
+    let infos = [Some(plan.system.as_str()), plan.other_system()].into_iter().flatten().filter_map(toolkit::info);
     let known: Vec<&str> = infos.flat_map(|info| info.properties).copied().collect();
     for id in allowed {
         if !known.contains(&id.as_str()) {

@@ -14,7 +14,7 @@ use netsplit_sim::plan::Plan;
 use netsplit_timeline::Session;
 use netsplit_timeline::predicate::{Compare, Count, Operand, Predicate, Test};
 use netsplit_timeline::watch::field_of;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 /// What the conditions of one seed's test need to know besides the run at the cursor.
 #[derive(Debug, Default)]
@@ -210,7 +210,7 @@ impl RunFacts {
             };
             // Among the nodes that can be a coordinator, all are one.
             let would_be_trivial =
-                is_all && role_in(test).is_some_and(|role| !systems::node_kinds(run.info().id).is_passing(role));
+                is_all && role_in(test).is_some_and(|role| !toolkit::node_kinds(run.info().id).is_passing(role));
             if !passes_without && !would_be_trivial {
                 able = having;
             }
@@ -228,7 +228,7 @@ impl RunFacts {
 
     /// Whether a node has or can get the role or field that a test is about.
     fn can_have(&self, run: &dyn Run, id: NodeId, test: &Test) -> bool {
-        let (info, kinds) = (run.info(), systems::node_kinds(run.info().id));
+        let (info, kinds) = (run.info(), toolkit::node_kinds(run.info().id));
         let Some(first) = self.first_nodes.get(id.index()) else { return false };
         let first_role = first.role.name();
         match (role_in(test), test.field.as_str()) {
@@ -241,7 +241,7 @@ impl RunFacts {
 
     /// The keys of the roles that a node has or can get.
     pub(super) fn roles_of(&self, run: &dyn Run, id: NodeId) -> Vec<&'static str> {
-        let (info, kinds) = (run.info(), systems::node_kinds(run.info().id));
+        let (info, kinds) = (run.info(), toolkit::node_kinds(run.info().id));
         let Some(first) = self.first_nodes.get(id.index()) else { return Vec::new() };
         let later = info.roles.iter().filter(|role| kinds.can_become(first.role.name(), role.name(), &self.plan, info));
         std::iter::once(first.role.key).chain(later.map(|role| role.key)).collect()
@@ -253,7 +253,7 @@ impl RunFacts {
         if matches!(field, "role" | "status") {
             return false;
         }
-        let kinds = systems::node_kinds(run.info().id);
+        let kinds = toolkit::node_kinds(run.info().id);
         field_of(first, field).is_none() || kinds.can_gain(first.role.name(), field, &self.plan, run.info())
     }
 

@@ -11,13 +11,13 @@ use netsplit_contract::program_file::INVARIANTS;
 use netsplit_json::Value;
 use netsplit_scenario::schema::{self, Time};
 use netsplit_scenario::{Diagnostic, written_action};
+use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::{Action, Moment, Refusal};
 use netsplit_timeline::causal_graph::cone::Cones;
 use netsplit_timeline::predicate::SERVICE;
 use netsplit_timeline::{Acted, Error, Predicate, Session, Stop};
 use netsplit_toolkit::program_facts;
 use netsplit_toolkit::programs::ProgramFacts;
-use netsplit_view::problem::Problem;
 use netsplit_words::{self as words, Lang};
 
 /// How long a test waits for a role, a result or a verdict.

@@ -9,7 +9,7 @@ use netsplit_scenario::predicate::{parse_in, possible};
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::Session;
 use netsplit_timeline::predicate::{Predicate, SERVICE};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 /// A verified run, which is played again only if a question needs that.
 pub(crate) struct FileRun {
@@ -82,5 +82,5 @@ pub(crate) fn check_condition(text: &str, plan: &Plan) -> Result<(), Failure> {
 }
 
 fn open(plan: &Plan) -> Result<Session, OpenError> {
-    Session::open(plan.clone(), Default::default(), systems::open)
+    Session::open(plan.clone(), Default::default(), toolkit::open)
 }

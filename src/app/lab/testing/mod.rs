@@ -34,7 +34,7 @@ pub use options::Options;
 pub use replay::is_replaying;
 
 use netsplit_scenario::Diagnostic;
-use netsplit_view::problem::Problem;
+use netsplit_shared_views::problem::Problem;
 
 /// Why a test fails.
 #[derive(Clone, Debug)]

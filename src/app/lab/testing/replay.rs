@@ -5,7 +5,7 @@ use netsplit_contract::inspect::NodeView;
 use netsplit_sim::plan::{Moment, Plan};
 use netsplit_sim::trace::NoTrace;
 use netsplit_timeline::player::Player;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use std::cell::Cell;
 
 thread_local! {
@@ -23,7 +23,7 @@ pub(super) struct Replayed {
 
 /// `None` if the plan does not open.
 pub(super) fn replay(plan: &Plan, until: Moment) -> Option<Replayed> {
-    let mut player = Player::new(systems::open(plan).ok()?);
+    let mut player = Player::new(toolkit::open(plan).ok()?);
     while player.is_before(until, &plan.interventions) {
         player.step(&plan.interventions, &mut NoTrace);
     }

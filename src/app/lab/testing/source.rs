@@ -6,9 +6,9 @@ use netsplit_scenario::diagnostic::nearest;
 use netsplit_scenario::{Compiled, Diagnostic, file, library, toml, write};
 use netsplit_share::link::{Link, LinkError, OLD_LINKS};
 use netsplit_share::link_text;
+use netsplit_shared_views::notices::old_version;
 use netsplit_sim::plan::{Moment, Plan};
-use netsplit_toolkit as systems;
-use netsplit_view::notices::old_version;
+use netsplit_toolkit as toolkit;
 use netsplit_words::Lang;
 
 /// The name of a scenario file in its diagnostics.
@@ -110,7 +110,7 @@ fn refuse_old_rules(source: Source) -> Tested<Source> {
 
 /// Fails for a system whose feature is off.
 fn check_linked(system: &str) -> Tested<()> {
-    if !systems::is_left_out(system) {
+    if !toolkit::is_left_out(system) {
         return Ok(());
     }
     let hint = format!("Add its feature with `cargo add --dev netsplit-testing --features {system}`");

@@ -9,7 +9,7 @@ use netsplit_contract::run::Run;
 use netsplit_judge::{Call, Outcome};
 use netsplit_timeline::Session;
 use netsplit_timeline::predicate::{Predicate, SERVICE};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::event_kinds::REPLY;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -152,7 +152,7 @@ fn has_judged(session: &Session, which: RunSide, property: &str) -> bool {
     if consistency::model(property).is_some() {
         return has_observed_data(run);
     }
-    let keys = systems::event_kinds(run.info().id).subject_of(property, run.info());
+    let keys = toolkit::event_kinds(run.info().id).subject_of(property, run.info());
     keys.is_empty() || keys.iter().any(|key| has_had(session, which, key))
 }
 
@@ -170,7 +170,7 @@ fn needs_of(session: &Session, which: RunSide, property: &str) -> String {
         return "It needs a read that succeeds".to_owned();
     }
     let info = session.part(which).info();
-    let keys = systems::event_kinds(info.id).subject_of(property, info);
+    let keys = toolkit::event_kinds(info.id).subject_of(property, info);
     format!("It needs the event `{}`", keys.join("` or `"))
 }
 

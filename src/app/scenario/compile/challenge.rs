@@ -7,7 +7,7 @@ use crate::schema as text;
 use crate::switch::Switch;
 use crate::toml::grammar;
 use netsplit_sim::plan::Plan;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 impl Compiler<'_> {
     pub(super) fn challenge(&mut self, scenario: &text::Scenario, switches: &[Switch], plan: &Plan) -> Option<Challenge> {
@@ -76,7 +76,7 @@ impl Compiler<'_> {
         }
         for (i, switch) in switches.iter().enumerate() {
             let mut plans = (0..switch.options.len()).filter_map(|option| switch.switched(option, plan.clone()));
-            if plans.any(|switched| systems::naming(&switched).0 != self.cluster) {
+            if plans.any(|switched| toolkit::naming(&switched).0 != self.cluster) {
                 let hint = "keep the same nodes in all options";
                 self.error(format!("switches[{i}]"), "the switch of a challenge cannot add, remove or rename nodes", hint);
             }

@@ -10,7 +10,7 @@ use netsplit_base::time::MS;
 use netsplit_contract::inspect::Scope;
 use netsplit_contract::program::{TestTerms, with_code};
 use netsplit_sim::plan::{Action, Cluster, Plan, PlannedOperation};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use std::ops::Range;
 
 /// The default number of runs of a test.
@@ -25,8 +25,8 @@ const FINAL_US: u64 = 500 * MS;
 impl Compiler<'_> {
     pub(super) fn exercise(&mut self, scenario: &text::Scenario, plan: &Plan) -> Option<Exercise> {
         let written = scenario.exercise.as_ref()?;
-        if !systems::runs_programs(&scenario.system) {
-            let system = systems::entries().find(|entry| entry.runs_programs).map_or("", |entry| entry.id);
+        if !toolkit::runs_programs(&scenario.system) {
+            let system = toolkit::entries().find(|entry| entry.runs_programs).map_or("", |entry| entry.id);
             self.error(
                 "exercise",
                 format!("{} does not run your code", scenario.system),
@@ -71,15 +71,15 @@ impl Compiler<'_> {
         }
         // These parts have the old numbers of the nodes, and the test replaces them.
         let resized = Plan { workload: Default::default(), network: Default::default(), faults: Vec::new(), ..resized };
-        systems::open(plan).ok()?;
-        systems::open(&resized).map_err(|error| self.error(path, error.message, error.hint)).ok()?;
-        self.cluster = systems::naming(&resized).0;
+        toolkit::open(plan).ok()?;
+        toolkit::open(&resized).map_err(|error| self.error(path, error.message, error.hint)).ok()?;
+        self.cluster = toolkit::naming(&resized).0;
         Some(resized)
     }
 
     /// Compiles a test. `own` is the written plan with the test's changes, and `plan` the compiled one with its servers.
     fn test(&mut self, path: &str, test: &text::Test, exercise: &text::Exercise, own: &text::Plan, plan: &Plan) -> Test {
-        let servers = systems::open(plan).ok().and_then(|run| run.program().map(|program| program.servers));
+        let servers = toolkit::open(plan).ok().and_then(|run| run.program().map(|program| program.servers));
         self.check_test(path, test, servers);
         let keeps_requests =
             test.operations.is_none() && test.generator.is_none() && test.servers.is_none() && exercise.final_requests.is_empty();
@@ -94,7 +94,7 @@ impl Compiler<'_> {
             success_ppm: test.success.or(exercise.success).unwrap_or_default().ppm,
             end_us: own.end.us,
             cluster: plan.cluster,
-            settings: self.settings(path, Scope::All, &test.settings, &netsplit_format::schema::Table::new()),
+            settings: self.settings(path, Scope::All, &test.settings, &netsplit_scenario_syntax::schema::Table::new()),
             workload: if keeps_requests { plan.workload.clone() } else { self.in_test(path, |it| it.workload(own)) },
             network: self.in_test(path, |it| it.network(&own.network)),
             disk: disk(&own.disk),
@@ -146,8 +146,8 @@ impl Compiler<'_> {
             }
         }
         if self.errors.is_empty()
-            && let Err(error) = systems::open(&own)
-            && systems::open(plan).is_ok()
+            && let Err(error) = toolkit::open(&own)
+            && toolkit::open(plan).is_ok()
         {
             self.error(path, error.message, error.hint);
         }
@@ -211,7 +211,7 @@ impl Compiler<'_> {
         }
         for (i, check) in written.checks.iter().enumerate() {
             let terms = TestTerms { checks: vec![check.clone()], ..TestTerms::default() };
-            if let (Ok(_), Err(error)) = (systems::open(plan), systems::open(&terms.imposed_on(plan))) {
+            if let (Ok(_), Err(error)) = (toolkit::open(plan), toolkit::open(&terms.imposed_on(plan))) {
                 self.error(format!("exercise.checks[{i}]"), format!("`{check}` is no optional check of this plan"), error.hint);
             }
         }

@@ -7,7 +7,7 @@ use crate::{predicate, schema as text};
 use netsplit_base::NodeId;
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::predicate::Predicate;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::given::Question;
 
 /// The first view and moment. A plan with a starting point opens at its question, unless the file says otherwise.
@@ -224,7 +224,7 @@ impl Compiler<'_> {
 
     /// The steps and faults name the nodes of the scenario's design, so the twin's must give the same ones.
     fn check_twin_design(&mut self, twin: &Plan) {
-        let has_same_nodes = match systems::open(&systems::sized(twin.clone())) {
+        let has_same_nodes = match toolkit::open(&toolkit::sized(twin.clone())) {
             Ok(run) => run.naming() == self.cluster,
             Err(error) if error.is_in_design() => return self.error(format!("twin.{}", error.place), error.message, error.hint),
             Err(error) => return self.error("twin.design", format!("with this design: {}", error.message), error.hint),

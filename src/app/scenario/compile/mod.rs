@@ -21,7 +21,7 @@ use netsplit_contract::mixed::Systems;
 use netsplit_contract::validate::MAX_NODES;
 use netsplit_sim::naming::NodeNames;
 use netsplit_sim::plan::{Action, Cluster, Operation, Plan};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 /// Maximum number of servers in a scenario.
 pub const SERVERS_MAX: u16 = MAX_NODES as u16;
@@ -64,8 +64,8 @@ pub(super) fn compile_draft(scenario: &text::Scenario, info: &SystemInfo, has_er
 
 fn second_system<'a>(name: &str, first: &'a SystemInfo) -> Result<&'a SystemInfo, Diagnostic> {
     let id = name.trim().to_ascii_lowercase();
-    if id == first.id { Some(first) } else { systems::info(&id) }.ok_or_else(|| {
-        let hint = did_you_mean(&id, systems::systems().iter().map(|info| info.id));
+    if id == first.id { Some(first) } else { toolkit::info(&id) }.ok_or_else(|| {
+        let hint = did_you_mean(&id, toolkit::systems().iter().map(|info| info.id));
         Diagnostic::at("plan.second.system", format!("unknown system `{name}`"), hint)
     })
 }

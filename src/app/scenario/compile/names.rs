@@ -10,21 +10,21 @@ use netsplit_contract::run::Run;
 use netsplit_sim::naming::NAME_MAX;
 use netsplit_sim::plan::{Plan, Setting};
 use netsplit_sim::traitor::all_lies;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 impl Compiler<'_> {
     /// Takes the nodes' names from the plan and its system. An invalid setting must not cause errors about valid names.
     pub(super) fn name_nodes(&mut self, named: &Plan, written: &text::Plan) {
         // A program may compile against a description of its own, whose plans the lab cannot open.
-        let is_built_in = systems::info(&named.system).is_some_and(|known| std::ptr::eq(known, self.info));
-        let opened = systems::open(named);
+        let is_built_in = toolkit::info(&named.system).is_some_and(|known| std::ptr::eq(known, self.info));
+        let opened = toolkit::open(named);
         self.action_verbs = opened.as_ref().ok().filter(|_| !self.systems.differ()).map(|run| run.action_verbs());
         self.lies = opened.as_ref().ok().map(|run| lies_of(&**run));
         let refusal = opened.err().filter(|_| is_built_in);
         let is_sound = !is_built_in || refusal.is_none() && self.errors.is_empty() && !self.is_draft;
         let with = |settings| Plan { settings, ..named.clone() };
         let usable = if refusal.is_some() { with(Vec::new()) } else { named.clone() };
-        let (names, problem) = systems::naming(&usable);
+        let (names, problem) = toolkit::naming(&usable);
         self.cluster = names;
         if let Some(problem) = problem {
             self.knows_names = false;
@@ -34,9 +34,9 @@ impl Compiler<'_> {
         }
         let renames = |known: &SettingInfo| {
             let other = with(vec![Setting { name: known.name.to_owned(), value: known.min }]);
-            systems::open(&other).is_ok_and(|run| run.naming() != names)
+            toolkit::open(&other).is_ok_and(|run| run.naming() != names)
         };
-        self.knows_names &= is_sound || systems::open(&usable).is_ok() && !self.info.settings.iter().any(renames);
+        self.knows_names &= is_sound || toolkit::open(&usable).is_ok() && !self.info.settings.iter().any(renames);
         if let Some(error) = refusal.filter(|_| !self.knows_names && self.errors.is_empty() && !self.is_draft) {
             self.errors.push(refusal::diagnostic("plan", error, named, written));
         }

@@ -7,15 +7,15 @@ use crate::schema as text;
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::design::NO_DESIGN;
 use netsplit_contract::inspect::Scope;
-use netsplit_format::schema::Table;
 use netsplit_node::Class;
+use netsplit_scenario_syntax::schema::Table;
 use netsplit_sim::naming::NAME_MAX;
 use netsplit_sim::pair::SecondRun;
 use netsplit_sim::plan::{
     COMMON_SWITCHES, Channel, ChannelPatch, ChannelRule, ClockPlan, Cluster, DiskSettings, Generator, KEPT_BEHAVIOUR, Network,
     NodePlan, Operation, PairPlan, Plan, PlannedAction, PlannedOperation, Selector, Setting, Workload,
 };
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 impl Compiler<'_> {
     /// `None` after an error that leaves the nodes unknown.
@@ -63,13 +63,13 @@ impl Compiler<'_> {
 
     /// Adds the overrides to the first run's cluster, settings and design. Also names the nodes for the rest of the compilation.
     fn named_plan(&mut self, mut named: Plan, plan: &text::Plan) -> Plan {
-        if named.design.is_some() && self.systems.differ() && systems::open(&named).is_err_and(|error| error.code == NO_DESIGN) {
+        if named.design.is_some() && self.systems.differ() && toolkit::open(&named).is_err_and(|error| error.code == NO_DESIGN) {
             // The design is for the second run.
             named.design = None;
         }
         // An override names its node by number, or as the system does without any override.
         let by_number = plan.nodes.iter().all(|own| named.cluster.node(&own.node).is_some());
-        self.cluster = if by_number { named.cluster.into() } else { systems::naming(&named).0 };
+        self.cluster = if by_number { named.cluster.into() } else { toolkit::naming(&named).0 };
         for (i, own) in plan.nodes.iter().enumerate() {
             let path = format!("plan.nodes[{i}]");
             let settings = self.settings(&path, Scope::Node, &own.settings, &own.choices);
@@ -112,7 +112,7 @@ impl Compiler<'_> {
         for (name, word) in choices.iter().filter(|(name, _)| !numbers.contains_key(*name)) {
             let path = format!("{path}.choices.{name}");
             let words = self.info.choices(name);
-            match words.iter().position(|known| known.eq_ignore_ascii_case(systems::listed_choice(word))) {
+            match words.iter().position(|known| known.eq_ignore_ascii_case(toolkit::listed_choice(word))) {
                 Some(value) => settings.push(self.setting(&path, of, name, value as i64)),
                 None if self.info.settings.iter().all(|setting| setting.name != name) => _ = self.setting(&path, of, name, 0),
                 None if words.is_empty() => {

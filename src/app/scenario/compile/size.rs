@@ -4,7 +4,7 @@ use super::{CLIENTS_MAX, Compiler, SERVERS_MAX};
 use crate::schema as text;
 use netsplit_contract::validate::MAX_NODES;
 use netsplit_sim::plan::{Cluster, Plan};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::size::servers_for;
 
 impl Compiler<'_> {
@@ -14,7 +14,7 @@ impl Compiler<'_> {
         let called_for = servers_for(bare);
         if called_for.is_none() && bare.design.is_some() {
             let cluster = Cluster { servers: written.servers.max(1), clients: written.clients };
-            if let Some(error) = systems::open(&Plan { cluster, ..bare.clone() }).err().filter(|error| error.is_in_design()) {
+            if let Some(error) = toolkit::open(&Plan { cluster, ..bare.clone() }).err().filter(|error| error.is_in_design()) {
                 self.error(format!("plan.{}", error.place), error.message, error.hint);
             }
             if !self.errors.is_empty() {

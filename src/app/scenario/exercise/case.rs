@@ -11,7 +11,7 @@ use netsplit_contract::run::Run;
 use netsplit_sim::fault::Episode;
 use netsplit_sim::plan::Plan;
 use netsplit_sim::trace::NoTrace;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::programs::Blame;
 use std::cmp::Reverse;
 
@@ -75,7 +75,7 @@ impl Case {
 }
 
 fn open(plan: &Plan) -> Result<Box<dyn Run>, Untestable> {
-    let run = systems::open(plan).map_err(Untestable::Plan)?;
+    let run = toolkit::open(plan).map_err(Untestable::Plan)?;
     if run.program().is_none_or(|program| program.waits) { Err(Untestable::Waits) } else { Ok(run) }
 }
 
@@ -135,7 +135,7 @@ impl Playing {
         // Too many messages may yet be forgiven, and too few successes stand at an earlier event than the one that ended the run.
         let rank = |verdict: &Verdict| (verdict.property == TOO_COSTLY, Reverse(verdict.witness.as_ref().map(|it| it.at_us)));
         let verdict = self.run.verdicts().into_iter().filter(counts).min_by_key(rank)?;
-        let blame = systems::program_facts(&*self.run).map(|facts| facts.blame(&verdict)).unwrap_or_default();
+        let blame = toolkit::program_facts(&*self.run).map(|facts| facts.blame(&verdict)).unwrap_or_default();
         Some((Flaw::Check(Box::new(verdict)), blame))
     }
 }

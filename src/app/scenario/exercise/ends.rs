@@ -4,7 +4,7 @@ use super::faults;
 use crate::schema::Time;
 use crate::{Compiled, Diagnostic};
 use netsplit_sim::plan::Plan;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 /// An error for the exercise's plan, and for each test, whose end is too early.
 pub fn early_ends(scenario: &Compiled) -> Vec<Diagnostic> {
@@ -22,7 +22,7 @@ pub fn early_ends(scenario: &Compiled) -> Vec<Diagnostic> {
 }
 
 fn check(path: &str, subject: &str, plan: &Plan, end_us: u64) -> Option<Diagnostic> {
-    let reads_us = systems::open(plan).ok()?.program()?.final_reads_us?;
+    let reads_us = toolkit::open(plan).ok()?.program()?.final_reads_us?;
     let [end, reads, least] =
         [end_us, reads_us, reads_us.saturating_add(2 * plan.network.default.delay_us_max)].map(|us| Time { us });
     let message = format!("{subject} ends at {end}, too early for the final reads at {reads}");

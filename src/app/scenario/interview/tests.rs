@@ -4,7 +4,7 @@ use super::*;
 use crate::schema::Expect;
 use crate::verify::ends_us;
 use crate::{compile, library, verify, verify_fix};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use regex_lite::{Captures, Regex};
 use std::collections::BTreeSet;
 use toml_edit::{InlineTable, Value};
@@ -76,7 +76,7 @@ fn numbers(texts: &InterviewQuestion) -> Vec<f64> {
 /// Plays a scenario and its fix with their steps, and says of each condition whether it holds, by default at their ending.
 fn play(id: &str, conditions: &[Condition]) -> Vec<bool> {
     let mut scenario = library::find(id).unwrap_or_else(|| panic!("there is no scenario {id}")).clone();
-    let info = systems::info(&scenario.system).unwrap();
+    let info = toolkit::info(&scenario.system).unwrap();
     let own = compile(&scenario, info).unwrap();
     let ending_us = ends_us(&own).unwrap();
     let fix_ending_us = own.lesson.fix.as_ref().map_or(0, |fix| ends_us(&fix.scenario).unwrap());

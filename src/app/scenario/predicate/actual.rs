@@ -9,7 +9,7 @@ use netsplit_contract::{consistency, pair, stored};
 use netsplit_sim::naming::NodeNames;
 use netsplit_timeline::predicate::{Operand, Predicate, SERVICE, Test};
 use netsplit_timeline::watch::{Watch, field_of, passes};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 /// The most nodes that are listed for one condition.
 const NODES_MAX: usize = 12;
@@ -96,7 +96,7 @@ fn values_of_atom(atom: &Predicate, run: &dyn Run, now_us: u64) -> Vec<String> {
 
 pub fn verdict_value(property: &str, run: &dyn Run, now_us: u64) -> Option<String> {
     if property == SERVICE {
-        return Some(format!("service = {}", systems::service_at(run, now_us)?.state.name()));
+        return Some(format!("service = {}", toolkit::service_at(run, now_us)?.state.name()));
     }
     let status = match consistency::model(property) {
         Some(model) => run.consistency()?.status(model),

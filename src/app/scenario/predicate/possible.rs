@@ -9,7 +9,7 @@ use netsplit_sim::plan::Plan;
 use netsplit_sim::traitor::{self, TraitorAct};
 use netsplit_timeline::predicate::{Operand, Predicate, Test};
 use netsplit_timeline::text_values::{Part, are_numbers, parts};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::event_kinds::Lack;
 
 type Possible = Result<(), Diagnostic>;
@@ -38,7 +38,7 @@ fn check_event(key: &str, node: Option<NodeId>, plan: &Plan, run: &dyn Run) -> P
     if info.notes.iter().all(|kind| kind.key != key) {
         return Ok(());
     }
-    let kinds = systems::event_kinds(info.id);
+    let kinds = toolkit::event_kinds(info.id);
     if let Some(lack) = kinds.lack(key, plan, info) {
         return never("in this run", &remedy(lack));
     }
@@ -74,7 +74,7 @@ fn remedy(lack: Lack) -> String {
 
 /// Checks a comparison with a field that holds a text, such as a vector.
 fn check_text(test: &Test, run: &dyn Run) -> Possible {
-    let (field, kinds) = (&test.field, systems::node_kinds(run.info().id));
+    let (field, kinds) = (&test.field, toolkit::node_kinds(run.info().id));
     let text = match &test.with {
         Operand::Name(text) if !test.is_of_presence() => text.clone(),
         Operand::Int(number) if kinds.is_vector(field) => number.to_string(),

@@ -12,7 +12,7 @@ use netsplit_contract::stored;
 use netsplit_sim::trace::Event;
 use netsplit_timeline::predicate::Count;
 use netsplit_timeline::{Predicate, Watch};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::given::Question;
 use netsplit_words::{self as words, Lang, Names};
 
@@ -55,7 +55,7 @@ impl Flaws {
         let run = part(whole, event.id.which());
         // A node that ends its process with a refusal has reached a limit of the lab.
         let has_stopped = event.node().is_some_and(|node| run.status(node) != Some(NodeStatus::Running));
-        if has_stopped && let Some(note) = notes.iter().find(|note| systems::is_refusal(note.kind.key)) {
+        if has_stopped && let Some(note) = notes.iter().find(|note| toolkit::is_refusal(note.kind.key)) {
             self.add("plan", &words::sentence(Lang::En, note, event.node(), &Names::of(run)), "end the run earlier");
         }
         let client = event.node().filter(|node| run.cluster().is_client(*node));

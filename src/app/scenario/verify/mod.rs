@@ -39,7 +39,7 @@ use netsplit_sim::plan::{Action, Intervention, Moment, Plan};
 use netsplit_sim::trace::{Event, Sink};
 use netsplit_timeline::steps::{Findings, Judge, Point, Steps};
 use netsplit_timeline::{Predicate, Watch};
-use netsplit_toolkit::{self as systems, open};
+use netsplit_toolkit::{self as toolkit, open};
 use netsplit_words::{self as words, Lang, Names};
 
 pub use expected::Expected;
@@ -672,7 +672,7 @@ impl<'a> Reader<'a> {
     }
 
     fn text(&self, predicate: &Predicate) -> String {
-        with_units(predicate, systems::naming(&self.scenario.plan).0, systems_of(&*self.run))
+        with_units(predicate, toolkit::naming(&self.scenario.plan).0, systems_of(&*self.run))
     }
 
     fn report(&self, checks: Vec<Check>) -> Report {

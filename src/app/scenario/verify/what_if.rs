@@ -7,7 +7,7 @@ use netsplit_contract::validate::OpenError;
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::Session;
 use netsplit_timeline::moving::{Press, range_of};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_words::Lang;
 
 /// A check for each outcome with an example. The examples are about the lesson's first run.
@@ -52,7 +52,7 @@ fn can_move(lesson: &Lesson, press: &Press, at_us: u64) -> bool {
 fn moved_to_ending(scenario: &Compiled, scripted: &Session, press: &Press, at_us: u64) -> Result<Session, OpenError> {
     let plan = &scenario.plan;
     let moved = Plan { interventions: press.moved(at_us, plan.runs().len()), ..plan.clone() };
-    let mut session = Session::open(moved, Default::default(), systems::open)?;
+    let mut session = Session::open(moved, Default::default(), toolkit::open)?;
     session.set_steps(scenario.steps_of(plan));
     session.set_scripted_run(scripted);
     while !session.approach_ending(scenario.lesson.end_us, u64::MAX, u64::MAX) {}

@@ -13,7 +13,7 @@ use super::{file, library};
 use netsplit_base::{Fingerprint, sorted};
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::Session;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use plan::Writer;
 
 /// A scenario as TOML. Links and saved runs carry this text, so the author's comments and a challenge's solution stay private.
@@ -43,12 +43,12 @@ pub fn run(plan: &Plan, story: Option<&Scenario>, until_us: u64) -> Result<Strin
 pub fn question(plan: &Plan, story: Option<&Scenario>, until_us: u64, hide_answers: bool) -> Result<String, Diagnostic> {
     let story = story.map(|story| Scenario { hide_answers, ..story.clone() });
     let story = story.as_ref();
-    let info = systems::info(&plan.system).ok_or_else(|| unwritable(&format!("unknown system `{}`", plan.system)))?;
+    let info = toolkit::info(&plan.system).ok_or_else(|| unwritable(&format!("unknown system `{}`", plan.system)))?;
     if !plan.design.as_deref().is_none_or(design::is_writable) {
         return Err(unwritable("its design has a value that TOML lacks, such as null"));
     }
     // The story, or else the system's template, supplies the pace and the minimum duration.
-    let template = story.or_else(|| library::find(systems::entry(&plan.system)?.template));
+    let template = story.or_else(|| library::find(toolkit::entry(&plan.system)?.template));
     let writer = Writer { plan, info, names: None };
     let end_us = last_us(plan).max(until_us).max(template.map_or(0, |template| template.plan.end.us));
     let mut bare =
@@ -95,7 +95,7 @@ fn is_same_run(mut plans: [Plan; 2], end_us: u64) -> bool {
 
 /// Plays a plan until `end_us`; `None` if it cannot be opened.
 fn fingerprint_at(plan: Plan, end_us: u64) -> Option<Fingerprint> {
-    let mut session = Session::open(plan, Default::default(), systems::open).ok()?;
+    let mut session = Session::open(plan, Default::default(), toolkit::open).ok()?;
     session.seek_time_begin(end_us);
     session.finish();
     Some(session.fingerprint())

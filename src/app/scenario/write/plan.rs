@@ -5,15 +5,15 @@ use crate::schema::{self as text, Chance, Shift, Span, Time};
 use netsplit_base::ids::PlaceKind;
 use netsplit_base::{EventId, NodeId, RunSide};
 use netsplit_contract::inspect::SystemInfo;
-use netsplit_format::schema::Table;
 use netsplit_node::Class;
+use netsplit_scenario_syntax::schema::Table;
 use netsplit_sim::naming::NodeNames;
 use netsplit_sim::pair::SecondRun;
 use netsplit_sim::plan::{
     Action, ChannelRule, ClockAct, Cut, DiskAct, DiskSettings, FROM_STOP, Intervention, MessageAct, Operation, Plan, Setting,
 };
 use netsplit_sim::traitor::TraitorAct;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 pub(super) struct Writer<'a> {
     pub(super) plan: &'a Plan,
@@ -105,7 +105,7 @@ impl Writer<'_> {
 
     /// In a file a second run of the same system inherits the first run's settings, so it must name the defaults that it uses instead.
     fn second(&self, second: &SecondRun) -> text::Second {
-        let (systems, system) = (systems::beside(self.info, self.plan), self.plan.other_system().map(str::to_owned));
+        let (systems, system) = (toolkit::beside(self.info, self.plan), self.plan.other_system().map(str::to_owned));
         let inherited = self.info.settings.iter().filter(|known| system.is_none() && self.plan.setting(known.name).is_some());
         let own = Writer { plan: self.plan, info: systems.of(RunSide::Second), names: None };
         let defaults = inherited.map(|known| Setting { name: known.name.to_owned(), value: known.default });
@@ -129,7 +129,7 @@ impl Writer<'_> {
     fn rule(&self, ChannelRule { select, set }: &ChannelRule) -> text::Rule {
         let chance = |ppm| Chance { ppm };
         let kind = |n: u8| {
-            let known = systems::beside(self.info, self.plan).kinds().find(|(number, _)| *number == n);
+            let known = toolkit::beside(self.info, self.plan).kinds().find(|(number, _)| *number == n);
             known.map_or_else(|| n.to_string(), |(_, kind)| kind.name.to_owned())
         };
         text::Rule {

@@ -17,7 +17,7 @@ use netsplit_sim::trace::{Event, NoTrace};
 use netsplit_timeline::player::Player;
 use netsplit_timeline::steps::Point;
 use netsplit_timeline::{Session, Stepped};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 /// The greatest number of events in a lesson. Making one replays them several times, in one call.
 pub const EVENTS_MAX: usize = 300_000;
@@ -97,7 +97,7 @@ impl PlayedRun {
 
     fn replay(plan: Plan, end_us: u64) -> Result<PlayedRun, Obstacle> {
         let bare = Plan { interventions: Vec::new(), ..plan.clone() };
-        let mut player = Player::new(systems::open(&bare).map_err(|error| refusal(&error.message))?);
+        let mut player = Player::new(toolkit::open(&bare).map_err(|error| refusal(&error.message))?);
         let script = &plan.interventions;
         let mut events = Vec::new();
         let mut steps = Vec::new();
@@ -177,7 +177,7 @@ impl PlayedRun {
         if !self.plan.design.as_deref().is_none_or(design::is_writable) {
             return Err(refusal("its design has a value that TOML lacks, such as null"));
         }
-        let info = systems::info(&self.plan.system).ok_or_else(|| refusal("its system is not built in"))?;
+        let info = toolkit::info(&self.plan.system).ok_or_else(|| refusal("its system is not built in"))?;
         let writer = Writer { plan: &self.plan, info, names: None };
         let by_name = Writer { names: Some(self.end.run().naming()), ..writer };
         let mut steps = Vec::new();

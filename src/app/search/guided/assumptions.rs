@@ -2,7 +2,7 @@
 
 use netsplit_contract::tolerance::{FailureMode, Tolerance};
 use netsplit_sim::plan::Plan;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 /// The greatest drift that the search gives a clock, parts per million.
 const DRIFT_PPM_MAX: u64 = 200_000;
@@ -11,7 +11,7 @@ const DELAYS_MAX: u64 = 6;
 
 /// Whether the system promises a property under the settings, faults and interventions of this plan.
 pub(crate) fn is_promised(plan: &Plan, property: &str) -> bool {
-    systems::open(plan).is_ok_and(|run| covers(&run.tolerance(property), plan))
+    toolkit::open(plan).is_ok_and(|run| covers(&run.tolerance(property), plan))
 }
 
 /// Whether all of a plan is within a tolerance.

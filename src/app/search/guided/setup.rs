@@ -11,7 +11,7 @@ use netsplit_contract::requirements::{Condition, Subject};
 use netsplit_contract::run::Run;
 use netsplit_contract::tolerance::{FailureMode, Tolerance};
 use netsplit_sim::plan::{Channel, ClockPlan, Cluster, DiskSettings, Moment, Plan, Setting};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 /// The numbers of servers to try, each as often as it is listed.
 const SERVERS: [u16; 12] = [2, 3, 3, 3, 3, 4, 4, 4, 5, 5, 6, 7];
@@ -49,11 +49,11 @@ impl Variant<'_> {
     /// Adopts a changed plan, unless its cluster is too large, the system refuses it, or the property is not promised for it.
     /// Returns whether it did.
     fn try_adopt(&mut self, changed: Plan) -> bool {
-        let changed = systems::sized(changed);
+        let changed = toolkit::sized(changed);
         if changed.cluster.nodes() > self.origin.plan.cluster.nodes() + GROWTH_MAX {
             return false;
         }
-        let Ok(run) = systems::open(&changed) else { return false };
+        let Ok(run) = toolkit::open(&changed) else { return false };
         if !bears(&run.tolerance(self.property), FailureMode::of_setup(&changed)) {
             return false;
         }
@@ -106,7 +106,7 @@ impl Variant<'_> {
             changed.network.default.duplicate_ppm = 0;
         }
         if draws.one_in(4)
-            && let Ok(run) = systems::open(&changed)
+            && let Ok(run) = toolkit::open(&changed)
         {
             changed.clocks = draw_clocks(changed.cluster, &run.tolerance(self.property), draws);
         }

@@ -3,13 +3,13 @@ use netsplit_base::NodeId;
 use netsplit_scenario::library;
 use netsplit_sim::plan::{Action, ClockAct, Intervention, Moment, Plan, Setting};
 use netsplit_sim::traitor::TraitorAct;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 fn bare(system: &str, servers: u16, mutant: &str) -> Plan {
     let mut plan = Plan::new(system, servers, 1);
     plan.cluster.clients = 1;
     plan.mutants.extend((!mutant.is_empty()).then(|| mutant.to_owned()));
-    systems::sized(plan)
+    toolkit::sized(plan)
 }
 
 fn origin(plan: &Plan, at_us: u64, goal: &Goal) -> Origin {
@@ -95,7 +95,7 @@ fn a_search_from_the_cursor_only_adds_interventions() {
 
 #[test]
 fn correct_cores_survive_a_campaign() {
-    let cases = systems::systems().into_iter().filter(|info| !systems::runs_programs(info.id));
+    let cases = toolkit::systems().into_iter().filter(|info| !toolkit::runs_programs(info.id));
     for info in cases {
         let plan = library::empty_cluster(info.id).expect("a system");
         let mut campaign = Campaign::new(&origin(&plan, 0, &Goal::AnyViolation), true, 1);

@@ -5,7 +5,7 @@ use netsplit_base::NodeId;
 use netsplit_base::random::Sequence;
 use netsplit_contract::run::Run;
 use netsplit_sim::plan::{Action, Operation};
-use netsplit_toolkit::{self as systems, DefaultValue};
+use netsplit_toolkit::{self as toolkit, DefaultValue};
 
 /// How often a request or an action is drawn until the system understands it.
 const TRIES: usize = 12;
@@ -100,7 +100,7 @@ impl Workload {
     }
 
     fn operation(&self, run: &dyn Run, verb: &str, node: NodeId, draws: &mut Sequence) -> Option<Operation> {
-        let numbers = systems::entry(run.info().id)?.numbers.iter().find(|(of, _)| *of == verb);
+        let numbers = toolkit::entry(run.info().id)?.numbers.iter().find(|(of, _)| *of == verb);
         let (numbers, servers) = (numbers.map_or(&[][..], |(_, numbers)| numbers), usize::from(run.cluster().servers));
         let draw = |attempt: usize| {
             let args = numbers.iter().map(|number| match number.usual {

@@ -5,7 +5,7 @@ use super::super::goal::{Goal, GoalMonitor, Reached};
 use super::super::origin::Origin;
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::player::{Player, Stepped};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 /// The number of steps between two looks at the clock: well under a millisecond.
 const STEPS_PER_SLICE: u64 = 200;
@@ -26,7 +26,7 @@ impl Checkpoint {
 
     /// The run of a plan before its first event; `None` if the plan is invalid.
     pub(super) fn start(plan: &Plan, goal: &Goal) -> Option<Checkpoint> {
-        Some(Checkpoint { player: Player::new(systems::open(plan).ok()?), monitor: GoalMonitor::new(goal) })
+        Some(Checkpoint { player: Player::new(toolkit::open(plan).ok()?), monitor: GoalMonitor::new(goal) })
     }
 }
 

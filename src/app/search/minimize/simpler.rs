@@ -8,7 +8,7 @@ use netsplit_contract::inspect::OperationView;
 use netsplit_contract::run::Run;
 use netsplit_sim::plan::{Action, Cluster, DiskSettings, Generator, Operation, Plan, PlannedOperation};
 use netsplit_sim::resize::renumbered;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use std::cmp::Ordering;
 
 /// Maximum number of interventions among which all pairs are tried.
@@ -229,7 +229,7 @@ fn settings(copies: &mut Copies<'_>, original: &Plan) {
             plan.settings.retain(|other| other.name != setting.name);
             plan.settings.extend(original.settings.iter().filter(|other| other.name == setting.name).cloned());
             // A setting may determine the number of servers.
-            *plan = systems::sized(plan.clone());
+            *plan = toolkit::sized(plan.clone());
         });
     }
 }

@@ -13,11 +13,11 @@ use netsplit_sim::plan::{
 };
 use netsplit_timeline::player::Player;
 use netsplit_timeline::predicate::{Count, Predicate};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 /// The finding of a plan, if it reaches the goal by this time.
 fn replay(plan: &Plan, goal: &Goal, until_us: u64) -> Option<Finding> {
-    let (mut player, mut monitor) = (Player::new(systems::open(plan).ok()?), GoalMonitor::new(goal));
+    let (mut player, mut monitor) = (Player::new(toolkit::open(plan).ok()?), GoalMonitor::new(goal));
     while player.next_us(&plan.interventions).is_some_and(|next_us| next_us <= until_us) {
         player.step(&plan.interventions, &mut monitor);
         if let Some(reached) = monitor.look(player.run()) {

@@ -6,7 +6,7 @@ use netsplit_contract::run::Run;
 use netsplit_sim::history::PENDING;
 use netsplit_sim::plan::{Action, Operation, Plan};
 use netsplit_sim::trace::NoTrace;
-use netsplit_toolkit::{self as systems, DefaultValue, Entry};
+use netsplit_toolkit::{self as toolkit, DefaultValue, Entry};
 
 /// The number of events within which an idle cluster must begin an election.
 const IDLE_EVENTS_MAX: u64 = 2_000;
@@ -21,7 +21,7 @@ pub(super) fn usual_request(plan: &Plan, run: &dyn Run) -> Option<Action> {
     if plan.cluster.clients == 0 || has_requests(run) || elects(plan) {
         return None;
     }
-    let entry = systems::entry(&plan.system)?;
+    let entry = toolkit::entry(&plan.system)?;
     let verbs = [entry.usual_verb].into_iter().chain(run.info().verbs.iter().copied());
     let operation = verbs.map(|verb| usual_operation(entry, verb)).find(|operation| run.understands(operation))?;
     Some(Action::Request { client: plan.cluster.client(0), operation })
@@ -30,7 +30,7 @@ pub(super) fn usual_request(plan: &Plan, run: &dyn Run) -> Option<Action> {
 /// Whether a cluster leaves its first term, view or ballot by itself. Elections fill a systematic search, and a request would make
 /// it many times as large.
 fn elects(plan: &Plan) -> bool {
-    let Ok(mut run) = systems::open(&Plan { faults: Vec::new(), workload: Default::default(), ..plan.clone() }) else {
+    let Ok(mut run) = toolkit::open(&Plan { faults: Vec::new(), workload: Default::default(), ..plan.clone() }) else {
         return false;
     };
     let mut highest_before = |end_us| {

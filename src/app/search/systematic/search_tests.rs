@@ -11,7 +11,7 @@ use netsplit_sim::plan::{Action, Moment, Plan, Setting};
 use netsplit_sim::trace::{EventKind, NoTrace};
 use netsplit_timeline::player::{Player, Stepped};
 use netsplit_timeline::predicate::{Count, Predicate};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 fn plan(system: &str, mutants: &[&str]) -> Plan {
     let plan = first_plan(system).expect("a system");
@@ -32,7 +32,7 @@ fn search(plan: &Plan, from: Moment, goal: &Goal, bounds: Bounds) -> (Frontier, 
 
 /// Plays a finding's plan as a timeline does, up to a position.
 fn replay(finding: &Finding, position: u64) -> Player {
-    let mut player = Player::new(systems::open(&finding.plan).unwrap());
+    let mut player = Player::new(toolkit::open(&finding.plan).unwrap());
     while player.position() < position {
         let stepped = player.step(&finding.plan.interventions, &mut NoTrace);
         assert!(matches!(stepped, Stepped::Event(_) | Stepped::Acted(_)), "{stepped:?}");
@@ -73,7 +73,7 @@ fn a_crash_can_come_between_a_reply_and_its_write() {
 
 #[test]
 fn no_correct_system_fails() {
-    let cases = systems::systems().into_iter().filter(|info| !systems::runs_programs(info.id));
+    let cases = toolkit::systems().into_iter().filter(|info| !toolkit::runs_programs(info.id));
     for info in cases {
         let bounds = Bounds { losses: 1, states: 2_000, ..Bounds::default() };
         let (frontier, finding) = search(&plan(info.id, &[]), Moment::default(), &Goal::AnyViolation, bounds);
@@ -113,7 +113,7 @@ fn a_run_goes_on_normally_after_the_finding() {
 #[test]
 fn a_crash_can_lose_a_write_that_is_pending_at_the_cursor() {
     let plan = plan("raft", &[]);
-    let mut player = Player::new(systems::open(&plan).unwrap());
+    let mut player = Player::new(toolkit::open(&plan).unwrap());
     while !player.run().enabled().iter().any(|item| item.kind == EventKind::Persisted) {
         player.step(&[], &mut NoTrace);
     }

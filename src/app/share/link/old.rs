@@ -14,7 +14,7 @@ use netsplit_sim::plan::{
     ClockPlan, Cluster, DiskSettings, Intervention, Moment, Network, Plan, PlannedAction, Setting, Workload,
 };
 use netsplit_timeline::{Config, Session};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::corrections::{as_of, respell_keys};
 use serde::Deserialize;
 
@@ -153,7 +153,7 @@ fn id_in(line: &'static str) -> Option<&'static str> {
 
 /// Whether a plan's run has this fingerprint at the cursor; false if the cursor is too far ahead.
 fn gives(plan: &Plan, cursor: Moment, fingerprint: Fingerprint) -> bool {
-    let Ok(mut session) = Session::open(plan.clone(), Config::default(), systems::open) else { return false };
+    let Ok(mut session) = Session::open(plan.clone(), Config::default(), toolkit::open) else { return false };
     session.seek_moment_begin(cursor);
     session.slice(LOOK_EVENTS).stop.is_some() && session.fingerprint() == fingerprint
 }

@@ -11,7 +11,7 @@ use netsplit_scenario::{Diagnostic, predicate};
 use netsplit_search::{Bounds, Goal, Method, Query, Seeds, first_plan};
 use netsplit_sim::plan::{Cluster, Moment, Plan, Setting};
 use netsplit_sim::resize::resized;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use std::path::Path;
 
 pub(super) fn read(arguments: &Arguments) -> Result<Query, Failure> {
@@ -19,7 +19,7 @@ pub(super) fn read(arguments: &Arguments) -> Result<Query, Failure> {
     let (plan, moment) = start(arguments)?;
     let plan = changed(one_run(plan, arguments)?, arguments)?;
     programs::refuse(&plan)?;
-    let goal = goal(&*systems::open(&plan)?, arguments)?;
+    let goal = goal(&*toolkit::open(&plan)?, arguments)?;
     let from = arguments.from.map_or(moment, |at_us| Moment { at_us, executed: 0 });
     Ok(Query { plan, from, goal, method })
 }
@@ -59,7 +59,7 @@ fn seeds(arguments: &Arguments) -> Result<Seeds, Diagnostic> {
 fn start(arguments: &Arguments) -> Result<(Plan, Moment), Failure> {
     if let Some(name) = &arguments.system {
         let id = system_named(&name.to_ascii_lowercase())?.id;
-        if systems::runs_programs(id) {
+        if toolkit::runs_programs(id) {
             return Err(programs::refusal().into());
         }
         let no_plan = || Diagnostic::at("--system", format!("{id} has no default cluster"), "name a scenario instead");
@@ -69,7 +69,7 @@ fn start(arguments: &Arguments) -> Result<(Plan, Moment), Failure> {
     let text = match arguments.link.as_deref().or(path.to_str().filter(|text| link::is_link(text) && !path.exists())) {
         Some("-") => input::text(Path::new("-"), input::Kind::Scenario)?,
         Some(text) => text.to_owned(),
-        None if path.to_str().and_then(systems::info).is_some() && !path.is_file() => {
+        None if path.to_str().and_then(toolkit::info).is_some() && !path.is_file() => {
             let hint = format!("write `--system {}`", path.display());
             return Err(Diagnostic::at("", format!("`{}` is a system, not a scenario", path.display()), hint).into());
         }
@@ -85,7 +85,7 @@ fn one_run(plan: Plan, arguments: &Arguments) -> Result<Plan, Diagnostic> {
             Err(Diagnostic::at("", "this scenario has two runs, and a search takes one", "add --only first or --only second"))
         }
         None => Ok(plan),
-        Some(which) if plan.runs().contains(&which) => Ok(systems::alone(&plan, which)),
+        Some(which) if plan.runs().contains(&which) => Ok(toolkit::alone(&plan, which)),
         Some(_) => Err(Diagnostic::at("--only", "this scenario has no second run", "remove --only")),
     }
 }
@@ -106,7 +106,7 @@ fn changed(mut plan: Plan, arguments: &Arguments) -> Result<Plan, Diagnostic> {
     }
     let Cluster { servers, clients } = plan.cluster;
     let cluster = Cluster { servers: arguments.servers.unwrap_or(servers), clients: arguments.clients.unwrap_or(clients) };
-    let plan = systems::sized(if cluster == plan.cluster { plan } else { resized(&plan, cluster) });
+    let plan = toolkit::sized(if cluster == plan.cluster { plan } else { resized(&plan, cluster) });
     if arguments.servers.is_some_and(|servers| servers != plan.cluster.servers) {
         let message = format!("the settings and design of {} call for {} servers", info.id, plan.cluster.servers);
         return Err(Diagnostic::at("--servers", message, "remove --servers"));

@@ -3,7 +3,7 @@
 use super::standings;
 use netsplit_contract::run::Run;
 use netsplit_judge::{Call, Model};
-use netsplit_view::history::StandingRow;
+use netsplit_shared_views::history::StandingRow;
 use netsplit_words::Lang;
 
 /// A line for each model that has no verdict of its own.

@@ -14,9 +14,9 @@ use netsplit_json::json;
 use netsplit_lab::status::Monitor;
 use netsplit_scenario::Compiled;
 use netsplit_scenario::verify::{Expected, with_steps};
+use netsplit_shared_views::skipped::{self, Extent};
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::player::Player;
-use netsplit_view::skipped::{self, Extent};
 use netsplit_words::Lang;
 use std::io::Write;
 

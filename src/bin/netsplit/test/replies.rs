@@ -6,7 +6,7 @@ use crate::{Done, Failure, json_line};
 use netsplit_import::json::Json;
 use netsplit_own::maelstrom::canonical;
 use netsplit_scenario::Diagnostic;
-use netsplit_view::findings;
+use netsplit_shared_views::findings;
 use netsplit_words::Lang;
 use std::collections::HashMap;
 use std::io::Write;

@@ -16,9 +16,9 @@ use netsplit_own::driver::Driver;
 use netsplit_own::maelstrom::write_history;
 use netsplit_scenario::Diagnostic;
 use netsplit_share::saved::SavedRun;
+use netsplit_shared_views::history::Judged;
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::Session;
-use netsplit_view::history::Judged;
 use netsplit_words::Lang;
 use std::path::Path;
 

@@ -5,7 +5,7 @@ use super::event::Kind;
 use super::jobs::Job;
 use netsplit_base::names::plain;
 use netsplit_base::{Encode, Encoder, NodeId};
-use netsplit_pattern::{Json, Pattern, Refusal};
+use netsplit_event_patterns::{Json, Pattern, Refusal};
 use std::borrow::Cow;
 use std::sync::Arc;
 

@@ -3,7 +3,7 @@
 use super::design::Design;
 use super::event::Envelope;
 use netsplit_base::key_names;
-use netsplit_pattern::Json;
+use netsplit_event_patterns::Json;
 use std::borrow::Cow;
 
 /// A short item is packed into its number, and a long one is hashed.

@@ -6,7 +6,7 @@ use super::{EventBus, setup};
 use netsplit_base::Level;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
-use netsplit_pattern::sentences::{pattern_notices, pattern_reason};
+use netsplit_event_patterns::sentences::{pattern_notices, pattern_reason};
 use netsplit_sim::plan::Plan;
 use netsplit_sim::trace::Event;
 use netsplit_words::{self as words, Lang};

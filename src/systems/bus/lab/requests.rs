@@ -8,7 +8,7 @@ use super::core::message::{Purchase, Request};
 use netsplit_base::NodeId;
 use netsplit_base::random::Sequence;
 use netsplit_contract::keys;
-use netsplit_pattern::Json;
+use netsplit_event_patterns::Json;
 use netsplit_sim::plan::{Action, Generator, Operation, Plan};
 
 pub(super) const VERBS: &[&str] = &["order", "download", "poison", "cancel", "publish"];

@@ -5,10 +5,10 @@ use netsplit_base::{NodeId, Note};
 use netsplit_contract::inspect::{FieldValue, NodeStatus, NodeView, OperationView};
 use netsplit_contract::run::Run;
 use netsplit_lab::playback::Playback;
+use netsplit_shared_views::rows::EventRow;
 use netsplit_sim::links::Links;
 use netsplit_sim::plan::{Action, Plan};
 use netsplit_sim::trace::EventKind;
-use netsplit_view::rows::EventRow;
 use netsplit_words::{self as words, Lang};
 use std::cell::OnceCell;
 

@@ -4,10 +4,10 @@ use crate::support::cases::scenario_sample;
 use crate::support::scenarios::plan_of;
 use netsplit_base::{EventId, NodeId, Note};
 use netsplit_scenario::library;
+use netsplit_shared_views::notices::notices;
 use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, ClockPlan, DiskAct, Plan, PlannedAction, Selector, Setting};
 use netsplit_sim::trace::{Event, EventKind, Sink};
 use netsplit_toolkit::{info, open};
-use netsplit_view::notices::notices;
 use netsplit_words::Lang;
 use std::collections::BTreeSet;
 

@@ -13,7 +13,7 @@ use netsplit_sim::plan::Plan;
 use netsplit_sim::trace::{EventKind, NoTrace};
 use netsplit_timeline::watch::{Watch, field_of};
 use netsplit_toolkit::node_kinds::STORED;
-use netsplit_toolkit::{self as systems, node_kinds};
+use netsplit_toolkit::{self as toolkit, node_kinds};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// All that conditions can read of a node, by name.
@@ -50,7 +50,7 @@ fn is_out_of_bounds(run: &dyn Run, id: NodeId, name: &str) -> bool {
 
 /// Adds all that the plan's run does although its system's declaration rules it out.
 fn add_surprises(plan: &Plan, events: u64, surprises: &mut BTreeSet<String>) {
-    let mut run = systems::open(plan).expect("the plan opens");
+    let mut run = toolkit::open(plan).expect("the plan opens");
     let (info, kinds) = (run.info(), node_kinds(&plan.system));
     let first = all_fields(&*run);
     let mut before = first.clone();
@@ -100,7 +100,7 @@ fn add_surprises(plan: &Plan, events: u64, surprises: &mut BTreeSet<String>) {
 
 pub(super) fn with_random_faults(plan: &Plan, seed: u64) -> Plan {
     let mut rough = Plan { seed, ..plan.clone() };
-    let run = systems::open(plan).expect("the plan opens");
+    let run = toolkit::open(plan).expect("the plan opens");
     let spec = Spec { start_us: SECOND / 10, end_us: 5 * SECOND, damaged_disks_max: 1, amnesia: true };
     let mut faults = generate(&rough, &spec);
     faults.extend(system_actions(&rough, &spec, run.action_verbs(), |action| run.accepts(action).is_ok()));
@@ -126,7 +126,7 @@ fn nodes_do_only_what_their_system_declares() {
 
 #[test]
 fn declarations_name_only_roles_and_fields_that_exist() {
-    for entry in systems::entries() {
+    for entry in toolkit::entries() {
         let (info, kinds) = ((entry.info)(), node_kinds(entry.id));
         let fields = info.fields.iter().filter_map(|(key, _)| key.rsplit('.').next());
         let known: Vec<&str> = info.roles.iter().map(|role| role.name()).chain(fields).chain(["", "role", STORED]).collect();
@@ -142,7 +142,7 @@ fn declarations_name_only_roles_and_fields_that_exist() {
 #[test]
 fn a_watch_of_both_sorts_of_fields_agrees_with_a_fresh_look_after_each_event() {
     let compiled = library::compiled("raft/play").expect("built in").expect("it compiles");
-    let mut run = systems::open(&with_random_faults(&compiled.plan, 1)).expect("the plan opens");
+    let mut run = toolkit::open(&with_random_faults(&compiled.plan, 1)).expect("the plan opens");
     // A role changes only with an event at its node, but a commit at the leader can leave a follower behind.
     let condition = parse_in("1 server with role = follower, has-committed = no", &*run).expect("a valid condition");
     let mut watch = Watch::new(condition.clone());

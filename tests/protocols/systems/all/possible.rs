@@ -12,7 +12,7 @@ use netsplit_timeline::Stepped;
 use netsplit_timeline::player::Player;
 use netsplit_timeline::predicate::{Compare, Count, Operand, Predicate, Test};
 use netsplit_toolkit::event_kinds::{REPLY, REQUEST, lists};
-use netsplit_toolkit::{self as systems, event_kinds};
+use netsplit_toolkit::{self as toolkit, event_kinds};
 use std::collections::BTreeSet;
 
 /// The keys of a run's events and notes, each with its node.
@@ -54,7 +54,7 @@ fn texts_of(run: &dyn Run, node: NodeId) -> Vec<(String, String)> {
 
 /// Adds all that the plan's run does although a condition on it would be refused, and each violation without a subject.
 fn add_surprises(plan: &Plan, surprises: &mut BTreeSet<String>) {
-    let mut player = Player::new(systems::open(plan).expect("the plan opens"));
+    let mut player = Player::new(toolkit::open(plan).expect("the plan opens"));
     let mut seen = Seen::default();
     let mut texts = BTreeSet::new();
     while player.position() < sample_or_all(300, 1_000) && player.step(&plan.interventions, &mut seen) != Stepped::Quiet {
@@ -103,7 +103,7 @@ fn no_condition_on_what_a_run_does_is_refused() {
 
 #[test]
 fn declarations_name_only_events_and_properties_that_exist() {
-    for entry in systems::entries() {
+    for entry in toolkit::entries() {
         let (info, kinds) = ((entry.info)(), event_kinds(entry.id));
         let mut known = Vec::from_iter(info.notes.iter().map(|kind| kind.key).chain([REQUEST, REPLY]));
         known.extend(info.properties);

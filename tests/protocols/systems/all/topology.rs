@@ -12,7 +12,7 @@ use netsplit_registry::SYSTEMS;
 use netsplit_scenario::library;
 use netsplit_sim::plan::Plan;
 use netsplit_sim::trace::{Event, EventKind, Sink};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A run is followed for this many events after its last action.
@@ -37,7 +37,7 @@ impl Sink for Traffic {
 }
 
 fn traffic(plan: &Plan) -> Pairs {
-    let mut run = systems::open(plan).expect("the plan opens");
+    let mut run = toolkit::open(plan).expect("the plan opens");
     let mut traffic = Traffic::default();
     run.set_checking(false);
     for done in &plan.interventions {
@@ -58,7 +58,7 @@ fn plans(system: &str, plan_of: fn(&str) -> Plan) -> Vec<(String, Plan)> {
     let mut plans = Vec::new();
     for scenario in library::playgrounds().chain(library::all()).filter(|scenario| scenario.system == system) {
         let plan = plan_of(&scenario.id);
-        let runs = if plan.second.is_some() { RunSide::BOTH.map(|run| systems::alone(&plan, run)).into() } else { vec![plan] };
+        let runs = if plan.second.is_some() { RunSide::BOTH.map(|run| toolkit::alone(&plan, run)).into() } else { vec![plan] };
         plans.extend(runs.into_iter().map(|plan| (scenario.id.clone(), plan)));
     }
     plans

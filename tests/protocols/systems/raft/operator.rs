@@ -15,12 +15,12 @@ use netsplit_raft::Raft;
 use netsplit_raft::core::Server;
 use netsplit_share::link_text;
 use netsplit_share::saved::SavedRun;
+use netsplit_shared_views::notices::notices;
 use netsplit_sim::World;
 use netsplit_sim::plan::{Action, Cluster, Cut, DiskAct, Plan, Refusal};
 use netsplit_sim::trace::{Event, Sink};
 use netsplit_timeline::Session;
 use netsplit_toolkit::open;
-use netsplit_view::notices::notices;
 use netsplit_words::Lang;
 
 /// A cluster whose two clients each write or read every 100 ms.

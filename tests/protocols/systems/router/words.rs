@@ -13,13 +13,13 @@ use netsplit_lab::playback::{Goals, Playback};
 use netsplit_router::ENTRY;
 use netsplit_router::traffic::traffic_of;
 use netsplit_scenario::Compiled;
+use netsplit_shared_views::sentences::{action_sentence, action_title};
 use netsplit_sim::plan::{Action, Cut, NodePlan, Operation, Plan, Setting};
 use netsplit_sim::trace::NoTrace;
 use netsplit_timeline::Session;
 use netsplit_toolkit::ViewInput;
 use netsplit_toolkit::controls::Change;
 use netsplit_toolkit::past::Past;
-use netsplit_view::sentences::{action_sentence, action_title};
 use netsplit_words::{Lang, Names, node_name};
 
 const VIRGINIA: NodeId = NodeId(2);

@@ -5,7 +5,7 @@ use super::{long, steps};
 use crate::judge::generator::Random;
 use crate::support::cases::case_count;
 use netsplit_judge::{Budget, Call, History, Isolation, Judgment, Labels, Model, Operation, Outcome, Value, judge};
-use netsplit_view::history::{Judged, Report};
+use netsplit_shared_views::history::{Judged, Report};
 use netsplit_words::Lang;
 use std::collections::BTreeSet;
 

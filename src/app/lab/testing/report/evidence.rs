@@ -2,7 +2,7 @@
 
 use netsplit_contract::consistency;
 use netsplit_contract::run::Run;
-use netsplit_view::history::HistoryView;
+use netsplit_shared_views::history::HistoryView;
 use netsplit_words::Lang;
 
 /// The number of operations in a report.

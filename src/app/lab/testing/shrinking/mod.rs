@@ -12,7 +12,7 @@ use super::driver::Violation;
 use super::replay::quietly;
 use netsplit_sim::plan::{Intervention, Plan};
 use netsplit_timeline::{Config, Session};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use trial::Symptom;
 
 /// The random faults of one seed, and what shrinking has made of them.
@@ -93,7 +93,7 @@ impl Driver<'_> {
 
     /// Plays a plan up to a position. If that repeats the violation, its playback replaces the test's.
     fn switch_to(&mut self, plan: Plan, position: u64, original: &Violation) -> Option<Violation> {
-        let session = Session::open(plan, Config::default(), systems::open).ok()?;
+        let session = Session::open(plan, Config::default(), toolkit::open).ok()?;
         let mut playback = self.case.playback_of(session, self.playback.run.row_context().lang);
         playback.run.session_mut().seek(position);
         let driver = Driver { case: self.case, playback: &mut playback, conditions: self.conditions };

@@ -8,7 +8,7 @@ use netsplit_contract::run::Run;
 use netsplit_sim::plan::{Intervention, Plan};
 use netsplit_sim::trace::NoTrace;
 use netsplit_timeline::player::{Player, Stepped};
-use netsplit_toolkit::{self as systems, program_facts};
+use netsplit_toolkit::{self as toolkit, program_facts};
 
 /// The greatest number of checkpoints of one trial, roughly.
 const CHECKPOINTS_MAX: u64 = 48;
@@ -70,7 +70,7 @@ pub(super) struct Trial {
 impl Trial {
     /// A trial of a whole plan, before its first event. `None` if the plan does not open.
     pub(super) fn new(plan: &Plan) -> Option<Trial> {
-        let start = Checkpoint { player: Player::new(systems::open(plan).ok()?), refused: Vec::new() };
+        let start = Checkpoint { player: Player::new(toolkit::open(plan).ok()?), refused: Vec::new() };
         Some(Trial { script: plan.interventions.clone(), now: start.clone(), checkpoints: vec![start] })
     }
 

@@ -8,7 +8,7 @@ use netsplit_scenario::schema::Scenario;
 use netsplit_scenario::{Compiled, file, toml, verify, verify_fix, verify_twin, write};
 use netsplit_sim::pair::SecondRun;
 use netsplit_sim::plan::{Action, Cluster, Plan};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::registry::Package;
 
 static TOY: Package = Package { entry: &toy::ENTRY, scenarios: &[], free_play: &[] };
@@ -108,7 +108,7 @@ fn a_condition_names_a_node_with_a_space_or_a_hyphen() {
 #[test]
 fn a_design_past_the_limits_is_refused() {
     let nested = |depth: usize| format!("{}{}", "[".repeat(depth), "]".repeat(depth));
-    let open = |design: String| systems::open(&systems::sized(Plan { design: Some(design), ..read(FILE).1.plan })).map(drop);
+    let open = |design: String| toolkit::open(&toolkit::sized(Plan { design: Some(design), ..read(FILE).1.plan })).map(drop);
     let with = |value: &str| DESIGN.replacen('{', &format!(r#"{{"more":{value},"#), 1);
     let padding = |length: usize| format!("\"{}\"", "x".repeat(length - with("\"\"").len()));
     assert_eq!([with(&nested(31)), with(&padding(65_536))].map(open), [Ok(()), Ok(())]);
@@ -166,12 +166,12 @@ fn in_a_pair_the_design_goes_to_the_system_that_has_one() {
         let plan = read(&text).1.plan;
         assert_eq!(plan.cluster.servers, 2);
         for which in RunSide::BOTH {
-            let alone = systems::alone(&plan, which);
-            assert!(systems::open(&alone).is_ok() && alone.design.is_some() == (which == designed));
+            let alone = toolkit::alone(&plan, which);
+            assert!(toolkit::open(&alone).is_ok() && alone.design.is_some() == (which == designed));
         }
         assert_eq!(error(&text.replace("\"Mail\"", "7")).2, "a queue needs a name");
         let neither = Plan { system: "raft".into(), second: Some(SecondRun::default()), ..plan };
-        assert_eq!(systems::open(&neither).err().map(|error| error.code), Some("no-design"));
+        assert_eq!(toolkit::open(&neither).err().map(|error| error.code), Some("no-design"));
     }
 }
 
@@ -181,7 +181,7 @@ fn the_text_of_an_action_reaches_the_system_within_its_limit() {
         let mut plan = read(FILE).1.plan;
         plan.faults[2].action =
             Action::System { verb: "label".into(), node: NodeId(1), args: Vec::new(), text: "x".repeat(length) };
-        let mut session = netsplit_timeline::Session::open(plan, Default::default(), systems::open)?;
+        let mut session = netsplit_timeline::Session::open(plan, Default::default(), toolkit::open)?;
         session.seek_time(2_000_000);
         Ok::<_, netsplit_contract::validate::OpenError>(session.fingerprint())
     };

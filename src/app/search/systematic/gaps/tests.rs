@@ -19,7 +19,7 @@ use netsplit_sim::trace::{EventKind, NoTrace};
 use netsplit_sim::traitor::TraitorAct;
 use netsplit_timeline::player::{Player, Stepped};
 use netsplit_timeline::predicate::{Compare, Count, Operand, Predicate, Test};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_words::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -108,7 +108,7 @@ fn a_message_that_is_always_lost_never_arrives() {
     assert!(vote(&with(&raft, &[(160 * MS, Action::Channel(loses_all))])).is_some());
 
     let found = search(&ruled, 0, &happens("raft.times-out"), NO_CRASH).unwrap();
-    let mut player = Player::new(systems::open(&found.plan).unwrap());
+    let mut player = Player::new(toolkit::open(&found.plan).unwrap());
     for _ in 0..100 {
         let stepped = player.step(&found.plan.interventions, &mut NoTrace);
         assert!(matches!(stepped, Stepped::Event(event) | Stepped::Acted(event) if event.kind != EventKind::Delivered));
@@ -121,7 +121,7 @@ fn a_recorded_run_that_delivers_such_a_message_still_replays() {
     let fingerprint = |loss_ppm| {
         let mut plan = found.plan.clone();
         plan.network.default.loss_ppm = loss_ppm;
-        let mut player = Player::new(systems::open(&plan).unwrap());
+        let mut player = Player::new(toolkit::open(&plan).unwrap());
         (0..found.position).for_each(|_| _ = player.step(&plan.interventions, &mut NoTrace));
         player.fingerprint()
     };
@@ -147,7 +147,7 @@ fn a_message_waits_while_the_plan_holds_or_stalls_its_link() {
 fn a_disk_that_never_loses_a_write_loses_none_in_the_search() {
     let keeps = (0..3).map(|node| (0, Action::Disk { node: NodeId(node), act: DiskAct::LoseUnsynced(0) }));
     let plan = with(&plan(ELECTION, 0, 0), &keeps.collect::<Vec<_>>());
-    let mut player = Player::new(systems::open(&plan).unwrap());
+    let mut player = Player::new(toolkit::open(&plan).unwrap());
     while !player.run().enabled().iter().any(|item| item.kind == EventKind::Persisted) {
         player.step(&[], &mut NoTrace);
     }
@@ -210,7 +210,7 @@ fn a_breaker_rests_until_the_requests_that_come_after_its_rest() {
 
 /// The first property that a plan's run violates by this time.
 fn first_violation(plan: &Plan, until_us: u64) -> Option<&'static str> {
-    let mut player = Player::new(systems::open(plan).unwrap());
+    let mut player = Player::new(toolkit::open(plan).unwrap());
     while player.run().violation_count() == 0 && player.next_us(&plan.interventions).is_some_and(|next_us| next_us <= until_us) {
         player.step(&plan.interventions, &mut NoTrace);
     }
@@ -222,7 +222,7 @@ fn first_violation(plan: &Plan, until_us: u64) -> Option<&'static str> {
 fn the_run_of_each_scenario_is_retraced_or_a_gap_is_named() {
     let (mut all, mut retraced, mut without_gaps, mut violations) = (0, 0, 0, 0);
     let mut named = BTreeMap::new();
-    let scenarios = library::all().iter().filter(|scenario| !systems::runs_programs(&scenario.system));
+    let scenarios = library::all().iter().filter(|scenario| !toolkit::runs_programs(&scenario.system));
     for (index, scenario) in scenarios.enumerate() {
         // A sample also tries each broken rule, until it has retraced one violation.
         let is_needed = violations == 0 && !scenario.plan.mutants.is_empty();
@@ -230,7 +230,7 @@ fn the_run_of_each_scenario_is_retraced_or_a_gap_is_named() {
             continue;
         }
         let compiled = library::compiled(&scenario.id).unwrap().unwrap();
-        for plan in compiled.plan.runs().iter().map(|which| systems::alone(&compiled.plan, *which)) {
+        for plan in compiled.plan.runs().iter().map(|which| toolkit::alone(&compiled.plan, *which)) {
             let origin = Origin::new(&plan, Moment::default(), &Goal::AnyViolation).unwrap();
             let Ok(model) = Continuations::new(origin, Bounds::default()) else { continue };
             let own = model.retrace();

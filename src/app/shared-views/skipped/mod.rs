@@ -10,7 +10,7 @@ use super::sentences::action_title;
 use netsplit_scenario::Compiled;
 use netsplit_scenario::verify::skipped_steps;
 use netsplit_sim::plan::{Action, Plan};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_words::{self as words, Lang, Names};
 
 /// How far a plan is played.
@@ -95,5 +95,5 @@ fn as_flaw(row: NoticeRow) -> NoticeRow {
 }
 
 fn has_code(plan: &Plan) -> bool {
-    systems::runs_programs(&plan.system) || plan.other_system().is_some_and(systems::runs_programs)
+    toolkit::runs_programs(&plan.system) || plan.other_system().is_some_and(toolkit::runs_programs)
 }

@@ -8,7 +8,7 @@ use netsplit_search::Finding;
 use netsplit_sim::plan::{Action, MessageAct};
 use netsplit_sim::trace::{Event, EventKind, Loss, Sink};
 use netsplit_timeline::player::{Player, Stepped};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_toolkit::program_facts;
 use netsplit_words::{self as words, Names};
 
@@ -74,7 +74,7 @@ impl Record {
     /// `None` if the finding's plan cannot run.
     pub(super) fn of(finding: &Finding) -> Option<Record> {
         let plan = &finding.plan;
-        let mut player = Player::new(systems::open(plan).ok()?);
+        let mut player = Player::new(toolkit::open(plan).ok()?);
         let (info, names) = (player.run().info(), Names::of(player.run()));
         let broken = info.mutants.iter().filter(|mutant| plan.mutants.iter().any(|id| id == mutant.id)).copied().collect();
         let mut record = Record { entries: Vec::new(), info, names, broken, verdict: None };

@@ -1,14 +1,14 @@
 //! The event pattern language of Amazon EventBridge. `docs/reference/patterns.md` describes it.
 //!
 //! ```
-//! use netsplit_pattern::{Json, Pattern};
+//! use netsplit_event_patterns::{Json, Pattern};
 //!
 //! let pattern = Pattern::parse(r#"{"detail": {"total": [{"numeric": [">", 100]}]}}"#)?;
 //! assert!(pattern.matches(&Json::parse(r#"{"detail": {"total": 250}}"#)?));
 //!
 //! let decision = pattern.decide(&Json::parse(r#"{"detail": {"total": "250"}}"#)?);
 //! assert_eq!((decision.matches, decision.field.as_str()), (false, "detail.total"));
-//! # Ok::<(), netsplit_pattern::Refusal>(())
+//! # Ok::<(), netsplit_event_patterns::Refusal>(())
 //! ```
 //!
 //! A pattern is compiled into *fields*, each a path with its tests, and *combinations*, the sets of fields that `$or` expands to. One

@@ -13,7 +13,7 @@ use netsplit_sim::plan::{Action, DiskAct, Plan, Refusal};
 use netsplit_sim::trace::{Event, EventKind, NoTrace, Sink};
 use netsplit_sim::traitor::{SILENT, TRUTH, TraitorAct};
 use netsplit_timeline::player::{Player, Stepped};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_words::{self as words, Lang, Names};
 
 /// The number of events after the last item in which its node may still refuse it.
@@ -50,7 +50,7 @@ struct Rehearsal<'a> {
 }
 
 pub(super) fn notices(plan: &Plan, extent: Extent, lang: Lang) -> Vec<NoticeRow> {
-    let Ok(mut run) = systems::open(plan) else { return Vec::new() };
+    let Ok(mut run) = toolkit::open(plan) else { return Vec::new() };
     run.set_checking(false);
     let items = Item::all(plan);
     let heals_us = items.iter().filter(|item| matches!(item.action, Action::Heal(_))).map(|item| item.at_us).collect();
@@ -305,7 +305,7 @@ impl Sink for NodeRefusal {
     fn event(&mut self, _: &Event) {}
 
     fn note(&mut self, note: &Note) {
-        if systems::is_refusal(note.kind.key) {
+        if toolkit::is_refusal(note.kind.key) {
             self.0 = Some(*note);
         }
     }

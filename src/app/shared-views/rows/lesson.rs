@@ -7,7 +7,7 @@ use netsplit_scenario::predicate::Shown;
 use netsplit_scenario::schema::{Incident, Search};
 use netsplit_search::Goal;
 use netsplit_sim::plan::Plan;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 
@@ -63,7 +63,7 @@ impl LessonSearch {
     fn new(lesson: &Lesson, plan: &Plan) -> Option<LessonSearch> {
         let Search { depth, crashes, losses, terms, .. } = lesson.search?;
         let property = if let Goal::Violation(id) = lesson.search_goal() { Some(id) } else { None };
-        let until = Shown { predicate: &lesson.goal, cluster: &systems::naming(plan).0 }.to_string();
+        let until = Shown { predicate: &lesson.goal, cluster: &toolkit::naming(plan).0 }.to_string();
         Some(LessonSearch { property, until, depth, crashes, losses, terms })
     }
 }

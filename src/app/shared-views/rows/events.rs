@@ -8,7 +8,7 @@ use netsplit_contract::inspect::{Enabled, MessageView, NodeBefore, OperationView
 use netsplit_contract::run::Run;
 use netsplit_sim::plan::Action;
 use netsplit_sim::trace::{Event, EventKind};
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 use netsplit_words as words;
 use serde::Serialize;
 
@@ -218,8 +218,8 @@ impl EventRow {
     /// Whether a note is told beside the row's text. A failure and its reasons are told at every level.
     pub fn has_own_line(&self, at: usize, level: Level) -> bool {
         let note = &self.notes[at];
-        let leads_to_failure = self.notes[at..].iter().any(|later| systems::is_failure(later.key));
-        (leads_to_failure && note.level <= Level::Protocol) || (note.level <= level && systems::is_always_told(note.key))
+        let leads_to_failure = self.notes[at..].iter().any(|later| toolkit::is_failure(later.key));
+        (leads_to_failure && note.level <= Level::Protocol) || (note.level <= level && toolkit::is_always_told(note.key))
     }
 }
 
@@ -227,7 +227,7 @@ impl RowContext {
     /// Further notes on an event whose words depend on the run, such as the reason why a rule does not match.
     pub fn explanations(&self, run: &dyn Run, event: &Event) -> Vec<NoteRow> {
         let row = |(key, level, text)| NoteRow { key, level, text, rule: None };
-        (systems::narration_of(run).explanations)(run, event, self.lang).into_iter().map(row).collect()
+        (toolkit::narration_of(run).explanations)(run, event, self.lang).into_iter().map(row).collect()
     }
 
     /// The row of the event with index `n`.

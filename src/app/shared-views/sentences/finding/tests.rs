@@ -8,7 +8,7 @@ use netsplit_share::Link;
 use netsplit_sim::plan::{Action, Cluster, Generator, Intervention, MessageAct, Moment, Plan, PlannedAction, Setting};
 use netsplit_sim::trace::NoTrace;
 use netsplit_timeline::player::Player;
-use netsplit_toolkit as systems;
+use netsplit_toolkit as toolkit;
 
 fn finding_at(plan: Plan, player: &Player, steps: Vec<std::ops::Range<u64>>) -> Finding {
     let violated = player.run().verdicts().into_iter().find(|verdict| verdict.status == Status::Violated);
@@ -20,7 +20,7 @@ fn finding_at(plan: Plan, player: &Player, steps: Vec<std::ops::Range<u64>>) -> 
 
 /// The finding that ends with the first event after which `is_over` is true.
 fn played(plan: Plan, is_over: impl Fn(&Player) -> bool) -> Finding {
-    let mut player = Player::new(systems::open(&plan).unwrap());
+    let mut player = Player::new(toolkit::open(&plan).unwrap());
     while !is_over(&player) {
         player.step(&plan.interventions, &mut NoTrace);
     }
@@ -40,7 +40,7 @@ struct Chosen {
 
 impl Chosen {
     fn new(plan: Plan) -> Chosen {
-        let mut chosen = Chosen { player: Player::new(systems::open(&plan).unwrap()), plan, steps: Vec::new() };
+        let mut chosen = Chosen { player: Player::new(toolkit::open(&plan).unwrap()), plan, steps: Vec::new() };
         chosen.step(Action::StopDrawing);
         chosen.steps.clear();
         chosen
@@ -97,7 +97,7 @@ fn two_leaders() -> Finding {
 fn a_finding_replays_from_a_link_and_from_a_scenario_file() {
     let finding = two_leaders();
     let fingerprint = |plan: &Plan| {
-        let mut player = Player::new(systems::open(plan).unwrap());
+        let mut player = Player::new(toolkit::open(plan).unwrap());
         (0..finding.position).for_each(|_| _ = player.step(&plan.interventions, &mut NoTrace));
         assert_eq!(player.moment(), finding.moment);
         player.fingerprint()
@@ -108,7 +108,7 @@ fn a_finding_replays_from_a_link_and_from_a_scenario_file() {
         plan: finding.plan.clone(),
         branch: None,
         cursor: finding.moment,
-        behaviour: systems::info("raft").unwrap().behaviour,
+        behaviour: toolkit::info("raft").unwrap().behaviour,
         fingerprint: fingerprint(&finding.plan),
         marks: Default::default(),
     };

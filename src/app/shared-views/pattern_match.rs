@@ -1,9 +1,9 @@
 //! The result of matching an event against a pattern, for the command line and for JavaScript.
 
 use super::problem::Problem;
-use netsplit_pattern::envelopes::{Pair, Refused, Report};
-use netsplit_pattern::sentences::{pattern_decision, pattern_refusal, pattern_remark};
-use netsplit_pattern::{Cause, Decision, Place, Reason};
+use netsplit_event_patterns::envelopes::{Pair, Refused, Report};
+use netsplit_event_patterns::sentences::{pattern_decision, pattern_refusal, pattern_remark};
+use netsplit_event_patterns::{Cause, Decision, Place, Reason};
 use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 

@@ -1,5 +1,0 @@
-#![no_main]
-
-use netsplit_web as _;
-
-netsplit_base::link![netsplit_bus::rows::PACKAGE, netsplit_bus::rows::ENGLISH, netsplit_pattern::sentences::ENGLISH];
