@@ -116,9 +116,9 @@ pub(crate) fn assert_violates<M>(mutant: &MutantInfo<M>, (mut plan, until_ms): (
     let verdict = wrong.verdicts().into_iter().find(|verdict| verdict.property == mutant.falls);
     let verdict = verdict.unwrap_or_else(|| panic!("{}: nobody checks {}", mutant.id, mutant.falls));
     assert_eq!(verdict.status, Status::Violated, "{}: {:?}", mutant.id, others(&*wrong, Status::Holds));
-    let witness = verdict.witness.expect("what is violated has a witness");
-    assert!(witness.event.is_some() && !witness.nodes.is_empty(), "{}", mutant.id);
-    witness
+    let evidence = verdict.evidence.expect("what is violated has evidence");
+    assert!(evidence.event.is_some() && !evidence.nodes.is_empty(), "{}", mutant.id);
+    evidence
 }
 
 /// Events that no checker saw leave every verdict open.

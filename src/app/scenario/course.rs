@@ -20,7 +20,7 @@ pub fn tracks() -> Vec<&'static str> {
 
 /// The id of a built-in scenario's track.
 pub(super) fn track_of(scenario: &Scenario) -> &'static str {
-    entry(&scenario.system).map_or("", |entry| entry.shelf_of(&scenario.id).id)
+    entry(&scenario.system).map_or("", |entry| entry.category_of(&scenario.id).id)
 }
 
 /// The ids of a few lessons across the tracks.

@@ -282,8 +282,8 @@ impl Run for Fake {
     }
     fn verdicts(&self) -> Vec<Verdict> {
         let status = if self.violation.is_some() { Status::Violated } else { Status::Holds };
-        let witness = self.violation.map(|event| ViolationEvidence { event: Some(event), ..ViolationEvidence::default() });
-        vec![Verdict { property: "small", status, note: Note::new(&VIOLATED, []), witness }]
+        let evidence = self.violation.map(|event| ViolationEvidence { event: Some(event), ..ViolationEvidence::default() });
+        vec![Verdict { property: "small", status, note: Note::new(&VIOLATED, []), evidence }]
     }
     fn violation_count(&self) -> u32 {
         self.violation.is_some() as u32

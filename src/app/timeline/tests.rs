@@ -411,7 +411,7 @@ fn playing_stops_at_the_event_that_violates_a_property() {
                 break stop;
             }
         };
-        let evidence = session.run().verdicts()[0].witness.clone().and_then(|evidence| evidence.event);
+        let evidence = session.run().verdicts()[0].evidence.clone().and_then(|evidence| evidence.event);
         let position = session.cursor().position;
         assert_eq!((stop, session.event(position - 1).map(|event| event.id)), (Stop::Violation, evidence));
         assert_eq!(session.event_count(), position, "nothing is played beyond it");

@@ -39,14 +39,6 @@ pub fn scenarios(#[wasm_bindgen(unchecked_optional_param_type = "Lang")] lang: J
     row(&rows::cards(lang))
 }
 
-/// The sections of the scenario catalog. Each covers one or more systems.
-#[cfg(feature = "tools")]
-#[wasm_bindgen(unchecked_return_type = "Shelf[]")]
-pub fn shelves(#[wasm_bindgen(unchecked_optional_param_type = "Lang")] lang: JsValue) -> JsValue {
-    let lang = Arguments { lang: Lang::En }.lang(&lang, "lang").unwrap_or_default();
-    row(&rows::shelves(lang))
-}
-
 /// The course: a short tour, the tracks with their lessons and challenges, and the playgrounds.
 #[cfg(feature = "tools")]
 #[wasm_bindgen(unchecked_return_type = "Course")]

@@ -2417,16 +2417,6 @@ export interface SetupControl {
   keeps_actions: boolean;
 }
 
-/** A category of the catalog. */
-export interface Shelf {
-  /** The category's id, as used in URLs. */
-  id: string;
-  /** The display name. */
-  name: string;
-  /** Ids of the category's scenarios, in display order. */
-  scenarios: Array<string>;
-}
-
 /** The result of shrinking a failure. */
 export interface Shortest {
   /** The violation in the shrunk run. */

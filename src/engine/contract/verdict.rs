@@ -52,7 +52,7 @@ pub struct Verdict {
     /// The explanation of the status: a catalog key with arguments.
     pub note: netsplit_base::Note,
     /// The evidence, if the property is violated.
-    pub witness: Option<ViolationEvidence>,
+    pub evidence: Option<ViolationEvidence>,
 }
 
 /// The property and its status. `words::verdict_sentence` gives the explanation, for which it needs the nodes' names.

@@ -64,12 +64,12 @@ pub struct Property {
 impl Property {
     /// The current verdict. If there are `unchecked` events, only a violation is certain.
     pub fn verdict(&self, violation: &FirstViolation, unchecked: u64) -> Verdict {
-        let (status, note, witness) = match &violation.0 {
+        let (status, note, evidence) = match &violation.0 {
             Some(first) => (Status::Violated, first.0, Some(first.1.clone())),
             None if unchecked > 0 => (Status::Unknown, Note::new(self.unknown, [unchecked]), None),
             None => (Status::Holds, Note::new(self.holds, []), None),
         };
-        Verdict { property: self.id, status, note, witness }
+        Verdict { property: self.id, status, note, evidence }
     }
 }
 

@@ -78,7 +78,7 @@ pub struct Entry {
     /// The place of that section in the course. By default it comes last.
     pub teaching_order: u8,
     /// The scenarios in another section: pairs of a scenario's id and that section's id.
-    pub other_shelves: &'static [(&'static str, &'static str)],
+    pub other_categories: &'static [(&'static str, &'static str)],
     /// The ids of the variants that repeat a lesson, so that lists leave them out.
     pub unlisted: &'static [&'static str],
     /// The broken rules that need other broken rules to do visible harm: pairs of a mutant id and the id of a scenario that shows it.
@@ -126,7 +126,7 @@ impl Entry {
             service: |_, _| None,
             shelf: Category { id, broken_rules: true },
             teaching_order: u8::MAX,
-            other_shelves: &[],
+            other_categories: &[],
             unlisted: &[],
             harm_scenarios: &[],
             template: "",
@@ -139,8 +139,8 @@ impl Entry {
     }
 
     /// The catalog section that lists one of its scenarios.
-    pub fn shelf_of(&self, scenario: &str) -> Category {
-        let other = self.other_shelves.iter().find(|(id, _)| *id == scenario);
+    pub fn category_of(&self, scenario: &str) -> Category {
+        let other = self.other_categories.iter().find(|(id, _)| *id == scenario);
         other.map_or(self.shelf, |(_, id)| Category { id, ..self.shelf })
     }
 
@@ -297,12 +297,12 @@ pub struct Summary {
     pub details: Vec<String>,
 }
 
-/// A section of the catalog, with a title key such as `shelf.agree`. Systems may share one.
+/// A section of the catalog, with a title key such as `category.agree`. Systems may share one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Category {
     /// The id used in URLs.
     pub id: &'static str,
-    /// Whether scenarios with broken rules are listed here too, after the others.
+    /// Whether the section has scenarios with broken rules. The catalog lists them in either case.
     pub broken_rules: bool,
 }
 

@@ -158,7 +158,7 @@ pub fn verdict_report(lang: Lang, verdict: &Verdict, names: &Names) -> Option<Re
 
 /// The node that `{me}` stands for in a verdict.
 fn subject(verdict: &Verdict) -> Option<NodeId> {
-    verdict.witness.as_ref()?.nodes.first().copied()
+    verdict.evidence.as_ref()?.nodes.first().copied()
 }
 
 fn with_property(lang: Lang, text: &str, verdict: &Verdict) -> String {

@@ -105,7 +105,7 @@ fn a_crowd_shows_the_two_commits_of_the_violation() {
     let plan = Plan { mutants: vec!["no_commit_wait".to_owned()], ..crowd("truetime", "commit") };
     let mut run = netsplit_toolkit::open(&plan).expect("it opens");
     while run.violation_count() == 0 && run.step(&mut NoTrace).is_some() {}
-    let verdict = run.verdicts().into_iter().find(|verdict| verdict.witness.is_some()).expect("a violation");
+    let verdict = run.verdicts().into_iter().find(|verdict| verdict.evidence.is_some()).expect("a violation");
     let earlier = format!("{} earlier", netsplit_words::duration(Lang::En, verdict.note.args[3]));
     let scene = draw(&at(&plan, run.now_us()), &ViewOptions::sized(1100.0, 600.0));
     assert_shows(&scene, &[&earlier, "Wrong order", "2 of "]);

@@ -55,7 +55,7 @@ struct Moment {
     cuts: Vec<Cut>,
     chips: Vec<Chip>,
     pulses: Vec<(NodeId, f64)>,
-    witness: Option<ViolationEvidence>,
+    evidence: Option<ViolationEvidence>,
 }
 
 impl Moment {
@@ -71,7 +71,7 @@ impl Moment {
             cuts: vec![],
             chips: vec![],
             pulses: vec![],
-            witness: None,
+            evidence: None,
         };
         moment.lead(0, 1);
         moment
@@ -167,7 +167,7 @@ impl Moment {
             now_us: NOW_US as f64,
             chips: &self.chips,
             pulses: &self.pulses,
-            witness: self.witness.as_ref(),
+            evidence: self.evidence.as_ref(),
             options,
         })
     }
@@ -377,9 +377,9 @@ fn link_faults_are_drawn() {
 #[test]
 fn the_evidence_stays_opaque_and_the_rest_dims() {
     let mut moment = calm();
-    moment.witness = Some(ViolationEvidence { nodes: vec![NodeId(0), NodeId(2)], ..ViolationEvidence::default() });
+    moment.evidence = Some(ViolationEvidence { nodes: vec![NodeId(0), NodeId(2)], ..ViolationEvidence::default() });
     moment.chips = vec![Chip { text: "Election Safety is violated".to_owned(), short_text: String::new(), violated: true }];
-    golden("cluster-witness", &moment.picture(&ViewOptions::sized(720.0, 460.0)), Theme::Light);
+    golden("cluster-evidence", &moment.picture(&ViewOptions::sized(720.0, 460.0)), Theme::Light);
 }
 
 #[test]

@@ -345,7 +345,7 @@ fn each_track_has_a_few_numbered_lessons_and_every_other_scenario_is_a_variant_o
     let entry = |system: &str| toolkit::entry(system).expect("a system of the catalog");
     for info in native_systems() {
         let track = entry(info.id).shelf.id;
-        let own = || library::all().iter().filter(|scenario| entry(&scenario.system).shelf_of(&scenario.id).id == track);
+        let own = || library::all().iter().filter(|scenario| entry(&scenario.system).category_of(&scenario.id).id == track);
         let mut lessons: Vec<&Scenario> = own().filter(|scenario| scenario.lesson.is_some()).collect();
         lessons.sort_by_key(|scenario| scenario.lesson);
         assert!((4..=12).contains(&lessons.len()), "{track}");

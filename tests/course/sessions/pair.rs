@@ -183,7 +183,7 @@ fn a_violation_in_the_second_run_counts() {
     lab.set_playing(true);
     assert_eq!((0..100).find_map(|_| lab.tick(100.0, &mut |_| false).paused_by), Some(PausedBy::Violation));
     assert_eq!(lab.run().focus(), RunSide::Second);
-    let evidence = lab.run().verdicts().into_iter().find_map(|verdict| verdict.witness).unwrap();
+    let evidence = lab.run().verdicts().into_iter().find_map(|verdict| verdict.evidence).unwrap();
     assert_eq!(evidence.event_n, Some(lab.cursor().event - 1));
 }
 

@@ -98,7 +98,7 @@ fn play_through(info: &SystemInfo, Drawn { plan, healed_us }: &Drawn, events_max
     complaints.extend(violated.map(|verdict| Complaint {
         kind: verdict.property,
         is_violation: true,
-        at_us: verdict.witness.map_or(run.now_us(), |witness| witness.at_us),
+        at_us: verdict.evidence.map_or(run.now_us(), |evidence| evidence.at_us),
         text: format!("{:?}", verdict.note),
     }));
     let all = complaints.len();

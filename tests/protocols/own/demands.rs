@@ -43,7 +43,7 @@ fn verdict(exercise: &Compiled) -> Option<(u64, String)> {
     play(&mut run, 9 * SECOND);
     let violated = Vec::from_iter(run.verdicts().into_iter().filter(|verdict| verdict.status == Status::Violated));
     let [verdict] = &violated[..] else { panic!("{violated:?}") };
-    Some((verdict.witness.as_ref()?.at_us, verdict_sentence(Lang::En, verdict, &Names::of(&*run))))
+    Some((verdict.evidence.as_ref()?.at_us, verdict_sentence(Lang::En, verdict, &Names::of(&*run))))
 }
 
 #[track_caller]

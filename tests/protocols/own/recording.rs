@@ -220,7 +220,7 @@ fn a_violation_stands_at_its_evidence_and_stays_while_one_rewinds() {
     let same_offset: Program = |input, _| vec![reply(input, json!({"offset": 0, "msgs": {}, "offsets": {}}))];
     let mut playback = playback(&drive(&plan, same_offset, 0, 20 * SECOND), 20 * SECOND);
     let verdicts = playback.run().verdicts();
-    let evidence = verdicts.iter().find_map(|verdict| verdict.witness.as_ref()).unwrap();
+    let evidence = verdicts.iter().find_map(|verdict| verdict.evidence.as_ref()).unwrap();
     assert!(evidence.at_us < SECOND && evidence.events.len() == 4, "{evidence:?}");
     seek(&mut playback, 0);
     assert_eq!((playback.run().time_bar().marks[0].at_us, &playback.run().verdicts()), (evidence.at_us, &verdicts));

@@ -157,7 +157,7 @@ fn two_faces_split_raft_and_the_verdicts_name_the_traitor() {
     let violated: Vec<_> = session.run().verdicts().into_iter().filter(|verdict| verdict.status == Status::Violated).collect();
     assert_eq!(violated.iter().map(|verdict| verdict.property).collect::<Vec<_>>(), ["log-matching", "state-machine-safety"]);
     for verdict in violated {
-        assert!(!verdict.witness.as_ref().expect("evidence").nodes.contains(&S1));
+        assert!(!verdict.evidence.as_ref().expect("evidence").nodes.contains(&S1));
         assert!(verdict_sentence(Lang::En, &verdict, &Names::of(session.run())).contains("S1 has two faces"));
     }
     assert!(sentences(session).iter().any(|sentence| sentence.starts_with("Second face: S1 commits entry 2")));

@@ -615,6 +615,6 @@ fn a_competing_consumer_takes_over_unless_the_message_was_deleted_first() {
         shop.0.mutants.push("delete_first".to_owned());
         let played = shop.until(6_000);
         assert_eq!(played.violated(), ["deleted-is-handled"]);
-        assert_eq!(played.0.verdicts().into_iter().find_map(|verdict| verdict.witness).unwrap().nodes, [shop.node(crashed)]);
+        assert_eq!(played.0.verdicts().into_iter().find_map(|verdict| verdict.evidence).unwrap().nodes, [shop.node(crashed)]);
     }
 }

@@ -85,7 +85,7 @@ fn declarations() -> String {
         shared_views::pattern_match { PatternMatch }
         shared_views::problem { Problem }
         shared_views::rows { AskRow, CutRow, EnabledRow, EntryRow, FateRow, GroupRow, LinkRow, MessageRow, NodeRow, OperationRow }
-        shared_views::rows { LessonParts, RulesText, ScenarioText, CategoryRow, SystemText, VerdictRow }
+        shared_views::rows { LessonParts, RulesText, ScenarioText, SystemText, VerdictRow }
         shared_views::rows { ChallengeRow, CourseRow }
         shared_views::rows { LieRow, TraitorRow, TurnRow }
         shared_views::rows::exercise { ExerciseRow, TestReport }

@@ -210,7 +210,6 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
 fn cards_and_texts_of_all_scenarios_fit_their_declared_types() {
     let mut seen = Seen { types: declarations(), count: BTreeMap::new() };
     seen.all("ScenarioCard", &netsplit_shared_views::rows::cards(Lang::En));
-    seen.all("Shelf", &netsplit_shared_views::rows::shelves(Lang::En));
     seen.check("Course", &netsplit_shared_views::rows::course(Lang::En));
     for scenario in scenario_sample(15, netsplit_scenario::library::all()) {
         let info = netsplit_toolkit::info(&scenario.system).expect("the system exists");

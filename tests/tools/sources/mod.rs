@@ -7,4 +7,3 @@ mod german;
 mod lab_types;
 mod rules;
 mod texts;
-mod wording;

@@ -142,7 +142,7 @@ fn a_headline_is_marked_in_every_language_in_one_of_two_forms() {
 /// A verdict with the note of this key, whose arguments are 0, 1, 2 and so on.
 fn verdict_with(key: &str, status: Status) -> Verdict {
     let kind = kinds().find(|kind| kind.key == key).expect("a checker declares the note");
-    Verdict { property: "code-runs", status, note: Note { kind, args: std::array::from_fn(|n| n as u64) }, witness: None }
+    Verdict { property: "code-runs", status, note: Note { kind, args: std::array::from_fn(|n| n as u64) }, evidence: None }
 }
 
 #[test]
@@ -358,9 +358,9 @@ fn every_key_event_is_a_note_with_a_short_callout_that_uses_its_arguments() {
 fn a_verdict_on_consistency_names_its_model() {
     for (lang, kind) in Lang::ALL.into_iter().flat_map(|lang| consistency::notes::ALL.iter().map(move |kind| (lang, *kind))) {
         let note = Note { kind, args: std::array::from_fn(|n| kind.args.get(n).map_or(0, |(_, ty)| typical(*ty))) };
-        let witness = Some(ViolationEvidence { nodes: vec![NodeId(5)], ..ViolationEvidence::default() });
+        let evidence = Some(ViolationEvidence { nodes: vec![NodeId(5)], ..ViolationEvidence::default() });
         let told =
-            verdict_sentence(lang, &Verdict { property: "linearizable", status: Status::Violated, note, witness }, &names());
+            verdict_sentence(lang, &Verdict { property: "linearizable", status: Status::Violated, note, evidence }, &names());
         check_sentence(lang, kind.key, &told);
         assert!(told.contains("Lineari"), "{told}");
     }
@@ -712,7 +712,7 @@ fn a_system_names_epochs_like_the_system_it_is_built_on() {
 fn every_name_that_a_system_declares_has_a_text() {
     for entry in SYSTEMS {
         let views = (entry.info)().views.iter().map(|view| format!("view.{view}.name"));
-        for key in views.chain([format!("system.{}", entry.id), format!("shelf.{}", entry.shelf.id)]) {
+        for key in views.chain([format!("system.{}", entry.id), format!("category.{}", entry.shelf.id)]) {
             assert!(text(Lang::En, &key).is_some(), "{key}");
         }
         for number in entry.numbers.iter().flat_map(|(_, numbers)| *numbers) {

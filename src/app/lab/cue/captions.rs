@@ -202,7 +202,7 @@ impl Playback {
         self.tell_latest(Level::Everything);
         let last = self.cursor().event.checked_sub(1);
         let is_by_last =
-            |verdict: &VerdictRow| last.is_some() && verdict.witness.as_ref().is_some_and(|seen| seen.event_n == last);
+            |verdict: &VerdictRow| last.is_some() && verdict.evidence.as_ref().is_some_and(|seen| seen.event_n == last);
         if let Some((_, verdict)) = self.violations(None).iter().find(|(_, verdict)| is_by_last(verdict)) {
             self.tell_violation(Some(verdict.property), None);
         }
@@ -245,7 +245,7 @@ impl Playback {
         self.skip_violations();
         // Of simultaneous violations, the one listed first is told.
         let violations = self.violations(property).into_iter().rev();
-        let latest = violations.max_by_key(|(_, verdict)| verdict.witness.as_ref().map(|seen| (seen.at_us, seen.event_n)));
+        let latest = violations.max_by_key(|(_, verdict)| verdict.evidence.as_ref().map(|seen| (seen.at_us, seen.event_n)));
         let Some((which, verdict)) = latest else { return };
         self.run.set_focus(which);
         let text = text.unwrap_or_else(|| verdict.text.clone());

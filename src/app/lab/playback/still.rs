@@ -80,7 +80,7 @@ impl Playback {
             news.push((event.at_us, event.text));
         }
         for verdict in self.stage().failed_verdicts() {
-            if let Some(evidence) = verdict.witness {
+            if let Some(evidence) = verdict.evidence {
                 news.push((evidence.at_us, verdict.text));
             }
         }

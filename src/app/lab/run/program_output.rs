@@ -221,8 +221,8 @@ impl OpenRun {
     pub fn failed_line(&self) -> Option<FailedLine> {
         let facts = program_facts(self.session.furthest_run())?;
         let RowContext { lang, names } = self.row_context();
-        let violated = self.shown_verdicts().into_iter().filter(|verdict| verdict.witness.is_some());
-        let verdict = violated.min_by_key(|verdict| verdict.witness.as_ref().map(|evidence| evidence.at_us))?;
+        let violated = self.shown_verdicts().into_iter().filter(|verdict| verdict.evidence.is_some());
+        let verdict = violated.min_by_key(|verdict| verdict.evidence.as_ref().map(|evidence| evidence.at_us))?;
         let blame = facts.blame(&verdict);
         let text = match &blame.cause {
             Some(cause) => words::sentence(*lang, cause, None, names),

@@ -219,7 +219,7 @@ impl OpenRun {
         if self.is_recording() {
             recorded.retain(|mark| mark.shape != MarkShape::Violation);
             for verdict in self.shown_verdicts() {
-                let Some(evidence) = &verdict.witness else { continue };
+                let Some(evidence) = &verdict.evidence else { continue };
                 let Some(event) = evidence.event.and_then(|id| self.index_of(id)) else { continue };
                 anomalies.push(Anomaly { at_us: evidence.at_us, event, verdict });
             }
@@ -336,7 +336,7 @@ impl OpenRun {
     /// there is none.
     pub(crate) fn backdated_violation(&self) -> Option<Anomaly> {
         let verdict = program_facts(self.session.furthest_run())?.backdated()?;
-        let evidence = verdict.witness.as_ref()?;
+        let evidence = verdict.evidence.as_ref()?;
         let event = self.session.find(evidence.event?)?;
         Some(Anomaly { at_us: evidence.at_us, event, verdict })
     }

@@ -95,7 +95,7 @@ fn new_violation(open: &OpenRun, from: u64) -> Option<Sentence> {
     let lesson = open.lesson()?;
     let mut found = None;
     for verdict in open.verdicts() {
-        let is_new = verdict.witness.as_ref().is_some_and(|evidence| evidence.event_n >= Some(from));
+        let is_new = verdict.evidence.as_ref().is_some_and(|evidence| evidence.event_n >= Some(from));
         if !is_new || lesson.incidental().contains(&verdict.property) {
             continue;
         }

@@ -54,7 +54,7 @@ impl Stage<'_> {
         let mut latest = None;
         let mut latest_order = (0, None);
         for verdict in verdicts {
-            let Some(evidence) = &verdict.witness else { continue };
+            let Some(evidence) = &verdict.evidence else { continue };
             // In a search's result, several violations may share one instant, so the index of the event breaks ties.
             let violation = self.run.session().violated().iter().find(|(property, _)| *property == verdict.property);
             let order = (evidence.at_us, violation.map(|(_, position)| *position));
@@ -109,7 +109,7 @@ impl Stage<'_> {
             now_us: self.run.now_us(),
             chips: &chips,
             pulses: &self.pulses(options),
-            witness: evidence,
+            evidence,
             options,
         };
         run_scene(&input, Some(run), Past::of(self), self.cluster_context(options))

@@ -75,7 +75,7 @@ impl Case {
         let messages = quietly(|| messages::last_messages(session, which, violation));
 
         let verdicts = session.part(which).verdicts();
-        let evidence = verdicts.into_iter().filter_map(|verdict| verdict.witness);
+        let evidence = verdicts.into_iter().filter_map(|verdict| verdict.evidence);
         let mut involved = Vec::from_iter(evidence.flat_map(|evidence| evidence.nodes));
         involved.extend(messages.iter().rev().flat_map(|message| [message.to, message.from]));
 

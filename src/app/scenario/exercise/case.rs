@@ -133,7 +133,7 @@ impl Playing {
         let is_whole = self.case.terms.success_ppm.is_some();
         let counts = |verdict: &Verdict| verdict.status == Status::Violated || (is_whole && verdict.status == Status::Unknown);
         // Too many messages may yet be forgiven, and too few successes stand at an earlier event than the one that ended the run.
-        let rank = |verdict: &Verdict| (verdict.property == TOO_COSTLY, Reverse(verdict.witness.as_ref().map(|it| it.at_us)));
+        let rank = |verdict: &Verdict| (verdict.property == TOO_COSTLY, Reverse(verdict.evidence.as_ref().map(|it| it.at_us)));
         let verdict = self.run.verdicts().into_iter().filter(counts).min_by_key(rank)?;
         let blame = toolkit::program_facts(&*self.run).map(|facts| facts.blame(&verdict)).unwrap_or_default();
         Some((Flaw::Check(Box::new(verdict)), blame))

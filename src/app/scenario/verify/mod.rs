@@ -355,7 +355,7 @@ fn check_violated(verdicts: &[Verdict], properties: &[&str]) -> Vec<Check> {
     let worst = |property: &str| verdicts.iter().filter(|v| v.property == property).min_by_key(|v| v.status != Status::Violated);
     let check = |property: &&str| Check {
         what: format!("{property} is violated"),
-        at_us: worst(property).and_then(|v| v.witness.as_ref()).map(|evidence| evidence.at_us),
+        at_us: worst(property).and_then(|v| v.evidence.as_ref()).map(|evidence| evidence.at_us),
         failure: match worst(property).map(|verdict| verdict.status) {
             Some(Status::Violated) => None,
             Some(status) => Some(format!("the check {}", if status == Status::Holds { "passes" } else { "is inconclusive" })),

@@ -112,7 +112,7 @@ impl<'a> Frame<'a> {
 
     /// A node's opacity: below 1 if evidence is shown that does not involve it.
     pub(super) fn strength(&self, node: NodeId) -> f64 {
-        match self.witness {
+        match self.evidence {
             Some(evidence) if !self.shows_all && !evidence.nodes.contains(&node) => DIMMED,
             _ => 1.0,
         }

@@ -55,7 +55,7 @@ fn bands(frame: &Frame<'_>, all: &[Placed<'_>]) -> Vec<Shape> {
 
 fn strength(frame: &Frame<'_>, message: &MessageView) -> f64 {
     let shown = if message.faint && !frame.points_at(Selectable::Message(message.id)) { FAINT } else { 1.0 };
-    if frame.witness.is_some() || frame.is_calm() { shown * DIMMED } else { shown }
+    if frame.evidence.is_some() || frame.is_calm() { shown * DIMMED } else { shown }
 }
 
 /// Draws the messages and their labels, and returns what lies beneath the nodes. `has_lost_mark` tells that the gap between the
@@ -75,7 +75,7 @@ fn flights<'a>(frame: &Frame<'_>, all: &[Placed<'a>]) -> Vec<Flight<'a>> {
     let (routine, notable): (Vec<&Placed<'_>>, Vec<_>) = in_view.partition(|placed| placed.message.faint);
     let unnamed = |all: &[&Placed<'_>]| all.iter().filter(|it| !it.dot && payload(frame, it.message).is_none()).count();
     // Labels would distract from evidence or from a new leader's votes, and routine ones also from a write or a traitor.
-    let names_notable = unnamed(&notable) <= WRITTEN_UP_TO && frame.witness.is_none() && !frame.is_calm();
+    let names_notable = unnamed(&notable) <= WRITTEN_UP_TO && frame.evidence.is_none() && !frame.is_calm();
     let has_room_for_all = unnamed(&notable) + unnamed(&routine) <= WRITTEN_UP_TO && frame.options.width >= NARROW;
     let names_routine = names_notable && has_room_for_all && frame.followed_write().is_none() && frame.traitors.is_empty();
 
@@ -116,7 +116,7 @@ fn cargo(frame: &Frame<'_>, &Placed { message, dot, .. }: &Placed<'_>, may_be_na
 fn payload<'a>(frame: &'a Frame<'_>, message: &MessageView) -> Option<&'a str> {
     let (_, text) = frame.live_logs.as_ref()?.payloads.iter().find(|(id, _)| *id == message.id)?;
     // Beside the votes for a new leader, its first entries would hide the arrows.
-    let is_distracting = frame.witness.is_some() || frame.elections.iter().any(|it| it.node == message.from);
+    let is_distracting = frame.evidence.is_some() || frame.elections.iter().any(|it| it.node == message.from);
     if is_distracting { None } else { Some(text) }
 }
 

@@ -97,7 +97,7 @@ pub struct ClusterInput<'a> {
     /// Nodes whose role is new, and how much of its pulse has passed, 0 to 1.
     pub pulses: &'a [(NodeId, f64)],
     /// The evidence being shown, if any. Everything else is dimmed.
-    pub witness: Option<&'a ViolationEvidence>,
+    pub evidence: Option<&'a ViolationEvidence>,
     /// The display options.
     pub options: &'a ViewOptions,
 }
@@ -127,7 +127,7 @@ pub fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: Past<'_>
     let subject = if live_logs.is_some() { grid_subject(past) } else { subject(run, &context) };
     let elections = votes::elections(input, past, majorities.as_ref(), subject);
     let evidence = shown_evidence(input, run, &elections);
-    let input = &ClusterInput { witness: evidence.as_ref(), ..*input };
+    let input = &ClusterInput { evidence: evidence.as_ref(), ..*input };
     let sides = partition_sides(input, run);
 
     let mut frame = Frame::new(input, run, elections, arrange(input, run, subject, head, &sides));
@@ -180,7 +180,7 @@ fn grid_subject(past: Past<'_>) -> Subject {
 /// The evidence of a violation, extended by the voters and traitors that explain it. The picture dims all other nodes. `None` if
 /// nothing is to be dimmed.
 fn shown_evidence(input: &ClusterInput<'_>, run: Option<&dyn Run>, elections: &[votes::Election]) -> Option<ViolationEvidence> {
-    let mut evidence = votes::with_voters(input.witness?, elections);
+    let mut evidence = votes::with_voters(input.evidence?, elections);
     let Some(run) = run else { return Some(evidence) };
     // A program's mistake shows in the comparison of its servers, so none is dimmed.
     if program_facts(run).is_some() {

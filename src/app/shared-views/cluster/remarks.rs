@@ -136,7 +136,7 @@ fn acknowledged_write(frame: &Frame<'_>, node: &NodeView, stored: &Stored) -> Op
     if !write.missing && !has_survived {
         return None;
     }
-    let is_evidence = write.missing && frame.witness.is_some_and(|evidence| evidence.nodes.contains(&node.id));
+    let is_evidence = write.missing && frame.evidence.is_some_and(|evidence| evidence.nodes.contains(&node.id));
     let wordings = words::stage::acknowledged(frame.options.lang, write, &frame.names).into();
     Some(Remark { role: if is_evidence { Role::Violated } else { Role::Ink }, bold: true, wordings })
 }

@@ -44,7 +44,7 @@ pub(super) fn draw_loss(sheet: &mut Sheet, labels: &mut Labels, frame: &Frame<'_
 /// The sender and the receiver of a message that the partition has just stopped. A leader's is preferred, and then the one with the
 /// longest way, which has the most room.
 fn recent_loss(frame: &Frame<'_>, past: Past<'_>) -> Option<(NodeId, NodeId)> {
-    if frame.rift.is_none() || frame.nodes.len() > FEW || frame.options.draft.is_some() || frame.witness.is_some() {
+    if frame.rift.is_none() || frame.nodes.len() > FEW || frame.options.draft.is_some() || frame.evidence.is_some() {
         return None;
     }
     let now_us = frame.now_us as u64;

@@ -93,7 +93,7 @@ pub(super) fn elections(
 /// For each node, the voters of the last election that it won, if that is part of the evidence.
 fn voters_in_evidence(input: &ClusterInput<'_>, past: Past<'_>) -> Vec<Vec<NodeId>> {
     let mut by_winner: Vec<Vec<NodeId>> = vec![Vec::new(); input.nodes.len()];
-    let Some(evidence) = input.witness else { return by_winner };
+    let Some(evidence) = input.evidence else { return by_winner };
     past.visit(0..=input.now_us as u64, |event, notes| {
         let Some(note) = notes.iter().find(|note| note.kind.mark == Some(Milestone::Epoch)) else { return };
         let Some(voters) = event.node().and_then(|node| by_winner.get_mut(node.index())) else { return };

@@ -205,8 +205,8 @@ impl<'a> Case<'a> {
     /// A read misses a write, although its own operation or an earlier one saw the writer.
     fn torn(&self, read: Step<'a>) -> Option<String> {
         self.writes.iter().filter(|write| self.missed(read, **write)).find_map(|write| {
-            let mut witnesses = self.reads.iter().filter(|seen| self.saw(**seen, *write));
-            let seen = witnesses.find(|seen| seen.is_with(read) || (seen.precedes(read) && seen.key == read.key))?;
+            let mut readers = self.reads.iter().filter(|seen| self.saw(**seen, *write));
+            let seen = readers.find(|seen| seen.is_with(read) || (seen.precedes(read) && seen.key == read.key))?;
             let (key, other) = if seen.is_with(read) { ("torn", write) } else { ("backward", seen) };
             Some(self.say(key, read, *other, &[("seen", &self.object(*seen))]))
         })

@@ -3,9 +3,7 @@
 use super::lesson::lesson_text;
 use super::prose;
 use super::system::system_name;
-use netsplit_base::sorted;
 use netsplit_scenario::{Card, Lesson, Prediction, library, schema};
-use netsplit_toolkit::{Category, entries, entry};
 use netsplit_words::{self as words, Lang};
 use serde::Serialize;
 
@@ -74,39 +72,6 @@ pub fn cards(lang: Lang) -> Vec<Card> {
         }
     };
     library::cards().into_iter().map(translated).collect()
-}
-
-/// A category of the catalog.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Shelf"))]
-pub struct CategoryRow {
-    /// The category's id, as used in URLs.
-    pub id: &'static str,
-    /// The display name.
-    pub name: &'static str,
-    /// Ids of the category's scenarios, in display order.
-    pub scenarios: Vec<&'static str>,
-}
-
-/// The categories of all systems, in catalog order.
-pub fn shelves(lang: Lang) -> Vec<CategoryRow> {
-    let mut rows: Vec<CategoryRow> = Vec::new();
-    for Category { id, .. } in entries().map(|entry| entry.shelf) {
-        if rows.iter().any(|row| row.id == id) {
-            continue;
-        }
-        let belongs_here = |scenario: &&schema::Scenario| {
-            let category = entry(&scenario.system).map(|entry| entry.shelf_of(&scenario.id));
-            let is_listed =
-                |category: Category| category.broken_rules || scenario.plan.mutants.is_empty() || scenario.lesson.is_some();
-            category.is_some_and(|category| category.id == id && is_listed(category))
-        };
-        let mut scenarios: Vec<_> = library::all().iter().filter(belongs_here).collect();
-        sorted::sort_by_key(&mut scenarios, |scenario| (scenario.lesson.unwrap_or(u32::MAX), scenario.plan.mutants.len()));
-        let name = words::name(lang, &format!("shelf.{id}"), id);
-        rows.push(CategoryRow { id, name, scenarios: scenarios.into_iter().map(|scenario| &*scenario.id).collect() });
-    }
-    rows
 }
 
 /// The translated instruction of step `n`, counted from 0.

@@ -62,8 +62,8 @@ pub struct TrackRow {
 pub fn course(lang: Lang) -> CourseRow {
     let track = |id: &'static str| TrackRow {
         id,
-        name: words::name(lang, &format!("shelf.{id}"), id),
-        question: words::name(lang, &format!("shelf.{id}.question"), ""),
+        name: words::name(lang, &format!("category.{id}"), id),
+        question: words::name(lang, &format!("category.{id}.question"), ""),
         lessons: course::lessons(id),
         challenge: course::challenge(id),
     };

@@ -113,13 +113,14 @@ pub struct VerdictRow {
     pub text: String,
     /// The evidence, if the property is violated.
     #[cfg_attr(feature = "ts", ts(inline))]
-    pub witness: Option<WitnessRow>,
+    #[serde(rename = "witness")]
+    pub evidence: Option<EvidenceRow>,
 }
 
 /// The evidence for a violation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub struct WitnessRow {
+pub struct EvidenceRow {
     /// Time of the violation, microseconds.
     pub at_us: u64,
     /// Index of the violating event.
@@ -288,7 +289,7 @@ impl RowContext {
 
     /// The row of a verdict; `index` finds an event's index by its id.
     pub fn verdict(&self, verdict: &Verdict, index: &dyn Fn(EventId) -> Option<u64>) -> VerdictRow {
-        let witness = verdict.witness.as_ref().map(|evidence| WitnessRow {
+        let evidence = verdict.evidence.as_ref().map(|evidence| EvidenceRow {
             at_us: evidence.at_us,
             event_n: evidence.event.and_then(index),
             events: evidence.events.iter().copied().filter_map(index).collect(),
@@ -300,7 +301,7 @@ impl RowContext {
             name: words::property_name(self.lang, verdict.property).to_owned(),
             status: verdict.status.name(),
             text: words::verdict_sentence(self.lang, verdict, &self.names),
-            witness,
+            evidence,
         }
     }
 

@@ -52,7 +52,7 @@ pub(super) fn save(arguments: &Arguments, mut folder: Folder<'_>, driver: Driver
         folder.write(&format!("{}.log", node.name), |out| node.log.write(out))?;
     }
     folder.write(HISTORY, |out| write_history(driver.run(), out))?;
-    let violations = driver.run().verdicts().into_iter().filter_map(|verdict| verdict.witness);
+    let violations = driver.run().verdicts().into_iter().filter_map(|verdict| verdict.evidence);
     let evidence = violations.min_by_key(|evidence| evidence.at_us);
     let mut scene = evidence.as_ref().and_then(|_| anomaly(arguments, &driver));
     let recorded = driver.recorded().map(SavedRun::new);

@@ -174,9 +174,9 @@ impl Consistency {
     fn record_violations(&mut self, event: &Event) {
         for &model in self.promised {
             if let (ModelStatus::Violated(evidence), None) = (self.monitor.standing(model), self.violation(model)) {
-                let (note, witness) =
+                let (note, evidence) =
                     (notes::violation(self, evidence, event.at_us), Some(self.violation_evidence(evidence, event)));
-                self.violations.push(Arc::new(Verdict { property: model.name(), status: Status::Violated, note, witness }));
+                self.violations.push(Arc::new(Verdict { property: model.name(), status: Status::Violated, note, evidence }));
             }
         }
     }
@@ -208,7 +208,7 @@ impl Consistency {
     pub(super) fn verdicts(&self) -> impl Iterator<Item = Verdict> + '_ {
         self.promised.iter().map(|&model| match self.violation(model) {
             Some(verdict) => Verdict::clone(verdict),
-            None => Verdict { property: model.name(), status: self.status(model), note: self.note(model), witness: None },
+            None => Verdict { property: model.name(), status: self.status(model), note: self.note(model), evidence: None },
         })
     }
 

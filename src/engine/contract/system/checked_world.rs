@@ -179,7 +179,7 @@ impl<S: System> CheckedWorld<S> {
     }
 
     fn node_views(&self, detail: Detail) -> Vec<NodeView> {
-        let displays = S::portray_all(&self.world, detail).into_iter().zip((0..).map(NodeId));
+        let displays = S::node_displays(&self.world, detail).into_iter().zip((0..).map(NodeId));
         let view = |(mut display, node): (NodeDisplay, NodeId)| {
             if detail == Detail::Whole {
                 display.fields.extend(self.added_fields(node));

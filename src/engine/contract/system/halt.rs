@@ -46,7 +46,7 @@ impl FirstHalt {
             nodes: event.node().as_slice().to_vec(),
             ..ViolationEvidence::default()
         };
-        let verdict = Verdict { property: PROPERTY, status: Status::Violated, note, witness: Some(evidence) };
+        let verdict = Verdict { property: PROPERTY, status: Status::Violated, note, evidence: Some(evidence) };
         self.0 = Some(Arc::new(Halt { verdict, panic_message }));
     }
 

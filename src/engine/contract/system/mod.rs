@@ -40,7 +40,7 @@ use netsplit_sim::{Deployment, World};
 /// # Optional members
 ///
 /// - Nodes and messages: [`Self::describe`], [`Self::describe_briefly`], [`Self::stored`], [`Self::entries`],
-///   [`Self::checked_fields`], [`Self::portray_all`].
+///   [`Self::checked_fields`], [`Self::node_displays`].
 /// - Assumptions: [`Self::limit`], [`Self::REQUIREMENTS`].
 /// - Judging the history: [`Self::promised_models`], [`Self::meaning`], [`Self::READS_SIBLINGS`],
 ///   [`Self::REFUSES_UNSUPPORTED`], [`Self::overwrites_concurrent_updates`], [`Self::reconcile`].
@@ -108,7 +108,7 @@ pub trait System: Deployment + 'static {
     }
 
     /// Describes all nodes, in the order of their ids. Override it if that is faster than describing them one by one.
-    fn portray_all(world: &World<Self>, detail: Detail) -> Vec<NodeDisplay> {
+    fn node_displays(world: &World<Self>, detail: Detail) -> Vec<NodeDisplay> {
         let _ = detail;
         (0..world.hosts().len() as u16).map(|node| Self::portray(world, NodeId(node))).collect()
     }

@@ -4,8 +4,8 @@
 pub(crate) static TEXTS: &[(&str, &str)] = &[
     // In the catalog and in forms
     ("system.bus", "Event bus"),
-    ("shelf.bus", "Events and sagas"),
-    ("shelf.bus.question", "What if an event arrives twice, late, or never?"),
+    ("category.bus", "Events and sagas"),
+    ("category.bus.question", "What if an event arrives twice, late, or never?"),
     ("bus.asked", "The order service"),
     ("bus.unanswered", "The client waits until its request times out."),
     ("bus.ask.total", "Total in dollars"),

@@ -26,8 +26,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Roles and fields
     ("system.clock", "Clock"),
     ("system.clock.playground", "Clocks"),
-    ("shelf.order", "Time and ordering"),
-    ("shelf.order.question", "Which event came first, if no clock is right?"),
+    ("category.order", "Time and ordering"),
+    ("category.order.question", "Which event came first, if no clock is right?"),
     ("clock.role.process", "process"),
     ("clock.role.newcomer", "newcomer"),
     ("clock.role.replica", "replica"),

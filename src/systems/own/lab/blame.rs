@@ -29,7 +29,7 @@ pub(super) fn blame(world: &World<Own>, observer: &Observer, verdict: &Verdict) 
         "few-messages" | "test-finishes" => journal.busiest_line(),
         "requests-succeed" => first_handler(world, observer, &|it| calls::response(it).is_none()),
         _ => {
-            let event = verdict.witness.as_ref().and_then(|witness| witness.event).unwrap_or(EventId::NONE);
+            let event = verdict.evidence.as_ref().and_then(|evidence| evidence.event).unwrap_or(EventId::NONE);
             let ends_there = |it: &Operation| it.returned.as_ref().is_some_and(|(_, end, _)| *end == event);
             first_handler(world, observer, &ends_there).or_else(|| decisive_line(journal, event))
         }
@@ -40,7 +40,7 @@ pub(super) fn blame(world: &World<Own>, observer: &Observer, verdict: &Verdict) 
 /// The story of a violation by a Raft.
 pub(super) fn failure_of(world: &World<Own>, observer: &Observer, verdict: &Verdict) -> Option<Rc<Failure>> {
     let raft = &observer.checks.raft;
-    let event = verdict.witness.as_ref()?.event?;
+    let event = verdict.evidence.as_ref()?.event?;
     match raft.failure() {
         Some(failure) if failure.event == event => Some(failure.clone()),
         _ if world.deployment().design.is_raft && verdict.property == Model::Linearizable.name() => {

@@ -55,10 +55,10 @@ impl FinalReads {
 fn is_evidence(operation: &Operation, final_reply: Option<EventId>, verdict: &Verdict) -> bool {
     let reply = operation.returned.as_ref().filter(|_| !WHOLE.contains(&verdict.property)).map(|(_, event, _)| *event);
     let event = final_reply.or(reply).unwrap_or(operation.invoked.1);
-    let Some(witness) = &verdict.witness else { return false };
+    let Some(evidence) = &verdict.evidence else { return false };
     let is_silent = final_reply.is_some() && calls::response(operation).is_none() && !GENERAL.contains(&verdict.property);
-    witness.events.contains(&event)
-        || (is_silent && operation.request.target.is_some_and(|server| witness.nodes.contains(&server)))
+    evidence.events.contains(&event)
+        || (is_silent && operation.request.target.is_some_and(|server| evidence.nodes.contains(&server)))
 }
 
 pub(super) fn listed(world: &World<Own>, journal: &Journal, verdict: &Verdict) -> Vec<Listed> {

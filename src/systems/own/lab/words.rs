@@ -2,8 +2,8 @@
 
 /// Keys and templates.
 pub(crate) static TEXTS: &[(&str, &str)] = &[
-    ("shelf.code", "Write it yourself"),
-    ("shelf.code.question", "Does your own code survive the faults?"),
+    ("category.code", "Write it yourself"),
+    ("category.code.question", "Does your own code survive the faults?"),
     ("system.own", "Your own node"),
     ("glossary.own.workload", "Workload: The requests that clients send, and the checks that judge the replies."),
     ("glossary.own.handler", "Handler: A function that node.on calls for each message of one type."),

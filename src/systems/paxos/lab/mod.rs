@@ -199,7 +199,7 @@ impl System for Paxos {
         show::describe_node(world, node, Detail::Whole)
     }
 
-    fn portray_all(world: &World<Paxos>, detail: Detail) -> Vec<NodeDisplay> {
+    fn node_displays(world: &World<Paxos>, detail: Detail) -> Vec<NodeDisplay> {
         (0..world.hosts().len() as u16).map(|node| show::describe_node(world, NodeId(node), detail)).collect()
     }
 

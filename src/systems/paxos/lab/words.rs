@@ -4,8 +4,8 @@
 pub(crate) static TEXTS: &[(&str, &str)] = &[
     // In the catalog and in forms
     ("system.paxos", "Paxos"),
-    ("shelf.paxos", "Paxos and commit"),
-    ("shelf.paxos.question", "How does a decision outlive the node that made it?"),
+    ("category.paxos", "Paxos and commit"),
+    ("category.paxos.question", "How does a decision outlive the node that made it?"),
     // The slots
     ("view.slots.name", "Slots"),
     ("legend.slots.bar", "A chosen command. The color shows the ballot"),

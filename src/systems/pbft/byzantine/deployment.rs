@@ -163,7 +163,7 @@ impl<P: ProtocolAdapter> System for Replicas<P> {
         display(world.core(node), Detail::Whole)
     }
 
-    fn portray_all(world: &World<Self>, detail: Detail) -> Vec<NodeDisplay> {
+    fn node_displays(world: &World<Self>, detail: Detail) -> Vec<NodeDisplay> {
         world.hosts().iter().map(|host| display(&host.core, detail)).collect()
     }
 

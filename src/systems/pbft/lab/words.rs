@@ -4,8 +4,8 @@
 pub(crate) static TEXTS: &[(&str, &str)] = &[
     // In the catalog and in forms
     ("system.pbft", "PBFT"),
-    ("shelf.byzantine", "Byzantine faults"),
-    ("shelf.byzantine.question", "What changes when a node lies?"),
+    ("category.byzantine", "Byzantine faults"),
+    ("category.byzantine.question", "What changes when a node lies?"),
     ("pbft.turn.question", "Your turn: what do you tell each replica?"),
     ("pbft.asked", "The client's guess"),
     ("pbft.unanswered", "After a timeout the client sends the request to all replicas."),

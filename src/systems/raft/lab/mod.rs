@@ -96,7 +96,7 @@ pub static ENTRY: Entry = Entry {
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "agree", broken_rules: false },
     teaching_order: 1,
-    other_shelves: &[("raft/two-faced-server", "byzantine")],
+    other_categories: &[("raft/two-faced-server", "byzantine")],
     unlisted: &["raft/leader-crash", "raft/write-at-risk", "raft/first-election"],
     template: "raft/leader-crash",
     usual_verb: "put",
@@ -276,7 +276,7 @@ impl System for Raft {
         show::describe_node(world, node)
     }
 
-    fn portray_all(world: &World<Raft>, detail: Detail) -> Vec<NodeDisplay> {
+    fn node_displays(world: &World<Raft>, detail: Detail) -> Vec<NodeDisplay> {
         show::describe_nodes(world, detail)
     }
 

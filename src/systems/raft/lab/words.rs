@@ -98,8 +98,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Raft: names and labels
     ("system.raft", "Raft"),
     ("raft.run-about", "The leader commits log entries in order."),
-    ("shelf.agree", "Consensus with Raft"),
-    ("shelf.agree.question", "How do five servers agree while some of them crash?"),
+    ("category.agree", "Consensus with Raft"),
+    ("category.agree.question", "How do five servers agree while some of them crash?"),
     ("raft.traitor.unconvicted", "Raft does not sign its messages, so no server can prove that {node} lied."),
     ("raft.asked", "The client's guess"),
     ("raft.unanswered", "After a timeout the client tries the other servers, and one of them may accept the request."),

@@ -4,8 +4,8 @@
 pub(crate) static TEXTS: &[(&str, &str)] = &[
     // In the catalog and in forms
     ("system.region", "Regions"),
-    ("shelf.region", "Multi-region data"),
-    ("shelf.region.question", "What happens when two regions change the same item?"),
+    ("category.region", "Multi-region data"),
+    ("category.region.question", "What happens when two regions change the same item?"),
     ("region.ask.expected", "Expected value (0: none)"),
     ("region.operation.book", "book seat {key}"),
     ("region.operation.add", "add {0} to {key}"),

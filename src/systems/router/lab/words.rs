@@ -55,8 +55,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // In the catalog and in forms
     ("system.router", "Router"),
     ("system.router.playground", "Routing"),
-    ("shelf.router", "Routing and failover"),
-    ("shelf.router.question", "What do users see when a whole region fails?"),
+    ("category.router", "Routing and failover"),
+    ("category.router.question", "What do users see when a whole region fails?"),
     ("router.ask.amount", "Amount"),
     ("router.ask.percent", "Failing requests (%)"),
     ("router.ask.delay", "Extra delay (ms)"),

@@ -49,8 +49,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // Roles and fields
     ("system.rpc", "RPC"),
     ("system.rpc.playground", "Retries"),
-    ("shelf.rpc", "Requests and retries"),
-    ("shelf.rpc.question", "When does trying again make things worse?"),
+    ("category.rpc", "Requests and retries"),
+    ("category.rpc.question", "When does trying again make things worse?"),
     ("view.requests.name", "Requests"),
     ("view.plot.name", "Plot"),
     ("rpc.ask.amount", "Amount"),

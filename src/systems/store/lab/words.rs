@@ -3,8 +3,8 @@
 /// Keys and templates.
 pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("system.store", "Stores"),
-    ("shelf.stores", "CAP and replication"),
-    ("shelf.stores.question", "What does a partition cost: answers or agreement?"),
+    ("category.stores", "CAP and replication"),
+    ("category.stores.question", "What does a partition cost: answers or agreement?"),
     ("store.label.cp", "Reads and writes need {needs} of {of} {of|replica|replicas}."),
     ("store.label.ap", "Reads need {r} of {n} {n|replica|replicas}, and writes need {w}."),
     ("store.label.ap-any", "Any one replica answers; the others follow."),

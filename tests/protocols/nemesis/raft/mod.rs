@@ -118,7 +118,7 @@ fn play(plan: Plan) -> Outcome {
     let (run, mut complaints, mut counts) = (&trial.run, Vec::new(), trial.counts());
     counts.extend([("runs", 1), ("events", run.executed()), ("operations acknowledged", run.operations_with("ok") as u64)]);
     for verdict in run.verdicts().into_iter().filter(|verdict| verdict.status != Status::Holds) {
-        match verdict.witness.filter(|_| verdict.status == Status::Violated).map(|witness| witness.at_us) {
+        match verdict.evidence.filter(|_| verdict.status == Status::Violated).map(|evidence| evidence.at_us) {
             None => counts.push((UNDECIDED, 1)),
             Some(at_us) if is_expected(run, &trial.plan, verdict.property, at_us, &[]) => counts.push((STALE_LEASE, 1)),
             Some(at_us) => complaints.push(Complaint {

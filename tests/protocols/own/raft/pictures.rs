@@ -33,7 +33,7 @@ fn failing(variant: Variant, property: &str, plan: impl Fn(u64) -> Plan) -> (Pla
         let mut run = open(&plan).unwrap();
         play(&mut run, 4 * SECOND);
         let verdict = run.verdicts().into_iter().find(|verdict| verdict.property == property)?;
-        Some((plan, verdict.witness?.at_us.div_ceil(MS)))
+        Some((plan, verdict.evidence?.at_us.div_ceil(MS)))
     };
     (1..=12).map(plan).find_map(failure).expect("a run fails")
 }

@@ -130,10 +130,10 @@ fn every_model_is_violated_by_a_broken_rule_and_passes_without_it() {
 fn a_violation_names_its_operations() {
     let (verdict, sentence) = linearizability(&plan_of("raft/local-leader-read"));
     assert_eq!(sentence, "Linearizability is violated at 0.600 s: client 1 reads x = 1 after client 2 wrote 2.");
-    let witness = verdict.witness.unwrap();
-    assert_eq!(witness.nodes, [NodeId(3), NodeId(4)]);
-    assert_eq!((witness.operations.len(), witness.events.len()), (3, 6));
-    assert_eq!(witness.events.last().copied(), witness.event);
+    let evidence = verdict.evidence.unwrap();
+    assert_eq!(evidence.nodes, [NodeId(3), NodeId(4)]);
+    assert_eq!((evidence.operations.len(), evidence.events.len()), (3, 6));
+    assert_eq!(evidence.events.last().copied(), evidence.event);
     for (plan, part) in [
         (plan_of("raft/no-session-dedup"), "client 1 finds 7 repeated in x"),
         (stale(&[(2, "put y 2", S2), (3, "get y", S1)]), "client 3 finds y empty after client 2 wrote 2"),

@@ -266,9 +266,9 @@ fn run_of(mutant: &str) -> (Plan, u64) {
 #[test]
 fn every_mutant_violates_its_property_with_evidence() {
     for mutant in MUTANTS {
-        let witness = assert_violates(mutant, run_of(mutant.id), &[]);
+        let evidence = assert_violates(mutant, run_of(mutant.id), &[]);
         if ["exact-order", "clock-condition", "unique-dots", "external-consistency"].contains(&mutant.falls) {
-            assert_eq!(witness.events.len(), 2, "{}: two events show it", mutant.id);
+            assert_eq!(evidence.events.len(), 2, "{}: two events show it", mutant.id);
         }
     }
 }

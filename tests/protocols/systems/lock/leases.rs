@@ -180,7 +180,7 @@ fn a_belief_ends_by_the_holders_own_clock_unless_it_writes_later() {
     let (old, new) = (first(&lab, 6), first(&lab, 7));
     let verdicts = lab.run().session().run().verdicts();
     let verdict = verdicts.iter().find(|verdict| verdict.property == "exclusion-by-belief").expect("it is checked");
-    let fell_us = verdict.witness.as_ref().expect("two believe to hold x").at_us;
+    let fell_us = verdict.evidence.as_ref().expect("two believe to hold x").at_us;
     assert!(new.from_us < fell_us && (old.from_us..old.until_us).contains(&fell_us), "{fell_us}: {old:?} {new:?}");
     seek(&mut lab, fell_us);
     let scene = lab.scene("leases", &ViewOptions::sized(800.0, 500.0)).expect("there is such a view");

@@ -136,10 +136,10 @@ impl Story {
     fn violation(&self, property: &str) -> (Note, ViolationEvidence) {
         let verdict = verdict_of(&self.run, property);
         assert_eq!(verdict.status, Status::Violated, "{:?}", self.run.verdicts());
-        let witness = verdict.witness.unwrap();
-        assert_eq!(witness.event, witness.events.last().copied());
-        assert_eq!(verdict.note.args[0], witness.at_us);
-        (verdict.note, witness)
+        let evidence = verdict.evidence.unwrap();
+        assert_eq!(evidence.event, evidence.events.last().copied());
+        assert_eq!(verdict.note.args[0], evidence.at_us);
+        (verdict.note, evidence)
     }
 }
 
@@ -151,7 +151,7 @@ fn all_hold(run: &dyn Run) {
         assert_eq!(verdict.status, Status::Holds, "{verdict:?}");
         let own = format!("raft.{}.holds", verdict.property);
         assert_eq!(verdict.note.kind.key, if verdict.property == "linearizable" { "consistency.passes" } else { &own });
-        assert_eq!(verdict.witness, None);
+        assert_eq!(verdict.evidence, None);
     }
 }
 
@@ -179,11 +179,11 @@ fn election_safety_even_majority_elects_a_leader_on_both_sides_of_two_and_two() 
     let broken = run(&two_and_two(&["even_majority"]), 3 * SECOND);
     let verdict = verdict_of(&broken, "election-safety");
     assert_eq!((verdict.status, verdict.note.kind.key), (Status::Violated, "raft.election-safety.violated"));
-    let witness = verdict.witness.unwrap();
-    let [a, b] = witness.nodes[..] else { panic!("{witness:?}") };
+    let evidence = verdict.evidence.unwrap();
+    let [a, b] = evidence.nodes[..] else { panic!("{evidence:?}") };
     assert_ne!(a.0 / 2, b.0 / 2, "one on each side");
-    assert_eq!(verdict.note.args, [witness.at_us, a.0 as u64, b.0 as u64, 1, 0]);
-    assert_eq!(witness.events.iter().map(|event| event.place().node()).collect::<Vec<_>>(), [a, b], "both elections");
+    assert_eq!(verdict.note.args, [evidence.at_us, a.0 as u64, b.0 as u64, 1, 0]);
+    assert_eq!(evidence.events.iter().map(|event| event.place().node()).collect::<Vec<_>>(), [a, b], "both elections");
     all_hold(&run(&two_and_two(&[]), 3 * SECOND));
 }
 
@@ -194,8 +194,8 @@ fn playing_stops_right_after_a_violation_and_the_count_matches_the_verdicts() {
     assert_eq!(session.finish(), Stop::Violation);
     let cursor = session.cursor();
     assert_eq!(cursor.events, cursor.position, "nothing is played beyond the violation");
-    let witness = verdict_of(session.run(), "election-safety").witness.unwrap();
-    assert_eq!(session.event(cursor.position - 1).map(|event| event.id), witness.event);
+    let evidence = verdict_of(session.run(), "election-safety").evidence.unwrap();
+    assert_eq!(session.event(cursor.position - 1).map(|event| event.id), evidence.event);
     let marks = session.marks();
     let marked: Vec<u64> = marks.iter().filter(|mark| mark.shape == MarkShape::Violation).map(|mark| mark.position + 1).collect();
     assert_eq!(marked, [cursor.position]);
@@ -222,13 +222,13 @@ fn voter_restarts(mutants: &[&str]) -> Story {
 #[test]
 fn election_safety_a_vote_that_is_not_persisted_is_given_twice() {
     let broken = voter_restarts(&["no_persist_vote"]);
-    let (note, witness) = broken.violation("election-safety");
+    let (note, evidence) = broken.violation("election-safety");
     assert_eq!(note.args[1..4], [0, 1, 1], "S1 and S2 both lead term 1");
-    assert_eq!(witness.nodes, [S1, S2]);
+    assert_eq!(evidence.nodes, [S1, S2]);
     // The checker sees it earlier: the vote is gone when S3 restarts.
-    let (note, witness) = broken.violation("monotonic-term");
+    let (note, evidence) = broken.violation("monotonic-term");
     assert_eq!((note.kind.key, &note.args[1..4]), ("raft.monotonic-term.violated-vote", &[2, 1, 0][..]));
-    assert_eq!(witness.nodes, [S3, S1]);
+    assert_eq!(evidence.nodes, [S3, S1]);
     all_hold(&voter_restarts(&[]).run);
 }
 
@@ -256,20 +256,20 @@ fn stale_leader_returns(mutants: &[&str]) -> Story {
 #[test]
 fn log_matching_is_violated_when_the_previous_term_is_not_compared() {
     let broken = stale_leader_returns(&["no_prev_term_check"]);
-    let (note, witness) = broken.violation("log-matching");
+    let (note, evidence) = broken.violation("log-matching");
     assert_eq!(note.args[1..], [1, 0, 4, 4], "S2's entry 4 of term 4, after S1's of term 1");
-    assert_eq!((witness.nodes, witness.indexes), (vec![S2, S1], vec![4]));
+    assert_eq!((evidence.nodes, evidence.indexes), (vec![S2, S1], vec![4]));
     all_hold(&stale_leader_returns(&[]).run);
 }
 
 #[test]
 fn state_machine_safety_is_violated_when_a_stale_entry_is_applied() {
     let broken = stale_leader_returns(&["no_prev_term_check"]);
-    let (note, witness) = broken.violation("state-machine-safety");
+    let (note, evidence) = broken.violation("state-machine-safety");
     assert_eq!(note.kind.key, "raft.state-machine-safety.violated");
     assert_eq!(note.args[2..4], [0, 2], "S1 applies its own entry 2");
-    assert_eq!((witness.nodes, witness.indexes), (vec![S2, S1], vec![2]));
-    assert_eq!(witness.events.len(), 2);
+    assert_eq!((evidence.nodes, evidence.indexes), (vec![S2, S1], vec![2]));
+    assert_eq!(evidence.events.len(), 2);
 }
 
 // ---- Leader Completeness
@@ -292,9 +292,9 @@ fn candidate_behind(mutants: &[&str]) -> Story {
 #[test]
 fn leader_completeness_is_violated_when_any_log_will_do() {
     let broken = candidate_behind(&["no_up_to_date_check"]);
-    let (note, witness) = broken.violation("leader-completeness");
+    let (note, evidence) = broken.violation("leader-completeness");
     assert_eq!(note.args[1..], [2, 2, 2, 1], "S3 leads term 2 without entry 2, committed in term 1");
-    assert_eq!((witness.nodes, witness.indexes), (vec![S1, S3], vec![2]));
+    assert_eq!((evidence.nodes, evidence.indexes), (vec![S1, S3], vec![2]));
     all_hold(&candidate_behind(&[]).run);
 }
 
@@ -337,9 +337,9 @@ fn figure_8(mutants: &[&str]) -> Story {
 #[test]
 fn leader_completeness_is_violated_in_figure_8_when_old_entries_are_committed_by_counting() {
     let broken = figure_8(&["fig8"]);
-    let (note, witness) = broken.violation("leader-completeness");
+    let (note, evidence) = broken.violation("leader-completeness");
     assert_eq!(note.args[1..], [4, 4, 2, 3], "S5 leads term 4 without entry 2, committed in term 3");
-    assert_eq!((witness.nodes, witness.indexes), (vec![S1, S5], vec![2]));
+    assert_eq!((evidence.nodes, evidence.indexes), (vec![S1, S5], vec![2]));
     assert!(violated(&broken.run).contains(&"state-machine-safety"), "and S5 applies another one");
     all_hold(&figure_8(&[]).run);
 }
@@ -406,10 +406,10 @@ fn monotonic_commit_is_violated_when_followers_believe_an_older_commit_index() {
     let (seed, broken) = broken.into_iter().find(|(_, run)| !violated(run).is_empty()).expect("one of twenty seeds");
     assert_eq!(violated(&broken), ["monotonic-commit"]);
     let verdict = verdict_of(&broken, "monotonic-commit");
-    let witness = verdict.witness.unwrap();
-    let [before, after] = witness.indexes[..] else { panic!("{witness:?}") };
+    let evidence = verdict.evidence.unwrap();
+    let [before, after] = evidence.indexes[..] else { panic!("{evidence:?}") };
     assert!(after < before);
-    assert_eq!(verdict.note.args, [witness.at_us, witness.nodes[0].0 as u64, before, after, 0]);
+    assert_eq!(verdict.note.args, [evidence.at_us, evidence.nodes[0].0 as u64, before, after, 0]);
     all_hold(&run(&harmed(seed, &[]), 16 * SECOND));
 }
 
@@ -422,7 +422,7 @@ fn a_server_that_halts_violates_the_matching_property() {
         let verdicts = (0..20).map(|seed| verdict_of(&run(&harmed(seed, &[mutant]), 16 * SECOND), property));
         let verdict = verdicts.into_iter().find(|verdict| verdict.status == Status::Violated).expect("one of twenty seeds");
         assert_eq!(verdict.note.kind.key, key);
-        assert!(!verdict.witness.unwrap().indexes.is_empty());
+        assert!(!verdict.evidence.unwrap().indexes.is_empty());
     }
 }
 

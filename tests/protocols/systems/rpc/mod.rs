@@ -360,7 +360,11 @@ fn a_duplicate_effect_is_detected_after_any_number_of_calls() {
     let run = run(&plan, 5 * SECOND);
     assert!(run.operation_count() > 8_000);
     let once = run.verdicts().into_iter().find(|verdict| verdict.property == "effect-once").expect("it is checked");
-    assert!(once.status == Status::Violated && once.witness.is_some_and(|witness| witness.at_us > 3 * SECOND), "{:?}", once.note);
+    assert!(
+        once.status == Status::Violated && once.evidence.is_some_and(|evidence| evidence.at_us > 3 * SECOND),
+        "{:?}",
+        once.note
+    );
 }
 /// A breaker that opens after two failures, and stays open for 300 ms.
 const BREAKER: [(&str, i64); 6] = [

@@ -88,7 +88,7 @@ fn halted(input: &ClusterInput<'_>, facts: &dyn ProgramFacts, first: &Halt) -> R
 /// headline, the headline names the property.
 fn violated(input: &ClusterInput<'_>, verdicts: &[Verdict]) -> Option<Report> {
     let lang = input.options.lang;
-    let violations = verdicts.iter().filter_map(|verdict| Some((verdict.witness.as_ref()?.at_us, verdict)));
+    let violations = verdicts.iter().filter_map(|verdict| Some((verdict.evidence.as_ref()?.at_us, verdict)));
     let (_, earliest) = violations.min_by_key(|(at_us, _)| *at_us)?;
     if let Some(report) = words::verdict_report(lang, earliest, &input.names) {
         return Some(report);

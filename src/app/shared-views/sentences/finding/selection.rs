@@ -160,7 +160,7 @@ impl Past<'_> {
         let Some(last) = entries.len().checked_sub(1) else { return Vec::new() };
         let mut evidence = vec![last];
         let Some(verdict) = &self.record.verdict else { return evidence };
-        let Some(named) = &verdict.witness else { return evidence };
+        let Some(named) = &verdict.evidence else { return evidence };
         for id in named.events.iter().rev() {
             let Some(&at) = self.indexes.get(id) else { continue };
             // Every run has the first starts, so they explain nothing.

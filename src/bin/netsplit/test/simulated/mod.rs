@@ -197,12 +197,12 @@ fn a_result_names_the_faults_the_lost_values_and_a_stale_answer() {
 fn the_evidence_of_a_wrong_total_has_no_reply_of_another_server() {
     for seed in 1..=5 {
         let driver = test(CHALLENGE_4, seed, SendsOnce);
-        let witness = driver.run().verdicts().into_iter().find_map(|verdict| verdict.witness).unwrap();
+        let evidence = driver.run().verdicts().into_iter().find_map(|verdict| verdict.evidence).unwrap();
         let (mut replay, mut last) = (netsplit_toolkit::open(&driver.recorded().unwrap()).unwrap(), None);
-        while last.is_none_or(|event: Event| Some(&event.id) != witness.events.last()) {
+        while last.is_none_or(|event: Event| Some(&event.id) != evidence.events.last()) {
             last = Some(replay.step(&mut NoTrace).unwrap());
         }
-        assert_eq!(witness.nodes, [last.unwrap().peer], "seed {seed}");
+        assert_eq!(evidence.nodes, [last.unwrap().peer], "seed {seed}");
     }
 }
 

@@ -41,7 +41,7 @@ pub(super) fn dead_letters(ledger: &Ledger) -> impl Iterator<Item = &Incident> {
 /// The verdicts of the violated properties.
 pub(super) fn violations(run: &dyn Run) -> Vec<Verdict> {
     let mut verdicts = if run.violation_count() > 0 { run.verdicts() } else { Vec::new() };
-    verdicts.retain(|verdict| verdict.witness.is_some());
+    verdicts.retain(|verdict| verdict.evidence.is_some());
     verdicts
 }
 
@@ -55,7 +55,7 @@ pub(super) fn order_of(verdict: &Verdict) -> Option<u32> {
 pub(super) fn by_default(world: &World<EventBus>, ledger: &Ledger, violations: &[Verdict]) -> Option<u32> {
     let mut latest = None;
     for verdict in violations {
-        if let Some(evidence) = &verdict.witness
+        if let Some(evidence) = &verdict.evidence
             && let Some(order) = order_of(verdict)
         {
             latest = latest.max(Some((evidence.at_us, order)));

@@ -111,7 +111,7 @@ impl<'a> Frame<'a> {
 
     /// Whether the evidence of a violation names this order and this node.
     pub(super) fn blames(&self, order: u32, node: NodeId) -> bool {
-        let names_node = |verdict: &Verdict| verdict.witness.as_ref().is_some_and(|evidence| evidence.nodes.contains(&node));
+        let names_node = |verdict: &Verdict| verdict.evidence.as_ref().is_some_and(|evidence| evidence.nodes.contains(&node));
         self.violations.iter().any(|verdict| order_of(verdict) == Some(order) && names_node(verdict))
     }
 

@@ -172,7 +172,7 @@ impl ClockChecks {
 
     fn verdict(&self, property: PropertyId, unchecked: u64) -> Verdict {
         let (known, violation) = (&TABLE[property as usize], self.violations.of(property));
-        let passes = |note| Verdict { property: known.id, status: Status::Holds, note, witness: None };
+        let passes = |note| Verdict { property: known.id, status: Status::Holds, note, evidence: None };
         let verdict = match (&self.memory, property) {
             _ if violation.has_happened() || unchecked > 0 => known.verdict(violation, unchecked),
             (Memory::Processes(memory), PropertyId::ExactOrder) if memory.has_restarted => {

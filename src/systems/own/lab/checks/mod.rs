@@ -376,7 +376,7 @@ impl Checker<Own> for Checks {
         let verdict = |property: PropertyId| {
             let verdict = TABLE[property as usize].verdict(self.violations.of(property), self.events_seen.unchecked(world));
             if let Some(note) = self.excuse(property, world) {
-                return Verdict { status: Status::Unknown, note, witness: None, ..verdict };
+                return Verdict { status: Status::Unknown, note, evidence: None, ..verdict };
             }
             if matches!(property, PropertyId::KafkaLogs | PropertyId::TxnIsolation) && verdict.status == Status::Holds {
                 let (note, passes) = self.history.assessment(world);

@@ -125,7 +125,7 @@ pub(super) fn of_lost_write(run: &CheckedWorld<Own>, lang: Lang, names: &Names) 
 /// The sentence of the first violation, for a check beside Raft's own, such as linearizability.
 pub(super) fn of_verdict(run: &CheckedWorld<Own>, lang: Lang, names: &Names) -> Option<Story> {
     let verdicts = run.world().deployment().design.is_raft.then(|| run.verdicts())?;
-    let violated = verdicts.iter().filter_map(|verdict| Some((verdict, verdict.witness.as_ref()?)));
+    let violated = verdicts.iter().filter_map(|verdict| Some((verdict, verdict.evidence.as_ref()?)));
     let (verdict, evidence) = violated.min_by_key(|(_, evidence)| evidence.at_us)?;
     // The judge of histories names only clients, and then no server's row is marked.
     let node = evidence.nodes.first().copied().unwrap_or(names.cluster.client(0));

@@ -81,7 +81,7 @@ fn lost_values(run: &CheckedWorld<Own>) -> usize {
 }
 
 fn stale_answer(run: &CheckedWorld<Own>) -> Option<String> {
-    let evidence = run.verdicts().into_iter().find_map(|verdict| verdict.witness)?;
+    let evidence = run.verdicts().into_iter().find_map(|verdict| verdict.evidence)?;
     let is_evidence = |it: &&Operation| it.returned.as_ref().is_some_and(|(_, event, _)| evidence.events.contains(event));
     // Sets and counters may be stale before their final reads, which the evidence lists itself.
     let has_keys = run.world().deployment().design.workload.has_keys();

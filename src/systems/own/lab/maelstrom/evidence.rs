@@ -30,10 +30,10 @@ pub struct Exchange {
 
 /// The operations that a verdict points at, in the order of their requests.
 pub(super) fn of(run: &CheckedWorld<Own>, verdict: &Verdict) -> Vec<Exchange> {
-    let Some(witness) = &verdict.witness else { return Vec::new() };
+    let Some(evidence) = &verdict.evidence else { return Vec::new() };
     let (own, missing) = (run.world().deployment(), run.checks().checks.missing());
     let errors = errors(run);
-    let events = BTreeSet::from_iter(witness.events.iter().copied());
+    let events = BTreeSet::from_iter(evidence.events.iter().copied());
     // These checks end in an event that has nothing to do with their evidence.
     let is_late = ["kafka-logs", "txn-isolation", "enough-succeed"].contains(&verdict.property);
     let has_ended = |it: &Operation| it.returned.as_ref().is_some_and(|(_, event, _)| events.contains(event));

@@ -23,7 +23,7 @@ struct Row {
     /// By replica: the signers whose valid signatures it has received.
     held: Vec<Signers>,
     /// The signers whose signatures an honest replica has received.
-    witnessed: Signers,
+    received: Signers,
     /// For these signers: the receiver, the event and its time.
     receipts: Vec<(Signers, NodeId, EventId, u64)>,
     /// The first honest replica that took the statement for certified.
@@ -31,7 +31,7 @@ struct Row {
 }
 
 encode_fields!(Row {
-    statement, held => list(held.iter().map(|signers| signers.0)), witnessed => witnessed.0, certified => certified.is_some();
+    statement, held => list(held.iter().map(|signers| signers.0)), received => received.0, certified => certified.is_some();
     skip receipts
 });
 
@@ -73,7 +73,7 @@ impl Ledger {
         let rows = Arc::make_mut(self.pages.get_mut(page)?);
         if rows.iter().all(|row| row.statement != statement) {
             let held = vec![Signers::default(); self.replicas.into()];
-            rows.push(Row { statement, held, witnessed: Signers::default(), receipts: Vec::new(), certified: None });
+            rows.push(Row { statement, held, received: Signers::default(), receipts: Vec::new(), certified: None });
         }
         rows.iter_mut().find(|row| row.statement == statement)
     }
@@ -94,11 +94,11 @@ impl Ledger {
             sink.report(PropertyId::OwnSignatures, &notes::STOLEN_SIGNATURE, [from.0.into()], None);
         }
         row.held[to.index()] = row.held[to.index()].with(signers);
-        let new = signers.without(row.witnessed);
+        let new = signers.without(row.received);
         if new.count() == 0 || is_traitor(to) {
             return;
         }
-        row.witnessed = row.witnessed.with(new);
+        row.received = row.received.with(new);
         row.receipts.push((new, to, sink.event.id, sink.event.at_us));
         let second = Receipt { statement, to, event: sink.event.id, at_us: sink.event.at_us };
         for signer in new.iter() {

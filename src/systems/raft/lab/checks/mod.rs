@@ -172,7 +172,7 @@ impl RaftChecks {
 
     /// Names the traitor in a violation that came after its split. Silence alone excuses nothing: Raft tolerates lost messages.
     fn blame_traitor(&self, verdict: Verdict) -> Verdict {
-        let Some(((traitor, since_us), evidence)) = self.two_faced.zip(verdict.witness.as_ref()) else { return verdict };
+        let Some(((traitor, since_us), evidence)) = self.two_faced.zip(verdict.evidence.as_ref()) else { return verdict };
         let (at, traitor) = (evidence.at_us, traitor.0.into());
         let of_two = match verdict.property {
             "log-matching" => Some(&notes::SPLIT_BY_TRAITOR),

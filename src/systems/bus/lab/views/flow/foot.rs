@@ -66,7 +66,7 @@ fn count_figure(frame: &Frame<'_>, key: &str, count: i64, queue_name: &str) -> F
 /// Whether a violation names a consumer, or the followed order has gone wrong there or was lost before the bus.
 fn is_harmed(frame: &Frame<'_>, consumer: usize) -> bool {
     let node = frame.design.consumer_node(consumer);
-    let mut evidence = frame.violations.iter().filter_map(|verdict| verdict.witness.as_ref());
+    let mut evidence = frame.violations.iter().filter_map(|verdict| verdict.evidence.as_ref());
     evidence.any(|evidence| evidence.nodes.contains(&node))
         || outcome::Outcome::new(frame, &frame.traces, consumer).is_violated
         || outcome::is_lost(frame, &frame.traces)

@@ -180,7 +180,7 @@ impl<'a> Frame<'a> {
         let log = run.checks().event_log();
         let verdicts =
             if input.run.violation_count() > 0 && answers == Answers::Shown { input.run.verdicts() } else { Vec::new() };
-        let evidence: Vec<_> = verdicts.iter().filter_map(|verdict| verdict.witness.as_ref()).collect();
+        let evidence: Vec<_> = verdicts.iter().filter_map(|verdict| verdict.evidence.as_ref()).collect();
         let action_us = input.past.attention().latest_us().filter(|_| run.world().plan().is_playground() && evidence.is_empty());
         let selected = input.options.selected.as_deref();
         let has_heads = only.is_none() && answers == Answers::Shown && has_heads(input, run);
@@ -224,7 +224,7 @@ impl<'a> Frame<'a> {
             hues,
             compared,
             violations: evidence.iter().filter_map(|evidence| evidence.event).collect(),
-            prefers_counters: verdicts.iter().any(|verdict| verdict.property == "clock-condition" && verdict.witness.is_some()),
+            prefers_counters: verdicts.iter().any(|verdict| verdict.property == "clock-condition" && verdict.evidence.is_some()),
             actors: entries.iter().map(|(actor, _)| *actor).collect(),
         })
     }

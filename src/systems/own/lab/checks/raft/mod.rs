@@ -180,7 +180,7 @@ impl RaftChecks {
 
     /// The story of a violation of linearizability.
     pub(crate) fn explain_history(&self, world: &World<Own>, verdict: &Verdict) -> Option<Rc<Failure>> {
-        let evidence = verdict.witness.as_ref()?;
+        let evidence = verdict.evidence.as_ref()?;
         let event = evidence.event?;
         let store = Store { world, commits: &self.commits, replies: &self.replies, copies: &self.copies };
         let failure = store

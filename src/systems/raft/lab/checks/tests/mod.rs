@@ -107,9 +107,9 @@ fn election_safety_terms_may_come_in_any_order() {
         assert_eq!(elect(S1, n as u32, term), None);
     }
     assert_eq!(elect(S1, 10, 2), None, "the same leader of a term");
-    let evidence = elect(S2, 11, 7).unwrap().witness.unwrap();
+    let evidence = elect(S2, 11, 7).unwrap().evidence.unwrap();
     assert_eq!(evidence.events, [event(S1, 4).id, event(S2, 11).id]);
-    assert_eq!(elect(S3, 12, 5).unwrap().witness.unwrap(), evidence, "the first evidence is kept");
+    assert_eq!(elect(S3, 12, 5).unwrap().evidence.unwrap(), evidence, "the first evidence is kept");
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn leader_append_only_a_leader_must_keep_what_it_has() {
     let step = |before, after, log: &Log| {
         let mut checker = LeaderAppendOnly::default();
         checker.step(&change(&now, Some(before), after, log));
-        violated(&checker.violation).map(|verdict| (verdict.note.args[..4].to_vec(), verdict.witness.unwrap().indexes))
+        violated(&checker.violation).map(|verdict| (verdict.note.args[..4].to_vec(), verdict.evidence.unwrap().indexes))
     };
     let appended = log(&[(1, &[1, 1, 2, 2])]);
     assert_eq!(step(leader(2, &old), leader(2, &appended), &appended), None);
@@ -162,7 +162,7 @@ fn leader_completeness_a_late_commitment_meets_the_leaders_that_lack_it() {
     checker.step(&change(&committed, Some(commits(1)), commits(2), &old));
     let verdict = violated(&checker.violation).unwrap();
     assert_eq!(verdict.note.args, [2_000, 1, 2, 2, 1], "the leader of term 2 lacks entry 2, committed in term 1");
-    assert_eq!(verdict.witness.unwrap().events, [elected.id, committed.id]);
+    assert_eq!(verdict.evidence.unwrap().events, [elected.id, committed.id]);
 }
 
 #[test]

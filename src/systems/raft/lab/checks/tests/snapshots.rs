@@ -46,7 +46,7 @@ fn log_matching_compares_a_snapshot_as_its_last_entry() {
         let mut checker = LogMatching::default();
         checker.step(&change(&event(S1, 1), None, follower(9, &first), &first));
         checker.step(&change(&event(S2, 2), None, follower(9, &second), &second));
-        violated(&checker.violation).map(|verdict| verdict.witness.unwrap().indexes)
+        violated(&checker.violation).map(|verdict| verdict.evidence.unwrap().indexes)
     };
     assert_eq!(after(log_of(&[1, 1, 3, 3]), compacted(&[1, 1, 3, 3], 3)), None);
     assert_eq!(after(log_of(&[1, 1, 3]), compacted(&[1, 2, 3], 3)), Some(vec![3]));
@@ -140,7 +140,7 @@ impl Applying {
     }
 
     fn violated(self) -> Option<(&'static str, Vec<Index>)> {
-        violated(&self.checker.violation).map(|verdict| (verdict.note.kind.key, verdict.witness.unwrap().indexes))
+        violated(&self.checker.violation).map(|verdict| (verdict.note.kind.key, verdict.evidence.unwrap().indexes))
     }
 }
 

@@ -105,7 +105,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
 impl Source<'_> {
     fn circumstances(self) -> Circumstances {
         let mut violations = if self.run.violation_count() > 0 { self.run.verdicts() } else { Vec::new() };
-        violations.retain(|verdict| verdict.witness.is_some());
+        violations.retain(|verdict| verdict.evidence.is_some());
         Circumstances {
             now_us: self.now_us,
             least_us: self.world.plan().network.default.delay_us_max.saturating_mul(4),

@@ -149,8 +149,8 @@ impl<'a> Stage<'a> {
     /// Marks each violation at its time, at the height that `y_of` gives for its node. A repeated charge has its own figure.
     pub(super) fn draw_violations(&mut self, axis: &TimeAxis, y_of: impl Fn(NodeId) -> f64) {
         let is_charged_twice = self.is_violated("effect-once");
-        for Verdict { property, witness, .. } in self.circumstances.violations.clone() {
-            let Some(evidence) = witness else { continue };
+        for Verdict { property, evidence, .. } in self.circumstances.violations.clone() {
+            let Some(evidence) = evidence else { continue };
             let name = words::text(self.input.options.lang, &format!("requests.violated.{property}"));
             let Some(name) = name.filter(|_| !(is_charged_twice && property == "ok-means-done")) else { continue };
             let Some(node) = evidence.nodes.first().filter(|_| axis.shows(evidence.at_us as f64)) else { continue };

@@ -68,7 +68,7 @@ impl Frame<'_> {
         let run = self.input.run;
         let verdicts = if run.violation_count() > 0 && !card.is_violated { run.verdicts() } else { Vec::new() };
         let violated = verdicts.iter().filter(|verdict| verdict.status == Status::Violated);
-        if let Some(verdict) = violated.rev().max_by_key(|verdict| verdict.witness.as_ref().map(|witness| witness.at_us)) {
+        if let Some(verdict) = violated.rev().max_by_key(|verdict| verdict.evidence.as_ref().map(|evidence| evidence.at_us)) {
             (card.finding, card.is_violated) = (words::violated_properties(self.lang(), &[verdict.property]), true);
         }
         Some(card)
