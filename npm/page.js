@@ -19,7 +19,7 @@ const USAGE = `Usage: npx --no -- netsplit-page COMMAND
   verify FILE...        play the steps of lesson files, and check their expectations
   slides SCENARIO DIR   write numbered SVGs and their sentences, for Markdown and Beamer
 
-SCENARIO is an id such as raft/step-by-step, a film such as 'lock/play?show=crash', a lesson file, a saved run, or a link.
+SCENARIO is an id such as raft/step-by-step, a famous failure such as 'lock/play?show=crash', a lesson file, a saved run, or a link.
 Options of slides:
   --base URL              link each slide to its moment in the lab at this address
   --from TIME --to TIME   only this part of the run, such as --from 2s --to 4.5s

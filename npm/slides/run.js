@@ -20,7 +20,7 @@ export async function openRun(source, lang) {
   return openNamed(fragment, lang);
 }
 
-/** @param {string} fragment the id of a scenario or a system, perhaps with a seed or a film @param {string} lang */
+/** @param {string} fragment the id of a scenario or a system, perhaps with a seed or a famous failure @param {string} lang */
 function openNamed(fragment, lang) {
   const [name, ...query] = fragment.split("?");
   const { seed, show, ...others } = Object.fromEntries(new URLSearchParams(query.join("?")));
@@ -33,7 +33,7 @@ function openNamed(fragment, lang) {
   const lab = unwrap(opened);
   if (show === undefined) return lab;
 
-  const pressed = lab.press({ film: show });
+  const pressed = lab.press({ famous_failure: show });
   if (!pressed.ok) throw new Error(`show=${show}: ${pressed.error.message}`);
   return unwrap(Lab.open({ scenario: lab.scenario()?.id, plan: pressed.value.opens }, { lang }));
 }

@@ -8,7 +8,7 @@ const WINDOW = { width: 1120, height: 700 };
 /** In the order of the legend. */
 const PARTS = [
   "netsplit-service",
-  "netsplit-suggestion",
+  "netsplit-famous-failures",
   ".all-faults",
   ...["setup", "views", "stage", "actions", "caption", "time"].map((name) => `netsplit-${name}`),
 ];

@@ -6,7 +6,7 @@ const COLOR = /(?<=(?:fill|stroke)=")#\w+/g;
 
 /**
  * One file for each scenario and playground, with its title, its question and its opening picture in every language and theme.
- * A playground has further files for figures: one without its logs, and one for each film.
+ * A playground has further files for figures: one without its logs, and one for each famous failure.
  * @param {import("./site-lab.mjs").SiteLab} full the full module
  * @returns {Promise<Map<string, Buffer>>} the new files, by path
  */
@@ -59,13 +59,13 @@ async function figurePosters(lab, card, lang) {
   await playground.arrive();
   const plain = (theme) => playground.svg(playground.scenario().view, { ...FIGURE, theme, without_logs: true }).value;
   const all = [["figure", poster(card, plain)]];
-  for (const { id, title, question } of playground.playground().demonstrations) {
-    const { opens, film } = playground.press({ film: id }).value;
+  for (const { id, title, question } of playground.playground().famous_failures) {
+    const { opens, famous_failure: famousFailure } = playground.press({ famous_failure: id }).value;
     const run = lab.Lab.open({ scenario: card.id, plan: opens }, { lang }).value;
-    await run.seekTime(film.start_us);
-    const draw = (theme) => run.svg(film.view, { ...FIGURE, theme }).value;
+    await run.seekTime(famousFailure.start_us);
+    const draw = (theme) => run.svg(famousFailure.view, { ...FIGURE, theme }).value;
     const opening = poster({ id, title, question }, draw);
-    await run.seekTime(film.end_us);
+    await run.seekTime(famousFailure.end_us);
     all.push([id, { ...opening, ending: withoutNames(draw("light")) }]);
     run.free();
   }

@@ -27,7 +27,7 @@ import { Settings } from "../base/preferences.ts";
 import { tracked, unsettleOnInput } from "../base/settled.ts";
 import type { Lang } from "../netsplit.js";
 import { AddressBar } from "./address/address-bar.ts";
-import { openFilm } from "./address/film-address.ts";
+import { openFamousFailure } from "./address/famous-failure-address.ts";
 import { Navigation } from "./address/navigation.ts";
 import { restoreLeftBranches } from "./address/reload.ts";
 import { Code } from "./code/code.ts";
@@ -108,7 +108,7 @@ export class App {
       recording: (left) => reopenRecording(this, left),
       branches: (left) => restoreLeftBranches(this, left),
       stop: (stop) => this.walk.goTo(stop),
-      film: (id) => openFilm(this, id),
+      famousFailure: (id) => openFamousFailure(this, id),
     },
   );
   readonly recovery = new Recovery(this.frames, this.run, this.look, this.address, this.wasm, this.runs, this.navigation);

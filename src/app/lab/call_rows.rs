@@ -22,7 +22,7 @@ pub struct RunWithLesson {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub engine: Option<String>,
-    /// The film or shown solution that the run came from.
+    /// The famous failure or shown solution that the run came from.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub origin: Option<Origin>,

@@ -23,7 +23,7 @@ impl Lab {
             .unwrap_or(JsValue::NULL)
     }
 
-    /// The playground's buttons: the system's main fault, its usual request, its demonstration, and the repair of everything.
+    /// The playground's buttons: the system's main fault, its usual request, its forced situation, and the repair of everything.
     #[wasm_bindgen(js_name = quickActions, unchecked_return_type = "QuickAction[]")]
     pub fn quick_actions(&self) -> JsValue {
         self.get(empty_list(), |opened| opened.playback.run().board().quick_actions())

@@ -39,18 +39,19 @@ impl Lab {
         }))
     }
 
-    /// The run of one of the playground's `demonstrations`, or with `remedy` that of its remedy. This run stays as it is.
-    #[wasm_bindgen(unchecked_return_type = "Result<Rehearsal>")]
-    pub fn rehearse(
+    /// The run of one of the playground's `famous_failures`, or with `remedy` that of its remedy. This run stays as it is.
+    // The manual promises the name `rehearse`.
+    #[wasm_bindgen(js_name = rehearse, unchecked_return_type = "Result<FamousFailureRun>")]
+    pub fn run_famous_failure(
         &self,
         #[wasm_bindgen(unchecked_param_type = "string")] id: JsValue,
         #[wasm_bindgen(unchecked_optional_param_type = "boolean")] remedy: JsValue,
     ) -> JsValue {
         answer(self.with(|opened, read| {
-            let (rehearsal, origin) =
-                opened.playback.run().rehearse(&read.text(&id, "id")?, read.flag_or_not(&remedy, "remedy")?)?;
-            let result = row(&rehearsal);
-            let plan = RunWithLesson { origin: Some(origin), ..opened.saved(rehearsal.plan) };
+            let (run, origin) =
+                opened.playback.run().run_famous_failure(&read.text(&id, "id")?, read.flag_or_not(&remedy, "remedy")?)?;
+            let result = row(&run);
+            let plan = RunWithLesson { origin: Some(origin), ..opened.saved(run.plan) };
             let _ = js_sys::Reflect::set(&result, &"plan".into(), &row(&plan));
             Ok(result)
         }))

@@ -8,7 +8,7 @@ use super::promises::{now_ms, stopwatch};
 use netsplit_base::{Level, NodeId};
 use netsplit_json::Value;
 use netsplit_lab::cue::{Cue, Cued, StopsRow};
-use netsplit_lab::playback::{BranchList, FilmPhase};
+use netsplit_lab::playback::{BranchList, FamousFailurePhase};
 use netsplit_lab::press::{Chosen, Context, Intent, Limits, named_node};
 use netsplit_sim::plan::Action;
 use std::rc::Rc;
@@ -126,19 +126,20 @@ impl Lab {
         self.with(|opened, read| Ok(row(&opened.playback.due_step(&context(read, &options)?)))).unwrap_or(JsValue::NULL)
     }
 
-    /// Whether the run has only one branch, which is a film.
-    #[wasm_bindgen(js_name = isFilm)]
-    pub fn is_film(&self) -> bool {
-        self.with(|opened, _| Ok(opened.playback.run().is_only_film())).unwrap_or(false)
+    /// Whether the run has only one branch, which is a famous failure.
+    #[wasm_bindgen(js_name = isFamousFailure)]
+    pub fn is_famous_failure(&self) -> bool {
+        self.with(|opened, _| Ok(opened.playback.run().is_only_famous_failure())).unwrap_or(false)
     }
 
-    /// Where the cursor is in the film with which the run opened; null if there is none, or the current branch has left it early.
-    #[wasm_bindgen(js_name = filmPhase, unchecked_return_type = "'playing' | 'ended' | null")]
-    pub fn film_phase(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| FilmPhase::of(opened.playback.run()))
+    /// Where the cursor is in the famous failure with which the run opened; null if there is none, or the current branch has
+    /// left it early.
+    #[wasm_bindgen(js_name = famousFailurePhase, unchecked_return_type = "'playing' | 'ended' | null")]
+    pub fn famous_failure_phase(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| FamousFailurePhase::of(opened.playback.run()))
     }
 
-    /// The film or shown solution that the run came from; null if there is none.
+    /// The famous failure or shown solution that the run came from; null if there is none.
     #[wasm_bindgen(unchecked_return_type = "Origin | null")]
     pub fn origin(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| opened.playback.run().origin())
@@ -228,8 +229,8 @@ impl OpenLab {
         if let Some(cut) = intent.get("partition") {
             return Ok(Intent::Partition(read.typed(cut, "intent.partition")?));
         }
-        if let Some(id) = text("film") {
-            return Ok(Intent::Film(id, intent["remedy"] == true));
+        if let Some(id) = text("famous_failure") {
+            return Ok(Intent::FamousFailure(id, intent["remedy"] == true));
         }
         if intent["undo"] == "experiment" {
             return Ok(Intent::UndoExperiment);

@@ -1806,10 +1806,10 @@ export interface Playground {
   title: string;
   /** A description that is true under all settings. */
   about: string;
-  /** The questions of the `demonstrations`. */
-  suggestions: Array<string>;
+  /** The questions of the `famous_failures`. */
+  questions: Array<string>;
   /** The things to try, which `rehearse` can perform. */
-  demonstrations: Array<Suggestion>;
+  famous_failures: Array<FamousFailure>;
   /** Size, traffic and settings. */
   controls: Array<SetupControl>;
   /** The views that have a tab, in order. The others are under a menu. If it is empty, all have a tab. */
@@ -1819,7 +1819,7 @@ export interface Playground {
   /** The label of the button that leads to a typed starting point. A run that has one has no suggestions or controls. */
   given: string | null;
   /** The film with which the run opened, as its id and whether it has its remedy. */
-  film: [string, boolean] | null;
+  famous_failure: [string, boolean] | null;
 }
 
 /** A playground in a list. */
@@ -1863,7 +1863,7 @@ export interface Pressed {
   /** The plan of the run that the press asks for, for `Lab.open`. This run stays as it is. */
   opens: Plan | null;
   /** The steps and the result of the film that it opens. */
-  film: Rehearsal | null;
+  famous_failure: FamousFailureRun | null;
 }
 
 /** An error that halted one or more servers. */
@@ -2047,7 +2047,7 @@ export interface QuickAction {
 }
 
 /** A suggestion's run, ready to be played. */
-export interface Rehearsal {
+export interface FamousFailureRun {
   /** The playground's plan, with the suggestion's settings and actions. */
   plan: Plan;
   /** The view that shows the point. */
@@ -2057,7 +2057,7 @@ export interface Rehearsal {
   /** Virtual time at which the point is made. */
   end_us: Microseconds;
   /** The steps, in order. */
-  steps: Array<RehearsedStep>;
+  steps: Array<FamousFailureStep>;
   /** What the run shows at its end. */
   result: string;
   /** The amount of harm by then, if the suggestion has a remedy. */
@@ -2065,7 +2065,7 @@ export interface Rehearsal {
 }
 
 /** A step of a rehearsal. */
-export interface RehearsedStep {
+export interface FamousFailureStep {
   /** Virtual time of its actions. */
   at_us: Microseconds;
   /** What they do. */
@@ -2652,7 +2652,7 @@ export interface Stretch {
 }
 
 /** A failure that a playground can show with one press. */
-export interface Suggestion {
+export interface FamousFailure {
   /** The argument for `rehearse`. */
   id: string;
   /** Its name. */

@@ -122,7 +122,7 @@ export type Intent =
   | { button: string }
   | { switch: string; node: string | number }
   | { partition: Cut }
-  | { film: string; remedy?: boolean }
+  | { famous_failure: string; remedy?: boolean }
   | { undo: "experiment" }
   | { ask: Operation; client: string | number }
   | { actions: (Action | WrittenAction)[]; caption?: string; note?: string }

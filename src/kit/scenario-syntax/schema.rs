@@ -328,8 +328,8 @@ pub struct Story {
     pub results: Vec<StoryResult>,
     /// The action that the ending invites the reader to move.
     pub what_if: Option<WhatIf>,
-    /// The things to try in a built-in playground.
-    pub suggestions: Vec<Suggestion>,
+    /// The famous failures of a built-in playground, under the key that released files use.
+    pub suggestions: Vec<FamousFailure>,
 }
 
 impl Story {
@@ -341,7 +341,7 @@ impl Story {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
-pub struct Suggestion {
+pub struct FamousFailure {
     /// Its name in calls and in the keys of translations.
     pub id: String,
     /// Its name in the menu.
@@ -368,14 +368,14 @@ pub struct Suggestion {
     pub remedy: Option<Remedy>,
 }
 
-/// The second run of a [`Suggestion`].
+/// The second run of a [`FamousFailure`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Remedy {
     /// The text of its button.
     pub label: String,
-    /// The changes to the suggestion's plan.
+    /// The changes to the famous failure's plan.
     pub plan: FixPlan,
     /// What its run shows.
     pub result: String,

@@ -38,7 +38,7 @@ pub struct BoardSpec<'a> {
     pub request: QuickRequest,
     /// The request's first number, if the form's would not suit a lecture.
     pub first_number: Option<u64>,
-    pub demonstration: Option<Demonstration>,
+    pub forced_situation: Option<ForcedSituation>,
 }
 
 pub struct DiskState {
@@ -99,7 +99,7 @@ pub enum QuickRequest {
 }
 
 /// A situation that takes several well-timed actions, such as a split vote.
-pub struct Demonstration {
+pub struct ForcedSituation {
     /// The key of its button.
     pub label: &'static str,
     /// The names of its actions in scenario files.
@@ -161,7 +161,7 @@ impl<'a> BoardSpec<'a> {
             main_fault: None,
             request: QuickRequest::Operation("put"),
             first_number: None,
-            demonstration: None,
+            forced_situation: None,
         })
     }
 }

@@ -1,4 +1,5 @@
-//! The Clocks view in the playground: processes at the heads of their lines, rifts in time, and the pairs on which films end.
+//! The Clocks view in the playground: processes at the heads of their lines, rifts in time, and the pairs on which famous
+//! failures end.
 
 use super::random_play::play;
 use super::service::{wait, with};
@@ -12,8 +13,8 @@ use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::rift;
 use netsplit_drawing::scene::{Form, Role, Scene, Shape};
 use netsplit_lab::playback::Playback;
+use netsplit_scenario::famous_failure::{famous_failures, run_famous_failure};
 use netsplit_scenario::library;
-use netsplit_scenario::suggestion::{rehearse, suggestions};
 use netsplit_sim::plan::{Action, Cluster, Cut, Plan};
 use netsplit_words::Lang;
 
@@ -74,22 +75,23 @@ fn a_healed_rift_keeps_its_three_sides_and_one_cut_link_has_none() {
 }
 
 #[test]
-fn each_film_ends_with_its_own_pair_compared() {
+fn each_famous_failure_ends_with_its_own_pair_compared() {
     let playground = library::find("clock/play").expect("it exists");
-    for (film, remedy, pair, verdict) in [
+    for (index, remedy, pair, verdict) in [
         (0, false, ["A: S3, event 2", "B: S2, event 1"], "Concurrent"),
         (1, false, ["A: S2, event 1", "B: S3, event 1"], "Clocks suggest: B before A"),
         (1, true, ["A: S2, event 1", "B: S3, event 1"], "Concurrent"),
         (2, false, ["A: S1, event 1", "B: S2, event 1"], "Clocks suggest: B before A"),
         (2, true, ["A: S1, event 1", "B: S2, event 1"], "A before B"),
     ] {
-        let suggestion = &suggestions(playground)[film];
-        let rehearsal = rehearse(playground, suggestion, remedy, Lang::En).expect("it is built in");
-        assert_eq!(rehearsal.view, "clocks");
-        let scene = picture(&lab_at(rehearsal.plan, rehearsal.end_us));
+        let famous_failure = &famous_failures(playground)[index];
+        let run = run_famous_failure(playground, famous_failure, remedy, Lang::En).expect("it is built in");
+        assert_eq!(run.view, "clocks");
+        let scene = picture(&lab_at(run.plan, run.end_us));
         assert!(pair.iter().all(|event| scene.label.contains(event)), "{}", scene.label);
         assert!(scene.label.contains(&format!(". {verdict}.")), "{}", scene.label);
-        let subject = suggestion.remedy.as_ref().filter(|_| remedy).map_or(&suggestion.callout_at, |remedy| &remedy.callout_at);
+        let subject =
+            famous_failure.remedy.as_ref().filter(|_| remedy).map_or(&famous_failure.callout_at, |remedy| &remedy.callout_at);
         assert!(label_of(&scene, subject).contains(verdict), "the callout points at A or B");
     }
 }

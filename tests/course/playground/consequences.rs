@@ -12,8 +12,8 @@ use netsplit_base::{Level, NodeId, RunSide};
 use netsplit_contract::inspect::FieldValue;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_lab::playback::{FaultBoard, FaultSwitch, Playback, Press};
+use netsplit_scenario::famous_failure::{famous_failures, run_famous_failure};
 use netsplit_scenario::library;
-use netsplit_scenario::suggestion::{rehearse, suggestions};
 use netsplit_words::Lang;
 use std::collections::BTreeSet;
 
@@ -192,10 +192,13 @@ fn dns_keeps_a_slow_region_and_a_failing_one() {
 }
 
 #[test]
-fn the_overload_film_ends_on_figures_that_add_up() {
+fn the_overload_famous_failure_ends_on_figures_that_add_up() {
     let playground = library::find("router/play").expect("it exists");
-    let film = rehearse(playground, &suggestions(playground)[2], false, Lang::En).expect("it is built in");
-    let scene = lab_at(film.plan, film.end_us).scene("map", &ViewOptions::sized(1066.0, 450.0)).expect("the router has a map");
+    let famous_failure =
+        run_famous_failure(playground, &famous_failures(playground)[2], false, Lang::En).expect("it is built in");
+    let scene = lab_at(famous_failure.plan, famous_failure.end_us)
+        .scene("map", &ViewOptions::sized(1066.0, 450.0))
+        .expect("the router has a map");
     for text in ["700 /s", "capacity 620 /s", "80 /s fail", "113 %", "London"] {
         assert!(texts(&scene).contains(&text), "{text}: {:?}", texts(&scene));
     }

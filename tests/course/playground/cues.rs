@@ -74,10 +74,11 @@ fn play_waits_where_a_step_is_due_until_the_reader_insists() {
 
 #[test]
 fn a_violation_is_told_once_and_not_while_answers_are_hidden() {
-    let film = press(&mut open("lock/play", None, Lang::En), "show paused-holder").film.expect("it is a film");
-    let mut lab = open("lock/play", Some(film.plan), Lang::En);
+    let famous_failure =
+        press(&mut open("lock/play", None, Lang::En), "show paused-holder").famous_failure.expect("it is a famous failure");
+    let mut lab = open("lock/play", Some(famous_failure.plan), Lang::En);
     cue(&mut lab, Cue::Reset);
-    seek(&mut lab, film.end_us);
+    seek(&mut lab, famous_failure.end_us);
     assert!(cue(&mut lab, Cue::NewViolation).caption.is_some_and(|caption| caption.verdict.is_some()));
     assert!(cue(&mut lab, Cue::NewViolation).caption.is_none());
     lab.hide_answers(true);

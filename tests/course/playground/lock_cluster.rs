@@ -1,8 +1,8 @@
 //! The Cluster view of locks, compared with the state of the nodes.
 
+use super::famous_failures::playground;
 use super::random_play::{assert_always_legible, assert_nodes_stay, edges, ending, field, picture, play, texts_within};
 use super::service::{wait, with};
-use super::suggestions::playground;
 use crate::support::lab::{lab_at, lab_of};
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::{from_toml, plan_of};
@@ -12,7 +12,7 @@ use netsplit_contract::inspect::{FieldValue, NodeStatus, NodeView};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_lab::playback::Playback;
-use netsplit_scenario::suggestion::{rehearse, suggestions};
+use netsplit_scenario::famous_failure::{famous_failures, run_famous_failure};
 use netsplit_sim::plan::{Action, Cluster, Plan};
 use netsplit_words::Lang;
 
@@ -118,19 +118,19 @@ fn the_callout_tells_of_two_holders_and_of_a_lost_value() {
     assert!(picture(&ending("lock/raft-semaphore")).find("callout").is_none());
 }
 
-/// A film of the playground at the start of a step or, after its last step, at its end.
-fn film_at(id: &str, with_remedy: bool, step: usize) -> Playback {
+/// A famous failure of the playground at the start of a step or, after its last step, at its end.
+fn famous_failure_at(id: &str, with_remedy: bool, step: usize) -> Playback {
     let playground = playground("lock");
-    let suggestion = suggestions(&playground).iter().find(|suggestion| suggestion.id == id).expect(id);
-    let film = rehearse(&playground, suggestion, with_remedy, Lang::En).expect(id);
-    lab_at(film.plan, film.steps.get(step).map_or(film.end_us, |step| step.at_us))
+    let famous_failure = famous_failures(&playground).iter().find(|famous_failure| famous_failure.id == id).expect(id);
+    let run = run_famous_failure(&playground, famous_failure, with_remedy, Lang::En).expect(id);
+    lab_at(run.plan, run.steps.get(step).map_or(run.end_us, |step| step.at_us))
 }
 
 #[test]
 fn a_paused_client_says_so_and_an_idle_one_names_its_last_write() {
-    assert_shows(&picture(&film_at("paused-holder", false, 2)), &["Client 1, paused"]);
-    assert_shows(&picture(&film_at("paused-holder", false, 4)), &["wrote x = 1", "wrote x = 2"]);
-    assert_shows(&picture(&film_at("paused-holder", true, 4)), &["sent x = 1, token 1", "wrote x = 2, token 2"]);
+    assert_shows(&picture(&famous_failure_at("paused-holder", false, 2)), &["Client 1, paused"]);
+    assert_shows(&picture(&famous_failure_at("paused-holder", false, 4)), &["wrote x = 1", "wrote x = 2"]);
+    assert_shows(&picture(&famous_failure_at("paused-holder", true, 4)), &["sent x = 1, token 1", "wrote x = 2, token 2"]);
 }
 
 #[test]
@@ -143,13 +143,13 @@ fn a_release_has_one_pill_and_none_if_it_frees_nothing() {
         }
         most
     };
-    assert_eq!(most_pills(film_at("paused-holder", false, 2)), 1);
-    assert_eq!(most_pills(film_at("crash", false, 1)), 0);
+    assert_eq!(most_pills(famous_failure_at("paused-holder", false, 2)), 1);
+    assert_eq!(most_pills(famous_failure_at("crash", false, 1)), 0);
 }
 
 #[test]
 fn a_holder_is_safe_while_the_node_that_lost_its_key_abstains() {
-    let [unsafe_run, safe_run] = [false, true].map(|with_remedy| picture(&film_at("forgets", with_remedy, 3)));
+    let [unsafe_run, safe_run] = [false, true].map(|with_remedy| picture(&famous_failure_at("forgets", with_remedy, 3)));
     assert!(unsafe_run.label.contains("Too few keys are left."));
     assert!(!safe_run.label.contains("Too few keys are left."));
     assert_shows(&safe_run, &["2 of 3 keys left, token 1", "lost its keys, does not vote yet"]);
@@ -157,7 +157,7 @@ fn a_holder_is_safe_while_the_node_that_lost_its_key_abstains() {
 
 #[test]
 fn a_node_says_how_far_its_wall_clock_has_jumped() {
-    assert_shows(&picture(&film_at("clock", true, 3)), &["wall clock +10 s"]);
+    assert_shows(&picture(&famous_failure_at("clock", true, 3)), &["wall clock +10 s"]);
 }
 
 #[test]

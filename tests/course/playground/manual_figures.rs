@@ -113,12 +113,12 @@ fn sections_with_figures(path: &Path) -> Vec<Section> {
 }
 
 impl Section {
-    /// The figure with this index. A playground is at its opening, and a film or a lesson at its ending.
+    /// The figure with this index. A playground is at its opening, and a famous failure or a lesson at its ending.
     fn figure(&self, index: usize) -> Figure {
         let tag = self.text.lines().filter(|line| line.starts_with("<netsplit-figure")).nth(index).expect(&self.heading);
         let source = attribute(tag, "src").expect(tag);
         match source.split_once("?show=") {
-            Some((id, film)) => Figure::playground(id, None).film(&format!("show {film}")),
+            Some((id, famous_failure)) => Figure::playground(id, None).famous_failure(&format!("show {famous_failure}")),
             None if source.ends_with("/play") => Figure::playground(source, attribute(tag, "servers")),
             None => Figure::at(source, with_steps(&built_in(source)).unwrap(), ends_us(&built_in(source)).unwrap()),
         }
@@ -157,10 +157,10 @@ impl Figure {
         Figure { id: id.to_owned(), lab }
     }
 
-    /// The ending of the film that these words open.
-    fn film(&mut self, words: &str) -> Figure {
-        let film = press(&mut self.lab, words).film.expect(words);
-        Figure::at(&self.id, film.plan, film.end_us)
+    /// The ending of the famous failure that these words open.
+    fn famous_failure(&mut self, words: &str) -> Figure {
+        let famous_failure = press(&mut self.lab, words).famous_failure.expect(words);
+        Figure::at(&self.id, famous_failure.plan, famous_failure.end_us)
     }
 
     fn press(&mut self, words: &str) {
@@ -313,8 +313,10 @@ fn leases(section: &Section) -> Vec<String> {
 
     let mut checked = section.figure(2);
     assert!(checked.plan().mutants.is_empty());
-    checked.film(section.button("without tokens")).shows("event world.paused and verdict exclusion-by-effect = violated");
-    checked.film(section.button("with them")).shows("Storage.rejected = 1 and verdict exclusion-by-effect = holds");
+    checked
+        .famous_failure(section.button("without tokens"))
+        .shows("event world.paused and verdict exclusion-by-effect = violated");
+    checked.famous_failure(section.button("with them")).shows("Storage.rejected = 1 and verdict exclusion-by-effect = holds");
     vec!["it does not even check its lease again".to_owned()]
 }
 
@@ -341,8 +343,8 @@ fn cut_off_holder(section: &Section) -> Vec<String> {
 
 fn lamport_clocks(section: &Section) -> Vec<String> {
     let mut figure = section.figure(0);
-    figure.film(section.button("vector clocks")).shows("S2.concurrent = S3");
-    let lamport = figure.film(section.button("Lamport clocks"));
+    figure.famous_failure(section.button("vector clocks")).shows("S2.concurrent = S3");
+    let lamport = figure.famous_failure(section.button("Lamport clocks"));
     let [s1, s2, s3] = ["S1", "S2", "S3"].map(|node| lamport.number(node, "lamport"));
     vec![
         format!("adds {} for every event", s1 / lamport.number("S1", "events")),
@@ -372,8 +374,8 @@ fn vector_clocks(section: &Section) -> Vec<String> {
 
 fn hybrid_clocks(section: &Section) -> Vec<String> {
     let mut figure = section.figure(0);
-    figure.film(section.button("wall clocks")).shows("S2.reversed = 1");
-    figure.film(section.button("Hybrid clocks")).shows("event clock.receives and S2.reversed = 0");
+    figure.famous_failure(section.button("wall clocks")).shows("S2.reversed = 1");
+    figure.famous_failure(section.button("Hybrid clocks")).shows("event clock.receives and S2.reversed = 0");
     Vec::new()
 }
 
@@ -405,8 +407,8 @@ fn failover(section: &Section) -> Vec<String> {
 
 fn failover_time(section: &Section) -> Vec<String> {
     let mut figure = section.figure(0);
-    let long = figure.film(section.button("the TTL of"));
-    let short = figure.film(section.button("a TTL of"));
+    let long = figure.famous_failure(section.button("the TTL of"));
+    let short = figure.famous_failure(section.button("a TTL of"));
     let [interval, timeout, ttl] = ["check_interval_us", "connect_timeout_us", "ttl_us"].map(|name| long.setting(name) / SECOND);
     let checks = long.setting("check_threshold");
     let usual_us = default_of("router", "check_interval_us");
@@ -422,7 +424,7 @@ fn failover_time(section: &Section) -> Vec<String> {
     phrases
 }
 
-/// What the map promises during a film's failover, such as `102 s`.
+/// What the map promises during a famous failure's failover, such as `102 s`.
 fn planned_worst_case(plan: Plan) -> String {
     let mut figure = Figure::at("router/play", plan, 0);
     figure.reaches(100 * SECOND, "Virginia.status = crashed");

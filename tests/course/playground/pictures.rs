@@ -161,15 +161,15 @@ fn hotstuff_shows_its_messages_its_chain_and_a_change_of_leader() {
     for size in [LAPTOP, (360.0, 400.0)] {
         let mut player = Player::of("hotstuff/play");
         player.act(Action::Crash(player.leader()));
-        let mut film = String::new();
+        let mut seen = String::new();
         for _ in 0..100 {
             player.wait_ms(7);
-            film += &player.texts(size);
+            seen += &player.texts(size);
             let ids = Vec::from_iter(player.scene(size).shapes.into_iter().filter_map(|shape| shape.id));
             assert!(["node:0", "node:3", "block:"].iter().all(|part| ids.iter().any(|id| id.starts_with(part))), "{ids:?}");
         }
         for text in ["Timeout 11|", "R1|Leader|", "Proposal 11|", "Vote 11|", "gap|"] {
-            assert!(film.contains(text), "{text} at {size:?}");
+            assert!(seen.contains(text), "{text} at {size:?}");
         }
     }
 }

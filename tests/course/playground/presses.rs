@@ -240,15 +240,15 @@ fn a_step_acts_only_when_it_is_due() {
 }
 
 #[test]
-fn start_over_takes_back_a_film_also_in_a_link() {
+fn start_over_takes_back_a_famous_failure_also_in_a_link() {
     let own = open("lock/play", None, Lang::En).run().playground_plan_with("size", 0).expect("a smaller cluster");
     let mut lab = open("lock/play", Some(own.clone()), Lang::En);
-    let opens = press(&mut lab, "show paused-holder").opens.expect("a film is another run");
+    let opens = press(&mut lab, "show paused-holder").opens.expect("a famous failure is another run");
     assert_ne!(Plan { interventions: Vec::new(), ..opens.run.plan.clone() }, own);
-    let mut film = open("lock/play", Some(opens.run.plan), Lang::En);
-    film.run_mut().set_origin(opens.origin);
-    let mut copy = through_link("lock/play", &mut film, Lang::De);
-    assert_eq!(copy.run().playground().expect("a playground").film, Some(("paused-holder", false)));
+    let mut famous_failure = open("lock/play", Some(opens.run.plan), Lang::En);
+    famous_failure.run_mut().set_origin(opens.origin);
+    let mut copy = through_link("lock/play", &mut famous_failure, Lang::De);
+    assert_eq!(copy.run().playground().expect("a playground").famous_failure, Some(("paused-holder", false)));
     let again = press(&mut copy, "start over").opens.expect("another run");
     assert_eq!((again.run.plan, again.origin), (own, None));
 }
@@ -266,7 +266,7 @@ fn any_intent(lab: &Playback, draws: &mut Sequence) -> Intent {
         5 => Intent::UndoExperiment,
         6 | 7 => Intent::Step(draws.range(0, 3) as usize),
         8 => Intent::StartOver,
-        9 => Intent::Film("nothing".into(), false),
+        9 => Intent::FamousFailure("nothing".into(), false),
         10 => Intent::Ask(None, nonsense),
         11 => Intent::Actions(vec![Action::Resume(node), Action::Crash(node)].into()),
         _ => random_intent(lab, draws),
@@ -311,10 +311,10 @@ fn a_check_gives_the_error_of_its_press_and_changes_nothing() {
 }
 
 #[test]
-fn a_check_knows_the_films_and_a_fault_that_waits_for_its_moment() {
+fn a_check_knows_the_famous_failures_and_a_fault_that_waits_for_its_moment() {
     let mut lab = open("raft/play", None, Lang::En);
     for (words, is_done) in [("show minority", true), ("remedy minority", false), ("remedy disruptive", true)] {
-        let intent = Intent::from_words(words, lab.run()).expect("it names a film");
+        let intent = Intent::from_words(words, lab.run()).expect("it names a famous failure");
         assert_eq!(assert_check_agrees(&mut lab, &intent, &Context::default(), words), is_done, "{words}");
     }
     let mut lab = open("lock/play", None, Lang::En);

@@ -62,16 +62,16 @@ fn each_sentence_has_the_timestamp_and_the_rule_of_one_clock() {
 }
 
 #[test]
-fn the_films_of_the_clocks_name_the_rule_of_their_clock() {
+fn the_famous_failures_of_the_clocks_name_the_rule_of_their_clock() {
     for (words, rule) in [
         ("show order", Some("lamport_of_receive")),
         ("remedy order", Some("vector_of_receive")),
         ("show wall", None),
         ("remedy wall", Some("hybrid_time")),
     ] {
-        let film = press(&mut open("clock/play", None, Lang::En), words).film.expect(words);
-        let mut lab = open("clock/play", Some(film.plan), Lang::En);
-        seek(&mut lab, film.end_us);
+        let famous_failure = press(&mut open("clock/play", None, Lang::En), words).famous_failure.expect(words);
+        let mut lab = open("clock/play", Some(famous_failure.plan), Lang::En);
+        seek(&mut lab, famous_failure.end_us);
         assert_eq!(note(&mut lab, "clock.receives").rule, rule, "{words}");
     }
 }

@@ -4,7 +4,7 @@ use super::presses::{open, playgrounds, press, random_intent, seek, through_link
 use crate::support::cases::{case_count, one_in};
 use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence};
-use netsplit_lab::playback::{FilmPhase, Playback};
+use netsplit_lab::playback::{FamousFailurePhase, Playback};
 use netsplit_lab::press::{Context, Intent};
 use netsplit_sim::plan::{Action, ClockAct};
 use netsplit_timeline::MarkShape;
@@ -94,13 +94,13 @@ fn a_press_keeps_the_later_steps_of_a_lesson() {
 }
 
 #[test]
-fn a_press_during_a_film_takes_over_from_its_remaining_steps() {
-    let film = press(&mut open("raft/play", None, Lang::En), "show minority").film.expect("a rehearsal");
-    let mut lab = open("raft/play", Some(film.plan.clone()), Lang::En);
+fn a_press_during_a_famous_failure_takes_over_from_its_remaining_steps() {
+    let famous_failure = press(&mut open("raft/play", None, Lang::En), "show minority").famous_failure.expect("a famous failure");
+    let mut lab = open("raft/play", Some(famous_failure.plan.clone()), Lang::En);
     assert!(press(&mut lab, "put x 7").branched);
-    assert!(actions(&lab).len() < film.plan.interventions.len());
-    lab.switch_branch(0).expect("the film is saved");
-    assert_eq!(lab.run().session().plan(), film.plan);
+    assert!(actions(&lab).len() < famous_failure.plan.interventions.len());
+    lab.switch_branch(0).expect("the famous failure is saved");
+    assert_eq!(lab.run().session().plan(), famous_failure.plan);
 }
 
 /// Each action has happened within the time bar, and has its flag or mark there.
@@ -152,25 +152,25 @@ fn flags_plan_link_and_run_agree_after_random_seeks_presses_and_undos() {
 }
 
 #[test]
-fn a_film_has_its_result_only_from_its_last_frame_on_and_with_all_its_actions() {
+fn a_famous_failure_has_its_result_only_from_its_last_frame_on_and_with_all_its_actions() {
     let phase_at = |lab: &mut Playback, at_us| {
         seek(lab, at_us);
-        FilmPhase::of(lab.run())
+        FamousFailurePhase::of(lab.run())
     };
     for id in playgrounds() {
         let mut playground = open(&id, None, Lang::En);
-        for film in one_in(3, playground.run().playground().expect("a playground").demonstrations) {
-            let shown = press(&mut playground, &format!("show {}", film.id)).film.expect("a rehearsal");
-            let case = format!("{id}, {}", film.id);
+        for famous_failure in one_in(3, playground.run().playground().expect("a playground").famous_failures) {
+            let shown = press(&mut playground, &format!("show {}", famous_failure.id)).famous_failure.expect("a famous failure");
+            let case = format!("{id}, {}", famous_failure.id);
             let mut lab = open(&id, Some(shown.plan), Lang::En);
-            assert_eq!(phase_at(&mut lab, shown.end_us), Some(FilmPhase::Ended), "{case}");
+            assert_eq!(phase_at(&mut lab, shown.end_us), Some(FamousFailurePhase::Ended), "{case}");
             press(&mut lab, "split");
-            assert_eq!(phase_at(&mut lab, shown.end_us + 1), Some(FilmPhase::Ended), "{case}");
-            assert_eq!(phase_at(&mut lab, shown.end_us - 1), Some(FilmPhase::Playing), "{case}");
+            assert_eq!(phase_at(&mut lab, shown.end_us + 1), Some(FamousFailurePhase::Ended), "{case}");
+            assert_eq!(phase_at(&mut lab, shown.end_us - 1), Some(FamousFailurePhase::Playing), "{case}");
             press(&mut lab, "split");
             assert_eq!(phase_at(&mut lab, shown.end_us), None, "{case}");
-            lab.switch_branch(0).expect("the film is saved");
-            assert_eq!(phase_at(&mut lab, shown.end_us + 1), Some(FilmPhase::Ended), "{case}");
+            lab.switch_branch(0).expect("the famous failure is saved");
+            assert_eq!(phase_at(&mut lab, shown.end_us + 1), Some(FamousFailurePhase::Ended), "{case}");
             press(&mut lab, "undo");
             press(&mut lab, "undo");
             assert_eq!(phase_at(&mut lab, shown.end_us), None, "{case}");

@@ -36,7 +36,7 @@ for (const name of ["Split the network", "A stale candidate"]) {
     await page.getByRole("button", { name: "Course" }).waitFor();
     await page.getByRole("button", { name }).click();
     deliver();
-    await page.locator("[data-key=quick-repair].primary, .film[aria-current]").first().waitFor();
+    await page.locator("[data-key=quick-repair].primary, .famous-failure[aria-current]").first().waitFor();
   });
 }
 

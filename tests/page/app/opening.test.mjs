@@ -68,7 +68,7 @@ test("the first load is bare: at most 20 Tab stops, one filled button, three reg
 /** The texts of the playground's column and the toolbar's buttons, each with its place. */
 function column(page, region) {
   return page
-    .locator(`${region} :is(p:not(.hidden), .film), netsplit-actions button`)
+    .locator(`${region} :is(p:not(.hidden), .famous-failure), netsplit-actions button`)
     .filter({ visible: true })
     .evaluateAll((all) => all.map((each) => [each.innerText, each.getBoundingClientRect().x, each.getBoundingClientRect().y]));
 }

@@ -1,4 +1,4 @@
-// A press stays one thing after a reload, Back finds the previous run, and a film has an address.
+// A press stays one thing after a reload, Back finds the previous run, and a famous failure has an address.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
@@ -32,7 +32,7 @@ async function reload(visit) {
 async function skipToEnd(page) {
   await page.evaluate(() => {
     const { lab, time } = document.querySelector("netsplit-lab").app;
-    return time.seekTime(lab.rehearse(...lab.playground().film).value.end_us);
+    return time.seekTime(lab.rehearse(...lab.playground().famous_failure).value.end_us);
   });
   await settled(page);
 }
@@ -75,7 +75,7 @@ test("after a reload, Undo takes back a whole repair", async (t) => {
 });
 
 for (const reloads of [false, true])
-  test(`Back returns from a film to both futures${reloads ? " after a reload" : ""}`, async (t) => {
+  test(`Back returns from a famous failure to both futures${reloads ? " after a reload" : ""}`, async (t) => {
     const visit = await lab.visit(t, { path: "#raft/play", calm: true });
     const { page } = visit;
     for (const intent of ["crash S2", "undo", "crash S3"]) await press(page, intent);
@@ -90,7 +90,7 @@ for (const reloads of [false, true])
     assert.deepEqual(crashed, [[1], [2]]);
   });
 
-test("a film's address plays it, its remedy survives a reload, and Start over brings the traffic back", async (t) => {
+test("a famous failure's address plays it, its remedy survives a reload, and Start over brings the traffic back", async (t) => {
   const visit = await lab.visit(t, { path: "#lock/play?show=paused-holder", size: sizes.laptop });
   const { page } = visit;
   await until(
@@ -102,7 +102,7 @@ test("a film's address plays it, its remedy survives a reload, and Start over br
   await skipToEnd(page);
   assert.equal(new URL(page.url()).hash, "#lock/play?show=paused-holder");
   await page
-    .locator("netsplit-suggestion")
+    .locator("netsplit-famous-failures")
     .getByRole("button", { name: /fencing/ })
     .click();
   await skipToEnd(page);
@@ -114,7 +114,7 @@ test("a film's address plays it, its remedy survives a reload, and Start over br
   assert.deepEqual([mutants, Boolean(workload.generator), origin], [[], true, undefined]);
 });
 
-test("an unknown film gets the list of films", async (t) => {
+test("an unknown famous failure gets the list of famous failures", async (t) => {
   const { page } = await lab.visit(t, { path: "#lock/play?show=nothing", calm: true });
   await page
     .getByText(/the options are: paused-holder, crash/)

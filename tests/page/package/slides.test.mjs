@@ -46,9 +46,9 @@ test("a system's address, a comparison's address and a saved exercise open as in
   assert.equal(deckOf(project, "run.json", "saved").title, title);
 });
 
-test("a film's address gives the film up to its result, with the address's options", async () => {
+test("a famous failure's address gives the famous failure up to its result, with the address's options", async () => {
   const project = await installedPackage();
-  const { title, slides } = deckOf(project, "lock/play?show=paused-holder", "film");
+  const { title, slides } = deckOf(project, "lock/play?show=paused-holder", "famous-failure");
   assert.equal(title, "Lock: A paused holder");
   assert.match(slides.at(-1).text, /^Without fencing, the late write of client 1 overwrote the newer value/);
   const part = deckOf(project, "file:///lab/embed.html?lang=de&to=3#lock/play?show=paused-holder", "part");

@@ -13,12 +13,12 @@ const lab = laboratory();
 
 const POSTERS = join(DIST, "data/pictures");
 
-test("every scenario, playground and film has a poster, and the site has fewer than 1,000 files", async () => {
+test("every scenario, playground and famous failure has a poster, and the site has fewer than 1,000 files", async () => {
   const { scenarios, course, Lab } = await headless();
   const ids = scenarios().map(({ id }) => id);
   for (const { id } of course().playgrounds) {
-    const films = Lab.open({ scenario: id }).value.playground().demonstrations;
-    ids.push(id, `${id}.figure`, ...films.map((film) => `${id}.${film.id}`));
+    const famousFailures = Lab.open({ scenario: id }).value.playground().famous_failures;
+    ids.push(id, `${id}.figure`, ...famousFailures.map((famousFailure) => `${id}.${famousFailure.id}`));
   }
   const names = ids.map((id) => `${id.replace("/", "-")}.json`);
   assert.deepEqual(readdirSync(POSTERS).sort(), names.sort());

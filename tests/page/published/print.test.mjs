@@ -49,7 +49,7 @@ async function assertPrinted(t, figures) {
   return visit;
 }
 
-test("figures without a poster print their runs out of view, and a film its result", async (t) => {
+test("figures without a poster print their runs out of view, and a famous failure its result", async (t) => {
   await assertPrinted(t, [
     [`src="${await linkToCrash()}"`, /S4 Crashed/],
     ['src="raft/play" servers="3"', /S3/],
@@ -59,7 +59,7 @@ test("figures without a poster print their runs out of view, and a film its resu
   ]);
 });
 
-test("a film prints its result without loading the lab", async (t) => {
+test("a famous failure prints its result without loading the lab", async (t) => {
   const { requests } = await assertPrinted(t, [['src="lock/play?show=paused-holder"', /Violated/]]);
   assert.ok(!requests.some((url) => url.endsWith(".wasm")));
 });

@@ -267,33 +267,33 @@ test("a reader can show the answers of a lesson that hides them, also beyond a r
   assert.match(await perceived(page), question.answer);
 });
 
-const FILM_RESULT = /S3 acted last/;
+const FAMOUS_FAILURE_RESULT = /S3 acted last/;
 
-/** Takes a page or a frame to the last frame of its film. */
-async function endFilm(reader) {
+/** Takes a page or a frame to the last frame of its famous failure. */
+async function endFamousFailure(reader) {
   await perceived(reader);
   await reader.locator(":root").evaluate(async () => {
     const { lab, run, time } = document.querySelector("netsplit-lab").app;
-    await time.seekTime(lab.rehearse(...run.playground.film).value.end_us);
+    await time.seekTime(lab.rehearse(...run.playground.famous_failure).value.end_us);
     for (let n = 0; n < 5; n++) await new Promise(requestAnimationFrame);
   });
   const caption = await reader.locator(":root").evaluate(() => document.querySelector("netsplit-lab").app.caption.text);
   return `${caption} ${await perceived(reader)}`;
 }
 
-test("a film has no result while the answers are hidden", async (t) => {
+test("a famous failure has no result while the answers are hidden", async (t) => {
   const { page } = await lab.visit(t, { path: "?answers=0#clock/play?show=order" });
-  await page.waitForFunction(() => document.querySelector("netsplit-lab").app.run.playground?.film);
-  assert.doesNotMatch(await endFilm(page), FILM_RESULT);
+  await page.waitForFunction(() => document.querySelector("netsplit-lab").app.run.playground?.famous_failure);
+  assert.doesNotMatch(await endFamousFailure(page), FAMOUS_FAILURE_RESULT);
   const hide = (on) => page.evaluate((on) => document.querySelector("netsplit-lab").app.look.hideAnswers(on), on);
   await hide(false);
-  await page.locator(".suggestion-text", { hasText: FILM_RESULT }).waitFor();
+  await page.locator(".famous-failure-text", { hasText: FAMOUS_FAILURE_RESULT }).waitFor();
   await hide(true);
   await settled(page);
-  assert.doesNotMatch(await perceived(page), FILM_RESULT);
+  assert.doesNotMatch(await perceived(page), FAMOUS_FAILURE_RESULT);
 });
 
-test("a figure of a film has no result while the answers are hidden", async (t) => {
+test("a figure of a famous failure has no result while the answers are hidden", async (t) => {
   const html = `<script src="figure.js"></script><netsplit-figure src="clock/play?show=order" answers="0" caption></netsplit-figure>`;
-  assert.doesNotMatch(await endFilm((await notes(t, html)).frameLocator("iframe")), FILM_RESULT);
+  assert.doesNotMatch(await endFamousFailure((await notes(t, html)).frameLocator("iframe")), FAMOUS_FAILURE_RESULT);
 });

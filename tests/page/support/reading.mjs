@@ -183,7 +183,8 @@ export async function unfoldBoard(page) {
 }
 
 /** Presses a famous failure in a playground's list; by default the first. */
-export const watchFailure = (page, title = "") => page.locator("netsplit-suggestion .film", { hasText: title }).first().click();
+export const watchFailure = (page, title = "") =>
+  page.locator("netsplit-famous-failures .famous-failure", { hasText: title }).first().click();
 
 /** Chooses Inspect in the small bar that a click on a node, message or link has opened. */
 export async function inspectFromBar(page) {

@@ -5,7 +5,7 @@ use crate::support::lab::{lab_of, seek, session_of};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_lab::playback::{Deck, DeckOptions, Playback, Slide};
-use netsplit_scenario::suggestion::{rehearse, suggestions};
+use netsplit_scenario::famous_failure::{famous_failures, run_famous_failure};
 use netsplit_scenario::{Compiled, file, library};
 use netsplit_share::Link;
 use netsplit_sim::plan::{Action, Plan};
@@ -49,29 +49,29 @@ fn played(system: &str) -> Playback {
     lab
 }
 
-/// A playground that has shown each of its suggestions.
-fn suggested(system: &str) -> Vec<Playback> {
+/// A playground that has shown each of its famous failures.
+fn after_famous_failures(system: &str) -> Vec<Playback> {
     let path = format!("{}/src/systems/{system}/lab/play.toml", env!("CARGO_MANIFEST_DIR"));
     let playground = file::read(&path, &std::fs::read_to_string(&path).expect(system)).expect(system).0;
     let mut labs = Vec::new();
-    for suggestion in suggestions(&playground) {
-        let rehearsal = rehearse(&playground, suggestion, false, Lang::En).expect(system);
-        let mut lab = Playback::of_lesson(session_of(rehearsal.plan), Lang::En, scenario(&playground.id));
-        seek(&mut lab, rehearsal.end_us);
+    for famous_failure in famous_failures(&playground) {
+        let run = run_famous_failure(&playground, famous_failure, false, Lang::En).expect(system);
+        let mut lab = Playback::of_lesson(session_of(run.plan), Lang::En, scenario(&playground.id));
+        seek(&mut lab, run.end_us);
         labs.push(lab);
     }
     labs
 }
 
 #[test]
-fn a_film_that_nobody_has_played_is_told_up_to_its_result() {
+fn a_famous_failure_that_nobody_has_played_is_told_up_to_its_result() {
     for playground in library::all_playgrounds() {
-        for suggestion in one_in(5, suggestions(playground)) {
-            let film = rehearse(playground, suggestion, false, Lang::En).expect(&suggestion.id);
-            let deck = deck_of(&opened_with(&playground.id, film.plan));
-            let last = deck.slides.last().expect(&suggestion.id);
-            assert!(last.text.starts_with(&film.result), "{}, {}: {}", playground.id, suggestion.id, last.text);
-            assert_eq!((last.at_us, &last.view), (film.end_us, &film.view), "{}, {}", playground.id, suggestion.id);
+        for famous_failure in one_in(5, famous_failures(playground)) {
+            let run = run_famous_failure(playground, famous_failure, false, Lang::En).expect(&famous_failure.id);
+            let deck = deck_of(&opened_with(&playground.id, run.plan));
+            let last = deck.slides.last().expect(&famous_failure.id);
+            assert!(last.text.starts_with(&run.result), "{}, {}: {}", playground.id, famous_failure.id, last.text);
+            assert_eq!((last.at_us, &last.view), (run.end_us, &run.view), "{}, {}", playground.id, famous_failure.id);
         }
     }
 }
@@ -193,8 +193,8 @@ fn a_long_run_lists_its_moments_and_a_range_has_those_within_it() {
 }
 
 #[test]
-fn the_run_of_a_suggestion_has_its_words_and_its_violation_unless_answers_are_hidden() {
-    let mut lab = suggested("lock").remove(0);
+fn the_run_of_a_famous_failure_has_its_words_and_its_violation_unless_answers_are_hidden() {
+    let mut lab = after_famous_failures("lock").remove(0);
     let deck = deck_of(&lab);
     assert!(deck.title.ends_with("A paused holder"), "{}", deck.title);
     assert_eq!(

@@ -108,7 +108,7 @@ fn declarations() -> String {
         lab::playback { ProgramRow, ProvenanceRow, RequestForm, RouteRow, StoryRow, StoryStepRow, TickRow, TimeBarRow }
         lab::playback { GivenAnswer, GivenRow, WalkthroughRow }
         lab::playback { MadeLesson, OutageRow, PacingRow, ServiceRow }
-        scenario::suggestion { Rehearsal }
+        scenario::famous_failure { FamousFailureRun }
         lab::playback { KindRow }
         lab::verification { Verification }
         lab::call_rows { Acted, Glance, Grafted, HistoryContents, RunWithLesson, ScenarioFile, StepState, TraceDifference, TraceOrigin }

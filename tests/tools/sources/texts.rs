@@ -200,14 +200,17 @@ fn story_texts(scenario: &netsplit_scenario::schema::Scenario) -> Vec<(String, &
     texts
 }
 
-/// The texts of a playground's suggestion, with the last parts of their keys.
-fn suggestion_texts(suggestion: &netsplit_scenario::schema::Suggestion) -> Vec<(String, &String)> {
-    let key = |part: &str| format!("{}.{part}", suggestion.id);
-    let mut texts =
-        vec![(key("title"), &suggestion.title), (key("question"), &suggestion.question), (key("result"), &suggestion.result)];
-    texts.push((key("callout"), &suggestion.callout));
-    texts.extend((1..).zip(&suggestion.steps).map(|(n, step)| (key(&format!("steps.{n}")), &step.text)));
-    if let Some(remedy) = &suggestion.remedy {
+/// The texts of a playground's famous failure, with the last parts of their keys.
+fn famous_failure_texts(famous_failure: &netsplit_scenario::schema::FamousFailure) -> Vec<(String, &String)> {
+    let key = |part: &str| format!("{}.{part}", famous_failure.id);
+    let mut texts = vec![
+        (key("title"), &famous_failure.title),
+        (key("question"), &famous_failure.question),
+        (key("result"), &famous_failure.result),
+    ];
+    texts.push((key("callout"), &famous_failure.callout));
+    texts.extend((1..).zip(&famous_failure.steps).map(|(n, step)| (key(&format!("steps.{n}")), &step.text)));
+    if let Some(remedy) = &famous_failure.remedy {
         texts.extend([
             (key("remedy"), &remedy.label),
             (key("remedy.result"), &remedy.result),
@@ -291,7 +294,9 @@ fn every_language_tells_every_scenario_in_all_its_parts_and_nothing_else() {
                 assert!(scenario_text(lang, &scenario.id, part).is_some(), "{} has no {}.{part}", lang.code(), scenario.id);
                 known.insert(format!("{}.{part}", scenario.id));
             }
-            for (part, english) in netsplit_scenario::suggestion::suggestions(scenario).iter().flat_map(suggestion_texts) {
+            for (part, english) in
+                netsplit_scenario::famous_failure::famous_failures(scenario).iter().flat_map(famous_failure_texts)
+            {
                 assert_eq!(scenario_text(lang, &scenario.id, &part).map(places), Some(places(english)), "{}.{part}", scenario.id);
                 known.insert(format!("{}.{part}", scenario.id));
             }

@@ -1,7 +1,7 @@
 /**
- * URL parsing and formatting. The hash names a scenario (`#raft/leader-crash?seed=7`), a film (`#lock/play?show=paused-holder`),
- * a whole run (`#v1....`, see link.ts) or
- * two compared runs (`#v1....*v1....`). The query holds view settings: `?view=log&tab=events&filter=S3&theme=dark`.
+ * URL parsing and formatting. The hash names a scenario (`#raft/leader-crash?seed=7`), a famous failure
+ * (`#lock/play?show=paused-holder`), a whole run (`#v1....`, see link.ts) or two compared runs (`#v1....*v1....`). The query
+ * holds view settings: `?view=log&tab=events&filter=S3&theme=dark`.
  */
 
 import { LANGUAGES } from "../../base/language.ts";
@@ -13,7 +13,7 @@ type Address = {
   scenario: string | null;
   /** Decimal digits, or null for the scenario's own. */
   seed: string | null;
-  /** The id of a playground's film. */
+  /** The id of a playground's famous failure. */
   show: string | null;
   problems: Problem[];
 };

@@ -48,8 +48,8 @@ type Restore = {
   branches(left: Left): Promise<unknown>;
   /** The stop of a walkthrough at which the reader left it. */
   stop(stop: number): void;
-  /** The film that the URL names, in the playground that has just opened. */
-  film(id: string): Promise<Problem[]>;
+  /** The famous failure that the URL names, in the playground that has just opened. */
+  famousFailure(id: string): Promise<Problem[]>;
 };
 
 /** What `AddressBar` notes in a history entry. */
@@ -200,7 +200,7 @@ export class Navigation {
     const source = { ...named, ...(address.seed === null ? {} : { seed: address.seed }) };
     const cursor = left && address.show === null ? { event: left.event, at_us: left.at_us } : null;
     if (!(await this.runs.open(source, { ...cursor, core: this.wasm.coreFor(module) }))) await this.#openHome();
-    else if (address.show !== null) address.problems.push(...(await this.restore.film(address.show)));
+    else if (address.show !== null) address.problems.push(...(await this.restore.famousFailure(address.show)));
     else if (left?.playing && !this.run.awaitsRun) this.time.play();
     void this.address.report(address.problems);
   }

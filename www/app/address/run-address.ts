@@ -8,7 +8,7 @@ import type { Parts } from "../app.ts";
 import { branchesOf } from "../run/branches.ts";
 import { BETWEEN } from "./address.ts";
 import { linksOf, pairOf, same } from "./compared-branches.ts";
-import { isAddressedFilm } from "./film-address.ts";
+import { isAddressedFamousFailure } from "./famous-failure-address.ts";
 import { textNow, textOf } from "./link.ts";
 import { keepForBack, keepForReload } from "./reload.ts";
 
@@ -83,7 +83,7 @@ function isNamed(app: App) {
 /** Whether the readable URL is not enough to reproduce the run. */
 function isByHand(app: App) {
   const [{ lab }, { hasNoAddress }] = [app, app.run];
-  if (isAddressedFilm(app)) return false;
+  if (isAddressedFamousFailure(app)) return false;
   const branches = lab ? branchesOf(lab) : [];
   return hasNoAddress || branches.length > 1 || branches.some(({ interventions }) => interventions.length > 0);
 }

@@ -14,7 +14,7 @@ export type Caption = {
   at_us?: number | null;
   /** Whether a lesson's opening caption replaces it. */
   yieldsToLesson?: boolean;
-  /** Whether it is a film's result, which the panel shows. Only screen readers get it from the caption. */
+  /** Whether it is a famous failure's result, which the panel shows. Only screen readers get it from the caption. */
   isResult?: boolean;
 };
 
@@ -58,10 +58,10 @@ export class Captions {
     return this.run.hidesAnswers || this.text.includes(reason) ? "" : reason;
   }
 
-  /** The callout of a film's last frame, while the cursor rests there. */
+  /** The callout of a famous failure's last frame, while the cursor rests there. */
   get ending() {
     const { lab, playground, playing, failure } = this.run;
-    return playground?.film && !playing && !failure ? (lab?.pacing()?.ending ?? null) : null;
+    return playground?.famous_failure && !playing && !failure ? (lab?.pacing()?.ending ?? null) : null;
   }
 
   /** A playground's callout, if it stands in the caption's place. On a phone it would cover the picture. */
@@ -73,7 +73,7 @@ export class Captions {
     return this.ending ?? (isHidden ? null : (lab?.pacing()?.callout ?? null));
   }
 
-  /** What is shown instead of a sentence about the run. At a film's end, that is only what the picture has no room for. */
+  /** What is shown instead of a sentence about the run. At a famous failure's end, it is what the picture has no room for. */
   get replacement() {
     const { event, verdict, isResult } = this.current;
     if (!event && !verdict && !isResult) return null;

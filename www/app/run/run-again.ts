@@ -130,21 +130,21 @@ export function startPlaygroundOver(app: App) {
 }
 
 /**
- * Opens a film's run, and plays it from its start.
+ * Opens a famous failure's run, and plays it from its start.
  * @param saves whether to save the previous run
  */
-export async function playFilm(app: App, { opens, film }: Pressed, saves = true) {
-  if (!opens || !film) return;
-  const suggestion = app.run.playground?.demonstrations.find(({ id }) => id === opens.origin?.film);
+export async function playFamousFailure(app: App, { opens, famous_failure: computed }: Pressed, saves = true) {
+  if (!opens || !computed) return;
+  const famousFailure = app.run.playground?.famous_failures.find(({ id }) => id === opens.origin?.film);
   if (!restart(app, opens, "", saves)) return;
   // The first caption must be true before any step.
-  const [, hasRemedy] = app.run.playground?.film ?? [];
-  const opening = hasRemedy ? `${suggestion?.remedy}.` : (suggestion?.question ?? "");
+  const [, hasRemedy] = app.run.playground?.famous_failure ?? [];
+  const opening = hasRemedy ? `${famousFailure?.remedy}.` : (famousFailure?.question ?? "");
   app.caption.say(`${opening}${app.caption.current.text}`);
-  app.look.setView(film.view);
+  app.look.setView(computed.view);
   const { speed, by_event } = app.run.need().cursor();
   if (by_event || !app.time.allowsPacingAt(speed)) app.time.setSpeed(app.run.scenario?.pace ?? speed);
-  await playFrom(app, film.start_us, saves || app.runs.opensPlaying);
+  await playFrom(app, computed.start_us, saves || app.runs.opensPlaying);
 }
 
 /** Starts a clean run of a playground, with another option of one setup control. The network's sliders stay where they are. */

@@ -1,7 +1,7 @@
 /** The lab of a figure: the stage with two small buttons, and the run as the figure's options ask for it. */
 
 import type { EmbedOptions } from "../../app/address/embed-options.ts";
-import { isAddressedFilm } from "../../app/address/film-address.ts";
+import { isAddressedFamousFailure } from "../../app/address/famous-failure-address.ts";
 import type { App } from "../../app/app.ts";
 import { sentenceOf } from "../../app/elements/notice.ts";
 import type { LabRoot } from "../../app/elements/root.ts";
@@ -26,13 +26,13 @@ export function showFigure(root: LabRoot, figure: Figure) {
   const { app } = root;
   const { logs, hasTimeBar } = figure.options;
   const choosePainting = () => {
-    const isPlainPlayground = app.run.traits.panel === "playground" && !app.run.playground?.film;
+    const isPlainPlayground = app.run.traits.panel === "playground" && !app.run.playground?.famous_failure;
     app.look.figure = { transparent: true, verdicts_elsewhere: false, without_logs: logs === null ? isPlainPlayground : !logs };
   };
   // This comes before the stage's own listener.
   app.on(["open"], choosePainting);
   app.look.figure = {};
-  followFilms(app);
+  followFamousFailures(app);
   // Steps that the figure does not perform have their buttons in the page, as if that were the story. Playback waits for them.
   app.presenter.hidesStory = app.presenter.mayPerform;
   app.presenter.mayPerform = true;
@@ -57,8 +57,8 @@ export function showFigure(root: LabRoot, figure: Figure) {
   connectStage(root);
 }
 
-/** Tells each film that opens, as the playground's panel does in the lab. */
-function followFilms(app: App) {
+/** Tells each famous failure that opens, as the playground's panel does in the lab. */
+function followFamousFailures(app: App) {
   let showing: Showing | null = null;
   let opened: Lab | null = null;
   app.on(["open", "moment", "branches"], () => {
@@ -67,8 +67,8 @@ function followFilms(app: App) {
     if (lab !== opened) {
       opened = lab;
       showing?.leave();
-      const rehearsal = run.playground?.film && lab.rehearse(...run.playground.film);
-      showing = rehearsal?.ok ? new Showing(app, rehearsal.value) : null;
+      const computed = run.playground?.famous_failure && lab.rehearse(...run.playground.famous_failure);
+      showing = computed?.ok ? new Showing(app, computed.value) : null;
     }
     if (showing?.state === "playing") showing.follow();
   });
@@ -117,16 +117,16 @@ export async function arrangeRun(app: App, options: FigureOptions): Promise<stri
   return problem;
 }
 
-/** A film that has not begun prints its result, as its poster does. */
+/** A famous failure that has not begun prints its result, as its poster does. */
 export async function prepareEnding(app: App) {
   const { lab, run, wasm } = app;
-  const film = run.playground?.film;
-  if (!lab || !film || !run.scenario || !isAddressedFilm(app)) return;
-  const rehearsal = lab.rehearse(...film);
+  const famousFailure = run.playground?.famous_failure;
+  if (!lab || !famousFailure || !run.scenario || !isAddressedFamousFailure(app)) return;
+  const computed = lab.rehearse(...famousFailure);
   const copy = wasm.coreFor(run.module)?.open({ scenario: run.scenario.id, plan: lab.plan() });
-  if (!rehearsal.ok || !copy?.ok) return;
+  if (!computed.ok || !copy?.ok) return;
   copy.value.hideAnswers(run.hidesAnswers);
-  await copy.value.seekTime(rehearsal.value.end_us);
+  await copy.value.seekTime(computed.value.end_us);
   if (lab === app.lab) printWhileUnmoved(app, copy.value);
   copy.value.free();
 }
@@ -144,7 +144,7 @@ async function arrangeAfterRun(app: App, options: FigureOptions) {
 function resize(app: App, servers: string) {
   const lab = app.run.need();
   const control = app.run.playground?.controls.find(({ id }) => id === "size");
-  if (!control || app.run.playground?.film) return t("Only a playground can have another number of servers.");
+  if (!control || app.run.playground?.famous_failure) return t("Only a playground can have another number of servers.");
   const option = control.options.indexOf(servers);
   if (option < 0) return t("This playground can have these numbers of servers: {options}.", { options: list(control.options) });
   const plan = lab.playgroundPlan(control.id, option);

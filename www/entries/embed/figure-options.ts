@@ -34,7 +34,7 @@ export function readFigureOptions(search: string, hash: string): FigureOptions {
   };
 }
 
-/** `scripts/site/posters.mjs` draws each scenario and film with its logs, and each playground also without them. */
+/** `scripts/site/posters.mjs` draws each scenario and famous failure with its logs, and each playground also without them. */
 function posterOf(hash: string, logs: boolean | null) {
   const { scenario, seed, show } = parseAddress(hash);
   if (scenario === null || seed !== null) return null;

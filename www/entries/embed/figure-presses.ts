@@ -1,7 +1,7 @@
 /** What the words of a page's buttons do to its figure, and which of them are possible. */
 
 import type { App } from "../../app/app.ts";
-import { playFilm } from "../../app/run/run-again.ts";
+import { playFamousFailure } from "../../app/run/run-again.ts";
 import { refusal } from "../../base/words.ts";
 import type { Figure } from "./figure.ts";
 
@@ -34,7 +34,7 @@ export async function press(app: App, figure: Figure, words: string): Promise<st
   }
   const result = app.actions.pressForHost(words);
   if (!result.ok) return refusal(result.error);
-  await playFilm(app, result.value, false);
+  await playFamousFailure(app, result.value, false);
   figure.play();
   playOnAfterLastStep(app, figure);
   return null;

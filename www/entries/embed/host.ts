@@ -2,7 +2,7 @@
 
 import { type EmbedOptions, openingOf } from "../../app/address/embed-options.ts";
 import type { App } from "../../app/app.ts";
-import { playClean, playFilm } from "../../app/run/run-again.ts";
+import { playClean, playFamousFailure } from "../../app/run/run-again.ts";
 import { moduleOf } from "../../base/download/modules.ts";
 import { t } from "../../base/language.ts";
 import type { Intent, Pressed, Result } from "../../netsplit.js";
@@ -47,7 +47,7 @@ export async function pressForHost(app: App, intent: Intent): Promise<Result<Pre
     if (actions) result = app.actions.pressForHost({ actions });
   }
   if (!result.ok || !result.value.opens) return result;
-  if (result.value.film) await playFilm(app, result.value);
+  if (result.value.famous_failure) await playFamousFailure(app, result.value);
   else playClean(app, result.value.opens, result.value.caption);
   return result;
 }

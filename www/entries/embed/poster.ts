@@ -9,7 +9,7 @@ import { progressIn } from "../../ui/download-bar.ts";
 
 /**
  * A scenario's poster in one language, from `scripts/site/posters.mjs`. `picture` describes the SVG, which has the light theme. `dark`
- * has the counterpart of each of its colors. A film also has its last frame, for paper.
+ * has the counterpart of each of its colors. A famous failure also has its last frame, for paper.
  */
 type Poster = { title: string; question: string; picture: string; light: string; dark: Record<string, string>; ending?: string };
 

@@ -1,4 +1,7 @@
-/** `<html data-opening>`: the page shows the playground of its bare address, with a welcome. Faults and films do not end that. */
+/**
+ * `<html data-opening>`: the page shows the playground of its bare address, with a welcome. Faults and famous failures do
+ * not end that.
+ */
 
 import { HOME, isLink } from "../../app/address/address.ts";
 import type { Parts } from "../../app/app.ts";

@@ -13,7 +13,7 @@ import { reopen } from "./take-over.ts";
 import "../fault-board/board.ts";
 import "./service.ts";
 import "./setup.ts";
-import "./suggestion.ts";
+import "./famous-failures.ts";
 import "./welcome.ts";
 
 /** The windows in which the story, too, is a strip above the stage. A phone in landscape has a column. */
@@ -29,7 +29,7 @@ class Playground extends Part<
     t("Faults"),
   );
   #return = h("button", { type: "button", class: "play-return", onclick: () => this.app.walk.back() });
-  #suggestion = document.createElement("netsplit-suggestion");
+  #famousFailures = document.createElement("netsplit-famous-failures");
   #board: HTMLDetailsElement = h(
     "details",
     { class: "all-faults" },
@@ -40,7 +40,7 @@ class Playground extends Part<
   #controls = h(
     "div",
     { class: "play-controls", id: "play-controls" },
-    this.#suggestion,
+    this.#famousFailures,
     this.#board,
     document.createElement("netsplit-setup"),
   );
@@ -54,8 +54,8 @@ class Playground extends Part<
     this.append(this.#heading, head, this.#controls);
     this.#unfold(false);
     this.addEventListener("keydown", (event) => this.#foldOnEscape(event));
-    this.#suggestion.addEventListener("needs-picture", () => this.#foldForPicture());
-    this.#suggestion.addEventListener("needs-panel", () => this.#revealSuggestion());
+    this.#famousFailures.addEventListener("needs-picture", () => this.#foldForPicture());
+    this.#famousFailures.addEventListener("needs-panel", () => this.#revealFamousFailures());
     this.on(["open"], () => this.#opened());
     this.on(["panel", "mode"], () => this.#makeRoom());
     this.on(["settings"], () => this.#chooseLayout());
@@ -78,8 +78,8 @@ class Playground extends Part<
     this.#toggle.focus();
   }
 
-  #revealSuggestion() {
-    const remedy = () => this.#suggestion.querySelector<HTMLElement>("button.strong");
+  #revealFamousFailures() {
+    const remedy = () => this.#famousFailures.querySelector<HTMLElement>("button.strong");
     const unfolds = this.hasAttribute("data-strip") && !this.#isUnfolded;
     if (unfolds) this.#unfold(true);
     requestFrame(() => {
@@ -100,7 +100,7 @@ class Playground extends Part<
     const hasActions = document.querySelector("netsplit-actions") !== null;
     this.#toggle.hidden = !hasActions;
     this.#controls.hidden = !hasActions;
-    // Limits leave out the films and the setup, so only the board is left.
+    // Limits leave out the famous failures and the setup, so only the board is left.
     if (!this.app.run.limits.isFree) this.#board.open = true;
     this.#offerGivenForm();
   }

@@ -71,18 +71,18 @@ class ServiceCard extends Part<"run" | "caption" | "actions" | "look"> {
 
   #servicesOf(lab: Lab) {
     if (this.app.look.hidesAnswers) return [neutral(t("The answers are hidden"), "")];
-    const film = this.#endedFilm;
-    if (film) return [neutral(film.title, t("Paused at the result. Press Play to continue."))];
+    const famousFailure = this.#endedFamousFailure;
+    if (famousFailure) return [neutral(famousFailure.title, t("Paused at the result. Press Play to continue."))];
     const runs = this.app.run.isPair ? (["first", "second"] as const) : (["first"] as const);
     return runs.flatMap((run) => lab.service(run) ?? []);
   }
 
   /** At its last frame, the callout and the panel tell the result. A calm status could contradict them. */
-  get #endedFilm() {
+  get #endedFamousFailure() {
     const { playground } = this.app.run;
     return this.app.caption.ending === null
       ? undefined
-      : playground?.demonstrations.find(({ id }) => id === playground.film?.[0]);
+      : playground?.famous_failures.find(({ id }) => id === playground.famous_failure?.[0]);
   }
 
   #announce() {

@@ -1,7 +1,7 @@
-/** Tells a film while it plays. Its actions are ordinary ones, so the reader can rewind, share it, or take over. */
+/** Tells a famous failure while it plays. Its actions are ordinary ones, so the reader can rewind, share it, or take over. */
 
 import type { Parts } from "../../app/app.ts";
-import type { EventRow, Rehearsal } from "../../netsplit.js";
+import type { EventRow, FamousFailureRun } from "../../netsplit.js";
 
 type App = Parts<"settings" | "run" | "caption" | "time">;
 
@@ -14,7 +14,7 @@ export class Showing {
   constructor(
     private readonly app: App,
     /** A change of language replaces it with its translation. */
-    public rehearsal: Rehearsal,
+    public computed: FamousFailureRun,
   ) {
     this.#branch = app.run.branchKey;
     const { retell } = app.caption;
@@ -34,14 +34,14 @@ export class Showing {
   /** The text of the latest step before the cursor. */
   get step() {
     const now_us = this.app.run.need().cursor().at_us;
-    return this.rehearsal.steps.findLast(({ at_us }) => at_us <= now_us)?.text;
+    return this.computed.steps.findLast(({ at_us }) => at_us <= now_us)?.text;
   }
 
   /** Call this whenever the cursor has moved. */
   follow() {
     const { run } = this.app;
     if (run.branchKey !== this.#branch) return this.leave();
-    if (run.need().cursor().at_us < this.rehearsal.end_us) return;
+    if (run.need().cursor().at_us < this.computed.end_us) return;
     this.leave();
     this.state = "done";
     void this.#conclude();
@@ -50,10 +50,10 @@ export class Showing {
   /** Holds the last frame, once all events of its instant have happened. */
   async #conclude() {
     const { run, time, caption } = this.app;
-    await time.seekTime(this.rehearsal.end_us);
+    await time.seekTime(this.computed.end_us);
     if (run.branchKey !== this.#branch || run.hidesAnswers) return;
-    if (caption.violatedCount > 0) caption.tell("violation", { text: this.rehearsal.result });
-    else caption.show({ text: this.rehearsal.result, event: null, verdict: null, isResult: true });
+    if (caption.violatedCount > 0) caption.tell("violation", { text: this.computed.result });
+    else caption.show({ text: this.computed.result, event: null, verdict: null, isResult: true });
   }
 
   leave() {
@@ -64,7 +64,7 @@ export class Showing {
 
   /** A step may have several actions, and its text tells them all. */
   #asStep(event: EventRow) {
-    const step = this.rehearsal.steps.find(({ at_us }) => at_us === event.at_us);
+    const step = this.computed.steps.find(({ at_us }) => at_us === event.at_us);
     const isOwn = event.key.startsWith("world.") && this.app.run.branchKey === this.#branch;
     return step && isOwn ? { ...event, text: step.text } : null;
   }

@@ -16,7 +16,7 @@ let hasSeenFault = false;
 class Welcome extends Part<"wasm" | "run"> {
   setUp() {
     this.on(["open", "branches"], () => this.#draw());
-    // A film's faults come while it plays.
+    // A famous failure's faults come while it plays.
     this.on(["moment"], () => hasSeenFault || this.#draw(), { slow: true });
     this.whileConnected(() => onProgress(() => this.#draw()));
     this.#draw();

@@ -36,11 +36,14 @@ function ofEmbed<Field extends HTMLElement>(field: Field) {
   return field;
 }
 
-/** The shortest `src` for the start of a run. A film has its own, and the usual seed is left out because only that has a poster. */
+/**
+ * The shortest `src` for the start of a run. A famous failure has its own, and the usual seed is left out because only that
+ * has a poster.
+ */
 function startOfFigure({ run, wasm }: App, hash: string) {
   const id = run.scenario?.id;
-  const [film, hasRemedy] = run.playground?.film ?? [];
-  if (film && !hasRemedy) return `${id}?show=${film}`;
+  const [famousFailure, hasRemedy] = run.playground?.famous_failure ?? [];
+  if (famousFailure && !hasRemedy) return `${id}?show=${famousFailure}`;
   const usual = id ? wasm.core?.open({ scenario: id }) : null;
   if (!usual?.ok) return hash.slice(1);
   const hasUsualSeed = usual.value.seed() === run.need().seed();

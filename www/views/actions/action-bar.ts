@@ -41,7 +41,7 @@ const BASIC = `[data-key=crash], [data-key=cut], .first-board, ${URGENT}`;
 /** The buttons that a playground has in view. All others are under More at any width. */
 const PLAYED =
   "[data-key^=quick-]:not([data-key=quick-over], [data-key=quick-demonstration]), [data-key=split], .featured, [data-key=send], [data-key=jump], [data-key=traitor], [data-key=proof], [data-key=by-hand]";
-/** An embed has no list of films, so it also has a button for one. */
+/** An embed has no list of famous failures, so it also has a button for one. */
 const PLAYED_IN_EMBED = `${PLAYED}, [data-key=quick-demonstration]`;
 /** The quick buttons, in the order in which they go under More. */
 const QUICK_ORDER = ["quick-demonstration", "quick-over", "quick-request", "quick-fault", "quick-trial", "quick-repair"];

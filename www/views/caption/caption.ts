@@ -69,7 +69,7 @@ class CaptionBar extends Part<"run" | "caption" | "time" | "actions" | "look" | 
 
   #drawText() {
     this.#offerTerms();
-    this.classList.toggle("film-end", this.app.caption.ending !== null);
+    this.classList.toggle("famous-failure-end", this.app.caption.ending !== null);
     this.classList.toggle("replaced", Boolean(this.app.caption.replacement));
     const text = this.#shown;
     if (text === this.#text.textContent) return;

@@ -206,7 +206,7 @@ export class Stage extends Part<
     else this.#twin.removeAttribute("aria-activedescendant");
   }
 
-  /** Hands to the caption a callout's reason, or a film's last callout, that has no room on the picture. */
+  /** Hands to the caption a callout's reason, or a famous failure's last callout, that has no room on the picture. */
   #tellReason(targets: Target[]) {
     const { lab, run, caption } = this.app;
     if (this.#there || this.run !== run.focus || this.view !== this.app.look.view) return;

@@ -11,9 +11,11 @@ use netsplit_words as words;
 
 /// The reader's values start after a multiple of this, so that they stand out from the workload's.
 const ROUND_VALUE: u64 = 1_000;
+/// The id of the button that forces a situation. The manual promises this spelling.
+const FORCED_SITUATION: &str = "demonstration";
 
 impl Switchboard<'_> {
-    /// The one-click buttons: the system's main fault and its demonstration if it has them, its usual request, and the repair
+    /// The one-click buttons: the system's main fault and its forced situation if it has them, its usual request, and the repair
     /// of all faults. A button's `obstacle` says why it is disabled.
     pub fn quick_actions(&self) -> Vec<QuickAction> {
         let Some(board) = self.focused() else { return Vec::new() };
@@ -22,12 +24,12 @@ impl Switchboard<'_> {
             buttons.push(board.fault_button(fault));
         }
         buttons.push(board.request_button());
-        if let Some(shown) = &board.spec.demonstration {
-            let obstacle = shown.obstacle.map(|key| board.word(key));
+        if let Some(situation) = &board.spec.forced_situation {
+            let obstacle = situation.obstacle.map(|key| board.word(key));
             buttons.push(QuickAction {
-                id: "demonstration",
-                label: board.word(shown.label),
-                needs: shown.needs.to_vec(),
+                id: FORCED_SITUATION,
+                label: board.word(situation.label),
+                needs: situation.needs.to_vec(),
                 obstacle,
                 waiting: None,
             });
@@ -47,7 +49,7 @@ impl Switchboard<'_> {
                 Some(request) => Some(Press::of(request)),
                 None => Some(Press::refused(board.word("quick.request.none"))),
             },
-            "demonstration" => board.demonstration(),
+            FORCED_SITUATION => board.forced_situation(),
             "repair" => Some(self.repair_everything()),
             _ => None,
         }
@@ -122,12 +124,12 @@ impl Board<'_> {
         format!("{caption} {hint}")
     }
 
-    fn demonstration(&self) -> Option<Press> {
-        let shown = self.spec.demonstration.as_ref()?;
-        if let Some(key) = shown.obstacle {
+    fn forced_situation(&self) -> Option<Press> {
+        let situation = self.spec.forced_situation.as_ref()?;
+        if let Some(key) = situation.obstacle {
             return Some(Press::refused(self.word(key)));
         }
-        let (actions, key) = (shown.find)(self.spec.run);
+        let (actions, key) = (situation.find)(self.spec.run);
         Some(Press { actions, caption: self.word(key) })
     }
 

@@ -17,7 +17,7 @@ mod still;
 mod sweep;
 mod transport;
 
-pub use crate::run::{Goals, OpenRun, Spent, branch_list::BranchList, origin::FilmPhase};
+pub use crate::run::{Goals, OpenRun, Spent, branch_list::BranchList, origin::FamousFailurePhase};
 pub use crate::stage::Stage;
 pub use netsplit_toolkit::service::ServiceState;
 pub use still::{Still, StillCaption};
@@ -34,7 +34,7 @@ pub use {
         lesson::{ChangeRow, EndRow},
         moved_ending::SampleRow,
         pair::{DifferenceRow, FigureRow, PairRow, RunRow},
-        playground::{PlaygroundRow, SetupControlRow, SuggestionRow},
+        playground::{FamousFailureRow, PlaygroundRow, SetupControlRow},
         program_output::{
             FailedLine, ProgramError, ProgramFailure, ProgramField, ProgramLog, ProgramLogLine, ProgramMessage, ProgramNode,
             ProgramSend, ProgramStep,
@@ -183,7 +183,7 @@ impl Playback {
                 ..TickRow::default()
             }
         } else if self.transport.playing && elapsed_ms > 0.0 {
-            self.play_up_to_film_end(elapsed_ms.min(TICK_MS_MAX), spent)
+            self.play_up_to_famous_failure_end(elapsed_ms.min(TICK_MS_MAX), spent)
         } else {
             TickRow::default()
         };

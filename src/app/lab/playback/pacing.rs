@@ -46,7 +46,7 @@ pub struct PacingRow {
     pub factor: f64,
     /// The callout of the key event on which playback dwells.
     pub callout: Option<String>,
-    /// The callout of a film's last frame, while the cursor is there.
+    /// The callout of a famous failure's last frame, while the cursor is there.
     pub ending: Option<String>,
 }
 
@@ -61,7 +61,7 @@ pub(super) struct Pacer {
     reading_ms: f64,
     /// True from a fault or a repair until the next key event.
     awaits_effect: bool,
-    /// The time of a film's last frame, into which playback eases as into a key event.
+    /// The time of a famous failure's last frame, into which playback eases as into a key event.
     end_us: Option<u64>,
     factor: f64,
 }
@@ -85,8 +85,8 @@ impl Playback {
 
     /// The effect of [`set_pacing`](Playback::set_pacing) at the cursor.
     pub fn pacing(&self) -> PacingRow {
-        let film = self.run.ended_film().filter(|_| !self.run.hides_answers());
-        let ending = film.map(|film| film.callout(self.run.lang()).0.to_owned());
+        let famous_failure = self.run.ended_famous_failure().filter(|_| !self.run.hides_answers());
+        let ending = famous_failure.map(|famous_failure| famous_failure.callout(self.run.lang()).0.to_owned());
         let Some(pacer) = self.pacer() else { return PacingRow { factor: 1.0, callout: None, ending } };
         let told = if self.run.hides_answers() { None } else { pacer.callout.as_ref() };
         PacingRow { factor: pacer.factor, callout: told.and_then(|callout| self.run.meaning_of(&callout.key_event)), ending }
@@ -97,9 +97,9 @@ impl Playback {
         self.transport.pacer.as_ref().filter(|pacer| pacer.place == Place::of(self.run.session()))
     }
 
-    /// Plays one frame, and pauses if that is the last one of a film.
-    pub(super) fn play_up_to_film_end(&mut self, elapsed_ms: f64, spent: Spent<'_>) -> TickRow {
-        let end_us = self.run.film_end_ahead_us();
+    /// Plays one frame, and pauses if that is the last one of a famous failure.
+    pub(super) fn play_up_to_famous_failure_end(&mut self, elapsed_ms: f64, spent: Spent<'_>) -> TickRow {
+        let end_us = self.run.famous_failure_end_ahead_us();
         let mut row = self.play_frame(elapsed_ms, end_us, spent);
         let cursor = self.run.session().cursor();
         if end_us == Some(cursor.moment.at_us) {
@@ -146,8 +146,8 @@ impl Playback {
         let run = &mut self.run;
         let script = run.interventions()[first..].to_vec();
         before.advance_to(script[0].at.at_us, &[]);
-        // A film's step is one press, however many actions it has.
-        let step_length = run.film().map(|_| script.partition_point(|done| done.at.at_us == script[0].at.at_us));
+        // A famous failure's step is one press, however many actions it has.
+        let step_length = run.famous_failure().map(|_| script.partition_point(|done| done.at.at_us == script[0].at.at_us));
         let press = &script[..step_length.unwrap_or_else(|| press_length(run, &before, &script))];
         while run.session().player().next_intervention() < first + press.len() && run.session_mut().step() == Stop::Reached {}
         let branch = run.session().cursor().branch;

@@ -37,7 +37,7 @@ pub enum PausedBy {
     Violation,
     /// A step of the scenario was done for the first time.
     Step,
-    /// The goal was reached for the first time, or a film has reached its last frame.
+    /// The goal was reached for the first time, or a famous failure has reached its last frame.
     Goal,
     /// No more events are pending.
     Quiet,

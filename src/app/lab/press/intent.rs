@@ -28,9 +28,9 @@ pub enum Intent {
     Ask(Option<NodeId>, Operation),
     /// Actions that a control has chosen.
     Actions(Chosen),
-    /// One of the playground's films, by id, and whether with its remedy.
-    Film(String, bool),
-    /// The playground without the reader's actions or a film's changes.
+    /// One of the playground's famous failures, by id, and whether with its remedy.
+    FamousFailure(String, bool),
+    /// The playground without the reader's actions or a famous failure's changes.
     StartOver,
     Undo,
     /// Takes back the actions that no step of the lesson asks for.
@@ -93,10 +93,10 @@ impl Intent {
             return Ok(Intent::Step(number));
         }
         if let Some(id) = after("show", &text) {
-            return Ok(Intent::Film(id.to_owned(), false));
+            return Ok(Intent::FamousFailure(id.to_owned(), false));
         }
         if let Some(id) = after("remedy", &text) {
-            return Ok(Intent::Film(id.to_owned(), true));
+            return Ok(Intent::FamousFailure(id.to_owned(), true));
         }
         match text.to_ascii_lowercase().as_str() {
             "split" => Ok(Intent::Split(Vec::new())),

@@ -20,7 +20,7 @@ use crate::compare::ActedInBoth;
 use crate::cue::Cued;
 use crate::playback::Playback;
 use netsplit_base::NodeId;
-use netsplit_scenario::suggestion::Rehearsal;
+use netsplit_scenario::famous_failure::FamousFailureRun;
 use netsplit_share::{Origin, SavedRun};
 use netsplit_shared_views::problem::Problem;
 use netsplit_shared_views::rows::EventRow;
@@ -69,8 +69,8 @@ pub struct Pressed {
     pub cued: Cued,
     /// The plan of the run that the press asks for, for `Lab.open`. This run stays as it is.
     pub opens: Option<RunWithLesson>,
-    /// The steps and the result of the film that it opens.
-    pub film: Option<Rehearsal>,
+    /// The steps and the result of the famous failure that it opens.
+    pub famous_failure: Option<FamousFailureRun>,
 }
 
 impl Playback {
@@ -103,7 +103,7 @@ impl Playback {
             Prepared::Step(step) => return self.press_step(step, context),
             Prepared::Undo => return self.press_undo(),
             Prepared::UndoExperiment => return self.press_undo_experiment(),
-            Prepared::Film(id, with_remedy) => return self.open_film(&id, with_remedy),
+            Prepared::FamousFailure(id, with_remedy) => return self.open_famous_failure(&id, with_remedy),
             Prepared::StartOver => return self.start_over(),
         };
         let mut pressed = self.take(chosen, context)?;
@@ -226,15 +226,19 @@ impl Playback {
         !self.transport.playing && !self.waits_for_reader() && self.run.challenge().is_none()
     }
 
-    fn open_film(&self, id: &str, with_remedy: bool) -> Result<Pressed, Problem> {
-        let (film, origin) = self.run.rehearse(id, with_remedy)?;
-        Ok(Pressed { opens: Some(opening(film.plan.clone(), Some(origin))), film: Some(film), ..Pressed::default() })
+    fn open_famous_failure(&self, id: &str, with_remedy: bool) -> Result<Pressed, Problem> {
+        let (famous_failure, origin) = self.run.run_famous_failure(id, with_remedy)?;
+        Ok(Pressed {
+            opens: Some(opening(famous_failure.plan.clone(), Some(origin))),
+            famous_failure: Some(famous_failure),
+            ..Pressed::default()
+        })
     }
 
     fn start_over(&self) -> Result<Pressed, Problem> {
         let plan = self.run.own_plan().ok_or_else(|| self.refusal("no-playground"))?;
-        let follows_film = self.run.origin().is_some_and(|origin| origin.film.is_some());
-        let key = if follows_film { "press.starts-over.own" } else { "press.starts-over" };
+        let follows_famous_failure = self.run.origin().is_some_and(|origin| origin.famous_failure.is_some());
+        let key = if follows_famous_failure { "press.starts-over.own" } else { "press.starts-over" };
         Ok(Pressed {
             caption: words::word(self.run.lang(), key).to_owned(),
             opens: Some(opening(plan, None)),

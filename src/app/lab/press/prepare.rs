@@ -20,7 +20,7 @@ pub(super) enum Prepared {
     Step(usize),
     Undo,
     UndoExperiment,
-    Film(String, bool),
+    FamousFailure(String, bool),
     StartOver,
 }
 
@@ -36,7 +36,9 @@ pub(super) fn prepare(lab: &mut Playback, intent: Intent, context: &Context) -> 
         Intent::Step(step) => check_step(lab, step, context).map(|()| Prepared::Step(step)),
         Intent::Undo => check_undo(lab, context).map(|()| Prepared::Undo),
         Intent::UndoExperiment => check_undo_experiment(lab, context).map(|()| Prepared::UndoExperiment),
-        Intent::Film(id, with_remedy) => check_film(lab, &id, with_remedy, context).map(|()| Prepared::Film(id, with_remedy)),
+        Intent::FamousFailure(id, with_remedy) => {
+            check_famous_failure(lab, &id, with_remedy, context).map(|()| Prepared::FamousFailure(id, with_remedy))
+        }
         Intent::StartOver if lab.run.is_live() => Ok(Prepared::StartOver),
         Intent::StartOver => Err(lab.refusal("no-playground")),
         other => prepare_actions(lab, other, context),
@@ -137,12 +139,13 @@ fn check_undo_experiment(lab: &mut Playback, context: &Context) -> Result<(), Pr
     lab.catch_up().map_err(|error| lab.problem(&error))
 }
 
-/// A rehearsal is costly, so a film that the playground lists needs none.
-fn check_film(lab: &Playback, id: &str, with_remedy: bool, context: &Context) -> Result<(), Problem> {
+/// Running a famous failure is costly, so one that the playground lists is not run.
+fn check_famous_failure(lab: &Playback, id: &str, with_remedy: bool, context: &Context) -> Result<(), Problem> {
     if !context.limits.are_none() {
         return Err(lab.refusal("embed-forbids"));
     }
-    let films = lab.run.playground().ok_or_else(|| lab.refusal("no-playground"))?.demonstrations;
-    let is_listed = films.iter().any(|film| film.id == id && (film.remedy.is_some() || !with_remedy));
-    if is_listed { Ok(()) } else { lab.run.rehearse(id, with_remedy).map(drop) }
+    let famous_failures = lab.run.playground().ok_or_else(|| lab.refusal("no-playground"))?.famous_failures;
+    let is_listed =
+        famous_failures.iter().any(|famous_failure| famous_failure.id == id && (famous_failure.remedy.is_some() || !with_remedy));
+    if is_listed { Ok(()) } else { lab.run.run_famous_failure(id, with_remedy).map(drop) }
 }

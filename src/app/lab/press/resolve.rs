@@ -29,7 +29,9 @@ impl Playback {
             Intent::Heal => self.run.board().heal().into(),
             Intent::Ask(client, operation) => self.run.board().ask(client, context.selected, operation).into(),
             Intent::Actions(chosen) => chosen,
-            Intent::Step(_) | Intent::Film(..) | Intent::StartOver | Intent::Undo | Intent::UndoExperiment => Chosen::default(),
+            Intent::Step(_) | Intent::FamousFailure(..) | Intent::StartOver | Intent::Undo | Intent::UndoExperiment => {
+                Chosen::default()
+            }
         };
         if chosen.actions.is_empty() {
             let refusal = self.refusal("cannot-now");

@@ -16,8 +16,8 @@ const PENDING_MAX: usize = 10_000;
 impl OpenRun {
     /// Takes an action at the cursor, and keeps what its sentence needs.
     pub(crate) fn act(&mut self, action: Action) -> Result<Acted, netsplit_timeline::Error> {
-        if let Some(end_us) = self.film_end_ahead_us() {
-            // With the rest of the film behind it, the action forks a branch without the remaining steps.
+        if let Some(end_us) = self.famous_failure_end_ahead_us() {
+            // With the rest of the famous failure behind it, the action forks a branch without the remaining steps.
             let here = self.session.cursor();
             self.session.seek_time(end_us);
             self.session.seek_moment_begin(here.moment);

@@ -11,7 +11,7 @@ use super::code::ProgramRow;
 use super::playground::PlaygroundRow;
 use super::story::LastEnding;
 use netsplit_contract::run::Run;
-use netsplit_scenario::film::Film;
+use netsplit_scenario::famous_failure::PlayedFamousFailure;
 use netsplit_scenario::walkthrough::Route;
 use netsplit_scenario::{Compiled, Lesson, free_play};
 use netsplit_sim::plan::Plan;
@@ -45,8 +45,8 @@ pub(crate) struct PlaygroundRun {
     pub(crate) texts: Option<Lesson>,
     /// Whether playback slows down at key events.
     pub(crate) is_paced: bool,
-    /// The film with which the run opened. The reader may have left it since.
-    pub(super) film: Option<Film>,
+    /// The famous failure with which the run opened. The reader may have left it since.
+    pub(super) famous_failure: Option<PlayedFamousFailure>,
 }
 
 /// A scenario with its own plan, and the results that take a replay to find.
@@ -101,8 +101,8 @@ impl RunKind {
     }
 
     fn playground(plan: &Plan, setup: &'static Setup, origin: Compiled, texts: Option<Lesson>) -> RunKind {
-        let film = Film::of(&origin.lesson, plan);
-        RunKind::Playground(Box::new(PlaygroundRun { setup, origin, texts, is_paced: false, film }))
+        let famous_failure = PlayedFamousFailure::of(&origin.lesson, plan);
+        RunKind::Playground(Box::new(PlaygroundRun { setup, origin, texts, is_paced: false, famous_failure }))
     }
 
     /// Whether this is a playground that began as a walkthrough.
@@ -207,20 +207,20 @@ impl OpenRun {
         matches!(self.kind, RunKind::Playground(_) | RunKind::Walkthrough(..) | RunKind::Custom(_))
     }
 
-    /// The film that the current branch shows.
-    pub(crate) fn film(&self) -> Option<&Film> {
+    /// The famous failure that the current branch shows.
+    pub(crate) fn famous_failure(&self) -> Option<&PlayedFamousFailure> {
         let RunKind::Playground(playground) = &self.kind else { return None };
-        playground.film.as_ref().filter(|film| film.actions == self.interventions)
+        playground.famous_failure.as_ref().filter(|famous_failure| famous_failure.actions == self.interventions)
     }
 
-    /// That film, if the cursor is at its last frame.
-    pub(crate) fn ended_film(&self) -> Option<&Film> {
-        self.film().filter(|film| film.end_us == self.session.cursor().moment.at_us)
+    /// That famous failure, if the cursor is at its last frame.
+    pub(crate) fn ended_famous_failure(&self) -> Option<&PlayedFamousFailure> {
+        self.famous_failure().filter(|famous_failure| famous_failure.end_us == self.session.cursor().moment.at_us)
     }
 
-    /// The time of that film's last frame, if it lies ahead of the cursor.
-    pub(crate) fn film_end_ahead_us(&self) -> Option<u64> {
-        Some(self.film()?.end_us).filter(|end_us| *end_us > self.session.cursor().moment.at_us)
+    /// The time of that famous failure's last frame, if it lies ahead of the cursor.
+    pub(crate) fn famous_failure_end_ahead_us(&self) -> Option<u64> {
+        Some(self.famous_failure()?.end_us).filter(|end_us| *end_us > self.session.cursor().moment.at_us)
     }
 
     pub fn kind(&self) -> Option<KindRow> {
@@ -257,7 +257,7 @@ impl OpenRun {
             _ => words::format(lang, &format!("{prefix}.about"), &[]),
         };
         let suggestions = match playground {
-            Some(playground) => playground.suggestions,
+            Some(playground) => playground.questions,
             None => words::with_prefix(lang, &format!("{prefix}.try.")).into_iter().map(|(_, text)| text).collect(),
         };
         Some(IntroductionRow { view: lesson.view.clone(), about, suggestions })

@@ -1,40 +1,45 @@
-//! The film or shown solution that the run came from, and the runs that a film and *Start over* open.
+//! The famous failure or shown solution that the run came from, and the runs that a famous failure and *Start over* open.
 
 use super::OpenRun;
 use super::kind::RunKind;
 use netsplit_json::to_json;
-use netsplit_scenario::suggestion::{Rehearsal, rehearse, suggestions};
+use netsplit_scenario::famous_failure::{FamousFailureRun, famous_failures, run_famous_failure};
 use netsplit_scenario::{free_play, library};
 use netsplit_share::{Origin, SavedRun};
 use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::Plan;
 use serde::Serialize;
 
-/// Where the cursor is in the film with which a run opened.
+/// Where the cursor is in the famous failure with which a run opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
-pub enum FilmPhase {
+pub enum FamousFailurePhase {
     Playing,
     /// At or after its last frame. Only then is its result true of the run.
     Ended,
 }
 
-impl FilmPhase {
-    /// `None` without a film, and if the current branch has left it before its last frame.
-    pub fn of(run: &OpenRun) -> Option<FilmPhase> {
-        let film = run.opened_film()?;
-        let later = run.interventions().strip_prefix(&film.actions[..])?;
-        if later.first().is_some_and(|done| done.at.at_us < film.end_us) {
+impl FamousFailurePhase {
+    /// `None` without a famous failure, and if the current branch has left it before its last frame.
+    pub fn of(run: &OpenRun) -> Option<FamousFailurePhase> {
+        let famous_failure = run.opened_famous_failure()?;
+        let later = run.interventions().strip_prefix(&famous_failure.actions[..])?;
+        if later.first().is_some_and(|done| done.at.at_us < famous_failure.end_us) {
             return None;
         }
-        Some(if run.session().cursor().moment.at_us < film.end_us { FilmPhase::Playing } else { FilmPhase::Ended })
+        Some(if run.session().cursor().moment.at_us < famous_failure.end_us {
+            FamousFailurePhase::Playing
+        } else {
+            FamousFailurePhase::Ended
+        })
     }
 }
 
 impl OpenRun {
-    /// A link of an earlier version names no film, but may have a film's plan.
+    /// A link of an earlier version names no famous failure, but may have a famous failure's plan.
     pub fn origin(&self) -> Option<Origin> {
-        let recognized = || Some(Origin { film: Some(self.opened_film()?.id().to_owned()), ..Origin::default() });
+        let recognized =
+            || Some(Origin { famous_failure: Some(self.opened_famous_failure()?.id().to_owned()), ..Origin::default() });
         self.origin.clone().or_else(recognized)
     }
 
@@ -43,39 +48,39 @@ impl OpenRun {
         self.origin = origin;
     }
 
-    /// The playground's plan without the reader's actions, and without a film's settings and broken rules.
+    /// The playground's plan without the reader's actions, and without a famous failure's settings and broken rules.
     pub fn own_plan(&self) -> Option<Plan> {
         let present = self.playground_plan()?;
-        let Some(Origin { film: Some(_), before, .. }) = self.origin() else { return Some(present) };
+        let Some(Origin { famous_failure: Some(_), before, .. }) = self.origin() else { return Some(present) };
         let stored = before.and_then(|json| read_plan(&json));
         stored.or_else(|| Some(free_play::playground(&present.system)?.plan))
     }
 
-    /// The run of one of the playground's films, and the origin with which to open it.
-    pub fn rehearse(&self, id: &str, with_remedy: bool) -> Result<(Rehearsal, Origin), Problem> {
+    /// The run of one of the playground's famous failures, and the origin with which to open it.
+    pub fn run_famous_failure(&self, id: &str, with_remedy: bool) -> Result<(FamousFailureRun, Origin), Problem> {
         let lang = self.lang();
         let no_playground = || Problem::new(lang, "no-playground", "", &[]);
         let own = self.own_plan().ok_or_else(no_playground)?;
         let file = library::find(&format!("{}/play", own.system)).ok_or_else(no_playground)?;
-        let Some(suggestion) = suggestions(file).iter().find(|suggestion| suggestion.id == id) else {
-            let ids = Vec::from_iter(suggestions(file).iter().map(|suggestion| suggestion.id.as_str()));
+        let Some(famous_failure) = famous_failures(file).iter().find(|famous_failure| famous_failure.id == id) else {
+            let ids = Vec::from_iter(famous_failures(file).iter().map(|famous_failure| famous_failure.id.as_str()));
             return Err(Problem::new(lang, "bad-choice", "id", &[("choices", &ids.join(", "))]));
         };
-        let rehearsal = rehearse(file, suggestion, with_remedy, lang)
-            .map_err(|wrong| Problem::new(lang, "no-rehearsal", "id", &[("why", &wrong.message)]))?;
+        let run = run_famous_failure(file, famous_failure, with_remedy, lang)
+            .map_err(|wrong| Problem::new(lang, "no-famous-failure", "id", &[("why", &wrong.message)]))?;
         let is_built_in = free_play::playground(&own.system).is_some_and(|built_in| built_in.plan == own);
         let before = if is_built_in { None } else { Some(to_json(&SavedRun::new(own))) };
-        Ok((rehearsal, Origin { film: Some(id.to_owned()), before, is_solution: false }))
+        Ok((run, Origin { famous_failure: Some(id.to_owned()), before, is_solution: false }))
     }
 
-    /// Whether the reader has added nothing to a film.
-    pub fn is_only_film(&self) -> bool {
-        self.film().is_some() && self.session.branch_ids().len() == 1
+    /// Whether the reader has added nothing to a famous failure.
+    pub fn is_only_famous_failure(&self) -> bool {
+        self.famous_failure().is_some() && self.session.branch_ids().len() == 1
     }
 
-    fn opened_film(&self) -> Option<&netsplit_scenario::film::Film> {
+    fn opened_famous_failure(&self) -> Option<&netsplit_scenario::famous_failure::PlayedFamousFailure> {
         let RunKind::Playground(playground) = &self.kind else { return None };
-        playground.film.as_ref()
+        playground.famous_failure.as_ref()
     }
 }
 

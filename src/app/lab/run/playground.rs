@@ -2,8 +2,8 @@
 
 use super::OpenRun;
 use super::kind::{PlaygroundRun, RunKind};
-use netsplit_scenario::schema::{Scenario, Suggestion};
-use netsplit_scenario::suggestion::{suggestions, translated};
+use netsplit_scenario::famous_failure::{famous_failures, translated};
+use netsplit_scenario::schema::{FamousFailure, Scenario};
 use netsplit_scenario::{free_play, library};
 use netsplit_sim::plan::{Cluster, KEPT_BEHAVIOUR, Plan};
 use netsplit_sim::resize::resized;
@@ -24,28 +24,28 @@ pub struct PlaygroundRow {
     pub title: String,
     /// A description that is true under all settings.
     pub about: String,
-    /// The questions of the `demonstrations`.
-    pub suggestions: Vec<&'static str>,
-    /// The things to try, which `rehearse` can perform.
-    pub demonstrations: Vec<SuggestionRow>,
+    /// The questions of the `famous_failures`.
+    pub questions: Vec<&'static str>,
+    /// The famous failures, which `rehearse` can perform.
+    pub famous_failures: Vec<FamousFailureRow>,
     /// Size, traffic and settings.
     pub controls: Vec<SetupControlRow>,
     /// The views that have a tab, in order. The others are under a menu. If it is empty, all have a tab.
     #[cfg_attr(feature = "ts", ts(type = "ViewName[]"))]
     pub tabs: &'static [&'static str],
-    /// The index of the stop at which the reader took over a walkthrough. Such a run has no suggestions or controls.
+    /// The index of the stop at which the reader took over a walkthrough. Such a run has no famous failures or controls.
     pub from_stop: Option<usize>,
-    /// The label of the button that leads to a typed starting point. A run that has one has no suggestions or controls.
+    /// The label of the button that leads to a typed starting point. A run that has one has no famous failures or controls.
     pub given: Option<&'static str>,
-    /// The film with which the run opened, as its id and whether it has its remedy.
-    pub film: Option<(&'static str, bool)>,
+    /// The famous failure with which the run opened, as its id and whether it has its remedy.
+    pub famous_failure: Option<(&'static str, bool)>,
 }
 
 /// A failure that a playground can show with one press.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Suggestion"))]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "FamousFailure"))]
 #[non_exhaustive]
-pub struct SuggestionRow {
+pub struct FamousFailureRow {
     /// The argument for `rehearse`.
     pub id: &'static str,
     /// Its name.
@@ -100,18 +100,22 @@ impl OpenRun {
         let file = library::find(&built_in.id)?;
         let from_stop = if self.kind.is_taken_over() { plan.taken_over_at() } else { None };
         let has_own_start = from_stop.is_some() || Question::of(&plan).is_some();
-        let offered = if has_own_start { &[] } else { suggestions(file) };
+        let offered = if has_own_start { &[] } else { famous_failures(file) };
         let controls = if has_own_start { &[] } else { setup.controls };
-        let demonstrations: Vec<_> = offered.iter().map(|suggestion| suggestion_row(lang, file, suggestion)).collect();
+        let famous_failures: Vec<_> =
+            offered.iter().map(|famous_failure| famous_failure_row(lang, file, famous_failure)).collect();
         Some(PlaygroundRow {
             title: words::scenario_text(lang, &lesson.id, "title").unwrap_or(&lesson.title).to_owned(),
             about: words::scenario_text(lang, &lesson.id, "about").unwrap_or(&lesson.about).to_owned(),
-            suggestions: demonstrations.iter().map(|row| row.question).collect(),
-            demonstrations,
+            questions: famous_failures.iter().map(|row| row.question).collect(),
+            famous_failures,
             controls: controls.iter().map(|control| control_row(lang, control, &plan)).collect(),
             tabs: setup.tabs,
             from_stop,
-            film: playground.film.as_ref().map(|film| (film.id(), film.has_remedy())),
+            famous_failure: playground
+                .famous_failure
+                .as_ref()
+                .map(|famous_failure| (famous_failure.id(), famous_failure.has_remedy())),
             given: words::text(lang, &format!("{}.given.open", plan.system)),
             system: plan.system,
         })
@@ -190,14 +194,14 @@ fn with_steady_traffic(playground: &PlaygroundRun, scripted: &Plan, usual: &Plan
     toolkit::sized(plan)
 }
 
-fn suggestion_row(lang: Lang, playground: &Scenario, suggestion: &'static Suggestion) -> SuggestionRow {
-    let text = |part: &str, english: &'static str| translated(lang, playground, suggestion, part, english);
-    SuggestionRow {
-        id: &suggestion.id,
-        title: text("title", &suggestion.title),
-        question: text("question", &suggestion.question),
-        lesson: &suggestion.lesson,
-        remedy: suggestion.remedy.as_ref().map(|remedy| text("remedy", &remedy.label)),
+fn famous_failure_row(lang: Lang, playground: &Scenario, famous_failure: &'static FamousFailure) -> FamousFailureRow {
+    let text = |part: &str, english: &'static str| translated(lang, playground, famous_failure, part, english);
+    FamousFailureRow {
+        id: &famous_failure.id,
+        title: text("title", &famous_failure.title),
+        question: text("question", &famous_failure.question),
+        lesson: &famous_failure.lesson,
+        remedy: famous_failure.remedy.as_ref().map(|remedy| text("remedy", &remedy.label)),
     }
 }
 

@@ -9,7 +9,7 @@ use crate::stage::MomentCallout;
 use netsplit_base::RunSide;
 use netsplit_contract::inspect::Status;
 use netsplit_drawing::layout::ViewOptions;
-use netsplit_scenario::suggestion::Rehearsal;
+use netsplit_scenario::famous_failure::FamousFailureRun;
 use netsplit_shared_views::problem::Problem;
 use netsplit_shared_views::rows::{RowContext, lesson_text, system_name};
 use netsplit_sim::plan::Moment;
@@ -23,8 +23,8 @@ const UNPLAYED_MS: f64 = 15_000.0;
 struct Played {
     replica: OpenRun,
     search: KeyMomentSearch,
-    /// The author's words, if the run is a film.
-    rehearsal: Option<Rehearsal>,
+    /// The author's words, if the run is a famous failure.
+    famous_failure: Option<FamousFailureRun>,
     from: Moment,
     to_us: u64,
     moments: Vec<KeyMoment>,
@@ -38,9 +38,9 @@ pub(super) fn storyboard(open: &OpenRun, options: &DeckOptions) -> Result<Box<dy
     let mut replica = open.replica()?;
     replica.session_mut().record_service(true);
     let opening = open.opening();
-    let rehearsal = open.film().and_then(|film| film.rehearsal(open.lang()));
-    let to_us = options.to_us.unwrap_or_else(|| default_end_us(open, opening, rehearsal.as_ref()));
-    let view = options.view.clone().unwrap_or_else(|| first_view(open, rehearsal.as_ref()));
+    let famous_failure = open.famous_failure().and_then(|famous_failure| famous_failure.run(open.lang()));
+    let to_us = options.to_us.unwrap_or_else(|| default_end_us(open, opening, famous_failure.as_ref()));
+    let view = options.view.clone().unwrap_or_else(|| first_view(open, famous_failure.as_ref()));
     let from = match options.from_us {
         Some(at_us) if at_us != opening.at_us => Moment { at_us, executed: 0 },
         _ => opening,
@@ -52,7 +52,7 @@ pub(super) fn storyboard(open: &OpenRun, options: &DeckOptions) -> Result<Box<dy
         replica,
         // Whether an event is a key event depends on those before it, which may lie outside the range.
         search: KeyMomentSearch::new(open, from.min(opening), to_us)?,
-        rehearsal,
+        famous_failure,
         from,
         to_us,
         moments: Vec::new(),
@@ -63,7 +63,7 @@ pub(super) fn storyboard(open: &OpenRun, options: &DeckOptions) -> Result<Box<dy
 }
 
 /// The furthest time played. A run that still waits at its opening is told up to its result, or the effects of its last action.
-fn default_end_us(open: &OpenRun, opening: Moment, film: Option<&Rehearsal>) -> u64 {
+fn default_end_us(open: &OpenRun, opening: Moment, famous_failure: Option<&FamousFailureRun>) -> u64 {
     if let Some(end_us) = open.program().and_then(|program| program.recorded_until_us) {
         return end_us;
     }
@@ -76,8 +76,8 @@ fn default_end_us(open: &OpenRun, opening: Moment, film: Option<&Rehearsal>) -> 
     if played_us > opening.at_us {
         return played_us;
     }
-    if let Some(film) = film {
-        return film.end_us;
+    if let Some(famous_failure) = famous_failure {
+        return famous_failure.end_us;
     }
     let taken_us = open.interventions().last().map_or(0, |last| last.at.at_us).max(opening.at_us);
     if let Some(lesson) = open.lesson() {
@@ -87,9 +87,9 @@ fn default_end_us(open: &OpenRun, opening: Moment, film: Option<&Rehearsal>) -> 
     last_us.saturating_add((UNPLAYED_MS * open.usual_speed()) as u64)
 }
 
-fn first_view(open: &OpenRun, film: Option<&Rehearsal>) -> String {
-    if let Some(film) = film {
-        return film.view.clone();
+fn first_view(open: &OpenRun, famous_failure: Option<&FamousFailureRun>) -> String {
+    if let Some(famous_failure) = famous_failure {
+        return famous_failure.view.clone();
     }
     let lesson = open.opened_lesson().or(open.run_kind().origin().map(|origin| &origin.lesson));
     match lesson {
@@ -100,7 +100,7 @@ fn first_view(open: &OpenRun, film: Option<&Rehearsal>) -> String {
 
 impl Storyboard for Played {
     fn outline(&mut self, spent: Spent<'_>) -> Option<Outline> {
-        self.search.joins_presses = self.rehearsal.is_some();
+        self.search.joins_presses = self.famous_failure.is_some();
         self.moments = self.search.work(spent)?;
         self.moments.retain(|moment| moment.shown.at_us >= self.from.at_us);
         if self.replica.hides_answers() {
@@ -143,8 +143,8 @@ impl Played {
 
     fn title(&self) -> String {
         let RowContext { lang, names } = self.replica.row_context();
-        if let Some(film) = self.replica.film() {
-            return format!("{}: {}", system_name(*lang, names.system), film.title(*lang));
+        if let Some(famous_failure) = self.replica.famous_failure() {
+            return format!("{}: {}", system_name(*lang, names.system), famous_failure.title(*lang));
         }
         match self.replica.opened_lesson() {
             Some(lesson) => lesson_text(*lang, lesson, "title", &lesson.title).to_owned(),
@@ -196,9 +196,9 @@ impl Played {
         shown.filter_map(|which| self.replica.service(*which)).map(|service| service.text()).collect()
     }
 
-    /// A suggestion's author has written a sentence for each press.
+    /// A famous failure's author has written a sentence for each press.
     fn title_of<'a>(&'a self, moment: &'a KeyMoment) -> &'a str {
-        let mut steps = self.rehearsal.iter().flat_map(|rehearsal| &rehearsal.steps);
+        let mut steps = self.famous_failure.iter().flat_map(|famous_failure| &famous_failure.steps);
         match steps.find(|step| step.at_us == moment.at_us) {
             Some(step) if moment.is_press() => &step.text,
             _ => moment.title(),
@@ -215,10 +215,10 @@ impl Played {
             return String::new();
         }
         let mut paragraphs = Vec::new();
-        if let Some(rehearsal) = &self.rehearsal
-            && rehearsal.end_us == self.to_us
+        if let Some(famous_failure) = &self.famous_failure
+            && famous_failure.end_us == self.to_us
         {
-            paragraphs.push(rehearsal.result.clone());
+            paragraphs.push(famous_failure.result.clone());
         }
         for &which in self.replica.sides() {
             let mut told = self.outages(which);
@@ -236,7 +236,7 @@ impl Played {
         if sentences.is_empty() && service.state.is_outage() {
             // The outage begins at this very moment.
             sentences.push(format!("{}.", service.headline));
-        } else if sentences.is_empty() && self.rehearsal.is_none() && run.session().part(which).violation_count() == 0 {
+        } else if sentences.is_empty() && self.famous_failure.is_none() && run.session().part(which).violation_count() == 0 {
             sentences.push(run.with_run_name(which, self.say("slides.no-outage", &[])));
         }
         sentences

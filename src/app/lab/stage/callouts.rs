@@ -1,4 +1,4 @@
-//! The texts that stand in a picture: a lesson's caption, a walkthrough's stop, and the callouts of key events and films.
+//! The texts in a picture: a lesson's caption, a walkthrough's stop, and the callouts of key events and famous failures.
 
 use super::Stage;
 use crate::moments::KeyEvent;
@@ -17,7 +17,8 @@ use std::cell::RefCell;
 
 /// The distance that a subject may move before its callout gets a new place, pixels.
 const DRIFT: f64 = 8.0;
-/// In a narrower picture, the reason of a film's last callout would cover the evidence, pixels. The caption has the whole text.
+/// In a narrower picture, the reason of a famous failure's last callout would cover the evidence, pixels. The caption has the
+/// whole text.
 const REASON_WIDTH_MIN: f64 = 480.0;
 
 /// The callout of a key event.
@@ -87,10 +88,11 @@ impl Stage<'_> {
         Some(scene)
     }
 
-    /// The last frame of a film with its callout; `None` at any other moment, and if the callout is about the other run.
-    pub(super) fn film_ending(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
-        let film = self.run.ended_film()?;
-        let (text, subject) = film.callout(options.lang);
+    /// The last frame of a famous failure with its callout; `None` at any other moment, and if the callout is about the other
+    /// run.
+    pub(super) fn famous_failure_ending(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+        let famous_failure = self.run.ended_famous_failure()?;
+        let (text, subject) = famous_failure.callout(options.lang);
         let (run, subject) = split_run(subject);
         if run != self.run.focus() || options.draft.is_some() {
             return None;

@@ -64,7 +64,7 @@ impl<'a> Stage<'a> {
         if let Some(place) = self.run.walkthrough() {
             return if place.off_route { self.bare_scene(view, options) } else { self.route_scene(&place, view, options) };
         }
-        if let Some(scene) = self.film_ending(view, options).or_else(|| self.callout_scene(view, options)) {
+        if let Some(scene) = self.famous_failure_ending(view, options).or_else(|| self.callout_scene(view, options)) {
             return Some(scene);
         }
         let caption = match self.caption_on_picture() {

@@ -3,10 +3,10 @@
 use super::{SavedFile, layout, round_trip, unsolved};
 use crate::changes::changes;
 use crate::diagnostic::Diagnostic;
+use crate::famous_failure::without_famous_failures;
 use crate::free_play::is_playground;
 use crate::recorded::Recorded;
 use crate::schema::Scenario;
-use crate::suggestion::without_suggestions;
 use crate::{Compiled, compile, fix};
 use netsplit_contract::inspect::SystemInfo;
 use netsplit_contract::program::with_code;
@@ -27,7 +27,7 @@ pub(super) struct RunLesson<'a> {
 impl<'a> RunLesson<'a> {
     /// `story`, or its fix if the run is the fixed one. `None` in a playground that has left its scenario behind.
     pub(super) fn of(story: &Scenario, info: &SystemInfo, plan: &'a Plan) -> Option<RunLesson<'a>> {
-        let mut story = without_suggestions(story);
+        let mut story = without_famous_failures(story);
         let is_fix = compile(&story, info).ok()?.for_plan(plan).lesson.is_fix;
         let is_fixed_search = is_fix && story.search.is_some();
         if is_fix {

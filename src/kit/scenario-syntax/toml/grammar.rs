@@ -218,7 +218,7 @@ const STORY: Shape = Table(&[
     key("captions", &List(&CAPTION), "The captions at the start and after each step. Default: the latest event."),
     key("walkthrough", &Switch, "Whether the captions are stops, with Next and Back between them. Default: false."),
     key("any_time", &Switch, "Whether the reader may take the steps at any time, without a pause. Default: false."),
-    key("suggestions", &List(&SUGGESTION), "For a built-in playground: the things to try. Other files do not offer them."),
+    key("suggestions", &List(&FAMOUS_FAILURE), "For a built-in playground: its famous failures. Other files do not offer them."),
 ]);
 
 const SHOWN: Key = required("result", &PROSE, "What the run shows after the last step. It may contain measures.");
@@ -226,7 +226,7 @@ const SHOWN_IF: Key = required("claim", &CONDITION, "The condition under which t
 const PROOF: Key = key("callout", &PROSE, "The callout on the last frame, which says what that frame proves.");
 const PROOF_AT: Key = key("callout_at", &Text("S1"), "The node or shape at which that callout points.");
 
-const SUGGESTION: Shape = Table(&[
+const FAMOUS_FAILURE: Shape = Table(&[
     required("id", &Text("minority"), "Its name in calls and translations."),
     required("title", &PROSE, "Its name in the menu."),
     required("question", &PROSE, "What to do, and what to look for."),
@@ -243,7 +243,7 @@ const SUGGESTION: Shape = Table(&[
 
 const REMEDY: Shape = Table(&[
     required("label", &Text("Again with pre-vote"), "The text of its button."),
-    required("plan", &FIX_PLAN, "The keys that differ from the suggestion's plan."),
+    required("plan", &FIX_PLAN, "The keys that differ from the famous failure's plan."),
     key("until", &Text("after 300 ms"), "Its ending, if that differs from the last step's."),
     SHOWN,
     SHOWN_IF,

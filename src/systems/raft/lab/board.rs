@@ -10,6 +10,6 @@ pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {
     let mut spec = BoardSpec::usual::<Raft>(run)?;
     spec.offers_drift = true;
     spec.main_fault = Some(MainFault::LEADER);
-    spec.demonstration = Some(split_vote::demonstration(CheckedWorld::<Raft>::of(run)?.world()));
+    spec.forced_situation = Some(split_vote::forced_situation(CheckedWorld::<Raft>::of(run)?.world()));
     Some(spec)
 }

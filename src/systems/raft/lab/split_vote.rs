@@ -12,7 +12,7 @@ use netsplit_sim::World;
 use netsplit_sim::kernel::{Process, timer_item};
 use netsplit_sim::plan::Action;
 use netsplit_sim::trace::{EventKind, NoTrace};
-use netsplit_toolkit::board::Demonstration;
+use netsplit_toolkit::board::ForcedSituation;
 
 /// The number of actions can grow with the square of the number of servers.
 const SERVERS_MAX: u16 = 15;
@@ -21,8 +21,8 @@ const ROUNDS_MAX: usize = 12;
 /// The number of events within which the election must have failed.
 const EVENTS_MAX: usize = 5_000;
 
-pub(super) fn demonstration(world: &World<Raft>) -> Demonstration {
-    Demonstration {
+pub(super) fn forced_situation(world: &World<Raft>) -> ForcedSituation {
+    ForcedSituation {
         label: "raft.quick.split",
         needs: &["crash", "restart", "choose", "deliver"],
         obstacle: obstacle(world),

@@ -32,8 +32,8 @@ use netsplit_drawing::layout::ViewOptions;
 use netsplit_lab::moments::{KeyMoment, MomentKind};
 use netsplit_lab::playback::{PauseOn, Playback, ServiceRow};
 use netsplit_lab::press::{Context, Intent};
+use netsplit_scenario::famous_failure::{famous_failures, run_famous_failure};
 use netsplit_scenario::library;
-use netsplit_scenario::suggestion::{rehearse, suggestions};
 use netsplit_sim::plan::{Action, ClockAct, Cut, Plan};
 use netsplit_words::{self as words, Lang};
 use observer::Observer;
@@ -282,10 +282,12 @@ fn check(core: Core, keys_seen_min: usize, required: &[&str]) {
     let system = core.system;
     let mut reader = Reader::new(core);
     let playground = library::find(&format!("{system}/play")).expect("it exists");
-    for suggestion in suggestions(playground) {
-        for film in [false, true].into_iter().filter_map(|remedy| rehearse(playground, suggestion, remedy, Lang::En).ok()) {
-            let mut lab = paced(film.plan);
-            reader.watch(&mut lab, 600, film.end_us);
+    for famous_failure in famous_failures(playground) {
+        for run in
+            [false, true].into_iter().filter_map(|remedy| run_famous_failure(playground, famous_failure, remedy, Lang::En).ok())
+        {
+            let mut lab = paced(run.plan);
+            reader.watch(&mut lab, 600, run.end_us);
             reader.read_moments(&mut lab);
         }
     }
@@ -493,7 +495,7 @@ fn bus() {
 
 #[test]
 fn plausible_but_false_sentences_fail() {
-    for (core, film, remedy, sentence) in [
+    for (core, index, remedy, sentence) in [
         (LOCK, 0, false, "A former holder's write gets through. The storage has seen no higher token."),
         (LOCK, 2, true, "Client 1 is locked out."),
         (LOCK, 4, false, "The last holder's keys have expired. Only their time limit could free the lock."),
@@ -509,8 +511,9 @@ fn plausible_but_false_sentences_fail() {
         (CLOCK, 0, false, "S3 has missed 1 event from S1 and S2."),
     ] {
         let playground = library::find(&format!("{}/play", core.system)).expect("it exists");
-        let film = rehearse(playground, &suggestions(playground)[film], remedy, Lang::En).expect("it is built in");
-        let lab = lab_at(film.plan, film.end_us);
+        let famous_failure =
+            run_famous_failure(playground, &famous_failures(playground)[index], remedy, Lang::En).expect("it is built in");
+        let lab = lab_at(famous_failure.plan, famous_failure.end_us);
         let mut reader = Reader::new(core);
         reader.read(&Observer::of(&lab), sentence, true);
         assert!(reader.faults.values().any(|fault| fault.starts_with("Some(false)")), "{sentence}: {:?}", reader.faults);

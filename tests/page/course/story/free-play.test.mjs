@@ -15,7 +15,7 @@ async function propose(page) {
   await settled(page);
 }
 
-test("free play starts by itself, plays after an action, and keeps its suggestions in a link", async (t) => {
+test("free play starts by itself, plays after an action, and keeps its famous failures in a link", async (t) => {
   const visit = await lab.visit(t, { path: "#paxos" });
   const { page } = visit;
   await settled(page);
@@ -24,7 +24,7 @@ test("free play starts by itself, plays after an action, and keeps its suggestio
   assert.match(await caption(page), /^P2 .* Paris is chosen\./);
   await page.waitForURL(/#v\d/);
   await page.reload();
-  await page.locator("netsplit-suggestion").waitFor();
+  await page.locator("netsplit-famous-failures").waitFor();
   await visit.assertAccessible();
 });
 

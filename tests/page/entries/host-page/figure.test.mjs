@@ -148,7 +148,7 @@ test("buttons reach the next, the named or the last figure, and are disabled whi
   await page.locator("button:enabled", { hasText: "crash S2" }).waitFor();
 });
 
-test("a film loops, its remedy plays, and a failed check keeps its chip on paper", async (t) => {
+test("a famous failure loops, its remedy plays, and a failed check keeps its chip on paper", async (t) => {
   const { page } = await notes(t, '<netsplit-figure src="lock/play?show=paused-holder" loop></netsplit-figure>');
   const frame = await loaded(page);
   await hurry(frame);
@@ -166,7 +166,7 @@ test("a film loops, its remedy plays, and a failed check keeps its chip on paper
     return playing && at_us < end_us;
   }, end.at_us);
   assert.deepEqual(await press(page, "remedy paused-holder"), { ok: true });
-  assert.deepEqual(await frame.evaluate(() => document.querySelector("netsplit-lab").app.run.playground.film), [
+  assert.deepEqual(await frame.evaluate(() => document.querySelector("netsplit-lab").app.run.playground.famous_failure), [
     "paused-holder",
     true,
   ]);
@@ -265,7 +265,7 @@ test("a page with the four cores loads one module, nothing in German and no tool
   assert.ok(labBytes <= 15_000_000, `${labBytes} bytes`);
 });
 
-test("Share offers a figure of the open film", async (t) => {
+test("Share offers a figure of the open famous failure", async (t) => {
   const { page } = await lab.visit(t, { path: "#lock/play?show=paused-holder", calm: true });
   await page.getByRole("button", { name: "Share" }).click();
   await page.getByText("Embed", { exact: true }).click();

@@ -75,7 +75,7 @@ test("an embed has only the switches, buttons and keys of its actions", async (t
 
 test("one press plays a failure and then its remedy by keyboard, and the reader can take over", async (t) => {
   const { page } = await lab.visit(t, { path: "#lock/play", size: sizes.laptop, calm: true });
-  const results = page.locator(".suggestion-text");
+  const results = page.locator(".famous-failure-text");
   const hurry = () => page.evaluate(() => document.querySelector("netsplit-lab").app.time.setSpeed(20_000));
   await button(page, "The holder crashes").press("ArrowUp");
   await page.keyboard.press("Enter");
@@ -101,9 +101,9 @@ test("one press plays a failure and then its remedy by keyboard, and the reader 
   assert.deepEqual(await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.plan().mutants), []);
 });
 
-test("a change of language during or after a film keeps its result and its remedy", async (t) => {
+test("a change of language during or after a famous failure keeps its result and its remedy", async (t) => {
   const { page } = await lab.visit(t, { path: "#lock/play", size: sizes.laptop, calm: true });
-  const results = page.locator(".suggestion-text");
+  const results = page.locator(".famous-failure-text");
   const speak = async (code) => {
     await page.locator("netsplit-header [data-key=display]").click();
     await page.getByRole("dialog").getByRole("combobox").selectOption(code);
@@ -114,7 +114,7 @@ test("a change of language during or after a film keeps its result and its remed
   await watchFailure(page);
   await speak("de");
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.setSpeed(20_000));
-  await page.locator("netsplit-suggestion button", { hasText: "Fencing" }).waitFor();
+  await page.locator("netsplit-famous-failures button", { hasText: "Fencing" }).waitFor();
   assert.doesNotMatch(await results.innerText(), /overwrote/);
   await speak("en");
   await button(page, "Again with fencing").waitFor();
@@ -139,9 +139,9 @@ test("changed settings offer to repeat the reader's faults, and another clock ke
   assert.deepEqual(await switchedOn(page), ["S2: Cut off"]);
 });
 
-test("a film opens with its question, holds its last frame, and Start over clears its result", async (t) => {
+test("a famous failure opens with its question, holds its last frame, and Start over clears its result", async (t) => {
   const { page } = await lab.visit(t, { path: "#clock/play", size: sizes.laptop, calm: true });
-  const results = page.locator(".suggestion-text");
+  const results = page.locator(".famous-failure-text");
   await watchFailure(page);
   await page.locator("netsplit-caption", { hasText: "Which came first" }).waitFor();
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.setSpeed(20_000));

@@ -1,4 +1,4 @@
-// A film says its result once, and the time bar has one row of labels.
+// A famous failure says its result once, and the time bar has one row of labels.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../../support/harness.mjs";
@@ -6,27 +6,27 @@ import { boxOf, settled } from "../../support/reading.mjs";
 
 const lab = laboratory();
 
-/** Opens a film by its address, and plays its last moment unless it has opened there. */
+/** Opens a famous failure by its address, and plays its last moment unless it has opened there. */
 async function endOf(t, path, options) {
   const { page } = await lab.visit(t, { path, calm: true, ...options });
-  await page.locator(".film[aria-current]").waitFor({ state: "attached" });
+  await page.locator(".famous-failure[aria-current]").waitFor({ state: "attached" });
   await settled(page);
   await page.evaluate(async () => {
     const { lab, time } = document.querySelector("netsplit-lab").app;
-    const { end_us } = lab.rehearse(...lab.playground().film).value;
+    const { end_us } = lab.rehearse(...lab.playground().famous_failure).value;
     if (lab.cursor().at_us === end_us) return;
     await time.seekTime(end_us - 1000);
     time.play();
   });
-  await page.locator("netsplit-caption.film-end").waitFor({ state: "attached" });
+  await page.locator("netsplit-caption.famous-failure-end").waitFor({ state: "attached" });
   await settled(page);
   return page;
 }
 
-test("only the callout and the panel tell a film's result, until the cursor moves on", async (t) => {
+test("only the callout and the panel tell a famous failure's result, until the cursor moves on", async (t) => {
   const page = await endOf(t, "#lock/play?show=paused-holder", { size: sizes.laptop });
   assert.match(await page.locator("#stage-callout").textContent(), /^The late x = 1 has overwritten/);
-  assert.match(await page.locator(".suggestion-text").innerText(), /^Without fencing/);
+  assert.match(await page.locator(".famous-failure-text").innerText(), /^Without fencing/);
   assert.equal(await page.locator(".service-headline").innerText(), "A paused holder");
   assert.equal(await page.locator(".caption-text").textContent(), "");
   await page.getByRole("button", { name: "Show evidence" }).waitFor({ timeout: 8000 });
@@ -37,9 +37,9 @@ test("only the callout and the panel tell a film's result, until the cursor move
   await page.locator(".service-headline", { hasText: "Nobody holds the lock" }).waitFor();
 });
 
-test("the panel takes a film's result back after a rewind and after Undo", async (t) => {
+test("the panel takes a famous failure's result back after a rewind and after Undo", async (t) => {
   const page = await endOf(t, "#lock/play?show=forgets", { size: sizes.laptop });
-  const account = page.locator(".suggestion-text");
+  const account = page.locator(".famous-failure-text");
   const result = await account.innerText();
   const question = account.getByText("How many clients hold the lock?");
   const seekBy = (us) =>
@@ -54,15 +54,15 @@ test("the panel takes a film's result back after a rewind and after Undo", async
   await account.getByText(result).waitFor();
   await page.keyboard.press("ControlOrMeta+z");
   await question.waitFor();
-  assert.equal(await page.locator(".suggestion-account :is(button, a)").count(), 0);
+  assert.equal(await page.locator(".famous-failure-account :is(button, a)").count(), 0);
 });
 
 test("a phone has the callout in the caption's place", async (t) => {
-  for (const [film, hasText] of [
+  for (const [famousFailure, hasText] of [
     ["#raft/play?show=stale", "S3 could not win. Its log lacks committed writes"],
     ["#lock/play?show=crash", "blocked the lock"],
   ]) {
-    const page = await endOf(t, film, { size: sizes.phone, touch: true });
+    const page = await endOf(t, famousFailure, { size: sizes.phone, touch: true });
     await page.locator(".caption-text", { hasText }).waitFor();
     assert.equal(await page.locator("netsplit-caption").evaluate((caption) => getComputedStyle(caption).opacity), "1");
     assert.equal(await page.locator("#stage-callout").count(), 0);

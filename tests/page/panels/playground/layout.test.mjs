@@ -219,7 +219,7 @@ test("a laptop's presentation has the famous failures in sight, and gives the bu
     await go(page, id);
     await opens(page, id);
     await settled(page);
-    assert.ok((await boxOf(page.locator(".film").first())).bottom <= (await box(page, ".play-controls")).bottom, id);
+    assert.ok((await boxOf(page.locator(".famous-failure").first())).bottom <= (await box(page, ".play-controls")).bottom, id);
     assert.equal((await box(page, "#stage")).bottom, (await box(page, "netsplit-caption")).top, id);
   }
   await page.waitForFunction(() => getComputedStyle(document.querySelector(".action-row")).opacity === "0");

@@ -21,7 +21,7 @@ test("a changed playground starts clean, and stays one as a link and as a saved 
 
 test("playgroundPlan refuses an unknown control, an unknown option and a run that is no playground", () => {
   const { value: lab } = Lab.open({ system: "raft", free_play: true });
-  assert.deepEqual(lab.kind().introduction.suggestions, lab.playground().suggestions);
+  assert.deepEqual(lab.kind().introduction.suggestions, lab.playground().questions);
   assert.equal(lab.playgroundPlan("color", 0).error.code, "bad-choice");
   assert.equal(lab.playgroundPlan("traffic", 2).error.code, "bad-number");
   const { value: own } = Lab.open({ system: "own", free_play: true });

@@ -16,7 +16,7 @@ test("after each system's famous failure, no control is covered in any view", as
     await go(page, `#${id}`);
     await opens(page, id);
     await settled(page);
-    if ((await page.locator("netsplit-suggestion .film").count()) === 0) continue;
+    if ((await page.locator("netsplit-famous-failures .famous-failure").count()) === 0) continue;
     await watchFailure(page);
     await page.locator(".kept > button").waitFor();
     await pause(page);

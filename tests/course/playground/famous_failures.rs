@@ -1,12 +1,12 @@
-//! Each suggestion shows what it says, within a minute, and ends on the frame that proves it. Its remedy lessens the harm.
+//! Each famous failure shows what it says, within a minute, and ends on the frame that proves it. Its remedy lessens the harm.
 
 use crate::support::lab::{lab_of, seek};
 use crate::support::scenes::{assert_shows, texts};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_lab::playback::{Goals, Playback};
-use netsplit_scenario::schema::{Scenario, Suggestion};
-use netsplit_scenario::suggestion::{rehearse, suggestions};
+use netsplit_scenario::famous_failure::{famous_failures, run_famous_failure};
+use netsplit_scenario::schema::{FamousFailure, Scenario};
 use netsplit_scenario::{file, library};
 use netsplit_sim::plan::Action;
 use netsplit_timeline::{Config, Session};
@@ -20,53 +20,54 @@ pub(super) fn playground(system: &str) -> Scenario {
     file::read(&path, &std::fs::read_to_string(&path).expect(system)).expect(system).0
 }
 
-/// A rehearsal fails unless its claim is true.
-fn check_claims_and_remedy(playground: &Scenario, suggestion: &Suggestion) -> Result<(), String> {
-    let before = rehearse(playground, suggestion, false, Lang::En).map_err(|wrong| wrong.to_string())?;
-    if suggestion.remedy.is_none() {
+/// Its run fails unless its claim is true.
+fn check_claims_and_remedy(playground: &Scenario, famous_failure: &FamousFailure) -> Result<(), String> {
+    let before = run_famous_failure(playground, famous_failure, false, Lang::En).map_err(|wrong| wrong.to_string())?;
+    if famous_failure.remedy.is_none() {
         return Ok(());
     }
-    let after = rehearse(playground, suggestion, true, Lang::En).map_err(|wrong| format!("with the remedy, {wrong}"))?;
+    let after =
+        run_famous_failure(playground, famous_failure, true, Lang::En).map_err(|wrong| format!("with the remedy, {wrong}"))?;
     match (before.harm, after.harm) {
         (Some(before), Some(after)) if before > 0 && (0..=before * 4 / 5).contains(&after) => Ok(()),
-        harms => Err(format!("{}: the remedy does not remove a fifth of the harm: {harms:?}", suggestion.id)),
+        harms => Err(format!("{}: the remedy does not remove a fifth of the harm: {harms:?}", famous_failure.id)),
     }
 }
 
-/// Plays a suggestion as the page does, and returns the time on screen.
-fn watch(playground: &Scenario, suggestion: &Suggestion, with_remedy: bool) -> u32 {
-    let rehearsal = rehearse(playground, suggestion, with_remedy, Lang::En).expect(&suggestion.id);
+/// Plays a famous failure as the page does, and returns the time on screen.
+fn watch(playground: &Scenario, famous_failure: &FamousFailure, with_remedy: bool) -> u32 {
+    let run = run_famous_failure(playground, famous_failure, with_remedy, Lang::En).expect(&famous_failure.id);
     let pace = library::compiled(&playground.id).expect("it exists").expect("it compiles").lesson.pace_us_per_ms;
-    let session = Session::open(rehearsal.plan, Config::default(), netsplit_toolkit::open).expect("the plan opens");
+    let session = Session::open(run.plan, Config::default(), netsplit_toolkit::open).expect("the plan opens");
     let mut lab = Playback::new(session, Lang::En, Goals::default(), pace as f64);
     assert!(lab.run().playground().is_some());
-    lab.seek_time(rehearsal.start_us);
+    lab.seek_time(run.start_us);
     lab.work(&mut |_| false);
     lab.set_pacing(true);
     let mut shown_ms = 0;
-    while lab.cursor().at_us < rehearsal.end_us && shown_ms < 120_000 {
+    while lab.cursor().at_us < run.end_us && shown_ms < 120_000 {
         lab.set_playing(true);
         lab.tick(FRAME_MS.into(), &mut |_| false);
         shown_ms += FRAME_MS;
-        assert_eq!(lab.cursor().end_us, lab.cursor().at_us, "{}: the time bar tells nothing ahead", suggestion.id);
+        assert_eq!(lab.cursor().end_us, lab.cursor().at_us, "{}: the time bar tells nothing ahead", famous_failure.id);
         if shown_ms % 1_000 == 0 && lab.pacing().callout.is_some() {
-            assert_no_node_is_hidden(&lab, &rehearsal.view, &suggestion.id);
+            assert_no_node_is_hidden(&lab, &run.view, &famous_failure.id);
         }
     }
-    assert_eq!(lab.cursor().at_us, rehearsal.end_us, "{}: playback does not pass the last frame", suggestion.id);
-    assert!(!lab.cursor().playing, "{}: playback holds the last frame", suggestion.id);
-    let (text, subject) = match &suggestion.remedy {
+    assert_eq!(lab.cursor().at_us, run.end_us, "{}: playback does not pass the last frame", famous_failure.id);
+    assert!(!lab.cursor().playing, "{}: playback holds the last frame", famous_failure.id);
+    let (text, subject) = match &famous_failure.remedy {
         Some(remedy) if with_remedy => (&remedy.callout, &remedy.callout_at),
-        _ => (&suggestion.callout, &suggestion.callout_at),
+        _ => (&famous_failure.callout, &famous_failure.callout_at),
     };
     if subject.starts_with("second ") {
         lab.run_mut().set_focus(RunSide::Second);
     }
-    let scene = lab.scene(&rehearsal.view, &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
-    assert_eq!(scene.find("callout").and_then(|shape| shape.label.as_ref()), Some(text), "{}", suggestion.id);
-    assert_eq!(lab.pacing().ending.as_ref(), Some(text), "{}", suggestion.id);
-    assert_no_node_is_hidden(&lab, &rehearsal.view, &suggestion.id);
-    assert!(lab.run().branches()[0].interventions.iter().all(|action| !action.missed), "{}", suggestion.id);
+    let scene = lab.scene(&run.view, &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
+    assert_eq!(scene.find("callout").and_then(|shape| shape.label.as_ref()), Some(text), "{}", famous_failure.id);
+    assert_eq!(lab.pacing().ending.as_ref(), Some(text), "{}", famous_failure.id);
+    assert_no_node_is_hidden(&lab, &run.view, &famous_failure.id);
+    assert!(lab.run().branches()[0].interventions.iter().all(|action| !action.missed), "{}", famous_failure.id);
     shown_ms
 }
 
@@ -83,22 +84,22 @@ fn assert_no_node_is_hidden(lab: &Playback, view: &str, case: &str) {
 
 fn check(system: &str) {
     let usual = playground(system);
-    assert!(!suggestions(&usual).is_empty());
+    assert!(!famous_failures(&usual).is_empty());
     let mut failures = Vec::new();
-    for suggestion in suggestions(&usual) {
-        assert!(library::cards().iter().any(|card| card.id == suggestion.lesson), "{}", suggestion.lesson);
+    for famous_failure in famous_failures(&usual) {
+        assert!(library::cards().iter().any(|card| card.id == famous_failure.lesson), "{}", famous_failure.lesson);
         for n in 0..SEEDS {
             let mut seeded = usual.clone();
             seeded.plan.seed += n;
-            if let Err(failure) = check_claims_and_remedy(&seeded, suggestion) {
+            if let Err(failure) = check_claims_and_remedy(&seeded, famous_failure) {
                 failures.push(format!("seed {}: {failure}", seeded.plan.seed));
             }
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
-    for suggestion in suggestions(&usual) {
-        assert!(watch(&usual, suggestion, false) <= 60_000, "{}", suggestion.id);
-        assert!(suggestion.remedy.is_none() || watch(&usual, suggestion, true) <= 60_000, "{}", suggestion.id);
+    for famous_failure in famous_failures(&usual) {
+        assert!(watch(&usual, famous_failure, false) <= 60_000, "{}", famous_failure.id);
+        assert!(famous_failure.remedy.is_none() || watch(&usual, famous_failure, true) <= 60_000, "{}", famous_failure.id);
     }
 }
 
@@ -118,22 +119,23 @@ each_system!(raft lock clock router store commit rpc paxos pbft hotstuff region 
 #[test]
 fn a_result_that_the_run_does_not_show_is_refused() {
     let playground = playground("lock");
-    let mut suggestion = suggestions(&playground)[0].clone();
-    suggestion.plan = suggestion.remedy.clone().expect("fencing").plan;
-    let refusal = rehearse(&playground, &suggestion, false, Lang::En).expect_err("fencing prevents the overwrite");
+    let mut famous_failure = famous_failures(&playground)[0].clone();
+    famous_failure.plan = famous_failure.remedy.clone().expect("fencing").plan;
+    let refusal = run_famous_failure(&playground, &famous_failure, false, Lang::En).expect_err("fencing prevents the overwrite");
     assert!(refusal.message.contains("is false"), "{refusal}");
 }
 
 #[test]
-fn an_action_during_a_film_leaves_its_remaining_steps_and_its_callout_behind() {
+fn an_action_during_a_famous_failure_leaves_its_remaining_steps_and_its_callout_behind() {
     let playground = playground("raft");
-    let film = rehearse(&playground, &suggestions(&playground)[1], false, Lang::En).expect("the leader in the minority");
-    let mut lab = lab_of(film.plan);
-    let at_us = film.steps[1].at_us - 1;
+    let famous_failure =
+        run_famous_failure(&playground, &famous_failures(&playground)[1], false, Lang::En).expect("the leader in the minority");
+    let mut lab = lab_of(famous_failure.plan);
+    let at_us = famous_failure.steps[1].at_us - 1;
     seek(&mut lab, at_us);
     assert!(lab.act(Action::Crash(NodeId(4))).expect("it runs").branched);
     assert_eq!(lab.cursor().at_us, at_us);
-    seek(&mut lab, film.end_us);
+    seek(&mut lab, famous_failure.end_us);
     assert!(!lab.run().session().run().cuts().is_empty(), "the last step would heal the partition");
     assert!(lab.scene("cluster", &ViewOptions::sized(1026.0, 434.0)).expect("it exists").find("callout").is_none());
 }
@@ -141,9 +143,10 @@ fn an_action_during_a_film_leaves_its_remaining_steps_and_its_callout_behind() {
 #[test]
 fn a_follower_far_behind_waits_for_a_snapshot_that_is_named_in_plain_words() {
     let playground = playground("raft");
-    let film = rehearse(&playground, &suggestions(&playground)[4], false, Lang::En).expect("the follower far behind");
-    let mut lab = lab_of(film.plan);
-    let is_shown = (film.steps[1].at_us..film.end_us).step_by(5_000).any(|at_us| {
+    let famous_failure =
+        run_famous_failure(&playground, &famous_failures(&playground)[4], false, Lang::En).expect("the follower far behind");
+    let mut lab = lab_of(famous_failure.plan);
+    let is_shown = (famous_failure.steps[1].at_us..famous_failure.end_us).step_by(5_000).any(|at_us| {
         seek(&mut lab, at_us);
         let scene = lab.scene("cluster", &ViewOptions::sized(1026.0, 434.0)).expect("it exists");
         ["snapshot", "waits for the snapshot up to entry 8"].iter().all(|text| texts(&scene).contains(text))
@@ -154,16 +157,20 @@ fn a_follower_far_behind_waits_for_a_snapshot_that_is_named_in_plain_words() {
 #[test]
 fn the_wait_for_a_crashed_holder_has_one_length_in_the_callout_at_the_client_and_on_the_time_bar() {
     let playground = playground("lock");
-    let crash = &suggestions(&playground)[1];
+    let crash = &famous_failures(&playground)[1];
     for (with_remedy, callout) in [(false, &crash.callout), (true, &crash.remedy.as_ref().expect("a shorter lease").callout)] {
-        let film = rehearse(&playground, crash, with_remedy, Lang::En).expect("it is built in");
-        let mut lab = lab_of(film.plan);
-        seek(&mut lab, film.end_us);
-        let outages = lab.run().outages(RunSide::First, 0, film.end_us);
+        let famous_failure = run_famous_failure(&playground, crash, with_remedy, Lang::En).expect("it is built in");
+        let mut lab = lab_of(famous_failure.plan);
+        seek(&mut lab, famous_failure.end_us);
+        let outages = lab.run().outages(RunSide::First, 0, famous_failure.end_us);
         let (_, length) = outages[0].labels[0].split_once(" for ").expect("the label has a length");
         assert!(callout.contains(&length.replace('\u{a0}', " ")), "{length}: {callout}");
         let scene = lab.scene("cluster", &ViewOptions::sized(1026.0, 434.0)).expect("it exists");
         assert_shows(&scene, &[&format!("its keys had {} left", length.replace('\u{a0}', " "))]);
-        assert!(!film.result.contains(" s,") && !film.result.contains(" s."), "a second time: {}", film.result);
+        assert!(
+            !famous_failure.result.contains(" s,") && !famous_failure.result.contains(" s."),
+            "a second time: {}",
+            famous_failure.result
+        );
     }
 }

@@ -1,0 +1,90 @@
+//! A famous failure as the lab plays it. It is recognized by its plan, so that a link or a slide has its ending too.
+
+use super::{FamousFailureRun, compiled, famous_failures, first_step_us, run_famous_failure, translated};
+use crate::Lesson;
+use crate::library;
+use crate::schema::{FamousFailure, Remedy, Scenario};
+use netsplit_sim::plan::{Intervention, Plan};
+use netsplit_words::Lang;
+
+#[derive(Clone)]
+pub struct PlayedFamousFailure {
+    playground: &'static Scenario,
+    famous_failure: &'static FamousFailure,
+    remedy: Option<&'static Remedy>,
+    pub actions: Vec<Intervention>,
+    /// The time of the frame that proves its result.
+    pub end_us: u64,
+}
+
+impl PlayedFamousFailure {
+    /// The famous failure of this built-in playground that has exactly this plan.
+    pub fn of(origin: &Lesson, plan: &Plan) -> Option<PlayedFamousFailure> {
+        if plan.interventions.first()?.at.at_us != first_step_us(origin) {
+            return None;
+        }
+        let playground = library::find(&origin.id)?;
+        for famous_failure in famous_failures(playground) {
+            let played = Self::matching(playground, famous_failure, None, plan);
+            let played =
+                played.or_else(|| Self::matching(playground, famous_failure, Some(famous_failure.remedy.as_ref()?), plan));
+            if played.is_some() {
+                return played;
+            }
+        }
+        None
+    }
+
+    fn matching(
+        playground: &'static Scenario,
+        famous_failure: &'static FamousFailure,
+        remedy: Option<&'static Remedy>,
+        plan: &Plan,
+    ) -> Option<PlayedFamousFailure> {
+        // Running one is costly, and other settings rule most of them out.
+        if compiled(playground, famous_failure, remedy.is_some()).ok()?.plan.settings != plan.settings {
+            return None;
+        }
+        let FamousFailureRun { plan: computed, end_us, .. } =
+            run_famous_failure(playground, famous_failure, remedy.is_some(), Lang::En).ok()?;
+        (computed == *plan).then_some(PlayedFamousFailure {
+            playground,
+            famous_failure,
+            remedy,
+            actions: computed.interventions,
+            end_us,
+        })
+    }
+
+    pub fn id(&self) -> &'static str {
+        &self.famous_failure.id
+    }
+
+    pub fn has_remedy(&self) -> bool {
+        self.remedy.is_some()
+    }
+
+    pub fn run(&self, lang: Lang) -> Option<FamousFailureRun> {
+        run_famous_failure(self.playground, self.famous_failure, self.remedy.is_some(), lang).ok()
+    }
+
+    pub fn title(&self, lang: Lang) -> String {
+        let title = self.text(lang, "title", &self.famous_failure.title);
+        match self.remedy {
+            Some(remedy) => format!("{title}. {}", self.text(lang, "remedy", &remedy.label)),
+            None => title.to_owned(),
+        }
+    }
+
+    /// The callout on its last frame, and that callout's subject.
+    pub fn callout(&self, lang: Lang) -> (&'static str, &'static str) {
+        match self.remedy {
+            Some(remedy) => (self.text(lang, "remedy.callout", &remedy.callout), &remedy.callout_at),
+            None => (self.text(lang, "callout", &self.famous_failure.callout), &self.famous_failure.callout_at),
+        }
+    }
+
+    fn text(&self, lang: Lang, part: &str, english: &'static str) -> &'static str {
+        translated(lang, self.playground, self.famous_failure, part, english)
+    }
+}
