@@ -2,7 +2,8 @@
 
 use netsplit_base::NodeId;
 use netsplit_json::{Value, json};
-use netsplit_lab::playback::{Playback, ServiceState};
+use netsplit_lab::playback::Playback;
+use netsplit_lab::rows::ServiceState;
 use netsplit_lab::testing::{Case, Conditions, Driver, Failure, Faults, Request, Tested, duration_us, reading};
 use netsplit_scenario::schema::Action;
 use netsplit_timeline::{Config, Session};

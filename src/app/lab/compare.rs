@@ -1,11 +1,11 @@
 //! Compares the current branch with another one, which a second cursor keeps at the same time.
 
-use crate::playback::{Playback, TickRow};
+use crate::playback::{PausedBy, Playback, TickRow};
 use crate::run::{OpenRun, SLICE, Spent};
 use netsplit_base::Level;
 use netsplit_shared_views::rows::{About, EventRow};
 use netsplit_sim::plan::{Action, Intervention};
-use netsplit_timeline::{Acted, BranchId, BranchName, Error, Graft, Progress, Stop};
+use netsplit_timeline::{Acted, BranchId, Error, Progress, Stop};
 use netsplit_toolkit::fault_log::FaultLog;
 use netsplit_words as words;
 use serde::Serialize;
@@ -61,7 +61,7 @@ pub struct ActedInBoth {
 
 /// The compared branch's own caches. They change places with those of the open run when the cursors do.
 #[derive(Default)]
-pub(crate) struct Comparison {
+pub(crate) struct ComparedCaches {
     interventions: Vec<Intervention>,
     fault_log: Option<FaultLog>,
 }
@@ -72,29 +72,34 @@ fn letter(BranchId(id): BranchId) -> String {
     format!("{before}{}", char::from(b'A' + (id % 26) as u8))
 }
 
-impl Playback {
+/// Keeps a second branch at the time of the cursor, and reads or changes it there.
+pub struct Comparison<'a> {
+    pub(crate) playback: &'a mut Playback,
+}
+
+impl Comparison<'_> {
     /// Starts a comparison with another branch, or ends it. That branch gets a second cursor, which follows the main one.
-    pub fn compare(&mut self, branch: Option<u32>) -> Result<(), Error> {
-        self.keep_move();
-        self.run.session_mut().compare(branch.map(BranchId))?;
-        self.comparison = Comparison::default();
+    pub fn set(&mut self, branch: Option<u32>) -> Result<(), Error> {
+        self.playback.mover().keep();
+        self.playback.run.session_mut().compare(branch.map(BranchId))?;
+        self.playback.compared = ComparedCaches::default();
         if self.swap_cursors() {
-            self.run.branch_changed();
+            self.playback.run.branch_changed();
             self.swap_cursors();
         }
         Ok(())
     }
 
     /// The compared branch at its own cursor.
-    pub fn compared(&mut self) -> Option<ComparedRow> {
-        let branch = self.run.session().compared()?;
-        let there = self.run.session().follows();
-        let at_us = self.run.session().followed_us();
+    pub fn row(&mut self) -> Option<ComparedRow> {
+        let branch = self.playback.run.session().compared()?;
+        let there = self.playback.run.session().follows();
+        let at_us = self.playback.run.session().followed_us();
         let (event, latest) = self.on_other(|lab| {
             let latest = lab.run().recent(Level::Story, 1).pop();
             (lab.run().session().cursor().position, latest)
         })?;
-        Some(ComparedRow { branch: branch.0, name: self.run.name_of(branch), there, at_us, event, latest })
+        Some(ComparedRow { branch: branch.0, name: self.playback.run.name_of(branch), there, at_us, event, latest })
     }
 
     /// Calls `read` with the compared branch as the current one. `None` without a comparison.
@@ -102,13 +107,13 @@ impl Playback {
         if !self.swap_cursors() {
             return None;
         }
-        let read = read(self);
+        let read = read(self.playback);
         self.swap_cursors();
         Some(read)
     }
 
     fn swap_cursors(&mut self) -> bool {
-        let changed = self.run.session_mut().change_places();
+        let changed = self.playback.run.session_mut().change_places();
         if changed {
             self.swap_branch_caches();
         }
@@ -117,26 +122,26 @@ impl Playback {
 
     /// Keeps each branch's script and fault log with it when the current and the compared branch change places.
     pub(crate) fn swap_branch_caches(&mut self) {
-        self.run.swap_caches(&mut self.comparison.interventions, &mut self.comparison.fault_log);
+        self.playback.run.swap_caches(&mut self.playback.compared.interventions, &mut self.playback.compared.fault_log);
     }
 
     /// Advances the compared branch to the main cursor's time, until the time budget is spent.
-    pub(crate) fn advance_compared(&mut self, row: &mut TickRow, spent: Spent<'_>) {
-        row.moved |= !self.run.session().follows();
-        while self.run.session().compared().is_some() {
-            let Progress { events, stop } = self.run.session_mut().follow(SLICE);
+    pub(crate) fn advance(&mut self, row: &mut TickRow, spent: Spent<'_>) {
+        row.moved |= !self.playback.run.session().follows();
+        while self.playback.run.session().compared().is_some() {
+            let Progress { events, stop } = self.playback.run.session_mut().follow(SLICE);
             row.moved |= events > 0;
             match stop {
-                Some(Stop::Violation) if self.transport.playing => {
-                    self.transport.playing = false;
-                    row.paused_by = Some(super::playback::PausedBy::Violation);
+                Some(Stop::Violation) if self.playback.transport.playing => {
+                    self.playback.transport.playing = false;
+                    row.paused_by = Some(PausedBy::Violation);
                     row.paused_there = true;
                 }
                 Some(Stop::Goal(_) | Stop::Violation) => {}
                 Some(_) => return,
                 None => {}
             }
-            if spent(self.run.session().cursor().position) {
+            if spent(self.playback.run.session().cursor().position) {
                 row.behind = true;
                 return;
             }
@@ -147,74 +152,47 @@ impl Playback {
     /// Fails with `Error::Behind` if that takes more than `NEAR_SLICES` slices; later ticks then finish catching up.
     pub(crate) fn catch_up(&mut self) -> Result<(), Error> {
         let mut slices = 0;
-        self.advance_compared(&mut TickRow::default(), &mut |_| {
+        self.advance(&mut TickRow::default(), &mut |_| {
             slices += 1;
             slices == NEAR_SLICES
         });
-        if self.run.session().follows() { Ok(()) } else { Err(Error::Behind) }
+        if self.playback.run.session().follows() { Ok(()) } else { Err(Error::Behind) }
     }
 
     /// Applies actions at the cursor on both compared branches. An action refused on one branch still applies to the other. Fails
     /// and changes nothing while the compared branch is far behind.
     pub fn act_in_both(&mut self, actions: Vec<Action>) -> Result<ActedInBoth, Error> {
-        self.settle();
+        self.playback.settle();
         self.catch_up()?;
-        self.halt();
-        let here = self.act_all(actions.clone());
+        self.playback.halt();
+        let here = self.playback.act_all(actions.clone());
         let there = self.on_other(|lab| lab.act_all(actions));
         let there = there.unwrap_or(Err(Error::NothingToUndo));
         Ok(ActedInBoth { here, there })
     }
 
     /// Undoes on the compared branch the actions that were undone on the current one.
-    pub(crate) fn undo_on_compared(&mut self, undone: &[Intervention]) {
-        if self.run.session().compared().is_some() && self.run.session_mut().undo_there(undone) && self.swap_cursors() {
-            self.run.branch_changed();
+    pub(crate) fn undo(&mut self, undone: &[Intervention]) {
+        if self.playback.run.session().compared().is_some()
+            && self.playback.run.session_mut().undo_there(undone)
+            && self.swap_cursors()
+        {
+            self.playback.run.branch_changed();
             self.swap_cursors();
-        }
-    }
-
-    /// Starts replaying a script of interventions onto a new branch, which forks where the script differs from the current one. A
-    /// link to a comparison carries such a script.
-    pub fn graft_begin(&mut self, script: Vec<Intervention>, name: Option<String>) -> Result<Graft, Error> {
-        self.halt();
-        self.run.session().graft_begin(script, name.map(BranchName::Custom))
-    }
-
-    /// Replays a script like [`graft_begin`](Playback::graft_begin), but in one call. Returns the branch's id.
-    pub fn graft(&mut self, script: Vec<Intervention>, name: Option<String>) -> Result<u32, Error> {
-        let mut graft = self.graft_begin(script, name)?;
-        loop {
-            if let Some(branch) = self.graft_work(&mut graft, &mut |_| false)? {
-                return Ok(branch);
-            }
-        }
-    }
-
-    /// Continues a graft until the time budget is spent. Returns the branch's id once it exists.
-    pub fn graft_work(&mut self, graft: &mut Graft, spent: Spent<'_>) -> Result<Option<u32>, Error> {
-        self.keep_move();
-        loop {
-            if let Some(branch) = self.run.session_mut().graft_slice(graft, SLICE)? {
-                return Ok(Some(branch.0));
-            }
-            if spent(self.run.session().cursor().position) {
-                return Ok(None);
-            }
         }
     }
 
     /// Calls `read` with the cursor at the end of a branch, then restores the cursor.
     pub fn glance<T>(&mut self, branch: u32, read: impl FnOnce(&mut Playback) -> T) -> Result<T, Error> {
-        let saved = self.run.session_mut().look_at_end(BranchId(branch))?;
-        let playing = std::mem::take(&mut self.transport.playing);
+        let saved = self.playback.run.session_mut().look_at_end(BranchId(branch))?;
+        let playing = std::mem::take(&mut self.playback.transport.playing);
         let (mut interventions, mut fault_log) = (Vec::new(), None);
-        self.run.swap_caches(&mut interventions, &mut fault_log);
-        self.run.branch_changed();
-        let seen = read(self);
-        self.run.session_mut().look_back(saved);
-        self.run.swap_caches(&mut interventions, &mut fault_log);
-        self.transport.playing = playing;
+        self.playback.run.swap_caches(&mut interventions, &mut fault_log);
+        self.playback.run.branch_changed();
+        let seen = read(self.playback);
+        self.playback.run.session_mut().look_back(saved);
+        self.playback.run.swap_caches(&mut interventions, &mut fault_log);
+        self.playback.transport.playing = playing;
         Ok(seen)
     }
 }

@@ -178,55 +178,61 @@ impl Texts for Stage<'_> {
     }
 }
 
-impl Playback {
+/// Reads the run into its [`LiveDiagram`], which it creates on first use.
+pub struct SpaceTime<'a> {
+    pub(crate) playback: &'a mut Playback,
+}
+
+impl SpaceTime<'_> {
     /// Reads at most `budget` new events into the diagram, and into its branch comparison if there is one.
-    pub fn space_time_follow(&mut self, budget: u32) -> Read {
-        let mut live = self.take_space_time();
-        let read = live.follow(self.run.session_mut(), budget);
-        self.space_time = Some(live);
+    pub fn follow(&mut self, budget: u32) -> Read {
+        let mut live = self.take();
+        let read = live.follow(self.playback.run.session_mut(), budget);
+        self.playback.space_time = Some(live);
         read
     }
 
     /// Reads the run into the diagram up to this event, or to its end.
-    pub fn read_space_time_through(&mut self, event: u32) {
+    pub fn read_through(&mut self, event: u32) {
         let mut read_before = None;
         loop {
-            let Read { read, .. } = self.space_time_follow(1_024);
+            let Read { read, .. } = self.follow(1_024);
             if read > u64::from(event) || read_before.replace(read) == Some(read) {
                 return;
             }
         }
     }
 
-    fn take_space_time(&mut self) -> Box<LiveDiagram> {
-        let context = *self.run.row_context();
-        let mut live = self.space_time.take().unwrap_or_else(|| Box::new(LiveDiagram::new(&context)));
+    fn take(&mut self) -> Box<LiveDiagram> {
+        let context = *self.playback.run.row_context();
+        let mut live = self.playback.space_time.take().unwrap_or_else(|| Box::new(LiveDiagram::new(&context)));
         // Two systems may give their nodes different names.
         if live.names != context.names.nodes {
             let fresh = LiveDiagram::new(&context);
             (live.run, live.names) = (fresh.run, fresh.names);
-            live.restart(self.run.session());
+            live.restart(self.playback.run.session());
         }
         live
     }
 
     /// Calls `work` with the graph, the diagram, the cursor and the run's texts.
-    pub fn with_space_time<T>(&mut self, work: impl FnOnce(&CausalGraph, &mut Diagram, Now, &dyn Texts) -> T) -> T {
-        let mut live = self.take_space_time();
-        let stage = self.stage();
+    pub fn with_diagram<T>(&mut self, work: impl FnOnce(&CausalGraph, &mut Diagram, Now, &dyn Texts) -> T) -> T {
+        let mut live = self.take();
+        let stage = self.playback.stage();
         let (graph, diagram) = live.parts();
         diagram.strip = !stage.chips().is_empty();
         let answer = work(graph, diagram, stage.now(), &stage);
-        self.space_time = Some(live);
+        self.playback.space_time = Some(live);
         answer
     }
 
     /// Starts comparing the diagram with another branch; `None` ends the comparison.
-    pub fn space_time_compare(&mut self, branch: Option<u32>) {
-        let mut live = self.take_space_time();
-        let named = |id: u32| self.run.branches().into_iter().find(|row| row.id == id).map(|row| (BranchId(id), row.name));
-        live.compare(self.run.session(), branch.and_then(named));
-        self.space_time = Some(live);
+    pub fn compare(&mut self, branch: Option<u32>) {
+        let mut live = self.take();
+        let named =
+            |id: u32| self.playback.run.branches().into_iter().find(|row| row.id == id).map(|row| (BranchId(id), row.name));
+        live.compare(self.playback.run.session(), branch.and_then(named));
+        self.playback.space_time = Some(live);
     }
 }
 

@@ -47,43 +47,33 @@ pub struct Arriving {
     graft: Option<Graft>,
 }
 
-impl Playback {
+/// Shrinks the actions that lead to a violation, and shows the result as a branch.
+pub struct Shortener<'a> {
+    pub(crate) playback: &'a mut Playback,
+}
+
+impl Shortener<'_> {
     /// Starts shrinking the violation of a property on the current branch; `None` if it is not violated there.
-    pub fn shortest(&mut self, property: &str) -> Option<Shrinker> {
-        self.halt();
-        self.run.session_mut().shortest(property)
+    pub fn begin(&mut self, property: &str) -> Option<Shrinker> {
+        self.playback.halt();
+        self.playback.run.session_mut().shortest(property)
     }
 
     /// Starts a branch for a shrunk failure.
-    pub fn shortened(&mut self, failure: Failure) -> Result<Arriving, Error> {
+    pub fn begin_branch(&mut self, failure: Failure) -> Result<Arriving, Error> {
         let name = BranchName::Shortest { property: failure.property, at_us: failure.at_us };
-        let graft = self.graft_unless_current(&failure.script, failure.at_us, name)?;
+        let graft = self.playback.grafter().begin_unless_current(&failure.script, failure.at_us, name)?;
         Ok(Arriving { failure, graft })
-    }
-
-    /// Starts a branch with this script; `None` if the current branch has the same actions up to `at_us`.
-    pub(crate) fn graft_unless_current(
-        &mut self,
-        script: &[Intervention],
-        at_us: u64,
-        name: BranchName,
-    ) -> Result<Option<Graft>, Error> {
-        let ours = self.run.session().plan().interventions;
-        if ours.starts_with(script) && ours.get(script.len()).is_none_or(|next| next.at.at_us > at_us) {
-            return Ok(None);
-        }
-        self.halt();
-        self.run.session().graft_begin(script.to_vec(), Some(name)).map(Some)
     }
 
     /// Continues the replay until the time budget is spent. Returns the failure's row once its branch exists.
     pub fn arrive(&mut self, arriving: &mut Arriving, spent: Spent<'_>) -> Result<Option<FailureRow>, Error> {
         let branch = match &mut arriving.graft {
-            None => Some(self.run.session().cursor().branch.0),
-            Some(graft) => self.graft_work(graft, spent)?,
+            None => Some(self.playback.run.session().cursor().branch.0),
+            Some(graft) => self.playback.grafter().work(graft, spent)?,
         };
         let Failure { property, position, at_us, .. } = arriving.failure;
-        let name = words::property_name(self.run.row_context().lang, property).to_owned();
+        let name = words::property_name(self.playback.run.row_context().lang, property).to_owned();
         Ok(branch.map(|branch| FailureRow { branch, event: position, at_us, property, name }))
     }
 }

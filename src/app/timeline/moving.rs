@@ -1,7 +1,7 @@
 //! Moves the actions of one press to another time of their script.
 //!
 //! The moved script is played as a *trial* (`session::trial`): a branch that is in the tree only while it is played or shown. A preview
-//! (`lab::playback::moves`) is one trial, and a `sweep` plays one per sample. Every call that adds a branch first keeps an open preview.
+//! (`lab::moves`) is one trial, and a `sweep` plays one per sample. Every call that adds a branch first keeps an open preview.
 //! `session::retimed` gives a lesson an ending when its steps' actions come at other times.
 
 use netsplit_base::ids::PlaceKind;

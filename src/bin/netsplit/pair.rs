@@ -3,7 +3,8 @@
 use super::run::{Arguments, standings, write_results};
 use super::{json_line, seconds};
 use netsplit_base::RunSide;
-use netsplit_lab::playback::{FigureRow, PairRow, Playback, RunRow};
+use netsplit_lab::playback::Playback;
+use netsplit_lab::rows::{FigureRow, PairRow, RunRow};
 use netsplit_lab::status::Status;
 use netsplit_shared_views::history::StandingRow;
 use serde::Serialize;

@@ -182,7 +182,7 @@ impl Exploration {
             if !opened.playback.run().is_branch(&plan) {
                 return Err(read.problem("other-run", "", &[]));
             }
-            match opened.playback.graft_finding(&plan.interventions, moment.at_us, property.as_deref()) {
+            match opened.playback.grafter().begin_finding(&plan.interventions, moment.at_us, property.as_deref()) {
                 Ok(graft) => Ok((graft, position)),
                 Err(error) => Err(opened.problem(&error)),
             }

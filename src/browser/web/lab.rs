@@ -256,7 +256,7 @@ impl OpenLab {
     /// The same on the compared branch; null if there is none or it does not fit.
     pub(super) fn link_there(&mut self) -> JsValue {
         let scenario = self.built_in_id().map(str::to_owned);
-        let link = self.playback.on_other(|lab| lab.link(scenario.as_deref()));
+        let link = self.playback.comparison().on_other(|lab| lab.link(scenario.as_deref()));
         link.and_then(|link| packed(&link, self).ok()).unwrap_or(JsValue::NULL)
     }
 

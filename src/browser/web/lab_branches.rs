@@ -6,8 +6,8 @@ use super::tools::tools;
 use netsplit_base::NodeId;
 use netsplit_json::Value;
 use netsplit_lab::call_rows::Acted;
-use netsplit_lab::playback::BranchList;
 use netsplit_lab::press::named_node;
+use netsplit_lab::rows::BranchList;
 use netsplit_scenario::compile;
 use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::{Action, Operation};
@@ -131,7 +131,7 @@ impl OpenLab {
     }
 
     pub(super) fn act_all(&mut self, actions: Vec<Action>) -> Fallible<Acted> {
-        let acted = self.playback.act_everywhere(actions);
+        let acted = self.playback.presser().act_everywhere(actions);
         self.remember_plan();
         acted
     }

@@ -26,8 +26,8 @@ impl Lab {
     pub fn compare(&self, #[wasm_bindgen(unchecked_param_type = "number | null")] branch: JsValue) -> JsValue {
         answer(self.with(|opened, read| {
             let branch = if is_absent(&branch) { None } else { Some(read.whole(&branch, "branch", u32::MAX.into())? as u32) };
-            opened.playback.compare(branch).map_err(|error| opened.problem(&error))?;
-            opened.playback.space_time_compare(branch);
+            opened.playback.comparison().set(branch).map_err(|error| opened.problem(&error))?;
+            opened.playback.space_time().compare(branch);
             Ok(JsValue::NULL)
         }))
     }
@@ -35,7 +35,7 @@ impl Lab {
     /// The compared branch and its cursor; null if there is none.
     #[wasm_bindgen(unchecked_return_type = "Compared | null")]
     pub fn compared(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.compared())
+        self.get(JsValue::NULL, |opened| opened.playback.comparison().row())
     }
 
     /// Like `link()`, for the compared branch; null if there is none or it does not fit in a link.
@@ -49,9 +49,9 @@ impl Lab {
     pub fn graft(&self, #[wasm_bindgen(unchecked_param_type = "Uint8Array")] link: JsValue) -> Promise {
         let begun = self.with(|opened, read| {
             let link = opened.link_of_this_run(read, &link)?;
-            opened.playback.learn_moves(&link);
+            opened.playback.mover().learn(&link);
             let Link { plan, branch, marks, .. } = link;
-            let graft = opened.playback.graft_begin(plan.interventions, branch).map_err(|error| opened.problem(&error))?;
+            let graft = opened.playback.grafter().begin(plan.interventions, branch).map_err(|error| opened.problem(&error))?;
             Ok((Some(graft), marks.events))
         });
         grafting(&self.opened, begun)
@@ -68,7 +68,7 @@ impl Lab {
         let begun = self.with(|opened, read| {
             let Link { plan, cursor, marks, .. } = opened.link_of_this_run(read, &link)?;
             let property = read.text_or_none(&property, "property")?;
-            let graft = opened.playback.graft_finding(&plan.interventions, cursor.at_us, property.as_deref());
+            let graft = opened.playback.grafter().begin_finding(&plan.interventions, cursor.at_us, property.as_deref());
             Ok((graft.map_err(|error| opened.problem(&error))?, marks.events))
         });
         grafting(&self.opened, begun)
@@ -101,6 +101,7 @@ impl Lab {
             let (view, theme, dpr) = view_options(read, &options, Naming::None)?;
             let seen = opened
                 .playback
+                .comparison()
                 .glance(branch, |lab| (lab.stage().bare_scene("cluster", &view), lab.run().recent(Level::Story, 1).pop()));
             let (scene, latest) = seen.map_err(|error| opened.problem(&error))?;
             if let Some(scene) = scene {
@@ -117,7 +118,7 @@ pub(super) fn grafting(lab: &Rc<RefCell<Option<OpenLab>>>, begun: Fallible<(Opti
     sliced(begun, move |(graft, event), spent| {
         with(&lab, |opened, _| {
             let branch = match graft {
-                Some(graft) => opened.playback.graft_work(graft, &mut |_| spent()).map_err(|error| opened.problem(&error))?,
+                Some(graft) => opened.playback.grafter().work(graft, &mut |_| spent()).map_err(|error| opened.problem(&error))?,
                 None => Some(opened.playback.run().session().cursor().branch.0),
             };
             Ok(branch.map(|branch| row(&Grafted { branch, event: *event })))

@@ -208,7 +208,7 @@ impl OpenLab {
                 lab.with_focus(run, |lab| draw(lab, &options))
             }
         };
-        let scene = if there { self.playback.on_other(draw).flatten() } else { draw(&mut self.playback) };
+        let scene = if there { self.playback.comparison().on_other(draw).flatten() } else { draw(&mut self.playback) };
         let scene =
             scene.ok_or_else(|| read.problem("bad-choice", "view", &[("choices", &self.playback.run().views().join(", "))]))?;
         Ok(Picture { scene, theme, dpr })

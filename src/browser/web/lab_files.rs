@@ -5,7 +5,7 @@ use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab};
 use super::tools::read_lesson;
 use netsplit_lab::call_rows::{RunWithLesson, ScenarioFile};
-use netsplit_lab::playback::LessonForm;
+use netsplit_lab::rows::LessonForm;
 use netsplit_lab::verification::{VerifyOptions, verify_file};
 use netsplit_scenario::schema::Scenario;
 use netsplit_scenario::{Compiled, Diagnostic, file, library, write};

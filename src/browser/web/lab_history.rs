@@ -89,6 +89,7 @@ impl OpenLab {
             return Ok(self.playback.with_focus(run, work));
         }
         self.playback
+            .comparison()
             .on_other(|lab| lab.with_focus(run, work))
             .ok_or_else(|| read.problem("bad-choice", "options.there", &[("choices", "false")]))
     }

@@ -67,7 +67,7 @@ impl Lab {
     /// The reader's actions that no step of the lesson asks for, with their result and repair; null if there are none.
     #[wasm_bindgen(unchecked_return_type = "Experiment | null")]
     pub fn experiment(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.experiment())
+        self.get(JsValue::NULL, |opened| opened.playback.experiment().row())
     }
 
     /// The times that a view over time shows in this lesson without `options.span`, in microseconds. Null if the view chooses them.

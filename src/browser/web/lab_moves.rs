@@ -8,7 +8,7 @@ use super::lab_time::aborted;
 use super::promises::sliced;
 use js_sys::{Function, Promise};
 use netsplit_json::SAFE_INTEGER_MAX;
-use netsplit_lab::playback::{PendingMove, Sweep, SweepOptions};
+use netsplit_lab::moves::{MoveOptions, PendingMove, Sweep, SweepOptions};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -38,7 +38,7 @@ impl Lab {
     /// Your faults, repairs and requests on this branch, with the times to which they can move. The actions of one press share a row.
     #[wasm_bindgen(unchecked_return_type = "Movable[]")]
     pub fn movable(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.movable())
+        self.get(empty_list(), |opened| opened.playback.moves().movable())
     }
 
     /// Pauses, and shows the run in which the actions of a `movable` row happen at the allowed time nearest to `at_us`. The cursor
@@ -69,7 +69,7 @@ impl Lab {
     #[wasm_bindgen(js_name = cancelMove)]
     pub fn cancel_move(&self) {
         let _ = self.with(|opened, _| {
-            opened.playback.cancel_move();
+            opened.playback.mover().cancel();
             opened.remember_plan();
             Ok(())
         });
@@ -88,7 +88,7 @@ impl Lab {
             let signal = read.signal(&options)?;
             let listener = progress_listener(read, &options)?;
             let ids = action_ids(read, &ids)?;
-            let sweep = opened.playback.sweep_begin(&ids, sweep_options(read, &options)?)?;
+            let sweep = opened.playback.sweeper().begin(&ids, sweep_options(read, &options)?)?;
             Ok(SweepJob { sweep, signal, listener })
         });
         let lab = Rc::clone(&self.opened);
@@ -104,7 +104,7 @@ impl Lab {
             let until_us = optional_number(read, options, "until_us", SAFE_INTEGER_MAX)?;
             let limit_us = optional_number(read, options, "limit_us", SAFE_INTEGER_MAX)?;
             let ids = action_ids(read, ids)?;
-            let pending = opened.playback.move_within_begin(&ids, at_us, is_kept, until_us, limit_us)?;
+            let pending = opened.playback.mover().begin(&ids, at_us, MoveOptions { is_kept, until_us, limit_us })?;
             Ok(MoveJob { pending, signal })
         });
         let lab = Rc::clone(&self.opened);
@@ -121,7 +121,7 @@ impl SweepJob {
             if is_aborted {
                 return Err(read.problem("aborted", "", &[]));
             }
-            opened.playback.sweep_work(&mut self.sweep, &mut |_| spent())
+            opened.playback.sweeper().work(&mut self.sweep, &mut |_| spent())
         })?;
         if let Some(listener) = &self.listener
             && self.sweep.samples() > samples_before
@@ -140,7 +140,7 @@ impl MoveJob {
             if aborted(&self.signal) {
                 return Err(read.problem("aborted", "", &[]));
             }
-            let Some(moved) = opened.playback.move_work(&mut self.pending, &mut |_| spent())? else { return Ok(None) };
+            let Some(moved) = opened.playback.mover().work(&mut self.pending, &mut |_| spent())? else { return Ok(None) };
             opened.remember_plan();
             Ok(Some(row(&moved)))
         })

@@ -7,9 +7,9 @@ use super::lab_time::TICK_MS;
 use super::promises::{now_ms, stopwatch};
 use netsplit_base::{Level, NodeId};
 use netsplit_json::Value;
-use netsplit_lab::cue::{Cue, Cued, StopsRow};
-use netsplit_lab::playback::{BranchList, FamousFailurePhase};
+use netsplit_lab::narrator::{Cue, Cued, StopsRow};
 use netsplit_lab::press::{Chosen, Context, Intent, Limits, named_node};
+use netsplit_lab::rows::{BranchList, FamousFailurePhase};
 use netsplit_sim::plan::Action;
 use std::rc::Rc;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -28,7 +28,7 @@ impl Lab {
         answer(self.with(|opened, read| {
             let intent = opened.read_intent(&read.untyped(&intent, "intent")?)?;
             let backs_up = read.property(&options, "backs_up", "options")?.is_truthy();
-            let mut pressed = opened.playback.press(intent, &context(read, &options)?)?;
+            let mut pressed = opened.playback.presser().press(intent, &context(read, &options)?)?;
             if let Some(opens) = &mut pressed.opens {
                 opens.lesson = opened.own_text().map(str::to_owned);
             }
@@ -50,7 +50,7 @@ impl Lab {
     ) -> JsValue {
         answer(self.with(|opened, read| {
             let intent = opened.read_intent(&read.untyped(&intent, "intent")?)?;
-            opened.playback.check_press(intent, &context(read, &options)?)?;
+            opened.playback.presser().check_press(intent, &context(read, &options)?)?;
             Ok(JsValue::NULL)
         }))
     }
@@ -72,7 +72,8 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "Cue")] cue: JsValue,
         #[wasm_bindgen(unchecked_optional_param_type = "CueOptions")] options: JsValue,
     ) -> JsValue {
-        let cued = self.with(|opened, read| Ok(opened.playback.cue(read_cue(read, &cue, &options)?, &context(read, &options)?)));
+        let cued = self
+            .with(|opened, read| Ok(opened.playback.narrator().cue(read_cue(read, &cue, &options)?, &context(read, &options)?)));
         row(&cued.unwrap_or_default())
     }
 
@@ -82,7 +83,7 @@ impl Lab {
         self.get(row(&Cued::default()), |opened| {
             let mut spent = stopwatch(TICK_MS);
             let panic_context = Rc::clone(&opened.panic_context);
-            opened.playback.advance(elapsed_ms.as_f64().unwrap_or(0.0), now_ms(), &mut |event| {
+            opened.playback.narrator().advance(elapsed_ms.as_f64().unwrap_or(0.0), now_ms(), &mut |event| {
                 panic_context.event.set(event);
                 spent()
             })
@@ -92,13 +93,13 @@ impl Lab {
     /// What the playback of `cue` waits for.
     #[wasm_bindgen(unchecked_return_type = "Stops")]
     pub fn stops(&self) -> JsValue {
-        self.get(row(&StopsRow::default()), |opened| opened.playback.stops())
+        self.get(row(&StopsRow::default()), |opened| opened.playback.narrator().stops())
     }
 
     /// Whether there is a move or a press to undo within an embed's limits.
     #[wasm_bindgen(js_name = canUndo)]
     pub fn can_undo(&self, #[wasm_bindgen(unchecked_param_type = "PressOptions")] options: JsValue) -> bool {
-        self.with(|opened, read| Ok(opened.playback.can_undo(&context(read, &options)?.limits))).unwrap_or(false)
+        self.with(|opened, read| Ok(opened.playback.presser().can_undo(&context(read, &options)?.limits))).unwrap_or(false)
     }
 
     /// Whether a press may take these actions. With `at_us`, it only asks the embed's limits, for that time.
@@ -114,7 +115,7 @@ impl Lab {
             let branch = opened.playback.run().session().cursor().branch;
             Ok(match at_us.as_f64() {
                 Some(at_us) => context.limits.allow(&actions, at_us as u64, opened.playback.run().session().script_on(branch)),
-                None => opened.playback.admit(&actions, &context).is_ok(),
+                None => opened.playback.presser().admit(&actions, &context).is_ok(),
             })
         });
         admits.unwrap_or(false)
@@ -123,7 +124,7 @@ impl Lab {
     /// The step whose button takes its actions now; null if there is none.
     #[wasm_bindgen(js_name = dueStep, unchecked_return_type = "DueStep | null")]
     pub fn due_step(&self, #[wasm_bindgen(unchecked_param_type = "PressOptions")] options: JsValue) -> JsValue {
-        self.with(|opened, read| Ok(row(&opened.playback.due_step(&context(read, &options)?)))).unwrap_or(JsValue::NULL)
+        self.with(|opened, read| Ok(row(&opened.playback.presser().due_step(&context(read, &options)?)))).unwrap_or(JsValue::NULL)
     }
 
     /// Whether the run has only one branch, which is a famous failure.

@@ -2,7 +2,7 @@
 
 use super::answers::row;
 use super::lab::{Lab, empty_list};
-use netsplit_lab::playback::ProgramLog;
+use netsplit_lab::rows::ProgramLog;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

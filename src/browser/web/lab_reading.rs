@@ -8,7 +8,7 @@ use js_sys::Promise;
 use netsplit_base::{Level, NodeId};
 use netsplit_json::SAFE_INTEGER_MAX;
 use netsplit_lab::call_rows::StepState;
-use netsplit_lab::playback::TimeBarRow;
+use netsplit_lab::rows::TimeBarRow;
 use netsplit_scenario::predicate::Shown;
 use netsplit_shared_views::rows;
 use std::rc::Rc;

@@ -29,7 +29,7 @@ impl Lab {
         let begun = self.with(|opened, read| {
             let signal = read.signal(&options)?;
             let id = read.text(&property, "property")?;
-            let shortest = opened.playback.shortest(&id);
+            let shortest = opened.playback.shortener().begin(&id);
             let shortest = shortest.ok_or_else(|| read.problem("not-fallen", "property", &[("property", &id)]))?;
             Ok((shortest, signal))
         });
@@ -61,7 +61,7 @@ fn shortest_slice(
     while arriving.is_none() {
         if shortest.slice(SLICE) {
             let best = shortest.best().clone();
-            *arriving = Some(with_problem(opened, |opened| opened.playback.shortened(best))?);
+            *arriving = Some(with_problem(opened, |opened| opened.playback.shortener().begin_branch(best))?);
         } else if spent() {
             return Ok(None);
         }
@@ -77,7 +77,7 @@ fn arrive(
     spent: &mut dyn FnMut() -> bool,
 ) -> Fallible<Option<FailureRow>> {
     let Some(arriving) = arriving else { return Ok(None) };
-    with_problem(opened, |opened| opened.playback.arrive(arriving, &mut |_| spent()))
+    with_problem(opened, |opened| opened.playback.shortener().arrive(arriving, &mut |_| spent()))
 }
 
 fn with_problem<T>(opened: &mut OpenLab, work: impl FnOnce(&mut OpenLab) -> Result<T, Error>) -> Fallible<T> {

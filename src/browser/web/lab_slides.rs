@@ -13,7 +13,7 @@ use super::stills::with_size;
 use js_sys::{Array, Function, Object, Promise, Uint8Array};
 use netsplit_drawing::layout::Naming;
 use netsplit_json::SAFE_INTEGER_MAX;
-use netsplit_lab::playback::{Deck, DeckOptions, PendingDeck, Slide};
+use netsplit_lab::rows::{Deck, DeckOptions, PendingDeck, Slide};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::wasm_bindgen;

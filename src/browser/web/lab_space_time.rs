@@ -20,7 +20,7 @@ impl Lab {
     /// Reads the run into the diagram up to this event. The call that follows reports an unavailable lab.
     pub(super) fn read_through(&self, event: u32) {
         let _ = self.with(|opened, _| {
-            opened.playback.read_space_time_through(event);
+            opened.playback.space_time().read_through(event);
             Ok(())
         });
     }
@@ -30,7 +30,7 @@ impl Lab {
         work: impl FnOnce(Arguments, &CausalGraph, &mut Diagram, Option<Now>, &dyn Texts) -> Fallible<T>,
     ) -> Fallible<T> {
         self.with(|opened, read| {
-            opened.playback.with_space_time(|graph, diagram, now, texts| work(read, graph, diagram, Some(now), texts))
+            opened.playback.space_time().with_diagram(|graph, diagram, now, texts| work(read, graph, diagram, Some(now), texts))
         })
     }
 }
@@ -43,7 +43,7 @@ impl Lab {
         answer(self.with(|opened, _| {
             let mut spent = stopwatch(SLICE_MS);
             loop {
-                let read = opened.playback.space_time_follow(SLICE);
+                let read = opened.playback.space_time().follow(SLICE);
                 if read.is_whole() || spent() {
                     let Read { read, all, compared } = read;
                     return Ok(row(&SpaceTimeRead { read, all, drawn: read, compared }));
@@ -62,7 +62,7 @@ impl Lab {
                 let unknown = netsplit_timeline::Error::NoSuchBranch(netsplit_timeline::BranchId(unknown));
                 return Err(opened.problem(&unknown));
             }
-            opened.playback.space_time_compare(branch);
+            opened.playback.space_time().compare(branch);
             Ok(JsValue::NULL)
         }))
     }
@@ -71,7 +71,7 @@ impl Lab {
     #[wasm_bindgen(js_name = spaceTimeDiff, unchecked_return_type = "SpaceTimeDiff | null")]
     pub fn space_time_diff(&self) -> JsValue {
         let diff = self.with(|opened, _| {
-            Ok(opened.playback.with_space_time(|_, diagram, _, _| {
+            Ok(opened.playback.space_time().with_diagram(|_, diagram, _, _| {
                 let known = diagram.compared.as_ref().map(|compared| &compared.differences).filter(|known| known.is_known());
                 known.map_or(JsValue::NULL, |known| {
                     let [only_here, only_there] = Side::BOTH.map(|side| known.only(side).len());

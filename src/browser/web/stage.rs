@@ -6,7 +6,7 @@ use super::lab::Lab;
 use super::lab_drawing::view_options;
 use netsplit_base::NodeId;
 use netsplit_drawing::layout::Naming;
-use netsplit_lab::playback::NodeCounts;
+use netsplit_lab::rows::NodeCounts;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

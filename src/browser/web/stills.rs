@@ -14,7 +14,8 @@ use netsplit_drawing::layout::{Naming, ViewOptions};
 use netsplit_drawing::scene::Scene;
 use netsplit_drawing::still::{Still, stage_size};
 use netsplit_json::{Map, Value};
-use netsplit_lab::playback::{Playback, StillCaption};
+use netsplit_lab::playback::Playback;
+use netsplit_lab::stills::StillCaption;
 use netsplit_shared_views::space_time::DiagramOptions;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -79,9 +80,9 @@ impl OpenLab {
         let span = self.span_for(read, view, options)?;
         let options = ViewOptions { span, ..view_options(read, options, Naming::Full)?.0 };
         if view == "history" {
-            return Ok(self.playback.history_still(history.model, history.position, &options, StillCaption::Drawn));
+            return Ok(self.playback.stills().of_history(history.model, history.position, &options, StillCaption::Drawn));
         }
-        Ok(self.playback.still(view, &options, StillCaption::Drawn))
+        Ok(self.playback.stills().of_view(view, &options, StillCaption::Drawn))
     }
 
     fn diagram_still(&mut self, read: Arguments, look: &JsValue) -> Fallible<Option<Still>> {
@@ -91,7 +92,7 @@ impl OpenLab {
         }
         let look = diagram_look(read, look)?;
         let draw = |lab: &mut Playback, stage: &ViewOptions| diagram_scene(lab, &look, stage);
-        Ok(self.playback.still_by("space-time", &ViewOptions::default(), StillCaption::Drawn, &draw))
+        Ok(self.playback.stills().drawn_by("space-time", &ViewOptions::default(), StillCaption::Drawn, &draw))
     }
 }
 
@@ -100,8 +101,8 @@ fn diagram_scene(lab: &mut Playback, look: &DiagramOptions, stage: &ViewOptions)
         return lab.stage().side_by_side("space-time", stage, &|half| Some(lab.stage().space_time_scene(&on_stage(look, half))));
     }
     let look = on_stage(look, stage);
-    lab.read_space_time_through(u32::MAX);
-    lab.with_space_time(|graph, diagram, now, texts| {
+    lab.space_time().read_through(u32::MAX);
+    lab.space_time().with_diagram(|graph, diagram, now, texts| {
         diagram.prepare(graph, &look, &mut || false);
         Some(diagram.scene(graph, &look, Some(now), texts))
     })

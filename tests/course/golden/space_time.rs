@@ -26,9 +26,9 @@ fn look(width: f64, height: f64) -> DiagramOptions {
 
 /// The picture of all that was read.
 fn picture(playback: &mut Playback, look: &DiagramOptions, theme: Theme) -> String {
-    let read = playback.space_time_follow(u32::MAX);
+    let read = playback.space_time().follow(u32::MAX);
     assert_eq!(read.read, read.all, "all of the run is read");
-    let scene = playback.with_space_time(|graph, diagram, now, texts| diagram.scene(graph, look, Some(now), texts));
+    let scene = playback.space_time().with_diagram(|graph, diagram, now, texts| diagram.scene(graph, look, Some(now), texts));
     to_svg(&scene, theme.palette())
 }
 
@@ -54,22 +54,22 @@ fn a_run_is_drawn_along_time() {
 #[test]
 fn cones_and_the_shortest_chain_are_drawn() {
     let mut playback = playback("clock/vectors-tell", 5_000_000);
-    playback.space_time_follow(u32::MAX);
-    let (first, last) = playback.with_space_time(|graph, _, _, _| {
+    playback.space_time().follow(u32::MAX);
+    let (first, last) = playback.space_time().with_diagram(|graph, _, _, _| {
         let cones = |event| netsplit_timeline::causal_graph::cone::Cones::of(graph, event);
         let last = (0..graph.len()).max_by_key(|event| cones(*event).map(|cones| cones.sizes(graph).0)).expect("events");
         (graph.edges().incoming(last).filter_map(|n| graph.edges().get(n)).map(|edge| edge.from).next().unwrap_or(0), last)
     });
     let chosen = DiagramOptions { selected: Some(first), other: Some(last), ..look(900.0, 420.0) };
     golden("space-time-chain", &picture(&mut playback, &chosen, Theme::Light));
-    let links = playback.with_space_time(|_, diagram, _, _| diagram.chain().map(<[_]>::len));
+    let links = playback.space_time().with_diagram(|_, diagram, _, _| diagram.chain().map(<[_]>::len));
     assert!(links.is_some_and(|links| links >= 2), "there is a chain");
 }
 
 #[test]
 fn two_branches_are_compared() {
     let mut playback = playback("raft/leader-crash", 700_000);
-    playback.space_time_follow(u32::MAX);
+    playback.space_time().follow(u32::MAX);
     let job = playback.seek_time(560_000);
     playback.work(&mut |_| false);
     assert!(!matches!(playback.job(job), JobState::Working));
@@ -79,8 +79,8 @@ fn two_branches_are_compared() {
     assert!(!matches!(playback.job(job), JobState::Working));
     let others: Vec<u32> = playback.run().branches().iter().filter(|row| !row.current).map(|row| row.id).collect();
     assert_eq!(others.len(), 1, "the old future is kept");
-    playback.space_time_follow(u32::MAX);
-    playback.space_time_compare(others.first().copied());
+    playback.space_time().follow(u32::MAX);
+    playback.space_time().compare(others.first().copied());
     let window = DiagramOptions { window: (480_000.0, 720_000.0), ..look(900.0, 480.0) };
     golden("space-time-branches", &picture(&mut playback, &window, Theme::Light));
     let (first, [here, there]) = differences(&mut playback).expect("both are read");
@@ -89,7 +89,7 @@ fn two_branches_are_compared() {
 
 /// The first difference of the branches that are compared, and the events that only one has; `None` until both are read.
 fn differences(playback: &mut Playback) -> Option<(Option<u32>, [Vec<u32>; 2])> {
-    playback.with_space_time(|_, diagram, _, _| {
+    playback.space_time().with_diagram(|_, diagram, _, _| {
         let known = diagram.compared.as_ref().map(|compared| &compared.differences).filter(|known| known.is_known())?;
         let only = |side| known.only(side).iter().map(|only| only.event).collect();
         Some((known.first(), Side::BOTH.map(only)))
@@ -99,7 +99,7 @@ fn differences(playback: &mut Playback) -> Option<(Option<u32>, [Vec<u32>; 2])> 
 /// Compares in slices; every slice executes at most its budget of either branch. Returns what is found, and the slices.
 fn compared_in_slices(playback: &mut Playback, budget: u32) -> ((Option<u32>, [Vec<u32>; 2]), u32) {
     let mut slices = 1;
-    while !playback.space_time_follow(budget).is_whole() {
+    while !playback.space_time().follow(budget).is_whole() {
         slices += 1;
     }
     (differences(playback).expect("both are read"), slices)
@@ -117,11 +117,11 @@ fn branches_are_compared_in_slices_as_in_one_piece_and_go_on_where_they_stood() 
         seek(&mut playback, 560_000);
         playback.act(Action::Crash(NodeId(1))).expect("a server can crash");
         seek(&mut playback, 700_000);
-        playback.space_time_follow(u32::MAX);
+        playback.space_time().follow(u32::MAX);
         playback
     };
     let anew = |playback: &mut Playback, other: u32| {
-        playback.space_time_compare(Some(other));
+        playback.space_time().compare(Some(other));
         assert_eq!(differences(playback), None, "nothing is known yet");
         compared_in_slices(playback, u32::MAX).0
     };
@@ -133,7 +133,7 @@ fn branches_are_compared_in_slices_as_in_one_piece_and_go_on_where_they_stood() 
     assert!(early != late && late.0 == early.0 && late.1.iter().all(|only| only.len() > 5));
     for budget in [1, 7, 300] {
         let mut playback = forked();
-        playback.space_time_compare(Some(0));
+        playback.space_time().compare(Some(0));
         let (found, slices) = compared_in_slices(&mut playback, budget);
         assert!(
             found == early && slices > playback.run().session().event_count() as u32 / 4 / budget,
@@ -150,8 +150,8 @@ fn branches_are_compared_in_slices_as_in_one_piece_and_go_on_where_they_stood() 
         assert_eq!(compared_in_slices(&mut playback, budget), (late.clone(), 1));
         // Seen from the other branch, which is not compared with anything yet.
         playback.switch_branch(0).expect("the original");
-        assert!(playback.space_time_follow(u32::MAX).is_whole() && differences(&mut playback).is_none());
-        playback.space_time_compare(Some(1));
+        assert!(playback.space_time().follow(u32::MAX).is_whole() && differences(&mut playback).is_none());
+        playback.space_time().compare(Some(1));
         let ((first, [here, there]), _) = compared_in_slices(&mut playback, budget);
         assert_eq!((first, [there, here]), late);
     }
@@ -173,13 +173,14 @@ fn branches_that_differ_only_in_what_messages_carry_are_told_apart() {
         playback.act(Action::Request { client: NodeId(3), operation }).expect("it can ask");
         seek(&mut playback, 1_000_000);
     }
-    playback.space_time_follow(u32::MAX);
+    playback.space_time().follow(u32::MAX);
     let other = playback.run().branches().iter().filter(|row| !row.current).map(|row| row.id).max();
-    playback.space_time_compare(other);
-    playback.space_time_follow(u32::MAX);
+    playback.space_time().compare(other);
+    playback.space_time().follow(u32::MAX);
     let (first, [here, there]) = differences(&mut playback).expect("both are read");
-    let messages =
-        playback.with_space_time(|graph, _, _, _| here.iter().filter(|event| graph.kind_of(**event) == Kind::Delivered).count());
+    let messages = playback
+        .space_time()
+        .with_diagram(|graph, _, _, _| here.iter().filter(|event| graph.kind_of(**event) == Kind::Delivered).count());
     assert!(first.is_some() && here == there, "event for event the same: {here:?}, {there:?}");
     assert!(messages >= 3, "what S1 was told, and what it told the others: {here:?}");
 }
@@ -233,9 +234,9 @@ fn the_axis_has_ticks_only_where_events_can_be() {
 #[test]
 fn hit_testing_finds_shapes_where_they_are_drawn() {
     let mut playback = playback("raft/leader-crash", 500_000);
-    playback.space_time_follow(u32::MAX);
+    playback.space_time().follow(u32::MAX);
     let look = look(1_400.0, 600.0);
-    playback.with_space_time(|graph, diagram, now, texts| {
+    playback.space_time().with_diagram(|graph, diagram, now, texts| {
         assert_eq!(diagram.detail(graph, &look), Detail::Single);
         let scene = diagram.scene(graph, &look, Some(now), texts);
         let mut found = 0;

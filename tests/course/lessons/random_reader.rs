@@ -5,7 +5,8 @@ use crate::support::lab::session_of;
 use crate::support::scenarios::{built_in, is_walkthrough};
 use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence};
-use netsplit_lab::playback::{PauseOn, Playback, SPEED_MAX, StoryRow};
+use netsplit_lab::playback::{PauseOn, Playback, SPEED_MAX};
+use netsplit_lab::rows::StoryRow;
 use netsplit_scenario::schema::Scenario;
 use netsplit_scenario::verify::with_steps;
 use netsplit_scenario::{Compiled, file, library, predicate, verify, write};
@@ -115,9 +116,9 @@ impl<'a> Reader<'a> {
     }
 
     fn undo_experiment(&mut self) {
-        self.lab.undo_experiment().expect("there is an experiment");
+        self.lab.experiment().undo().expect("there is an experiment");
         self.work();
-        assert_eq!(self.lab.experiment(), None, "{}", self.written.id);
+        assert_eq!(self.lab.experiment().row(), None, "{}", self.written.id);
     }
 
     fn switch(&mut self, switch: usize, option: usize) {
@@ -362,14 +363,14 @@ fn add_an_extra_fault(written: &Scenario, scenario: &Compiled) {
         [(Action::Crash(node), "crashed"), (Action::Pause(node), "paused"), (Action::Cut(Cut::Isolate(node)), "isolated")];
     faults.rotate_left(dice.range(0, 2) as usize);
     // A fault may be impossible, or be the action of a step.
-    let is_extra = |(fault, _): &(Action, &str)| reader.lab.act(fault.clone()).is_ok() && reader.lab.experiment().is_some();
+    let is_extra = |(fault, _): &(Action, &str)| reader.lab.act(fault.clone()).is_ok() && reader.lab.experiment().row().is_some();
     let (fault, verb) = faults.into_iter().find(is_extra).expect("one of them is an extra fault");
-    let named = reader.lab.experiment().expect("it was just found");
+    let named = reader.lab.experiment().row().expect("it was just found");
     assert!(named.text.starts_with(&format!("You also {verb} ")) && named.actions == [fault], "{id}: {named:?}");
     assert!(named.repair.is_some() && !named.repair_text.is_empty(), "{id}: {named:?}");
     let story = reader.press_on();
     // A step whose action the fault has made impossible leads back to before the fault.
-    if let Some(experiment) = reader.lab.experiment() {
+    if let Some(experiment) = reader.lab.experiment().row() {
         assert!(story.ending.is_some() || !experiment.measured.is_empty(), "{id}: {experiment:?}");
         if let Some(repair) = experiment.repair.filter(|_| experiment.repair_leads_on) {
             reader.lab.act(repair).expect("the repair is possible");
@@ -398,11 +399,11 @@ fn a_blocked_step_is_given_up_within_seconds_and_says_what_happened() {
         reader.play(100 * scenario.lesson.pace_us_per_ms, true);
     }
     assert!(reader.lab.cursor().at_us < 5_500 * scenario.lesson.pace_us_per_ms, "it plays for about 5 s");
-    let stuck = reader.lab.experiment().expect("the crash is no step's");
+    let stuck = reader.lab.experiment().row().expect("the crash is no step's");
     assert_eq!((&*stuck.text, &*stuck.repair_text, stuck.repair_leads_on), ("You also crashed A1.", "Restart A1", false));
     assert!(stuck.measured.starts_with("Paris is chosen"), "{stuck:?}");
     reader.lab.run_mut().set_lang(Lang::De);
-    assert_eq!(reader.lab.experiment().expect("it stays").text, "Sie haben außerdem A1 abstürzen lassen.");
+    assert_eq!(reader.lab.experiment().row().expect("it stays").text, "Sie haben außerdem A1 abstürzen lassen.");
 }
 
 #[test]
@@ -414,14 +415,14 @@ fn a_repair_is_offered_until_it_is_made_and_may_unblock_the_step() {
     for fault in [Action::Crash(a1), Action::Cut(Cut::Isolate(a1)), slow, hold, Action::Clock { node: a1, act: jump }] {
         let mut reader = Reader::new(written, &scenario, &scenario.plan);
         reader.lab.act(fault.clone()).expect("it is possible");
-        let repair = reader.lab.experiment().and_then(|experiment| experiment.repair).expect("it has a repair");
+        let repair = reader.lab.experiment().row().and_then(|experiment| experiment.repair).expect("it has a repair");
         reader.lab.act(repair).expect("it is possible");
-        assert_eq!(reader.lab.experiment().expect("both are named").repair, None, "{fault:?}");
+        assert_eq!(reader.lab.experiment().row().expect("both are named").repair, None, "{fault:?}");
     }
     let mut reader = Reader::new(written, &scenario, &scenario.plan);
     reader.lab.act(Action::Pause(a1)).expect("A1 runs");
     assert_eq!(reader.press_on().next, NextMove::Stuck);
-    assert!(reader.lab.experiment().is_some_and(|stuck| stuck.repair_text == "Resume A1" && stuck.repair_leads_on));
+    assert!(reader.lab.experiment().row().is_some_and(|stuck| stuck.repair_text == "Resume A1" && stuck.repair_leads_on));
 }
 
 #[test]
@@ -441,7 +442,7 @@ fn a_fault_from_a_systems_board_is_repaired_by_its_switch() {
         other => panic!("{other:?} is no action"),
     };
     reader.lab.act(change(&reader)).expect("it is possible");
-    assert_eq!(reader.lab.experiment().and_then(|experiment| experiment.repair), Some(change(&reader)));
+    assert_eq!(reader.lab.experiment().row().and_then(|experiment| experiment.repair), Some(change(&reader)));
 }
 
 #[test]
@@ -449,10 +450,10 @@ fn an_action_after_the_ending_keeps_it_and_adds_the_present_outcome() {
     let (written, scenario) = written_and_compiled("commit/coordinator-crashes");
     let mut reader = Reader::new(written, &scenario, &scenario.plan);
     let ending = reader.finish();
-    assert_eq!(reader.lab.experiment(), None);
+    assert_eq!(reader.lab.experiment().row(), None);
     reader.lab.act(Action::Restart { node: NodeId(0), empty: false }).expect("C is down");
     reader.seek(scenario.lesson.end_us);
-    let later = reader.lab.experiment().expect("the restart is no step's");
+    let later = reader.lab.experiment().row().expect("the restart is no step's");
     assert!(later.after_ending && later.text == "You also restarted C.", "{later:?}");
     assert!(later.measured.starts_with("All participants have committed"), "{later:?}");
     reader.undo_experiment();

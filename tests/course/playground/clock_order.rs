@@ -66,8 +66,8 @@ fn comparison(lab: &Playback, a: EventId, b: EventId) -> String {
 
 /// Tests both cones and the chain of each pair of events.
 fn assert_graph_agrees(lab: &mut Playback, events: &[Stamped], case: &str) {
-    lab.read_space_time_through(u32::MAX);
-    lab.with_space_time(|graph, _, _, _| {
+    lab.space_time().read_through(u32::MAX);
+    lab.space_time().with_diagram(|graph, _, _, _| {
         let cones = Vec::from_iter(events.iter().map(|event| Cones::of(graph, event.n).expect("it is of a process")));
         for (index, later) in events.iter().enumerate() {
             for (earlier, of_earlier) in events[..index].iter().zip(&cones) {

@@ -2,7 +2,7 @@
 
 use super::presses::{open, press, seek};
 use netsplit_base::Level;
-use netsplit_lab::cue::{Caption, Cue, Cued};
+use netsplit_lab::narrator::{Caption, Cue, Cued};
 use netsplit_lab::playback::Playback;
 use netsplit_lab::press::Context;
 use netsplit_words::Lang;
@@ -10,7 +10,7 @@ use netsplit_words::Lang;
 const FRAME_MS: f64 = 16.0;
 
 fn cue(lab: &mut Playback, cue: Cue) -> Cued {
-    lab.cue(cue, &Context { waits_for_steps: true, ..Context::default() })
+    lab.narrator().cue(cue, &Context { waits_for_steps: true, ..Context::default() })
 }
 
 /// Plays until a pause, but at most for this real time. Returns each new caption with the real time at which it appeared.
@@ -19,7 +19,7 @@ fn watch(lab: &mut Playback, for_ms: f64) -> Vec<(f64, Caption)> {
     let mut now_ms = 0.0;
     while lab.cursor().playing && now_ms < for_ms {
         now_ms += FRAME_MS;
-        captions.extend(lab.advance(FRAME_MS, now_ms, &mut |_| false).caption.map(|caption| (now_ms, caption)));
+        captions.extend(lab.narrator().advance(FRAME_MS, now_ms, &mut |_| false).caption.map(|caption| (now_ms, caption)));
     }
     captions
 }
@@ -43,7 +43,7 @@ fn a_new_leader_is_told_although_a_commit_follows_in_its_frame() {
     let mut lab = open("lock/raft-leader-crash", None, Lang::En);
     lab.set_speed(1000.0);
     press(&mut lab, "crash S3");
-    lab.cue(Cue::Play, &Context::default());
+    lab.narrator().cue(Cue::Play, &Context::default());
     assert!(watch(&mut lab, 5000.0).iter().any(|(_, caption)| caption.text.contains("becomes leader")));
 }
 
@@ -57,7 +57,7 @@ fn each_step_ends_in_a_pause_and_the_last_with_the_lessons_sentence() {
         }
         press(&mut lab, &format!("step {}", step + 1));
         captions = watch(&mut lab, 200_000.0);
-        assert_eq!((lab.cursor().playing, lab.stops().watched), (false, None), "step {step}");
+        assert_eq!((lab.cursor().playing, lab.narrator().stops().watched), (false, None), "step {step}");
     }
     let story = lab.story().expect("it is a lesson");
     assert!(story.ending.is_some());
@@ -68,7 +68,7 @@ fn each_step_ends_in_a_pause_and_the_last_with_the_lessons_sentence() {
 fn play_waits_where_a_step_is_due_until_the_reader_insists() {
     let mut lab = open("lock/pause-unfenced", None, Lang::En);
     assert!(cue(&mut lab, Cue::Play).is_held);
-    assert!(lab.stops().is_held && !lab.cursor().playing);
+    assert!(lab.narrator().stops().is_held && !lab.cursor().playing);
     assert!(cue(&mut lab, Cue::Play).cursor.playing);
 }
 

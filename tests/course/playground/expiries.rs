@@ -6,7 +6,8 @@ use super::service::{await_solid, plan, wait, with};
 use crate::support::lab::seek;
 use netsplit_base::NodeId;
 use netsplit_base::time::{MS, SECOND};
-use netsplit_lab::playback::{DeckOptions, LessonForm, Playback};
+use netsplit_lab::playback::Playback;
+use netsplit_lab::rows::{DeckOptions, LessonForm};
 
 const FREE_AGAIN: &str = "The lock is free again";
 const LEASE_EXPIRES: &str = "A lease expires";

@@ -22,8 +22,8 @@ fn the_flags_and_the_choice_of_what_to_undo_cost_a_few_items_for_each_request() 
         let mut lab = open(&id, None, Lang::En);
         send_requests(&mut lab, REQUESTS);
         let work = visits::with_past(|| {
-            assert_eq!(lab.movable().len(), REQUESTS);
-            lab.check_press(Intent::Undo, &Context::default()).expect("there is a press");
+            assert_eq!(lab.moves().movable().len(), REQUESTS);
+            lab.presser().check_press(Intent::Undo, &Context::default()).expect("there is a press");
         });
         assert!((1..50 * REQUESTS).contains(&work), "{id}: {work} items");
     }

@@ -2,14 +2,15 @@
 
 use super::presses::{open, playgrounds, press, seek};
 use netsplit_base::NodeId;
-use netsplit_lab::playback::{FaultSwitch, Playback};
+use netsplit_lab::playback::Playback;
 use netsplit_lab::press::{Context, Intent, Limits};
+use netsplit_lab::rows::FaultSwitch;
 use netsplit_sim::links::Link;
 use netsplit_sim::plan::{Action, Cut};
 use netsplit_words::Lang;
 
 fn apply(lab: &mut Playback, intent: Intent) {
-    lab.press(intent, &Context::default()).expect("it is possible");
+    lab.presser().press(intent, &Context::default()).expect("it is possible");
 }
 
 fn add(lab: &mut Playback, cut: Cut) {
@@ -115,7 +116,7 @@ fn a_partition_that_cuts_nothing_heals_nothing() {
     let mut lab = open("raft/play", None, Lang::En);
     press(&mut lab, "split S1");
     let nothing = Intent::Partition(Cut::Islands(vec![Vec::new(), nodes(&lab)]));
-    assert!(lab.press(nothing, &Context::default()).is_err());
+    assert!(lab.presser().press(nothing, &Context::default()).is_err());
     assert_eq!(cut_links(&lab), around(&lab, NodeId(0), &[]));
 }
 
@@ -126,7 +127,7 @@ fn the_cuts_that_stay_count_as_no_action_in_a_challenge_an_embed_or_an_undo() {
     let mut lab = open("raft/challenge-lost-entry", None, Lang::En);
     add(&mut lab, Cut::Links(vec![link]));
     for node in [NodeId(2), NodeId(1)] {
-        lab.press(Intent::Partition(Cut::Isolate(node)), &only_cuts).expect("it is allowed");
+        lab.presser().press(Intent::Partition(Cut::Isolate(node)), &only_cuts).expect("it is allowed");
     }
     assert_eq!(cut_links(&lab), around(&lab, NodeId(1), &[link]));
     assert_eq!(lab.run_mut().challenge().map(|row| (row.status, row.actions)), Some(("open", 3)));
@@ -158,14 +159,17 @@ fn a_heal_that_keeps_another_cut_is_judged_and_named_as_a_heal() {
             press(&mut lab, "split S1");
             let later_us = lab.cursor().at_us + 1_000;
             seek(&mut lab, later_us);
-            assert_eq!(lab.check_press(Intent::Heal, &within("cut")).map_err(|problem| problem.code), Err("embed-forbids"));
-            lab.press(Intent::Heal, &within("heal")).expect("it is allowed");
+            assert_eq!(
+                lab.presser().check_press(Intent::Heal, &within("cut")).map_err(|problem| problem.code),
+                Err("embed-forbids")
+            );
+            lab.presser().press(Intent::Heal, &within("heal")).expect("it is allowed");
             assert_eq!(cut_links(&lab), [(from, to)], "{id}");
             if let Some(challenge) = lab.run_mut().challenge() {
                 assert_eq!((challenge.status, challenge.actions), ("open", 3));
             }
-            assert_eq!(lab.movable().pop().expect("it has a flag").name, "Heal the network", "{id}");
-            assert!(lab.can_undo(&only("heal")) && !lab.can_undo(&only("cut")), "{id}");
+            assert_eq!(lab.moves().movable().pop().expect("it has a flag").name, "Heal the network", "{id}");
+            assert!(lab.presser().can_undo(&only("heal")) && !lab.presser().can_undo(&only("cut")), "{id}");
             assert!(press(&mut lab, "undo").caption.starts_with("Undone: Heal the network."), "{id}");
         }
     }

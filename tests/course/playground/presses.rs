@@ -3,7 +3,8 @@
 use crate::support::cases::case_count;
 use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence};
-use netsplit_lab::cue::Cue;
+use netsplit_lab::moves::MoveOptions;
+use netsplit_lab::narrator::Cue;
 use netsplit_lab::playback::Playback;
 use netsplit_lab::press::{Context, Intent, Limits, NodeVerb, Pressed};
 use netsplit_scenario::{free_play, library};
@@ -31,7 +32,7 @@ pub(super) fn seek(lab: &mut Playback, at_us: u64) {
 
 fn press_with(lab: &mut Playback, words: &str, context: &Context) -> Result<Pressed, Problem> {
     let intent = Intent::from_words(words, lab.run())?;
-    lab.press(intent, context)
+    lab.presser().press(intent, context)
 }
 
 pub(super) fn press(lab: &mut Playback, words: &str) -> Pressed {
@@ -68,7 +69,7 @@ fn action_count(lab: &Playback) -> usize {
 
 /// The numbers of the actions under each flag, and then the number of actions that each undo leaves.
 fn flags_and_undos(mut lab: Playback) -> (Vec<Vec<u32>>, Vec<usize>) {
-    let flags = lab.movable().into_iter().map(|flag| flag.ids).collect();
+    let flags = lab.moves().movable().into_iter().map(|flag| flag.ids).collect();
     let mut left = Vec::new();
     while action_count(&lab) > 0 {
         press(&mut lab, "undo");
@@ -109,7 +110,8 @@ fn random_presses_keep_their_flags_and_undos_in_a_link_a_file_and_german() {
             let mut expected = Vec::new();
             for _ in 0..12 {
                 let before = action_count(&lab);
-                if let Ok(pressed) = lab.press(random_intent(&lab, &mut draws), &Context::default())
+                let intent = random_intent(&lab, &mut draws);
+                if let Ok(pressed) = lab.presser().press(intent, &Context::default())
                     && !pressed.is_early
                 {
                     expected.insert(0, before);
@@ -142,7 +144,10 @@ fn words_name_nodes_as_people_do() {
     assert_eq!(refusal(&mut lab, "crash laeder", &Context::default()), "no-such-name");
     assert_eq!(refusal(&mut lab, "explode S1", &Context::default()), "no-such-intent");
     assert_eq!(refusal(&mut lab, "step 1", &Context::default()), "no-such-control");
-    assert_eq!(lab.check_press(Intent::Step(0), &Context::default()).map_err(|problem| problem.code), Err("no-such-control"));
+    assert_eq!(
+        lab.presser().check_press(Intent::Step(0), &Context::default()).map_err(|problem| problem.code),
+        Err("no-such-control")
+    );
     assert_eq!(refusal(&mut lab, "heal", &Context::default()), "cannot-now");
     press(&mut lab, "split S1, client 1");
     assert!(lab.run().node_counts().cut);
@@ -164,7 +169,7 @@ fn an_embed_limits_actions_times_and_undo() {
     assert_eq!(press_with(&mut lab, "split S3", &embed).expect("its heal is a part of it").actions.len(), 2);
     let later = Context { limits: Limits { from_us: u64::MAX, ..Limits::default() }, ..Context::default() };
     assert_eq!(refusal(&mut lab, "crash S1", &later), "embed-forbids");
-    lab.cue(Cue::Pause, &Context::default());
+    lab.narrator().cue(Cue::Pause, &Context::default());
     let paused = Context { stays_paused: true, ..Context::default() };
     assert!(press_with(&mut lab, "get x", &paused).expect("it is sent").caption.ends_with("Press Play to see the answer."));
 }
@@ -173,14 +178,16 @@ fn an_embed_limits_actions_times_and_undo() {
 fn an_embed_judges_every_action_of_the_press_that_it_undoes() {
     let mut lab = open("raft/play", None, Lang::En);
     let both = vec![Action::Pause(NodeId(0)), Action::Crash(NodeId(1))];
-    lab.press(Intent::Actions(both.into()), &Context::default()).expect("it acts");
+    lab.presser().press(Intent::Actions(both.into()), &Context::default()).expect("it acts");
     let limits = Limits { actions: Some(vec!["crash".into()]), ..Limits::default() };
     assert_eq!(refusal(&mut lab, "undo", &Context { limits, ..Context::default() }), "embed-forbids");
 }
 
 fn move_first_flag(lab: &mut Playback, at_us: u64) {
-    let mut pending = lab.move_begin(&lab.movable()[0].ids, at_us, true).expect("it can move");
-    lab.move_work(&mut pending, &mut |_| false).expect("it moves");
+    let ids = lab.moves().movable().remove(0).ids;
+    let mut pending =
+        lab.mover().begin(&ids, at_us, MoveOptions { is_kept: true, ..MoveOptions::default() }).expect("it can move");
+    lab.mover().work(&mut pending, &mut |_| false).expect("it moves");
 }
 
 #[test]
@@ -225,15 +232,18 @@ fn an_embed_without_actions_keeps_the_moves_of_its_link() {
 fn a_challenge_limits_the_reader_and_not_the_host() {
     let mut lab = open("store/challenge-quorums", None, Lang::En);
     let slow = Intent::Actions(vec![Action::Pause(NodeId(0)), Action::Resume(NodeId(0))].into());
-    assert_eq!(lab.press(slow.clone(), &Context::default()).err().map(|problem| problem.code), Some("challenge-forbids"));
-    assert!(lab.press(slow, &Context { is_by_host: true, ..Context::default() }).is_ok());
+    assert_eq!(
+        lab.presser().press(slow.clone(), &Context::default()).err().map(|problem| problem.code),
+        Some("challenge-forbids")
+    );
+    assert!(lab.presser().press(slow, &Context { is_by_host: true, ..Context::default() }).is_ok());
 }
 
 #[test]
 fn a_step_acts_only_when_it_is_due() {
     let mut lab = open("raft/leader-crash", None, Lang::En);
     let early = press(&mut lab, "step 2");
-    assert_eq!((early.actions.len(), lab.stops().watched), (0, Some(1)));
+    assert_eq!((early.actions.len(), lab.narrator().stops().watched), (0, Some(1)));
     let due = press(&mut lab, "step 1");
     assert!(matches!(due.actions[..], [Action::Crash(_)]) && !due.cued.cursor.playing);
     assert_eq!(refusal(&mut lab, "step 99", &Context::default()), "no-such-control");
@@ -276,9 +286,9 @@ fn any_intent(lab: &Playback, draws: &mut Sequence) -> Intent {
 /// Returns whether the press was done.
 fn assert_check_agrees(lab: &mut Playback, intent: &Intent, context: &Context, case: &str) -> bool {
     let before = (lab.run().session().plan(), lab.cursor());
-    let check = lab.check_press(intent.clone(), context);
+    let check = lab.presser().check_press(intent.clone(), context);
     assert_eq!((lab.run().session().plan(), lab.cursor()), before, "{case}: {intent:?}");
-    assert_eq!(check, lab.press(intent.clone(), context).map(drop), "{case}: {intent:?}");
+    assert_eq!(check, lab.presser().press(intent.clone(), context).map(drop), "{case}: {intent:?}");
     check.is_ok()
 }
 

@@ -8,8 +8,9 @@ use netsplit_base::random::{Purpose, Sequence};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::{Fill, NodeStatus};
 use netsplit_drawing::layout::ViewOptions;
-use netsplit_lab::playback::ServiceState::{Down, Idle, Partial, Up};
-use netsplit_lab::playback::{PauseOn, Playback, ServiceRow, ServiceState};
+use netsplit_lab::playback::{PauseOn, Playback};
+use netsplit_lab::rows::ServiceState::{Down, Idle, Partial, Up};
+use netsplit_lab::rows::{ServiceRow, ServiceState};
 use netsplit_scenario::library;
 use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cut, Plan, Selector, Setting};
 

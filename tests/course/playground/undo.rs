@@ -4,8 +4,9 @@ use super::presses::{open, playgrounds, press, random_intent, seek, through_link
 use crate::support::cases::{case_count, one_in};
 use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence};
-use netsplit_lab::playback::{FamousFailurePhase, Playback};
+use netsplit_lab::playback::Playback;
 use netsplit_lab::press::{Context, Intent};
+use netsplit_lab::rows::FamousFailurePhase;
 use netsplit_sim::plan::{Action, ClockAct};
 use netsplit_timeline::MarkShape;
 use netsplit_words::Lang;
@@ -80,13 +81,13 @@ fn a_press_keeps_the_later_steps_of_a_lesson() {
         for step in 0..lab.run().steps().done().len() {
             let later_us = lab.cursor().at_us + 20_000_000;
             seek(&mut lab, later_us);
-            lab.press(Intent::Step(step), &Context::default()).expect("it is a step");
+            lab.presser().press(Intent::Step(step), &Context::default()).expect("it is a step");
         }
         let steps = actions(&lab);
         assert!(!steps.is_empty(), "{id}");
         let mut unplayed = open(id, Some(lab.run().session().plan()), Lang::En);
         let clock = Action::Clock { node: NodeId(0), act: ClockAct::Jump(1) };
-        unplayed.press(Intent::Actions(vec![clock.clone()].into()), &Context::default()).expect("it applies");
+        unplayed.presser().press(Intent::Actions(vec![clock.clone()].into()), &Context::default()).expect("it applies");
         let mut kept = actions(&unplayed);
         kept.retain(|action| *action != clock);
         assert_eq!(kept, steps, "{id}");
@@ -110,7 +111,7 @@ fn assert_nothing_is_hidden(lab: &Playback, case: &str) {
     let marks = session.marks().into_iter().filter(|mark| mark.shape == MarkShape::Intervention);
     let marked = Vec::from_iter(marks.map(|mark| mark.at_us));
     assert_eq!(marked, Vec::from_iter(script.iter().map(|done| done.at.at_us)), "{case}");
-    for flag in lab.movable() {
+    for flag in lab.moves().movable() {
         assert!(flag.at_us <= lab.cursor().end_us, "{case}: {} is beyond the time bar", flag.name);
     }
 }
@@ -133,10 +134,13 @@ fn flags_plan_link_and_run_agree_after_random_seeks_presses_and_undos() {
                     |lab: &Playback| lab.run().session().plan().interventions.iter().any(|done| done.at.at_us > at_us);
                 if draws.range(0, 3) == 0 {
                     undos_in_the_past += usize::from(has_later(&lab));
-                    let _ = lab.press(Intent::Undo, &Context::default());
+                    let _ = lab.presser().press(Intent::Undo, &Context::default());
                     assert_eq!(lab.cursor().at_us, at_us, "{case}");
-                } else if lab.press(random_intent(&lab, &mut draws), &Context::default()).is_ok_and(|done| !done.is_early) {
-                    assert!(!has_later(&lab), "{case}: a press keeps a later action");
+                } else {
+                    let intent = random_intent(&lab, &mut draws);
+                    if lab.presser().press(intent, &Context::default()).is_ok_and(|done| !done.is_early) {
+                        assert!(!has_later(&lab), "{case}: a press keeps a later action");
+                    }
                 }
                 assert_nothing_is_hidden(&lab, &case);
             }

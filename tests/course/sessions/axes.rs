@@ -4,6 +4,7 @@ use super::moves::completed;
 use crate::support::lab::{lab_at, seek};
 use crate::support::scenarios::{built_in, plan_of};
 use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::moves::MoveOptions;
 use netsplit_lab::playback::Playback;
 use netsplit_registry::SYSTEMS;
 use netsplit_toolkit::Axis;
@@ -67,9 +68,16 @@ fn a_lesson_shares_its_axis_and_holds_it_still_during_a_move() {
         let span = (from_us as f64, to_us as f64);
         assert_covers(&knots(&lab, view, None), span, &case);
         let held = assert_covers(&knots(&lab, view, Some(span)), span, &case);
-        let Some(flag) = lab.movable().into_iter().next() else { continue };
-        let mut pending = lab.move_until_begin(&flag.ids, flag.at_us + (to_us - from_us) / 50, false, Some(0)).expect(&case);
-        lab.move_work(&mut pending, &mut |_| false).expect(&case);
+        let Some(flag) = lab.moves().movable().into_iter().next() else { continue };
+        let mut pending = lab
+            .mover()
+            .begin(
+                &flag.ids,
+                flag.at_us + (to_us - from_us) / 50,
+                MoveOptions { is_kept: false, until_us: Some(0), limit_us: None },
+            )
+            .expect(&case);
+        lab.mover().work(&mut pending, &mut |_| false).expect(&case);
         assert_eq!(assert_covers(&knots(&lab, view, Some(span)), span, &case), held, "{case}");
     }
 }

@@ -50,12 +50,12 @@ fn two_branches() -> Playback {
 
 fn there(lab: &mut Playback) -> (Fingerprint, u64) {
     let read = |lab: &mut Playback| (lab.run().session().fingerprint(), lab.run().session().cursor().moment.at_us);
-    lab.on_other(read).expect("two branches are compared")
+    lab.comparison().on_other(read).expect("two branches are compared")
 }
 
 /// What a branch is by itself at a time, without a comparison.
 fn alone(lab: &mut Playback, branch: u32, at_us: u64) -> Fingerprint {
-    lab.compare(None).expect("always possible");
+    lab.comparison().set(None).expect("always possible");
     let before = lab.cursor().branch;
     lab.switch_branch(branch).expect("it exists");
     seek_both(lab, at_us);
@@ -64,12 +64,19 @@ fn alone(lab: &mut Playback, branch: u32, at_us: u64) -> Fingerprint {
     fingerprint
 }
 
+/// Replays a script onto a new branch in one call, and returns the branch's id.
+fn graft(lab: &mut Playback, script: Vec<Intervention>, name: Option<String>) -> Result<u32, netsplit_timeline::Error> {
+    let mut graft = lab.grafter().begin(script, name)?;
+    let branch = lab.grafter().work(&mut graft, &mut |_| false)?;
+    Ok(branch.expect("the time budget has no limit"))
+}
+
 #[test]
 fn the_second_cursor_follows_the_time_of_the_first() {
     let mut lab = two_branches();
     let expected: Vec<(u64, Fingerprint)> =
         [1_500_000, 300_000, 2_600_000, 1_000_001, 0].map(|at_us| (at_us, alone(&mut lab, 1, at_us))).into();
-    lab.compare(Some(1)).expect("it exists");
+    lab.comparison().set(Some(1)).expect("it exists");
     for (at_us, fingerprint) in expected {
         seek_both(&mut lab, at_us);
         assert_eq!(there(&mut lab), (fingerprint, at_us));
@@ -80,7 +87,7 @@ fn the_second_cursor_follows_the_time_of_the_first() {
 #[test]
 fn playing_and_stepping_advance_both_branches_without_changing_their_events() {
     let mut lab = two_branches();
-    lab.compare(Some(1)).expect("it exists");
+    lab.comparison().set(Some(1)).expect("it exists");
     seek_both(&mut lab, 1_100_000);
     lab.set_playing(true);
     for _ in 0..400 {
@@ -100,7 +107,7 @@ fn playing_and_stepping_advance_both_branches_without_changing_their_events() {
 #[test]
 fn in_the_common_past_both_are_the_same_world_event_by_event() {
     let mut lab = two_branches();
-    lab.compare(Some(1)).expect("it exists");
+    lab.comparison().set(Some(1)).expect("it exists");
     let last = lab.run_mut().divergence(0, 1).expect("both exist").expect("they differ").position;
     for position in [last, last - 1, last - 7, 5, 0] {
         lab.seek_event(position);
@@ -115,22 +122,22 @@ fn in_the_common_past_both_are_the_same_world_event_by_event() {
 #[test]
 fn an_action_applies_to_both_branches_and_forks_in_the_past() {
     let mut lab = two_branches();
-    lab.compare(Some(1)).expect("it exists");
+    lab.comparison().set(Some(1)).expect("it exists");
     seek_both(&mut lab, 1_500_000);
-    let acted = lab.act_in_both(vec![Action::Crash(NodeId(1))]).expect("it is near");
+    let acted = lab.comparison().act_in_both(vec![Action::Crash(NodeId(1))]).expect("it is near");
     assert!(acted.here.is_ok_and(|done| done[0].branched) && acted.there.is_ok_and(|done| done[0].branched));
     assert_eq!(lab.run().branches().len(), 4, "both old futures are kept");
-    let compared = lab.compared().expect("still");
+    let compared = lab.comparison().row().expect("still");
     assert_eq!((lab.cursor().branch, compared.branch), (2, 3));
     let down = |lab: &mut Playback| lab.run().node_counts().down;
-    assert_eq!((down(&mut lab), lab.on_other(down)), (1, Some(2)));
+    assert_eq!((down(&mut lab), lab.comparison().on_other(down)), (1, Some(2)));
     // Now both are at their ends.
-    let acted = lab.act_in_both(vec![Action::Crash(NodeId(2))]).expect("it is near");
+    let acted = lab.comparison().act_in_both(vec![Action::Crash(NodeId(2))]).expect("it is near");
     assert!(acted.here.is_ok_and(|done| !done[0].branched) && acted.there.is_ok_and(|done| !done[0].branched));
-    assert_eq!((down(&mut lab), lab.on_other(down)), (2, Some(3)));
+    assert_eq!((down(&mut lab), lab.comparison().on_other(down)), (2, Some(3)));
     lab.undo().expect("there is something to undo");
     settle(&mut lab);
-    assert_eq!((down(&mut lab), lab.on_other(down)), (1, Some(2)), "undone in both");
+    assert_eq!((down(&mut lab), lab.comparison().on_other(down)), (1, Some(2)), "undone in both");
 }
 
 /// The original at 600 s, and a branch from its second second beside it that has not been played any further.
@@ -140,7 +147,7 @@ fn one_far_behind() -> Playback {
     let fork = lab.fork(None);
     lab.switch_branch(0).expect("it exists");
     seek_both(&mut lab, 600_000_000);
-    lab.compare(Some(fork)).expect("it exists");
+    lab.comparison().set(Some(fork)).expect("it exists");
     lab
 }
 
@@ -148,27 +155,27 @@ fn one_far_behind() -> Playback {
 fn actions_are_refused_until_the_other_branch_has_caught_up_in_slices() {
     let mut lab = one_far_behind();
     let before = (lab.cursor().event, lab.run().branches(), lab.run().session().fingerprint());
-    let refused = lab.act_in_both(vec![Action::Crash(NodeId(1))]).map(|_| ());
+    let refused = lab.comparison().act_in_both(vec![Action::Crash(NodeId(1))]).map(|_| ());
     assert_eq!(refused, Err(timeline::Error::Behind));
-    let far = lab.compared().expect("still");
+    let far = lab.comparison().row().expect("still");
     assert!(!far.there && far.at_us > 2_000_000 && far.at_us < 600_000_000, "some of the way: {}", far.at_us);
     assert_eq!((lab.cursor().event, lab.run().session().fingerprint()), (before.0, before.2));
     assert_eq!(lab.run().branches().len(), before.1.len(), "nothing was done");
     assert!(lab.cursor().busy, "ticks take it there");
     lab.tick(0.0, &mut |_| true);
-    let further = lab.compared().expect("still");
+    let further = lab.comparison().row().expect("still");
     assert!(further.at_us > far.at_us, "they say how far it is");
     settle(&mut lab);
-    let acted = lab.act_in_both(vec![Action::Crash(NodeId(1))]).expect("it is there");
+    let acted = lab.comparison().act_in_both(vec![Action::Crash(NodeId(1))]).expect("it is there");
     assert!(acted.here.is_ok() && acted.there.is_ok());
 }
 
 #[test]
 fn undo_in_a_comparison_applies_to_both_branches() {
     let mut lab = two_branches();
-    lab.compare(Some(1)).expect("it exists");
+    lab.comparison().set(Some(1)).expect("it exists");
     seek_both(&mut lab, 1_500_000);
-    lab.act_in_both(vec![Action::Crash(NodeId(1))]).expect("it is near");
+    lab.comparison().act_in_both(vec![Action::Crash(NodeId(1))]).expect("it is near");
     // The cursor moves on, and the other one has not followed yet.
     lab.step_story(u64::MAX);
     lab.work(&mut |_| false);
@@ -177,7 +184,7 @@ fn undo_in_a_comparison_applies_to_both_branches() {
     let now = lab.cursor().at_us;
     assert_eq!(there(&mut lab).1, now);
     let down = |lab: &mut Playback| lab.run().node_counts().down;
-    assert_eq!((down(&mut lab), lab.on_other(down)), (0, Some(1)), "S1 is down there, S2 on none");
+    assert_eq!((down(&mut lab), lab.comparison().on_other(down)), (0, Some(1)), "S1 is down there, S2 on none");
 
     let mut far = one_far_behind();
     far.act(Action::Crash(NodeId(2))).expect("it runs");
@@ -216,15 +223,15 @@ fn grouped_actions_are_undone_together_on_each_branch_and_its_forks() {
 #[test]
 fn an_action_refused_on_one_branch_still_applies_to_the_other() {
     let mut lab = two_branches();
-    lab.compare(Some(1)).expect("it exists");
+    lab.comparison().set(Some(1)).expect("it exists");
     seek_both(&mut lab, 1_500_000);
-    let acted = lab.act_in_both(vec![Action::Crash(NodeId(0))]).expect("it is near");
+    let acted = lab.comparison().act_in_both(vec![Action::Crash(NodeId(0))]).expect("it is near");
     assert!(acted.here.is_ok() && acted.there.is_err(), "there it is down");
-    let acted = lab.act_in_both(vec![Action::Crash(NodeId(0))]).expect("it is near");
+    let acted = lab.comparison().act_in_both(vec![Action::Crash(NodeId(0))]).expect("it is near");
     assert!(acted.here.is_err() && acted.there.is_err());
     lab.switch_branch(lab.run().branches()[1].id).expect("it exists");
-    assert_eq!(lab.compared().map(|row| row.branch), Some(2), "the two have changed places");
-    let acted = lab.act_in_both(vec![Action::Restart { node: NodeId(0), empty: false }]).expect("it is near");
+    assert_eq!(lab.comparison().row().map(|row| row.branch), Some(2), "the two have changed places");
+    let acted = lab.comparison().act_in_both(vec![Action::Restart { node: NodeId(0), empty: false }]).expect("it is near");
     assert!(acted.here.is_ok() && acted.there.is_ok());
 }
 
@@ -232,12 +239,12 @@ fn an_action_refused_on_one_branch_still_applies_to_the_other() {
 fn undoing_an_action_of_one_branch_leaves_the_other_unchanged() {
     let mut lab = two_branches();
     lab.switch_branch(1).expect("it exists");
-    lab.compare(Some(0)).expect("it exists");
+    lab.comparison().set(Some(0)).expect("it exists");
     seek_both(&mut lab, 1_500_000);
     let (original, _) = there(&mut lab);
     lab.undo().expect("the crash");
     settle(&mut lab);
-    assert_eq!(lab.compared().map(|row| row.branch), Some(0));
+    assert_eq!(lab.comparison().row().map(|row| row.branch), Some(0));
     assert_eq!((there(&mut lab).0, lab.run().session().fingerprint()), (original, original));
 }
 
@@ -264,7 +271,7 @@ fn a_branch_that_was_played_past_an_event_without_it_differs_there() {
     let fork = lab.fork(None);
     lab.act(Action::Crash(NodeId(0))).expect("it runs");
     assert_eq!(lab.cursor().branch, fork);
-    lab.compare(Some(0)).expect("it exists");
+    lab.comparison().set(Some(0)).expect("it exists");
     settle(&mut lab);
     let found = lab.run_mut().divergence(fork, 0).expect("both exist").expect("nothing like it happens there");
     assert!(found.event_a.is_some() && found.event_b.is_none() && found.at_us == 1_000_000, "{}", found.text);
@@ -285,7 +292,7 @@ fn an_action_beyond_the_end_of_the_other_branch_is_the_first_difference() {
     seek_both(&mut lab, 3_378_000);
     let early = lab.run_mut().divergence(0, fork).expect("both exist").expect("only one has the crash");
     assert_eq!(early.text, "The first difference is at 2.378 s, in B: ".to_owned() + &early.event_b.expect("played").text);
-    lab.compare(Some(0)).expect("it exists");
+    lab.comparison().set(Some(0)).expect("it exists");
     settle(&mut lab);
     let played = lab.run_mut().divergence(0, fork).expect("both exist").expect("they differ");
     assert_eq!((played.position, played.text), (early.position, early.text));
@@ -317,17 +324,17 @@ fn the_first_difference_fits_into_a_sentence_whatever_caused_it() {
 fn a_glance_shows_the_end_of_a_branch_and_leaves_everything_as_it_was() {
     let mut lab = two_branches();
     seek_both(&mut lab, 1_234_567);
-    lab.compare(Some(1)).expect("it exists");
+    lab.comparison().set(Some(1)).expect("it exists");
     settle(&mut lab);
     let before = (lab.cursor(), lab.run().session().fingerprint(), there(&mut lab), lab.run().branches());
     let look = |lab: &mut Playback| {
         (lab.cursor().at_us, lab.run().node_counts().down, lab.scene("cluster", &ViewOptions::sized(192.0, 120.0)))
     };
-    let (at_us, down, picture) = lab.glance(1, look).expect("it exists");
+    let (at_us, down, picture) = lab.comparison().glance(1, look).expect("it exists");
     assert_eq!((at_us, down), (1_800_000, 1));
     assert!(picture.is_some_and(|scene| !scene.shapes.is_empty()));
-    assert_eq!(lab.glance(0, |lab| lab.run().node_counts().down), Ok(0));
-    assert!(lab.glance(9, |_| ()).is_err());
+    assert_eq!(lab.comparison().glance(0, |lab| lab.run().node_counts().down), Ok(0));
+    assert!(lab.comparison().glance(9, |_| ()).is_err());
     assert_eq!((lab.cursor(), lab.run().session().fingerprint(), there(&mut lab), lab.run().branches()), before);
 }
 
@@ -341,10 +348,10 @@ fn a_branch_round_trips_through_a_link() {
         let mut lab = lab_of(plan(7));
         seek_both(&mut lab, played_us);
         let before = lab.run().session().fingerprint();
-        let branch = lab.graft(script.clone(), Some("sent".to_owned())).expect("the same run");
+        let branch = graft(&mut lab, script.clone(), Some("sent".to_owned())).expect("the same run");
         assert_eq!(lab.run().session().fingerprint(), before, "the cursor stays");
         assert_eq!(lab.run().branches()[1].name, "sent");
-        lab.compare(Some(branch)).expect("it exists");
+        lab.comparison().set(Some(branch)).expect("it exists");
         seek_both(&mut lab, 1_700_000);
         assert_eq!(there(&mut lab).0, expected);
         let shared = lab.run().session().shared(BranchId(0), BranchId(branch));
@@ -364,10 +371,10 @@ fn a_branch_from_a_link_shares_the_actions_common_to_both() {
     let (script, expected) = (source.run().session().plan().interventions, source.run().session().fingerprint());
     let mut lab = lab_of(ours);
     seek_both(&mut lab, 1_700_000);
-    let branch = lab.graft(script, None).expect("the same run");
+    let branch = graft(&mut lab, script, None).expect("the same run");
     let row = lab.run().branches().pop().expect("it is there");
     assert_eq!((row.id, row.from_us, row.interventions.len()), (branch, 900_000, 2), "they part where the second was done");
-    lab.compare(Some(branch)).expect("it exists");
+    lab.comparison().set(Some(branch)).expect("it exists");
     settle(&mut lab);
     assert_eq!(there(&mut lab).0, expected);
 }
@@ -397,12 +404,12 @@ fn a_graft_in_slices_is_the_same_whatever_is_done_meanwhile() {
     let (script, expected) = (source.run().session().plan().interventions, source.run().session().fingerprint());
     for meanwhile in [None, Some(400_000)] {
         let mut lab = lab_of(plan(7));
-        let mut graft = lab.graft_begin(script.clone(), None).expect("the same run");
+        let mut graft = lab.grafter().begin(script.clone(), None).expect("the same run");
         let mut slices = 0;
         let branch = loop {
             slices += 1;
             let before = lab.run().session().fingerprint();
-            if let Some(branch) = lab.graft_work(&mut graft, &mut |_| true).expect("it is near") {
+            if let Some(branch) = lab.grafter().work(&mut graft, &mut |_| true).expect("it is near") {
                 break branch;
             }
             assert_eq!(lab.run().session().fingerprint(), before, "the cursor stays");
@@ -425,7 +432,7 @@ fn a_branch_that_forks_out_of_bounds_is_refused() {
     let before = (lab.cursor().event, lab.run().session().fingerprint());
     let at = Moment { at_us: 1 << 53, ..Default::default() };
     let far = Intervention::new(at, 0, Action::Crash(NodeId(0)));
-    assert!(lab.graft(vec![far], None).is_err());
+    assert!(graft(&mut lab, vec![far], None).is_err());
     assert_eq!((lab.cursor().event, lab.run().session().fingerprint()), before, "the cursor stays");
     assert_eq!(lab.run().branches().len(), 1);
 }
@@ -433,21 +440,22 @@ fn a_branch_that_forks_out_of_bounds_is_refused() {
 #[test]
 fn calls_in_any_order_are_total() {
     let mut lab = lab_of(plan(3));
-    assert!(lab.compare(Some(4)).is_err() && lab.compared().is_none());
-    assert!(lab.on_other(|_| ()).is_none());
-    lab.compare(Some(0)).expect("a branch with itself");
+    assert!(lab.comparison().set(Some(4)).is_err() && lab.comparison().row().is_none());
+    assert!(lab.comparison().on_other(|_| ()).is_none());
+    lab.comparison().set(Some(0)).expect("a branch with itself");
     lab.tick(16.0, &mut |_| true);
     seek_both(&mut lab, 700_000);
     assert_eq!(there(&mut lab).0, lab.run().session().fingerprint());
-    lab.act_in_both(vec![Action::Request {
-        client: NodeId(5),
-        operation: Operation { verb: "put".to_owned(), key: "x".to_owned(), args: vec![1], target: None },
-    }])
-    .expect("it is near");
-    lab.act_in_both(vec![]).expect("it is near").here.expect("nothing to do is done");
+    lab.comparison()
+        .act_in_both(vec![Action::Request {
+            client: NodeId(5),
+            operation: Operation { verb: "put".to_owned(), key: "x".to_owned(), args: vec![1], target: None },
+        }])
+        .expect("it is near");
+    lab.comparison().act_in_both(vec![]).expect("it is near").here.expect("nothing to do is done");
     lab.undo().expect("the request");
     settle(&mut lab);
-    assert_eq!(lab.graft(vec![], None), Ok(lab.run().branches().len() as u32 - 1));
+    assert_eq!(graft(&mut lab, vec![], None), Ok(lab.run().branches().len() as u32 - 1));
     let mut session = session_of(plan(3));
     assert_eq!(session.follow(1).stop, Some(Stop::Reached));
     assert!(!session.change_places() && session.follows());
@@ -460,7 +468,7 @@ fn branches_with_the_same_name_are_told_apart() {
     lab.switch_branch(1).expect("it exists");
     seek_both(&mut lab, 1_500_000);
     let fork = lab.fork(None);
-    lab.compare(Some(1)).expect("it exists");
+    lab.comparison().set(Some(1)).expect("it exists");
     settle(&mut lab);
     lab.undo().expect("S1 was crashed");
     settle(&mut lab);
@@ -469,7 +477,7 @@ fn branches_with_the_same_name_are_told_apart() {
     let expected =
         ["original", "Crash S1 at 1.000 s", "original (2)", "without: Crash S1 at 1.000 s", "without: Crash S1 at 1.000 s (2)"];
     assert_eq!(names, expected);
-    let compared = lab.compared().expect("two branches are compared");
+    let compared = lab.comparison().row().expect("two branches are compared");
     assert_eq!(compared.name, names[compared.branch as usize], "it is called the same wherever it is named");
 }
 
@@ -483,7 +491,7 @@ fn branches_from_links_keep_their_names() {
     let mut lab = lab_of(acted.plan.clone());
     lab.follow(&acted);
     settle(&mut lab);
-    lab.graft(original.plan.interventions, original.branch).expect("the same run");
+    graft(&mut lab, original.plan.interventions, original.branch).expect("the same run");
     let names: Vec<String> = lab.run().branches().into_iter().map(|branch| branch.name).collect();
     assert_eq!(names, ["Crash S1 at 1.000 s", "original"]);
 }

@@ -5,7 +5,8 @@ use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::{built_in, plan_of};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::Status;
-use netsplit_lab::playback::{Goals, MovableRow, MovedRow, PauseOn, Playback, StretchRow, SweepOptions, SweepRow};
+use netsplit_lab::moves::{MovableRow, MoveOptions, MovedRow, StretchRow, SweepOptions, SweepRow};
+use netsplit_lab::playback::{Goals, PauseOn, Playback};
 use netsplit_registry::SYSTEMS;
 use netsplit_scenario::verify::with_steps;
 use netsplit_scenario::{Compiled, file};
@@ -60,20 +61,24 @@ fn crash_and_restart(crash_us: u64, restart_us: u64) -> [(u64, Action); 2] {
 }
 
 fn invited(lab: &Playback) -> MovableRow {
-    lab.movable().into_iter().find(|row| row.invitation.is_some()).expect("an invitation")
+    lab.moves().movable().into_iter().find(|row| row.invitation.is_some()).expect("an invitation")
 }
 
 /// Moves in the smallest slices.
 fn shift(lab: &mut Playback, ids: &[u32], at_us: u64, is_kept: bool) -> MovedRow {
-    let mut pending = lab.move_begin(ids, at_us, is_kept).expect("the actions can move");
-    std::iter::repeat_with(|| lab.move_work(&mut pending, &mut |_| true).expect("no other move")).flatten().next().expect("a row")
+    let mut pending =
+        lab.mover().begin(ids, at_us, MoveOptions { is_kept, ..MoveOptions::default() }).expect("the actions can move");
+    std::iter::repeat_with(|| lab.mover().work(&mut pending, &mut |_| true).expect("no other move"))
+        .flatten()
+        .next()
+        .expect("a row")
 }
 
 pub(super) fn sweep(lab: &mut Playback, ids: &[u32], samples: u32, to_us: Option<u64>) -> SweepRow {
     let mut options = SweepOptions::default();
     (options.samples, options.to_us) = (samples, to_us);
-    let mut sweep = lab.sweep_begin(ids, options).expect("the actions can move");
-    while !lab.sweep_work(&mut sweep, &mut |_| true).expect("the same lab") {}
+    let mut sweep = lab.sweeper().begin(ids, options).expect("the actions can move");
+    while !lab.sweeper().work(&mut sweep, &mut |_| true).expect("the same lab") {}
     sweep.row()
 }
 
@@ -136,9 +141,12 @@ fn the_lessons_name_their_outcomes_and_borders_in_both_runs() {
 #[test]
 fn nothing_moves_while_code_waits() {
     let mut lab = played(plan_of("own/broadcast"), &crash_and_restart(150 * MS, 300 * MS), 400 * MS);
-    assert_eq!(lab.movable(), []);
-    assert_eq!(lab.move_begin(&[0], MS, true).err().map(|problem| problem.code), Some("code-waits"));
-    assert_eq!(lab.sweep_begin(&[0], SweepOptions::default()).err().map(|problem| problem.code), Some("code-waits"));
+    assert_eq!(lab.moves().movable(), []);
+    assert_eq!(
+        lab.mover().begin(&[0], MS, MoveOptions { is_kept: true, ..MoveOptions::default() }).err().map(|problem| problem.code),
+        Some("code-waits")
+    );
+    assert_eq!(lab.sweeper().begin(&[0], SweepOptions::default()).err().map(|problem| problem.code), Some("code-waits"));
 }
 
 #[test]
@@ -158,7 +166,7 @@ fn a_preview_holds_cursor_and_axis_still_and_a_cancel_restores_everything() {
         assert_eq!((lab.run().branches().len(), invited(&lab).was_us), (2, Some(before.1[0].interventions[1].at_us)));
         assert_ne!(lab.run().session().fingerprint(), before.3);
     }
-    lab.cancel_move();
+    lab.mover().cancel();
     assert_eq!((state(&mut lab), lab.run().session().memory().checkpoint_count), (before, checkpoints));
 }
 
@@ -166,11 +174,12 @@ fn a_preview_holds_cursor_and_axis_still_and_a_cancel_restores_everything() {
 fn an_unfinished_preview_shows_the_previous_run_and_gives_way_to_the_next() {
     let mut lab = completed(&built_in("raft/far-behind"));
     let (ids, before) = (invited(&lab).ids, (lab.cursor(), lab.run().branches()));
-    let mut slow = lab.move_begin(&ids, 510 * MS, false).expect("it can move");
-    assert_eq!(lab.move_work(&mut slow, &mut |_| true), Ok(None));
+    let mut slow =
+        lab.mover().begin(&ids, 510 * MS, MoveOptions { is_kept: false, ..MoveOptions::default() }).expect("it can move");
+    assert_eq!(lab.mover().work(&mut slow, &mut |_| true), Ok(None));
     assert_eq!((lab.cursor().event, lab.run().branches()), (before.0.event, before.1));
     shift(&mut lab, &ids, 700 * MS, false);
-    assert_eq!(lab.move_work(&mut slow, &mut |_| false).map_err(|problem| problem.code), Err("replaced"));
+    assert_eq!(lab.mover().work(&mut slow, &mut |_| false).map_err(|problem| problem.code), Err("replaced"));
     assert_eq!(invited(&lab).at_us, 700 * MS);
 }
 
@@ -204,11 +213,11 @@ fn an_action_keeps_a_preview_and_is_undone_before_the_move() {
     let mut lab = played(plan_of("raft/far-behind"), &crash_and_restart(150 * MS, 300 * MS), 400 * MS);
     shift(&mut lab, &[0], 100 * MS, false);
     lab.act(Action::Pause(NodeId(1))).expect("it applies");
-    lab.cancel_move();
+    lab.mover().cancel();
     lab.undo().expect("there is an action");
-    assert_eq!(Vec::from_iter(lab.movable().iter().map(|row| row.at_us)), [100 * MS, 300 * MS]);
+    assert_eq!(Vec::from_iter(lab.moves().movable().iter().map(|row| row.at_us)), [100 * MS, 300 * MS]);
     lab.undo().expect("there is a move");
-    assert_eq!(Vec::from_iter(lab.movable().iter().map(|row| row.at_us)), [150 * MS, 300 * MS]);
+    assert_eq!(Vec::from_iter(lab.moves().movable().iter().map(|row| row.at_us)), [150 * MS, 300 * MS]);
 
     // An action before the branch's end makes a branch of its own.
     shift(&mut lab, &[0], 100 * MS, true);
@@ -216,7 +225,7 @@ fn an_action_keeps_a_preview_and_is_undone_before_the_move() {
     assert!(lab.act(Action::Pause(NodeId(1))).expect("it applies").branched);
     lab.undo().expect("there is an action");
     lab.undo().expect("there is a move");
-    assert_eq!(Vec::from_iter(lab.movable().iter().map(|row| row.at_us)), [150 * MS, 300 * MS]);
+    assert_eq!(Vec::from_iter(lab.moves().movable().iter().map(|row| row.at_us)), [150 * MS, 300 * MS]);
 }
 
 /// A lesson in which the reader takes the steps' actions at these times.
@@ -240,12 +249,12 @@ fn reloaded(lab: &Playback, scenario: &Compiled) -> Playback {
 #[test]
 fn a_canceled_move_and_a_reload_leave_the_story_as_it_was() {
     let scenario = built_in(LOCK);
-    let mut lab = by_hand(&scenario, &[completed(&scenario).movable()[0].at_us, 9_500 * MS]);
+    let mut lab = by_hand(&scenario, &[completed(&scenario).moves().movable()[0].at_us, 9_500 * MS]);
     seek(&mut lab, scenario.lesson.end_us);
     let (story, ids) = (lab.story(), invited(&lab).ids);
     assert_eq!(reloaded(&lab, &scenario).story(), story);
     shift(&mut lab, &ids, 9_600 * MS, false);
-    lab.cancel_move();
+    lab.mover().cancel();
     assert_eq!(lab.story(), story);
 }
 
@@ -260,7 +269,7 @@ fn a_late_crash_in_the_opening_keeps_its_caption_switches_and_undo_after_a_reloa
     for lab in [&mut lab, &mut copy] {
         assert!(lab.story().and_then(|story| story.caption).is_some_and(|caption| caption.starts_with("S1 has crashed")));
         assert!(lab.run().switched(&scenario, 0, 0).is_some());
-        assert_eq!(Vec::from_iter(lab.movable().into_iter().map(|row| row.ids)), [[0, 1, 2]]);
+        assert_eq!(Vec::from_iter(lab.moves().movable().into_iter().map(|row| row.ids)), [[0, 1, 2]]);
         lab.undo().expect("there is a crash");
         assert_eq!(lab.run().session().plan().interventions, []);
     }
@@ -303,7 +312,7 @@ fn the_repair_of_a_clock_or_a_disk_does_not_pass_its_fault() {
     let repairs = [clock(ClockAct::Jump(-5_000)), clock(ClockAct::Rate(0)), disk(DiskAct::Fsync(100, 100))];
     let actions = Vec::from_iter((1..).map(|n| n * 10 * MS).zip(faults.into_iter().chain(repairs)));
     let lab = played(plan_of("raft/far-behind"), &actions, 100 * MS);
-    let ranges = Vec::from_iter(lab.movable().iter().map(|row| (row.from_us, row.to_us)));
+    let ranges = Vec::from_iter(lab.moves().movable().iter().map(|row| (row.from_us, row.to_us)));
     assert_eq!(ranges, [(1, 100_000), (1, 100_000), (1, 100_000), (10_001, 100_000), (20_001, 100_000), (30_001, 100_000)]);
 }
 
@@ -317,7 +326,7 @@ fn an_order_that_repairs_a_region_does_not_pass_the_one_that_broke_it() {
     };
     let actions = [(1_000 * MS, fail("eu-west-1", 100)), (3_000 * MS, fail("eu-west-1", 0))];
     let lab = played(plan, &actions, 4_000 * MS);
-    let ranges = Vec::from_iter(lab.movable().iter().map(|row| (row.from_us, row.to_us)));
+    let ranges = Vec::from_iter(lab.moves().movable().iter().map(|row| (row.from_us, row.to_us)));
     assert_eq!(ranges, [(1, 4_000_000), (1_000_001, 4_000_000)]);
 }
 
@@ -326,15 +335,18 @@ fn a_fault_and_its_repair_keep_their_order_and_pass_other_actions() {
     let [crash, restart] = crash_and_restart(150 * MS, 300 * MS);
     let actions = [crash, (200 * MS, Action::Cut(Cut::Isolate(NodeId(1)))), restart, (350 * MS, Action::Heal(Vec::new()))];
     let mut lab = played(plan_of("raft/far-behind"), &actions, 400 * MS);
-    let ranges = Vec::from_iter(lab.movable().iter().map(|row| (row.from_us, row.to_us)));
+    let ranges = Vec::from_iter(lab.moves().movable().iter().map(|row| (row.from_us, row.to_us)));
     assert_eq!(ranges, [(1, 400_000), (1, 400_000), (150_001, 400_000), (200_001, 400_000)]);
     shift(&mut lab, &[0], 390 * MS, false);
-    let times = Vec::from_iter(lab.movable().iter().map(|row| (row.ids[0], row.at_us)));
+    let times = Vec::from_iter(lab.moves().movable().iter().map(|row| (row.ids[0], row.at_us)));
     assert_eq!(times, [(1, 200_000), (3, 350_000), (0, 390_000), (2, 427_500)], "the crash pushes only its restart");
     assert_eq!(shift(&mut lab, &[2], 0, true).at_us, 150_001);
-    assert_eq!(Vec::from_iter(lab.movable().iter().map(|row| row.ids[0])), [0, 2, 1, 3]);
+    assert_eq!(Vec::from_iter(lab.moves().movable().iter().map(|row| row.ids[0])), [0, 2, 1, 3]);
     for ids in [&[][..], &[9], &[0, 2], &[0, 0]] {
-        assert_eq!(lab.move_begin(ids, 0, true).err().map(|problem| problem.code), Some("not-movable"));
+        assert_eq!(
+            lab.mover().begin(ids, 0, MoveOptions { is_kept: true, ..MoveOptions::default() }).err().map(|problem| problem.code),
+            Some("not-movable")
+        );
     }
 }
 
@@ -345,15 +357,15 @@ fn the_actions_of_a_step_move_together_also_from_a_link_and_a_missed_one_is_name
     let opened = Playback::of_lesson(fresh(plan, 0), Lang::En, scenario.clone());
     let mut lab = completed(&scenario);
     for lab in [&opened, &lab] {
-        assert_eq!(Vec::from_iter(lab.movable().into_iter().map(|row| row.ids)), [vec![0, 1], vec![2, 3], vec![4]]);
+        assert_eq!(Vec::from_iter(lab.moves().movable().into_iter().map(|row| row.ids)), [vec![0, 1], vec![2, 3], vec![4]]);
     }
     shift(&mut lab, &[2, 3], 300 * MS, true);
-    assert_eq!(Vec::from_iter(lab.movable().iter().map(|row| row.ids.len())), [2, 2, 1]);
+    assert_eq!(Vec::from_iter(lab.moves().movable().iter().map(|row| row.ids.len())), [2, 2, 1]);
 
     let mut lab = completed(&built_in("clock/overtaken"));
     let moved = shift(&mut lab, &[0], 500 * MS, false);
     assert!(matches!(&moved.missed[..], [sentence] if sentence.ends_with("at 500 ms no longer applies.")), "{moved:?}");
-    assert!(lab.movable().iter().any(|row| row.missed));
+    assert!(lab.moves().movable().iter().any(|row| row.missed));
 }
 
 #[test]
@@ -364,7 +376,7 @@ fn a_challenge_keeps_its_start_and_its_time_limit() {
     let mut lab = Playback::of_lesson(fresh(plan, 0), Lang::En, challenge);
     seek(&mut lab, end_us + 1_000 * MS);
     assert_eq!(lab.run_mut().challenge().map(|row| row.status), Some("solved"));
-    let rows = lab.movable();
+    let rows = lab.moves().movable();
     assert_eq!(shift(&mut lab, &rows[0].ids, 0, false).at_us, start_us.max(1));
     assert_ne!(lab.run_mut().challenge().map(|row| row.status), Some("forbidden"));
     let last = &rows[rows.len() - 1].ids;
@@ -380,16 +392,19 @@ fn a_pushed_repair_comes_back_with_its_fault() {
     let mut lab = played(plan, &crash_and_restart(100 * MS, 200 * MS), 400 * MS);
     for (crash_ms, restart_ms) in [(250, 275), (300, 325), (100, 200)] {
         shift(&mut lab, &[0], crash_ms * MS, true);
-        assert_eq!(Vec::from_iter(lab.movable().iter().map(|flag| flag.at_us)), [crash_ms * MS, restart_ms * MS]);
+        assert_eq!(Vec::from_iter(lab.moves().movable().iter().map(|flag| flag.at_us)), [crash_ms * MS, restart_ms * MS]);
     }
 }
 
 #[test]
 fn a_run_that_was_moved_before_the_lessons_start_keeps_its_ending_after_another_action() {
     let mut lab = completed(&built_in("raft/write-at-risk"));
-    let ids = lab.movable().remove(0).ids;
-    let mut pending = lab.move_until_begin(&ids, 1_500 * MS, true, Some(0)).expect("it can move");
-    lab.move_work(&mut pending, &mut |_| false).expect("no other move");
+    let ids = lab.moves().movable().remove(0).ids;
+    let mut pending = lab
+        .mover()
+        .begin(&ids, 1_500 * MS, MoveOptions { is_kept: true, until_us: Some(0), limit_us: None })
+        .expect("it can move");
+    lab.mover().work(&mut pending, &mut |_| false).expect("no other move");
     let end_us = lab.cursor().at_us;
     seek(&mut lab, end_us + MS);
     lab.act(Action::Crash(NodeId(2))).expect("the action applies");
@@ -417,11 +432,14 @@ fn a_limit_before_the_ending_is_the_moment_of_both_the_sweep_and_the_move() {
     let mut harms = Vec::new();
     for limit in [Some(limit_us), None] {
         options.limit_us = limit;
-        let mut sweep = lab.sweep_begin(&flag.ids, options).expect("it can move");
-        while !lab.sweep_work(&mut sweep, &mut |_| false).expect("the same run") {}
+        let mut sweep = lab.sweeper().begin(&flag.ids, options).expect("it can move");
+        while !lab.sweeper().work(&mut sweep, &mut |_| false).expect("the same run") {}
         let point = sweep.row().points.remove(0);
-        let mut pending = lab.move_within_begin(&flag.ids, point.at_us, false, Some(limit_us), limit).expect("it can move");
-        let moved = lab.move_work(&mut pending, &mut |_| false).expect("no other move").expect("a row");
+        let mut pending = lab
+            .mover()
+            .begin(&flag.ids, point.at_us, MoveOptions { is_kept: false, until_us: Some(limit_us), limit_us: limit })
+            .expect("it can move");
+        let moved = lab.mover().work(&mut pending, &mut |_| false).expect("no other move").expect("a row");
         assert_eq!(lab.cursor().at_us == limit_us, limit.is_some());
         harms.push(point.harm);
         assert_eq!(moved.sample, Some(point));

@@ -33,7 +33,7 @@ fn failing_plan() -> Plan {
 }
 
 fn shorten(lab: &mut Playback, property: &str, budget: u64) -> Shrinker {
-    let mut shortest = lab.shortest(property).expect("it is violated");
+    let mut shortest = lab.shortener().begin(property).expect("it is violated");
     while !shortest.slice(budget) {}
     shortest
 }
@@ -50,7 +50,7 @@ fn violates(plan: Plan, script: Vec<Intervention>, property: &str, at_us: u64) -
 fn a_shrunk_run_is_minimal() {
     let plan = failing_plan();
     let mut lab = lab_at(plan.clone(), END_US);
-    let whole = lab.shortest(PROPERTY).expect("it is violated").best().clone();
+    let whole = lab.shortener().begin(PROPERTY).expect("it is violated").best().clone();
     let long = whole.script.len();
     let shortest = shorten(&mut lab, PROPERTY, u64::MAX);
     let best = shortest.best().clone();
@@ -68,9 +68,9 @@ fn a_shrunk_run_is_minimal() {
         assert_eq!((again.best(), again.left_out(), again.runs()), (&best, shortest.left_out(), shortest.runs()));
     }
 
-    let mut arriving = lab.shortened(best.clone()).expect("it can be reached");
+    let mut arriving = lab.shortener().begin_branch(best.clone()).expect("it can be reached");
     let short = loop {
-        if let Some(row) = lab.arrive(&mut arriving, &mut |_| true).expect("it can be reached") {
+        if let Some(row) = lab.shortener().arrive(&mut arriving, &mut |_| true).expect("it can be reached") {
             break row;
         }
     };
@@ -81,5 +81,5 @@ fn a_shrunk_run_is_minimal() {
     lab.work(&mut |_| false);
     assert_eq!(lab.job(job), netsplit_lab::playback::JobState::Ended(Stop::Reached));
     assert!(lab.run().session().run().verdicts().iter().any(|v| v.property == PROPERTY && v.status == Status::Violated));
-    assert!(lab.shortest("no-such-property").is_none());
+    assert!(lab.shortener().begin("no-such-property").is_none());
 }

@@ -4,7 +4,9 @@ use super::moves::{completed, sweep};
 use crate::support::cases::{all_cases, scenario_sample};
 use crate::support::lab::session_of;
 use crate::support::scenarios::{built_in, is_walkthrough};
-use netsplit_lab::playback::{MovableRow, Playback, SampleRow, SweepRow};
+use netsplit_lab::moves::{MovableRow, MoveOptions, SweepRow};
+use netsplit_lab::playback::Playback;
+use netsplit_lab::rows::SampleRow;
 use netsplit_scenario::{Compiled, library};
 use netsplit_shared_views::rows::EndingRow;
 use netsplit_words::Lang;
@@ -23,8 +25,11 @@ pub(super) fn visible_sweep(lab: &mut Playback, scenario: &Compiled, flag: &Mova
 /// Drags a flag. Returns the move's own outcome, and the ending of a fresh run that is opened from its link.
 fn drag(lab: &mut Playback, scenario: &Compiled, flag: &MovableRow, at_us: u64) -> (SampleRow, EndingRow) {
     let case = format!("{}, {} at {at_us}", scenario.lesson.id, flag.name);
-    let mut pending = lab.move_until_begin(&flag.ids, at_us, false, Some(0)).expect("it can move");
-    let moved = lab.move_work(&mut pending, &mut |_| false).expect("no other move").expect("a row");
+    let mut pending = lab
+        .mover()
+        .begin(&flag.ids, at_us, MoveOptions { is_kept: false, until_us: Some(0), limit_us: None })
+        .expect("it can move");
+    let moved = lab.mover().work(&mut pending, &mut |_| false).expect("no other move").expect("a row");
     let link = lab.run_mut().link(None);
     let mut copy = Playback::of_lesson(session_of(link.plan.clone()), Lang::En, scenario.clone());
     copy.follow(&link);
@@ -33,7 +38,7 @@ fn drag(lab: &mut Playback, scenario: &Compiled, flag: &MovableRow, at_us: u64) 
     assert_eq!(copy.run().session().fingerprint(), lab.run().session().fingerprint(), "{case}");
     assert_eq!((ending.event, ending.at_us), (lab.cursor().event, lab.cursor().at_us), "{case}: the picture's moment");
     assert_eq!(lab.story().and_then(|story| story.ending).as_ref(), Some(&ending), "{case}");
-    lab.cancel_move();
+    lab.mover().cancel();
     (moved.sample.expect("an outcome"), ending)
 }
 
@@ -55,7 +60,7 @@ fn check_flags(scenario: &Compiled) {
     if is_long && !all_cases() {
         return;
     }
-    for flag in lab.movable() {
+    for flag in lab.moves().movable() {
         let row = visible_sweep(&mut lab, scenario, &flag, if is_long { 4 } else { 12 });
         for at_us in unsampled_us(&row) {
             let case = format!("{}, {} at {at_us}", scenario.lesson.id, flag.name);
@@ -108,7 +113,7 @@ fn a_moved_run_is_told_at_its_own_ending() {
     for (id, index, at_ms, verdict) in cases {
         let scenario = built_in(id);
         let mut lab = completed(&scenario);
-        let flag = lab.movable().remove(index);
+        let flag = lab.moves().movable().remove(index);
         let (sample, ending) = drag(&mut lab, &scenario, &flag, at_ms * MS);
         assert_eq!((sample.at_us, &*sample.name, &*ending.verdict), (at_ms * MS, verdict, verdict), "{id}");
         // A lesson's explanations presume the run up to its start.
@@ -121,7 +126,7 @@ fn a_moved_run_is_told_at_its_own_ending() {
 fn a_quantity_has_heights_and_no_borders() {
     let scenario = built_in("lock/holder-crash");
     let mut lab = completed(&scenario);
-    let flag = lab.movable().remove(0);
+    let flag = lab.moves().movable().remove(0);
     let row = sweep(&mut lab, &flag.ids, 4, Some(9_000 * MS));
     assert!(row.varies && row.samples < 10 && !row.stretches[0].written);
     assert!(row.points.windows(2).all(|pair| pair[0].amount > pair[1].amount), "{row:?}");

@@ -6,7 +6,7 @@ use crate::support::scenarios::from_toml;
 use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence};
 use netsplit_json::{Value, json};
-use netsplit_lab::playback::LessonForm;
+use netsplit_lab::rows::LessonForm;
 use netsplit_lab::verification::{VerifyOptions, verify_file};
 use netsplit_scenario::verify;
 use netsplit_sim::plan::{Action, Cut};

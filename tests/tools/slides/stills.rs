@@ -6,7 +6,9 @@ use netsplit_base::NodeId;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::palette::Theme;
 use netsplit_drawing::svg::to_svg;
-use netsplit_lab::playback::{DeckOptions, Playback, Still, StillCaption};
+use netsplit_lab::playback::Playback;
+use netsplit_lab::rows::DeckOptions;
+use netsplit_lab::stills::{Still, StillCaption};
 use netsplit_scenario::verify::ends_us;
 use netsplit_words::Lang;
 
@@ -24,11 +26,11 @@ fn finished(id: &str) -> Playback {
 }
 
 fn still(lab: &mut Playback, view: &str) -> Still {
-    lab.still(view, &ViewOptions::default(), StillCaption::Drawn).unwrap()
+    lab.stills().of_view(view, &ViewOptions::default(), StillCaption::Drawn).unwrap()
 }
 
 fn slide(lab: &mut Playback, view: &str) -> Still {
-    lab.still(view, &ViewOptions::default(), StillCaption::Elsewhere).unwrap()
+    lab.stills().of_view(view, &ViewOptions::default(), StillCaption::Elsewhere).unwrap()
 }
 
 fn content(element: &str) -> Option<&str> {
@@ -63,7 +65,7 @@ fn a_playground_has_its_card_on_white() {
         assert!(written(&picture).contains(text) && picture.description.contains(text), "{text}");
     }
     assert!(picture.svg.lines().nth(2).unwrap().ends_with(r##"fill="#FFFFFF"/>"##));
-    assert!(lab.still("unknown", &ViewOptions::default(), StillCaption::Drawn).is_none());
+    assert!(lab.stills().of_view("unknown", &ViewOptions::default(), StillCaption::Drawn).is_none());
 }
 
 #[test]
@@ -163,9 +165,9 @@ fn moved_nodes_count_and_the_pointer_does_not() {
     let mut lab = opened("raft/play", 500_000);
     let plain = Some(still(&mut lab, "cluster"));
     let pointed = ViewOptions { hover: Some("node:1".into()), focus: Some("node:2".into()), ..ViewOptions::sized(90.0, 90.0) };
-    assert_eq!(lab.still("cluster", &pointed, StillCaption::Drawn), plain);
+    assert_eq!(lab.stills().of_view("cluster", &pointed, StillCaption::Drawn), plain);
     let moved = ViewOptions { moved: vec![(NodeId(1), 0.3, 0.5)], ..ViewOptions::default() };
-    assert_ne!(lab.still("cluster", &moved, StillCaption::Drawn), plain);
+    assert_ne!(lab.stills().of_view("cluster", &moved, StillCaption::Drawn), plain);
 }
 
 #[test]

@@ -96,20 +96,20 @@ fn declarations() -> String {
         shared_views::history { CheckRow, Page, Report }
         shared_views::trace_report { FileRow }
         lab::compare { ComparedRow, DivergenceRow }
-        lab::cue { StopsRow }
+        lab::narrator { StopsRow }
         lab::explore { ExplorableRow }
         lab::failure { ShortestRow }
         lab::press { DueStep, Pressed }
         lab::pair { Partner, RunSummary }
-        lab::playback { BoardRow, BranchRow, NodeCounts, ChangeRow, CursorRow, DifferenceRow, FaultRow, LogPartRow, MarkRow }
-        lab::playback { ExperimentRow, ProgramError, FailedLine, ProgramFailure, ProgramLog, ProgramMessage, ProgramNode }
-        lab::playback { FaultBoard, QuickAction }
-        lab::playback { Deck, MovableRow, MovedRow, PlaygroundRow, SetupControlRow, SweepRow }
-        lab::playback { ProgramRow, ProvenanceRow, RequestForm, RouteRow, StoryRow, StoryStepRow, TickRow, TimeBarRow }
-        lab::playback { GivenAnswer, GivenRow, WalkthroughRow }
-        lab::playback { MadeLesson, OutageRow, PacingRow, ServiceRow }
+        lab::experiment { ExperimentRow }
+        lab::moves { MovableRow, MovedRow, SweepRow }
+        lab::playback { CursorRow, PacingRow, StoryStepRow, TickRow }
+        lab::rows { BoardRow, BranchRow, ChangeRow, Deck, DifferenceRow, FailedLine, FaultBoard }
+        lab::rows { FaultRow, GivenAnswer, GivenRow, KindRow, LogPartRow, MadeLesson, MarkRow }
+        lab::rows { NodeCounts, OutageRow, PlaygroundRow, ProgramError, ProgramFailure, ProgramLog, ProgramMessage }
+        lab::rows { ProgramNode, ProgramRow, ProvenanceRow, QuickAction, RequestForm, RouteRow, ServiceRow }
+        lab::rows { SetupControlRow, StoryRow, TimeBarRow, WalkthroughRow }
         scenario::famous_failure { FamousFailureRun }
-        lab::playback { KindRow }
         lab::verification { Verification }
         lab::call_rows { Acted, Glance, Grafted, HistoryContents, RunWithLesson, ScenarioFile, StepState, TraceDifference, TraceOrigin }
         lab::call_rows { SpaceTimeBetween, SpaceTimeDiff, SpaceTimeEvent, SpaceTimeFound, SpaceTimeHit, SpaceTimeLane<'static> }

@@ -1,4 +1,4 @@
-/** Holds the caption. The lab chooses it (`src/app/lab/cue/`), except for the page's own sentences. */
+/** Holds the caption. The lab chooses it (`src/app/lab/narrator/`), except for the page's own sentences. */
 
 import { t } from "../../base/language.ts";
 import { refusal, time } from "../../base/words.ts";

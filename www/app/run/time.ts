@@ -1,4 +1,4 @@
-/** Playing, pausing, stepping and seeking. The lab decides where playback stops for the reader (`src/app/lab/cue/`). */
+/** Playing, pausing, stepping and seeking. The lab decides where playback stops for the reader (`src/app/lab/narrator/`). */
 
 import { t } from "../../base/language.ts";
 import type { Settings } from "../../base/preferences.ts";

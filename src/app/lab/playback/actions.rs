@@ -14,7 +14,7 @@ impl Playback {
         if acted.branched {
             let mut inherited = self.run.interventions().to_vec();
             inherited.retain(|done| done.n != acted.n);
-            self.inherit_from(parent, &inherited);
+            self.mover().inherit_from(parent, &inherited);
         }
         Ok(acted)
     }
@@ -26,7 +26,7 @@ impl Playback {
         let branch = self.run.session_mut().fork(name);
         self.run.branch_changed();
         let inherited = self.run.interventions().to_vec();
-        self.inherit_from(parent, &inherited);
+        self.mover().inherit_from(parent, &inherited);
         branch.0
     }
 
@@ -55,11 +55,11 @@ impl Playback {
     /// During a comparison it undoes on both branches. Undoing a traitor's message returns to that turn, and undoing a move to the
     /// branch before it.
     pub fn undo(&mut self) -> Result<JobId, netsplit_timeline::Error> {
-        if self.undo_move() || self.undo_earlier_move() {
+        if self.mover().undo() || self.mover().undo_earlier() {
             return Ok(self.transport.begin());
         }
         self.settle();
-        self.catch_up()?;
+        self.comparison().catch_up()?;
         let parent = self.run.session().cursor().branch;
         self.run.session_mut().undo()?;
         Ok(self.after_undo(parent))
@@ -70,8 +70,8 @@ impl Playback {
         let mut inherited = self.run.interventions().to_vec();
         self.run.branch_changed();
         let gone = inherited.split_off(self.run.interventions().len());
-        self.inherit_from(parent, &inherited);
-        self.undo_on_compared(&gone);
+        self.mover().inherit_from(parent, &inherited);
+        self.comparison().undo(&gone);
         self.run.return_to_turn(&gone);
         self.transport.begin()
     }
@@ -82,7 +82,7 @@ impl Playback {
         let there = self.run.session().cursor().branch;
         self.run.session_mut().switch_branch(BranchId(branch))?;
         if self.run.session().compared() == Some(there) {
-            self.swap_branch_caches();
+            self.comparison().swap_branch_caches();
         }
         self.run.branch_changed();
         Ok(())

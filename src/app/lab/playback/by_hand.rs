@@ -3,6 +3,7 @@
 //! The state is nothing but a `Hold` of all links, so links, undo and seeking need no support for it.
 
 use super::Playback;
+use crate::run::OpenRun;
 use netsplit_contract::inspect::Enabled;
 use netsplit_sim::plan::Action;
 use netsplit_sim::trace::EventKind;
@@ -18,7 +19,7 @@ impl Playback {
     /// waiting too. Time stops short of the next timer.
     pub fn act_and_complete(&mut self, actions: Vec<Action>) -> Result<Vec<Acted>, Error> {
         // An undo returns to the cursor's time, so that must also lie before a timer that the action cancels.
-        let limit_us = if self.run.by_hand().is_some() { Some(self.next_scheduled_us()) } else { None };
+        let limit_us = if self.run.by_hand().is_some() { Some(next_scheduled_us(&self.run)) } else { None };
         let done = self.act_all(actions)?;
         if let Some(limit_us) = limit_us
             && !self.transport.playing
@@ -37,7 +38,7 @@ impl Playback {
     fn complete_before(&mut self, mut limit_us: u64) -> Vec<u32> {
         let mut hastened = Vec::new();
         for _ in 0..EVENTS_MAX {
-            limit_us = limit_us.min(self.next_scheduled_us());
+            limit_us = limit_us.min(next_scheduled_us(&self.run));
             let run = self.run.session().run();
             let routine = run.enabled().into_iter().find(is_routine);
             let is_busy = routine.is_some() || run.brief_messages().iter().any(|message| !message.waiting);
@@ -58,12 +59,12 @@ impl Playback {
         }
         hastened
     }
+}
 
-    /// The time of the next timer, request or planned fault, microseconds.
-    fn next_scheduled_us(&self) -> u64 {
-        let is_scheduled = |item: &&Enabled| !is_routine(item) && !matches!(item.kind, EventKind::Delivered | EventKind::Lost);
-        self.run.session().run().enabled().iter().filter(is_scheduled).map(|item| item.due_us).min().unwrap_or(u64::MAX)
-    }
+/// The time of the next timer, request or planned fault, microseconds.
+fn next_scheduled_us(run: &OpenRun) -> u64 {
+    let is_scheduled = |item: &&Enabled| !is_routine(item) && !matches!(item.kind, EventKind::Delivered | EventKind::Lost);
+    run.session().run().enabled().iter().filter(is_scheduled).map(|item| item.due_us).min().unwrap_or(u64::MAX)
 }
 
 fn is_routine(item: &Enabled) -> bool {

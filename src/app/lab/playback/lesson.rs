@@ -42,7 +42,7 @@ impl Playback {
                 return self.switch_branch(branch.0);
             }
         }
-        self.catch_up()?;
+        self.comparison().catch_up()?;
         let parent = self.run.session().cursor().branch;
         self.run.session_mut().undo_from(shared)?;
         self.after_undo(parent);
@@ -57,9 +57,14 @@ impl Playback {
     /// The lesson's progress; `None` in a challenge, in an exercise and without a scenario.
     pub fn story(&mut self) -> Option<StoryRow> {
         self.run.run_kind_mut().story_mut()?;
-        self.recognize_retiming();
-        let replaced_branch = if self.is_previewing() { Some(self.move_source()) } else { None };
+        self.mover().recognize_retiming();
+        let replaced_branch = if self.moves().is_previewing() { Some(self.moves().source()) } else { None };
         self.run.story(replaced_branch)
+    }
+
+    /// Whether the run is paused until the reader sends a traitor's message.
+    pub(crate) fn waits_for_turn(&self) -> bool {
+        !self.transport.playing && self.run.turn().is_some_and(|turn| turn.waits)
     }
 
     /// Moves the cursor back to where the open step's action was due.

@@ -5,63 +5,24 @@
 
 mod actions;
 mod by_hand;
-mod experiment;
 mod lesson;
-mod linked_moves;
-mod movable;
-mod moves;
 mod pacing;
 mod parts;
 mod rows;
-mod still;
-mod sweep;
 mod transport;
 
-pub use crate::run::{Goals, OpenRun, Spent, branch_list::BranchList, origin::FamousFailurePhase};
+pub use crate::run::{Goals, OpenRun, Spent};
 pub use crate::stage::Stage;
-pub use netsplit_toolkit::service::ServiceState;
-pub use still::{Still, StillCaption};
+pub use pacing::PacingRow;
+pub use rows::{CursorRow, StoryStepRow, TickRow};
 pub use transport::{EVENT_MS, JobId, JobState, PauseOn, PausedBy, SPEED_MAX, SPEED_MIN};
-// The rows are the data of the page's panels. `netsplit.d.ts` documents them.
-pub use {
-    crate::authoring::{LessonForm, MadeLesson, MadeStep, MadeStop},
-    crate::board::{ActiveFault, FaultBoard, FaultSlider, FaultSwitch, FaultSwitchRow, Press, QuickAction, SliderStop},
-    crate::run::{
-        code::ProgramRow,
-        controls::{BoardRow, FaultRow},
-        given::GivenRow,
-        kind::KindRow,
-        lesson::{ChangeRow, EndRow},
-        moved_ending::SampleRow,
-        pair::{DifferenceRow, FigureRow, PairRow, RunRow},
-        playground::{FamousFailureRow, PlaygroundRow, SetupControlRow},
-        program_output::{
-            FailedLine, ProgramError, ProgramFailure, ProgramField, ProgramLog, ProgramLogLine, ProgramMessage, ProgramNode,
-            ProgramSend, ProgramStep,
-        },
-        requests::{RequestForm, RouteRow},
-        rows::{BranchRow, InterventionRow, LogPartRow, MarkRow, NodeCounts, ProvenanceRow},
-        service::{OutageRow, ServiceRow},
-        story::StoryRow,
-        time_bar::{RoleSpanRow, ShortMarkRow, TimeBarRow},
-        walkthrough::WalkthroughRow,
-    },
-    crate::slides::{Deck, DeckOptions, PendingDeck, Slide},
-    experiment::ExperimentRow,
-    movable::MovableRow,
-    moves::{MovedRow, PendingMove},
-    netsplit_toolkit::given::GivenAnswer,
-    pacing::PacingRow,
-    rows::{CursorRow, StoryStepRow, TickRow},
-    sweep::{StretchRow, Sweep, SweepOptions, SweepRow},
-};
 
-use crate::compare::Comparison;
-use crate::cue::{Captions, Cued, Stops};
+use crate::compare::ComparedCaches;
 use crate::diagram::LiveDiagram;
+use crate::experiment::LastExperiment;
+use crate::moves::MoveState;
+use crate::narrator::NarratorState;
 use crate::run::SLICE;
-use experiment::LastExperiment;
-use moves::Moves;
 use netsplit_base::Level;
 use netsplit_scenario::Compiled;
 use netsplit_share::link::Link;
@@ -75,17 +36,15 @@ use transport::{CALL_EVENTS, Transport};
 /// The maximum real time that one tick plays, in milliseconds, so that a hidden tab does not jump ahead when shown again.
 const TICK_MS_MAX: f64 = 100.0;
 
-/// A session with playback controls.
+/// A session with playback controls. It moves the cursor, takes actions and changes branches. Every other subject has a type that
+/// borrows it, such as its [`presser`](Playback::presser), [`narrator`](Playback::narrator) or [`mover`](Playback::mover).
 pub struct Playback {
     pub(crate) run: OpenRun,
     pub(crate) transport: Transport,
-    pub(crate) comparison: Comparison,
-    pub(crate) stops: Stops,
-    pub(crate) captions: Captions,
-    /// The result of the cue or press that is under way.
-    pub(crate) cued: Cued,
-    moves: Moves,
-    last_experiment: Option<LastExperiment>,
+    pub(crate) compared: ComparedCaches,
+    pub(crate) narrator: NarratorState,
+    pub(crate) moves: MoveState,
+    pub(crate) last_experiment: Option<LastExperiment>,
     /// The space-time graph and diagram, created on first use.
     pub(crate) space_time: Option<Box<LiveDiagram>>,
 }
@@ -109,11 +68,9 @@ impl Playback {
         let mut playback = Playback {
             run,
             transport,
-            comparison: Comparison::default(),
-            stops: Stops::default(),
-            captions: Captions::default(),
-            cued: Cued::default(),
-            moves: Moves::default(),
+            compared: ComparedCaches::default(),
+            narrator: NarratorState::default(),
+            moves: MoveState::default(),
             last_experiment: None,
             space_time: None,
         };
@@ -128,7 +85,7 @@ impl Playback {
             at_us: cursor.moment.at_us,
             event: cursor.position,
             events: cursor.events,
-            end_us: self.shown_end_us(),
+            end_us: self.moves().shown_end_us(),
             branch: cursor.branch.0,
             playing: self.transport.playing,
             speed: self.transport.speed,
@@ -187,7 +144,7 @@ impl Playback {
         } else {
             TickRow::default()
         };
-        self.advance_compared(&mut row, spent);
+        self.comparison().advance(&mut row, spent);
         let mut newest = self.unreported_story();
         if let Some(routine) = &mut newest
             && self.pacer().is_some()
@@ -309,7 +266,7 @@ impl Playback {
 
     /// Keeps a preview, finishes a job left by `start_job` and drops any other. Call this before moving the cursor directly.
     pub(crate) fn halt(&mut self) {
-        self.keep_move();
+        self.mover().keep();
         self.settle();
         self.drop_job();
     }
@@ -332,10 +289,15 @@ impl Playback {
     /// on arrival. A run whose code waits stays at time 0 and is not checked.
     pub fn follow(&mut self, link: &Link) -> JobId {
         self.run.remember_link(link);
-        self.learn_moves(link);
+        self.mover().learn(link);
         let seek = if self.run.code_waits() { self.seek_time(0) } else { self.seek_moment(link.cursor) };
         self.transport.following = Some(seek);
         seek
+    }
+
+    /// A link to this branch at the cursor, with the moves that made it. `scenario` is the id of the lesson that it shows.
+    pub fn link(&mut self, scenario: Option<&str>) -> Link {
+        Link { moves: self.moves().linked(), ..self.run.link(scenario) }
     }
 
     /// The job that seeks to the cursor of the opened link; `None` if the run was not opened from a link.

@@ -8,8 +8,8 @@ use super::Playback;
 use super::rows::TickRow;
 use super::transport::{PausedBy, Stride};
 use crate::moments::{KeyEvent, Lookahead, press_length};
-use crate::run::Spent;
 use crate::run::kind::RunKind;
+use crate::run::{OpenRun, Spent};
 use crate::stage::MomentCallout;
 use netsplit_shared_views::rows::EventRow;
 use netsplit_sim::plan::Action;
@@ -120,7 +120,7 @@ impl Playback {
         };
         pacer.end_us = end_us;
         let actions_before = self.run.session().player().next_intervention();
-        let mut row = match pacer.stride(elapsed_ms, self.transport.speed, self.is_in_outage()) {
+        let mut row = match pacer.stride(elapsed_ms, self.transport.speed, is_in_outage(&self.run)) {
             Some(stride) => {
                 self.transport.play(&mut self.run, Stride { limit_us: stride.limit_us.min(limit_us), ..stride }, spent)
             }
@@ -131,35 +131,13 @@ impl Playback {
             row.story = self.run.caption_of(&key_event);
             pacer.dwell(self.run.meaning_of(&key_event), key_event);
         } else if self.run.session().player().next_intervention() != actions_before {
-            row.story = self.finish_press(pacer.lookahead.player().clone(), actions_before);
+            row.story = finish_press(&mut self.run, pacer.lookahead.player().clone(), actions_before);
             row.events += self.run.session().cursor().position - pacer.place.position;
             // A replayed press gets as much time as when it was made.
             pacer = Pacer::new(self.run.session());
         }
         self.transport.pacer = Some(pacer);
         row
-    }
-
-    /// Plays the other actions of the press that began with the one at this index, and returns its caption. `before` is the run
-    /// before that press.
-    fn finish_press(&mut self, mut before: Player, first: usize) -> Option<EventRow> {
-        let run = &mut self.run;
-        let script = run.interventions()[first..].to_vec();
-        before.advance_to(script[0].at.at_us, &[]);
-        // A famous failure's step is one press, however many actions it has.
-        let step_length = run.famous_failure().map(|_| script.partition_point(|done| done.at.at_us == script[0].at.at_us));
-        let press = &script[..step_length.unwrap_or_else(|| press_length(run, &before, &script))];
-        while run.session().player().next_intervention() < first + press.len() && run.session_mut().step() == Stop::Reached {}
-        let branch = run.session().cursor().branch;
-        let taken = press.iter().filter(|done| !run.session().is_missed_on(branch, done.n));
-        let actions = Vec::from_iter(taken.map(|done| done.action.clone()));
-        let mut row = EventRow { is_major: true, ..run.latest().filter(|_| !actions.is_empty())? };
-        if press.len() > 1 {
-            let mut moment = run.press_moment(&actions, [&before, run.session().player()], &mut Vec::new())?;
-            run.retell_as_ordered(&mut moment);
-            row.text = moment.sentence();
-        }
-        Some(row)
     }
 
     /// The pacer for the next frame; `None` if that plays at the chosen speed.
@@ -173,13 +151,34 @@ impl Playback {
             _ => Some(Pacer::new(self.run.session())),
         }
     }
+}
 
-    fn is_in_outage(&self) -> bool {
-        let now_us = self.run.session().cursor().moment.at_us;
-        let changes = self.run.session().service_changes(self.run.focus());
-        let begun = changes.partition_point(|change| change.at_us <= now_us);
-        changes[..begun].last().is_some_and(|change| change.state.is_outage())
+/// Plays the other actions of the press that began with the one at this index, and returns its caption. `before` is the run
+/// before that press.
+fn finish_press(run: &mut OpenRun, mut before: Player, first: usize) -> Option<EventRow> {
+    let script = run.interventions()[first..].to_vec();
+    before.advance_to(script[0].at.at_us, &[]);
+    // A famous failure's step is one press, however many actions it has.
+    let step_length = run.famous_failure().map(|_| script.partition_point(|done| done.at.at_us == script[0].at.at_us));
+    let press = &script[..step_length.unwrap_or_else(|| press_length(run, &before, &script))];
+    while run.session().player().next_intervention() < first + press.len() && run.session_mut().step() == Stop::Reached {}
+    let branch = run.session().cursor().branch;
+    let taken = press.iter().filter(|done| !run.session().is_missed_on(branch, done.n));
+    let actions = Vec::from_iter(taken.map(|done| done.action.clone()));
+    let mut row = EventRow { is_major: true, ..run.latest().filter(|_| !actions.is_empty())? };
+    if press.len() > 1 {
+        let mut moment = run.press_moment(&actions, [&before, run.session().player()], &mut Vec::new())?;
+        run.retell_as_ordered(&mut moment);
+        row.text = moment.sentence();
     }
+    Some(row)
+}
+
+fn is_in_outage(run: &OpenRun) -> bool {
+    let now_us = run.session().cursor().moment.at_us;
+    let changes = run.session().service_changes(run.focus());
+    let begun = changes.partition_point(|change| change.at_us <= now_us);
+    changes[..begun].last().is_some_and(|change| change.state.is_outage())
 }
 
 impl Pacer {

@@ -1,12 +1,21 @@
-//! The parts of a [`Playback`], and the calls that need more than one of them.
+//! The types that borrow a [`Playback`], and the calls that only read it.
 
 use crate::authoring::{self, LessonForm, MadeLesson};
+use crate::compare::Comparison;
+use crate::diagram::SpaceTime;
+use crate::experiment::Experiment;
+use crate::failure::Shortener;
+use crate::graft::Grafter;
 use crate::moments::{KeyMoment, KeyMomentSearch};
+use crate::moves::{Mover, Moves, Sweeper};
+use crate::narrator::Narrator;
 use crate::playback::Playback;
+use crate::press::Presser;
 use crate::run::program_output::ProgramMessage;
 use crate::run::{OpenRun, Spent};
 use crate::slides::{Deck, DeckOptions, PendingDeck};
 use crate::stage::Stage;
+use crate::stills::Stills;
 use netsplit_base::RunSide;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
@@ -30,11 +39,72 @@ impl Playback {
             run: &self.run,
             playing: self.transport.playing,
             speed: self.transport.speed,
-            shown_end_us: self.shown_end_us(),
-            is_moved: self.latest_move().is_some(),
+            shown_end_us: self.moves().shown_end_us(),
+            is_moved: self.moves().latest().is_some(),
             is_still: false,
             callout: self.pacer().and_then(|pacer| pacer.callout.as_ref()),
         }
+    }
+
+    /// The reader's presses.
+    pub fn presser(&mut self) -> Presser<'_> {
+        Presser { playback: self }
+    }
+
+    /// The reader's playback, with its captions and stops.
+    pub fn narrator(&mut self) -> Narrator<'_> {
+        Narrator { playback: self }
+    }
+
+    /// Moves actions to other times.
+    pub fn mover(&mut self) -> Mover<'_> {
+        Mover { playback: self }
+    }
+
+    /// Tries all times of an action.
+    pub fn sweeper(&mut self) -> Sweeper<'_> {
+        Sweeper { playback: self }
+    }
+
+    /// The comparison with another branch.
+    pub fn comparison(&mut self) -> Comparison<'_> {
+        Comparison { playback: self }
+    }
+
+    /// The reader's actions beyond a lesson's steps.
+    pub fn experiment(&mut self) -> Experiment<'_> {
+        Experiment { playback: self }
+    }
+
+    /// Makes branches from scripts.
+    pub fn grafter(&mut self) -> Grafter<'_> {
+        Grafter { playback: self }
+    }
+
+    /// Shrinks the way to a violation.
+    pub fn shortener(&mut self) -> Shortener<'_> {
+        Shortener { playback: self }
+    }
+
+    /// The space-time diagram.
+    pub fn space_time(&mut self) -> SpaceTime<'_> {
+        SpaceTime { playback: self }
+    }
+
+    /// Pictures that stand alone.
+    pub fn stills(&mut self) -> Stills<'_> {
+        Stills { playback: self }
+    }
+
+    /// The actions that can move to another time, and those that have.
+    pub fn moves(&self) -> Moves<'_> {
+        Moves { run: &self.run, state: &self.moves }
+    }
+
+    /// An error of the session in the reader's language.
+    pub fn problem(&self, error: &netsplit_timeline::Error) -> Problem {
+        let context = self.run.row_context();
+        Problem::of_session(context.lang, error, &context.names)
     }
 
     /// The picture of a view at the cursor; `None` if the run has no such view.

@@ -90,7 +90,7 @@ pub(crate) struct Transport {
     ended: Option<(JobId, Stop)>,
     jobs: u64,
     /// The story event that the latest tick has reported.
-    pub(super) last_reported: Option<(BranchId, u64)>,
+    pub(crate) last_reported: Option<(BranchId, u64)>,
 }
 
 impl Transport {
@@ -171,7 +171,7 @@ impl Transport {
     }
 
     /// Gives an id to the job that the session has just begun.
-    pub(super) fn begin(&mut self) -> JobId {
+    pub(crate) fn begin(&mut self) -> JobId {
         self.jobs += 1;
         let id = JobId(self.jobs);
         self.job = Some(id);

@@ -1,7 +1,6 @@
 //! What an embed, a challenge or a recording lets the reader do.
 
-use super::Context;
-use crate::playback::Playback;
+use super::{Context, Presser};
 use netsplit_shared_views::problem::Problem;
 use netsplit_shared_views::rows::ChallengeRow;
 use netsplit_sim::plan::{Action, Cut, Intervention};
@@ -62,18 +61,18 @@ fn keeps_rules(challenge: &ChallengeRow, actions: &[Action]) -> bool {
     are_offered && count <= left && !offers.once.iter().any(is_repeated)
 }
 
-impl Playback {
+impl Presser<'_> {
     /// Says why the reader may not take these actions at the cursor. A challenge's rules do not bind an embed's host page.
     pub fn admit(&mut self, actions: &[Action], context: &Context) -> Result<(), Problem> {
-        if self.run.is_recording() {
+        if self.playback.run.is_recording() {
             return Err(self.refusal("recorded"));
         }
-        let at_us = self.cursor().at_us;
-        if !context.limits.allow(actions, at_us, self.run.interventions()) {
+        let at_us = self.playback.cursor().at_us;
+        if !context.limits.allow(actions, at_us, self.playback.run.interventions()) {
             return Err(self.refusal("embed-forbids"));
         }
-        let challenge = if context.is_by_host { None } else { self.run.challenge() };
-        let own = without_renewals(actions, at_us, self.run.interventions());
+        let challenge = if context.is_by_host { None } else { self.playback.run.challenge() };
+        let own = without_renewals(actions, at_us, self.playback.run.interventions());
         if challenge.is_some_and(|challenge| !keeps_rules(&challenge, &own)) {
             return Err(self.refusal("challenge-forbids"));
         }
@@ -81,6 +80,6 @@ impl Playback {
     }
 
     pub(super) fn refusal(&self, code: &'static str) -> Problem {
-        Problem::new(self.run.lang(), code, "intent", &[])
+        Problem::new(self.playback.run.lang(), code, "intent", &[])
     }
 }

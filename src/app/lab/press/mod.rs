@@ -17,7 +17,7 @@ pub use step::DueStep;
 
 use crate::call_rows::{Acted, ActedThere, RunWithLesson};
 use crate::compare::ActedInBoth;
-use crate::cue::Cued;
+use crate::narrator::Cued;
 use crate::playback::Playback;
 use netsplit_base::NodeId;
 use netsplit_scenario::famous_failure::FamousFailureRun;
@@ -26,7 +26,7 @@ use netsplit_shared_views::problem::Problem;
 use netsplit_shared_views::rows::EventRow;
 use netsplit_sim::plan::{Action, Plan};
 use netsplit_words as words;
-use prepare::{Prepared, prepare};
+use prepare::Prepared;
 use serde::Serialize;
 
 /// What the page knows about a press or a cue, and the run does not.
@@ -73,18 +73,23 @@ pub struct Pressed {
     pub famous_failure: Option<FamousFailureRun>,
 }
 
-impl Playback {
+/// Resolves, checks and performs the reader's presses.
+pub struct Presser<'a> {
+    pub(crate) playback: &'a mut Playback,
+}
+
+impl Presser<'_> {
     /// Does what the reader asks for. All of its actions are undone, moved and told together.
     pub fn press(&mut self, intent: Intent, context: &Context) -> Result<Pressed, Problem> {
-        let prepared = prepare(self, intent, context)?;
-        self.begin_cue(context.now_ms);
+        let prepared = self.prepare(intent, context)?;
+        self.playback.narrator().begin_cue(context.now_ms);
         let pressed = self.perform(prepared, context)?;
-        Ok(Pressed { cued: self.end_cue(), ..pressed })
+        Ok(Pressed { cued: self.playback.narrator().end_cue(), ..pressed })
     }
 
     /// Says why a press would be refused at the cursor, and changes nothing.
     pub fn check_press(&mut self, intent: Intent, context: &Context) -> Result<(), Problem> {
-        prepare(self, intent, context).map(drop)
+        self.prepare(intent, context).map(drop)
     }
 
     fn perform(&mut self, prepared: Prepared, context: &Context) -> Result<Pressed, Problem> {
@@ -92,12 +97,12 @@ impl Playback {
         let chosen = match prepared {
             Prepared::Actions(chosen) | Prepared::Request(chosen) => chosen,
             Prepared::LaterPartition(at_us, cut) => {
-                self.seek_time(at_us);
-                self.work(&mut |_| false);
+                self.playback.seek_time(at_us);
+                self.playback.work(&mut |_| false);
                 self.resolve(Intent::Partition(cut), context)?
             }
             Prepared::Early(caption) => {
-                self.captions.say(caption.clone());
+                self.playback.narrator().say(caption.clone());
                 return Ok(Pressed { caption, is_early: true, ..Pressed::default() });
             }
             Prepared::Step(step) => return self.press_step(step, context),
@@ -108,7 +113,7 @@ impl Playback {
         };
         let mut pressed = self.take(chosen, context)?;
         if is_request && !pressed.plays && !context.is_by_host && self.answer_needs_play() {
-            pressed.add(words::word(self.run.lang(), "press.needs-play"));
+            pressed.add(words::word(self.playback.run.lang(), "press.needs-play"));
         }
         self.show_actions(&pressed, context);
         Ok(pressed)
@@ -116,29 +121,29 @@ impl Playback {
 
     /// Tells the actions of a press, and plays on if that shows their effect.
     fn show_actions(&mut self, pressed: &Pressed, context: &Context) {
-        self.tell_press(pressed);
+        self.playback.narrator().tell_press(pressed);
         // The action may have ended a step, and the next one's moment is now.
-        if self.transport.playing && self.is_waiting() {
-            self.pause();
+        if self.playback.transport.playing && self.playback.narrator().is_waiting() {
+            self.playback.narrator().pause();
         }
         if pressed.plays {
-            self.play(context);
+            self.playback.narrator().play(context);
         }
     }
 
     /// Applies actions that are allowed, and words their caption.
     fn take(&mut self, Chosen { actions, caption, note }: Chosen, context: &Context) -> Result<Pressed, Problem> {
-        let lang = self.run.lang();
-        let parent = self.run.session().cursor().branch;
+        let lang = self.playback.run.lang();
+        let parent = self.playback.run.session().cursor().branch;
         let shows_effect = self.is_free() && !matches!(&actions[..], [only] if is_on_one_item(only));
         let count = actions.len();
         // A link's later actions have no flags yet, so they must not follow the reader's. A lesson's steps may.
-        let are_steps = self.run.lesson().is_some() && self.run.session().has_only_steps_ahead();
-        self.run.session_mut().keep_later_actions(are_steps);
+        let are_steps = self.playback.run.lesson().is_some() && self.playback.run.session().has_only_steps_ahead();
+        self.playback.run.session_mut().keep_later_actions(are_steps);
         let acted = self.act_everywhere(actions);
-        self.run.session_mut().keep_later_actions(true);
+        self.playback.run.session_mut().keep_later_actions(true);
         let acted = acted?;
-        let script = self.run.interventions();
+        let script = self.playback.run.interventions();
         let mut pressed = Pressed {
             actions: script[script.len() - acted.done.min(script.len())..].iter().map(|done| done.action.clone()).collect(),
             event: acted.event.clone(),
@@ -150,12 +155,12 @@ impl Playback {
             if !caption.is_empty() && acted.done == count {
                 event.text = caption;
             }
-            if !self.run.hides_answers() {
+            if !self.playback.run.hides_answers() {
                 pressed.caption = event.text.clone();
             }
         }
         if acted.branched {
-            pressed.add(&words::format(lang, "press.branched", &[("branch", &self.run.name_of(parent))]));
+            pressed.add(&words::format(lang, "press.branched", &[("branch", &self.playback.run.name_of(parent))]));
         }
         pressed.add(&self.refusals_in_comparison(&acted));
         if acted.done == count {
@@ -168,26 +173,27 @@ impl Playback {
 
     /// Acts on the current and the compared branch. Success on either one counts as success.
     pub fn act_everywhere(&mut self, actions: Vec<Action>) -> Result<Acted, Problem> {
-        let (here, there) = if self.run.session().compared().is_some() {
-            let ActedInBoth { here, there } = self.act_in_both(actions).map_err(|error| self.problem(&error))?;
+        let (here, there) = if self.playback.run.session().compared().is_some() {
+            let ActedInBoth { here, there } =
+                self.playback.comparison().act_in_both(actions).map_err(|error| self.playback.problem(&error))?;
             (here, Some(there))
         } else {
-            (self.act_and_complete(actions), None)
+            (self.playback.act_and_complete(actions), None)
         };
         let (done, refused) = match here {
             Ok(done) => (done, None),
-            Err(error) if matches!(there, Some(Ok(_))) => (Vec::new(), Some(self.problem(&error).message)),
-            Err(error) => return Err(self.problem(&error)),
+            Err(error) if matches!(there, Some(Ok(_))) => (Vec::new(), Some(self.playback.problem(&error).message)),
+            Err(error) => return Err(self.playback.problem(&error)),
         };
         let there = there.map(|there| match there {
             Ok(acted) => ActedThere { branched: acted.iter().any(|acted| acted.branched), refused: None },
-            Err(error) => ActedThere { branched: false, refused: Some(self.problem(&error).message) },
+            Err(error) => ActedThere { branched: false, refused: Some(self.playback.problem(&error).message) },
         });
         Ok(Acted {
             done: done.len(),
             branched: done.iter().any(|acted| acted.branched),
-            branch: self.run.session().cursor().branch.0,
-            event: done.last().and_then(|acted| self.run.event(acted.position)),
+            branch: self.playback.run.session().cursor().branch.0,
+            event: done.last().and_then(|acted| self.playback.run.event(acted.position)),
             refused,
             there,
         })
@@ -195,39 +201,40 @@ impl Playback {
 
     /// Says on which of two compared branches the actions were refused; empty if on neither.
     fn refusals_in_comparison(&self, acted: &Acted) -> String {
-        let Some(compared) = self.run.session().compared() else { return String::new() };
+        let Some(compared) = self.playback.run.session().compared() else { return String::new() };
         let (key, why) = match (&acted.refused, acted.there.as_ref().and_then(|there| there.refused.as_ref())) {
             (Some(why), _) => ("press.only-there", why),
             (None, Some(why)) => ("press.only-here", why),
             (None, None) => return String::new(),
         };
-        let (here, there) = (self.run.name_of(self.run.session().cursor().branch), self.run.name_of(compared));
-        words::format(self.run.lang(), key, &[("here", &here), ("there", &there), ("why", &sentence(why.clone()))])
+        let (here, there) =
+            (self.playback.run.name_of(self.playback.run.session().cursor().branch), self.playback.run.name_of(compared));
+        words::format(self.playback.run.lang(), key, &[("here", &here), ("there", &there), ("why", &sentence(why.clone()))])
     }
 
     /// Whether no step is left to follow: the run has no lesson, or its cursor has reached the lesson's ending.
     fn is_free(&mut self) -> bool {
-        let position = self.cursor().event;
-        self.run.plays_after_actions()
-            || self.story().and_then(|story| story.ending).is_some_and(|ending| position >= ending.event)
+        let position = self.playback.cursor().event;
+        self.playback.run.plays_after_actions()
+            || self.playback.story().and_then(|story| story.ending).is_some_and(|ending| position >= ending.event)
     }
 
     fn may_play(&self, context: &Context) -> bool {
-        let is_held = context.stays_paused || context.is_by_host || self.cursor().at_us >= context.limits.to_us;
-        !is_held && !self.waits_for_reader() && self.run.session().compared().is_none()
+        let is_held = context.stays_paused || context.is_by_host || self.playback.cursor().at_us >= context.limits.to_us;
+        !is_held && !self.waits_for_reader() && self.playback.run.session().compared().is_none()
     }
 
     /// Whether the reader delivers the messages, or must take a traitor's turn.
     fn waits_for_reader(&self) -> bool {
-        self.run.by_hand() == Some(true) || self.waits_for_turn()
+        self.playback.run.by_hand() == Some(true) || self.playback.waits_for_turn()
     }
 
     fn answer_needs_play(&mut self) -> bool {
-        !self.transport.playing && !self.waits_for_reader() && self.run.challenge().is_none()
+        !self.playback.transport.playing && !self.waits_for_reader() && self.playback.run.challenge().is_none()
     }
 
     fn open_famous_failure(&self, id: &str, with_remedy: bool) -> Result<Pressed, Problem> {
-        let (famous_failure, origin) = self.run.run_famous_failure(id, with_remedy)?;
+        let (famous_failure, origin) = self.playback.run.run_famous_failure(id, with_remedy)?;
         Ok(Pressed {
             opens: Some(opening(famous_failure.plan.clone(), Some(origin))),
             famous_failure: Some(famous_failure),
@@ -236,20 +243,14 @@ impl Playback {
     }
 
     fn start_over(&self) -> Result<Pressed, Problem> {
-        let plan = self.run.own_plan().ok_or_else(|| self.refusal("no-playground"))?;
-        let follows_famous_failure = self.run.origin().is_some_and(|origin| origin.famous_failure.is_some());
+        let plan = self.playback.run.own_plan().ok_or_else(|| self.refusal("no-playground"))?;
+        let follows_famous_failure = self.playback.run.origin().is_some_and(|origin| origin.famous_failure.is_some());
         let key = if follows_famous_failure { "press.starts-over.own" } else { "press.starts-over" };
         Ok(Pressed {
-            caption: words::word(self.run.lang(), key).to_owned(),
+            caption: words::word(self.playback.run.lang(), key).to_owned(),
             opens: Some(opening(plan, None)),
             ..Pressed::default()
         })
-    }
-
-    /// An error of the session in the reader's language.
-    pub fn problem(&self, error: &netsplit_timeline::Error) -> Problem {
-        let context = self.run.row_context();
-        Problem::of_session(context.lang, error, &context.names)
     }
 }
 

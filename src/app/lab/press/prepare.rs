@@ -1,7 +1,6 @@
 //! Decides what a press will do, or why it is refused. It changes nothing, so a check is a press that stops here.
 
-use super::{Chosen, Context, Intent};
-use crate::playback::Playback;
+use super::{Chosen, Context, Intent, Presser};
 use crate::run::OpenRun;
 use crate::run::branches::aimed;
 use netsplit_shared_views::problem::Problem;
@@ -24,56 +23,114 @@ pub(super) enum Prepared {
     StartOver,
 }
 
-pub(super) fn prepare(lab: &mut Playback, intent: Intent, context: &Context) -> Result<Prepared, Problem> {
-    if lab.run.code_waits() {
-        return Err(lab.refusal("code-waits"));
-    }
-    lab.settle();
-    if let Some(caption) = waiting_caption(lab, &intent, context) {
-        return Ok(Prepared::Early(caption));
-    }
-    match intent {
-        Intent::Step(step) => check_step(lab, step, context).map(|()| Prepared::Step(step)),
-        Intent::Undo => check_undo(lab, context).map(|()| Prepared::Undo),
-        Intent::UndoExperiment => check_undo_experiment(lab, context).map(|()| Prepared::UndoExperiment),
-        Intent::FamousFailure(id, with_remedy) => {
-            check_famous_failure(lab, &id, with_remedy, context).map(|()| Prepared::FamousFailure(id, with_remedy))
+impl Presser<'_> {
+    pub(super) fn prepare(&mut self, intent: Intent, context: &Context) -> Result<Prepared, Problem> {
+        if self.playback.run.code_waits() {
+            return Err(self.refusal("code-waits"));
         }
-        Intent::StartOver if lab.run.is_live() => Ok(Prepared::StartOver),
-        Intent::StartOver => Err(lab.refusal("no-playground")),
-        other => prepare_actions(lab, other, context),
+        self.playback.settle();
+        if let Some(caption) = self.waiting_caption(&intent, context) {
+            return Ok(Prepared::Early(caption));
+        }
+        match intent {
+            Intent::Step(step) => self.check_step(step, context).map(|()| Prepared::Step(step)),
+            Intent::Undo => self.check_undo(context).map(|()| Prepared::Undo),
+            Intent::UndoExperiment => self.check_undo_experiment(context).map(|()| Prepared::UndoExperiment),
+            Intent::FamousFailure(id, with_remedy) => {
+                self.check_famous_failure(&id, with_remedy, context).map(|()| Prepared::FamousFailure(id, with_remedy))
+            }
+            Intent::StartOver if self.playback.run.is_live() => Ok(Prepared::StartOver),
+            Intent::StartOver => Err(self.refusal("no-playground")),
+            other => self.prepare_actions(other, context),
+        }
     }
-}
 
-fn prepare_actions(lab: &mut Playback, intent: Intent, context: &Context) -> Result<Prepared, Problem> {
-    let is_request = matches!(intent, Intent::Ask(..));
-    let is_partition = matches!(intent, Intent::Split(_) | Intent::Partition(_));
-    let chosen = lab.resolve(intent, context)?;
-    check_actions(lab, &chosen.actions)?;
-    if is_partition
-        && let Some(Action::Cut(cut)) = chosen.actions.last()
-        && let Some(at_us) = planned_rival_us(&lab.run, cut).filter(|at_us| *at_us <= context.limits.to_us)
-    {
-        return Ok(Prepared::LaterPartition(at_us, cut.clone()));
+    fn prepare_actions(&mut self, intent: Intent, context: &Context) -> Result<Prepared, Problem> {
+        let is_request = matches!(intent, Intent::Ask(..));
+        let is_partition = matches!(intent, Intent::Split(_) | Intent::Partition(_));
+        let chosen = self.resolve(intent, context)?;
+        self.check_actions(&chosen.actions)?;
+        if is_partition
+            && let Some(Action::Cut(cut)) = chosen.actions.last()
+            && let Some(at_us) = planned_rival_us(&self.playback.run, cut).filter(|at_us| *at_us <= context.limits.to_us)
+        {
+            return Ok(Prepared::LaterPartition(at_us, cut.clone()));
+        }
+        Ok(if is_request { Prepared::Request(chosen) } else { Prepared::Actions(chosen) })
     }
-    Ok(if is_request { Prepared::Request(chosen) } else { Prepared::Actions(chosen) })
-}
 
-/// The main fault's moment may come and go within a second, so a reader's press during playback waits for it.
-fn waiting_caption(lab: &Playback, intent: &Intent, context: &Context) -> Option<String> {
-    if !lab.transport.playing || context.is_by_host || !matches!(intent, Intent::Button(id) if id == "fault") {
-        return None;
+    /// The main fault's moment may come and go within a second, so a reader's press during playback waits for it.
+    fn waiting_caption(&self, intent: &Intent, context: &Context) -> Option<String> {
+        if !self.playback.transport.playing || context.is_by_host || !matches!(intent, Intent::Button(id) if id == "fault") {
+            return None;
+        }
+        self.playback.run.board().quick_actions().into_iter().find_map(|button| button.waiting)
     }
-    lab.run.board().quick_actions().into_iter().find_map(|button| button.waiting)
-}
 
-/// A press is done if the world accepts one of its actions, on the current or the compared branch.
-fn check_actions(lab: &mut Playback, actions: &[Action]) -> Result<(), Problem> {
-    lab.catch_up().map_err(|error| lab.problem(&error))?;
-    let Some(refusal) = first_refusal(&lab.run, actions) else { return Ok(()) };
-    match lab.on_other(|other| first_refusal(&other.run, actions)) {
-        Some(None) => Ok(()),
-        _ => Err(lab.problem(&refusal)),
+    /// A press is done if the world accepts one of its actions, on the current or the compared branch.
+    fn check_actions(&mut self, actions: &[Action]) -> Result<(), Problem> {
+        self.playback.comparison().catch_up().map_err(|error| self.playback.problem(&error))?;
+        let Some(refusal) = first_refusal(&self.playback.run, actions) else { return Ok(()) };
+        match self.playback.comparison().on_other(|other| first_refusal(&other.run, actions)) {
+            Some(None) => Ok(()),
+            _ => Err(self.playback.problem(&refusal)),
+        }
+    }
+
+    /// The index after the last step plays to the goal.
+    fn check_step(&mut self, step: usize, context: &Context) -> Result<(), Problem> {
+        let count = self.playback.run.steps().done().len();
+        if self.playback.run.lesson().is_none() || step > count || (context.keeps_step_order && step == count) {
+            return Err(self.refusal("no-such-control"));
+        }
+        if context.keeps_step_order && self.playback.story().is_none_or(|story| story.marks.len() != step) {
+            return Err(self.refusal("cannot-now"));
+        }
+        let acts_here =
+            self.playback.cursor().at_us > 0 && self.due_step(context).is_some_and(|due| due.step == step && !due.is_late);
+        if acts_here {
+            let actions = self.playback.run.steps().due_actions();
+            self.check_actions(&actions)?;
+        }
+        Ok(())
+    }
+
+    fn check_undo(&mut self, context: &Context) -> Result<(), Problem> {
+        if self.playback.run.interventions().is_empty() {
+            return Err(self.playback.problem(&Error::NothingToUndo));
+        }
+        if !self.can_undo(&context.limits) {
+            return Err(self.refusal("embed-forbids"));
+        }
+        if self.playback.moves().to_undo().is_some() {
+            Ok(())
+        } else {
+            self.playback.comparison().catch_up().map_err(|error| self.playback.problem(&error))
+        }
+    }
+
+    fn check_undo_experiment(&mut self, context: &Context) -> Result<(), Problem> {
+        if let Some(experiment) = self.playback.experiment().row()
+            && !context.limits.allow(&experiment.actions, experiment.from_us, self.playback.run.interventions())
+        {
+            return Err(self.refusal("embed-forbids"));
+        }
+        if self.playback.run.session().extra_actions().0.is_empty() {
+            return Err(self.playback.problem(&Error::NothingToUndo));
+        }
+        self.playback.comparison().catch_up().map_err(|error| self.playback.problem(&error))
+    }
+
+    /// Running a famous failure is costly, so one that the playground lists is not run.
+    fn check_famous_failure(&self, id: &str, with_remedy: bool, context: &Context) -> Result<(), Problem> {
+        if !context.limits.are_none() {
+            return Err(self.refusal("embed-forbids"));
+        }
+        let famous_failures = self.playback.run.playground().ok_or_else(|| self.refusal("no-playground"))?.famous_failures;
+        let is_listed = famous_failures
+            .iter()
+            .any(|famous_failure| famous_failure.id == id && (famous_failure.remedy.is_some() || !with_remedy));
+        if is_listed { Ok(()) } else { self.playback.run.run_famous_failure(id, with_remedy).map(drop) }
     }
 }
 
@@ -98,54 +155,4 @@ fn planned_rival_us(run: &OpenRun, cut: &Cut) -> Option<u64> {
     network.cut(cut).ok()?;
     let adds_links = network.links_of(rival).ok()?.into_iter().any(|link| !network.is_cut(link));
     adds_links.then_some(planned.at_us)
-}
-
-/// The index after the last step plays to the goal.
-fn check_step(lab: &mut Playback, step: usize, context: &Context) -> Result<(), Problem> {
-    let count = lab.run.steps().done().len();
-    if lab.run.lesson().is_none() || step > count || (context.keeps_step_order && step == count) {
-        return Err(lab.refusal("no-such-control"));
-    }
-    if context.keeps_step_order && lab.story().is_none_or(|story| story.marks.len() != step) {
-        return Err(lab.refusal("cannot-now"));
-    }
-    let acts_here = lab.cursor().at_us > 0 && lab.due_step(context).is_some_and(|due| due.step == step && !due.is_late);
-    if acts_here {
-        let actions = lab.run.steps().due_actions();
-        check_actions(lab, &actions)?;
-    }
-    Ok(())
-}
-
-fn check_undo(lab: &mut Playback, context: &Context) -> Result<(), Problem> {
-    if lab.run.interventions().is_empty() {
-        return Err(lab.problem(&Error::NothingToUndo));
-    }
-    if !lab.can_undo(&context.limits) {
-        return Err(lab.refusal("embed-forbids"));
-    }
-    if lab.move_to_undo().is_some() { Ok(()) } else { lab.catch_up().map_err(|error| lab.problem(&error)) }
-}
-
-fn check_undo_experiment(lab: &mut Playback, context: &Context) -> Result<(), Problem> {
-    if let Some(experiment) = lab.experiment()
-        && !context.limits.allow(&experiment.actions, experiment.from_us, lab.run.interventions())
-    {
-        return Err(lab.refusal("embed-forbids"));
-    }
-    if lab.run.session().extra_actions().0.is_empty() {
-        return Err(lab.problem(&Error::NothingToUndo));
-    }
-    lab.catch_up().map_err(|error| lab.problem(&error))
-}
-
-/// Running a famous failure is costly, so one that the playground lists is not run.
-fn check_famous_failure(lab: &Playback, id: &str, with_remedy: bool, context: &Context) -> Result<(), Problem> {
-    if !context.limits.are_none() {
-        return Err(lab.refusal("embed-forbids"));
-    }
-    let famous_failures = lab.run.playground().ok_or_else(|| lab.refusal("no-playground"))?.famous_failures;
-    let is_listed =
-        famous_failures.iter().any(|famous_failure| famous_failure.id == id && (famous_failure.remedy.is_some() || !with_remedy));
-    if is_listed { Ok(()) } else { lab.run.run_famous_failure(id, with_remedy).map(drop) }
 }

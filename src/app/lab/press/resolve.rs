@@ -1,8 +1,7 @@
 //! Finds the actions for an intent on the board.
 
-use super::{Chosen, Context, Intent, NodeVerb};
+use super::{Chosen, Context, Intent, NodeVerb, Presser};
 use crate::board::Press;
-use crate::playback::Playback;
 use netsplit_base::NodeId;
 use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::{Action, Cut};
@@ -14,20 +13,20 @@ impl From<Press> for Chosen {
     }
 }
 
-impl Playback {
+impl Presser<'_> {
     /// The actions of an intent, if the reader may take them at the cursor.
     pub(super) fn resolve(&mut self, intent: Intent, context: &Context) -> Result<Chosen, Problem> {
         let chosen = match intent {
             Intent::Button(id) => self.button(&id, context)?,
             Intent::Switch(kind, node) => self.flip(&kind, node)?,
             Intent::Node(verb, node) => self.act_on_node(verb, node),
-            Intent::Split(side) => match self.run.board().split(side) {
-                Ok(cut) => partition(self, cut, context),
+            Intent::Split(side) => match self.playback.run.board().split(side) {
+                Ok(cut) => self.partition(cut, context),
                 Err(caption) => Chosen { caption, ..Chosen::default() },
             },
-            Intent::Partition(cut) => partition(self, cut, context),
-            Intent::Heal => self.run.board().heal().into(),
-            Intent::Ask(client, operation) => self.run.board().ask(client, context.selected, operation).into(),
+            Intent::Partition(cut) => self.partition(cut, context),
+            Intent::Heal => self.playback.run.board().heal().into(),
+            Intent::Ask(client, operation) => self.playback.run.board().ask(client, context.selected, operation).into(),
             Intent::Actions(chosen) => chosen,
             Intent::Step(_) | Intent::FamousFailure(..) | Intent::StartOver | Intent::Undo | Intent::UndoExperiment => {
                 Chosen::default()
@@ -42,7 +41,7 @@ impl Playback {
     }
 
     fn button(&mut self, id: &str, context: &Context) -> Result<Chosen, Problem> {
-        let press = self.run.board().quick_press(id, context.selected).ok_or_else(|| self.refusal("no-such-control"))?;
+        let press = self.playback.run.board().quick_press(id, context.selected).ok_or_else(|| self.refusal("no-such-control"))?;
         let mut chosen = Chosen::from(press);
         if id == "repair" {
             return Ok(self.allowed_repairs(chosen, context));
@@ -56,13 +55,13 @@ impl Playback {
 
     /// An embed may have planned faults that its reader is not allowed to repair, and some faults have no repair.
     fn allowed_repairs(&self, mut all: Chosen, context: &Context) -> Chosen {
-        let lang = self.run.lang();
+        let lang = self.playback.run.lang();
         let mut allowed = all.actions.clone();
         allowed.retain(|action| context.limits.offers(action.name()));
         if !allowed.is_empty() && allowed.len() < all.actions.len() {
             all = Chosen { caption: words::word(lang, "press.repairs-some").to_owned(), ..allowed.into() };
         }
-        let faults = self.run.board().fault_board(None).map(|board| board.faults).unwrap_or_default();
+        let faults = self.playback.run.board().fault_board(None).map(|board| board.faults).unwrap_or_default();
         if let Some(lasting) = faults.iter().find(|fault| fault.repair.actions.is_empty()) {
             all.caption = words::format(lang, "press.lasting", &[("fault", &lasting.text)]);
         }
@@ -70,7 +69,7 @@ impl Playback {
     }
 
     fn flip(&self, kind: &str, node: NodeId) -> Result<Chosen, Problem> {
-        let switch = self.run.board().switch(kind, node).ok_or_else(|| self.refusal("no-such-control"))?;
+        let switch = self.playback.run.board().switch(kind, node).ok_or_else(|| self.refusal("no-such-control"))?;
         Ok(switch.press.into())
     }
 
@@ -85,23 +84,26 @@ impl Playback {
             NodeVerb::CutOff => ("cut-off", true, None),
             NodeVerb::Reconnect => ("cut-off", false, None),
         };
-        if let Some(switch) = self.run.board().switch(kind, node).filter(|switch| switch.on != turns_on) {
+        if let Some(switch) = self.playback.run.board().switch(kind, node).filter(|switch| switch.on != turns_on) {
             return switch.press.into();
         }
         if let Some(action) = bare {
             return vec![action].into();
         }
         let key = if turns_on { "press.is-cut-off" } else { "press.is-connected" };
-        Chosen { caption: words::format(self.run.lang(), key, &[("node", &self.run.display_name(node))]), ..Chosen::default() }
+        Chosen {
+            caption: words::format(self.playback.run.lang(), key, &[("node", &self.playback.run.display_name(node))]),
+            ..Chosen::default()
+        }
     }
-}
 
-/// Where the reader may not heal the earlier partition, the new one adds to it.
-fn partition(lab: &mut Playback, cut: Cut, context: &Context) -> Chosen {
-    let mut actions = lab.run.board().partition(cut);
-    if actions.len() == 1 || lab.admit(&actions, context).is_ok() {
-        return actions.into();
+    /// Where the reader may not heal the earlier partition, the new one adds to it.
+    fn partition(&mut self, cut: Cut, context: &Context) -> Chosen {
+        let mut actions = self.playback.run.board().partition(cut);
+        if actions.len() == 1 || self.admit(&actions, context).is_ok() {
+            return actions.into();
+        }
+        let note = words::word(self.playback.run.lang(), "press.partition-stays").to_owned();
+        Chosen { note, ..Vec::from_iter(actions.pop()).into() }
     }
-    let note = words::word(lab.run.lang(), "press.partition-stays").to_owned();
-    Chosen { note, ..Vec::from_iter(actions.pop()).into() }
 }

@@ -1,7 +1,7 @@
 //! Undo as a press.
 
-use super::{Limits, Pressed, sentence};
-use crate::playback::{MovableRow, Playback};
+use super::{Limits, Pressed, Presser, sentence};
+use crate::moves::MovableRow;
 use crate::run::presses::own_actions;
 use netsplit_base::Level;
 use netsplit_shared_views::problem::Problem;
@@ -9,64 +9,64 @@ use netsplit_sim::plan::Intervention;
 use netsplit_timeline::session::new_cut;
 use netsplit_words as words;
 
-impl Playback {
+impl Presser<'_> {
     /// Whether there is a move or a press to undo. In an embed, it must be one that the reader could have made.
     pub fn can_undo(&self, limits: &Limits) -> bool {
-        let script = self.run.interventions();
+        let script = self.playback.run.interventions();
         if let Some((moved, was_us)) = self.last_moved() {
             return limits.allow(&moved.actions, moved.at_us, script) && limits.include(was_us);
         }
-        let press = self.run.session().last_press();
+        let press = self.playback.run.session().last_press();
         let actions = Vec::from_iter(press.iter().map(|done| done.action.clone()));
         press.first().is_some_and(|first| limits.allow(&actions, first.at.at_us, script))
     }
 
     /// The press whose move Undo would take back, and its earlier time.
     fn last_moved(&self) -> Option<(MovableRow, u64)> {
-        let (n, was_us) = self.move_to_undo()?;
-        Some((self.movable().into_iter().find(|row| row.ids[0] == n)?, was_us))
+        let (n, was_us) = self.playback.moves().to_undo()?;
+        Some((self.playback.moves().movable().into_iter().find(|row| row.ids[0] == n)?, was_us))
     }
 
     /// Takes back the last move, or else the last press before the cursor and all later ones.
     pub(super) fn press_undo(&mut self) -> Result<Pressed, Problem> {
         let moved = self.last_moved();
         let before = self.before_undo();
-        self.undo().map_err(|error| self.problem(&error))?;
+        self.playback.undo().map_err(|error| self.playback.problem(&error))?;
         let Some((moved, was_us)) = moved else { return Ok(self.tell_undo(self.undone_caption(before))) };
-        let at = words::time(self.run.lang(), was_us);
-        Ok(self.tell_undo(words::format(self.run.lang(), "press.move-undone", &[("action", &moved.name), ("at", &at)])))
+        let at = words::time(self.playback.run.lang(), was_us);
+        Ok(self.tell_undo(words::format(self.playback.run.lang(), "press.move-undone", &[("action", &moved.name), ("at", &at)])))
     }
 
     pub(super) fn press_undo_experiment(&mut self) -> Result<Pressed, Problem> {
         let before = self.before_undo();
-        self.undo_experiment().map_err(|error| self.problem(&error))?;
-        self.pause();
+        self.playback.experiment().undo().map_err(|error| self.playback.problem(&error))?;
+        self.playback.narrator().pause();
         Ok(self.tell_undo(self.undone_caption(before)))
     }
 
     fn tell_undo(&mut self, caption: String) -> Pressed {
-        self.start_job();
-        self.tell_latest(Level::Story);
+        self.playback.start_job();
+        self.playback.narrator().tell_latest(Level::Story);
         let pressed = Pressed { caption, ..Pressed::default() };
-        self.tell_press(&pressed);
+        self.playback.narrator().tell_press(&pressed);
         pressed
     }
 
     /// The current branch's name and actions.
     fn before_undo(&self) -> (String, Vec<Intervention>) {
-        (self.run.name_of(self.run.session().cursor().branch), self.run.interventions().to_vec())
+        (self.playback.run.name_of(self.playback.run.session().cursor().branch), self.playback.run.interventions().to_vec())
     }
 
     fn undone_caption(&self, (branch, before): (String, Vec<Intervention>)) -> String {
-        let lang = self.run.lang();
-        let (left, gone) = before.split_at_checked(self.run.interventions().len()).unwrap_or_default();
+        let lang = self.playback.run.lang();
+        let (left, gone) = before.split_at_checked(self.playback.run.interventions().len()).unwrap_or_default();
         let Some(first) = gone.first() else { return String::new() };
         let (press, later) = gone.split_at(gone.iter().take_while(|done| done.shares_press(first)).count());
         let cut = new_cut(press, left);
-        let title = sentence(self.run.action_title(cut.unwrap_or(&first.action)));
+        let title = sentence(self.playback.run.action_title(cut.unwrap_or(&first.action)));
         let count = own_actions(press, left).len();
         // A playground's buttons take many actions, for which no single one stands.
-        let what = if self.run.is_live() && count > 1 && cut.is_none() {
+        let what = if self.playback.run.is_live() && count > 1 && cut.is_none() {
             words::format(lang, "press.last-actions", &[("n", &(count + later.len()).to_string())])
         } else if later.is_empty() {
             title

@@ -256,18 +256,18 @@ mod tests {
         lab.switch_branch(0).expect("the original exists");
         seek(&mut lab, 2 * SECOND);
 
-        assert_eq!(lab.glance(crashed, outages).ok(), Some(1));
+        assert_eq!(lab.comparison().glance(crashed, outages).ok(), Some(1));
         assert_eq!(outages(&mut lab), 0);
 
-        lab.compare(Some(crashed)).expect("the branch exists");
-        lab.catch_up().expect("the run is short");
-        assert_eq!(lab.on_other(outages), Some(1));
+        lab.comparison().set(Some(crashed)).expect("the branch exists");
+        lab.comparison().catch_up().expect("the run is short");
+        assert_eq!(lab.comparison().on_other(outages), Some(1));
         assert_eq!(outages(&mut lab), 0);
 
         lab.switch_branch(crashed).expect("the branch exists");
         seek(&mut lab, 2 * SECOND);
         assert_eq!(outages(&mut lab), 1);
-        assert_eq!(lab.on_other(outages), Some(0));
+        assert_eq!(lab.comparison().on_other(outages), Some(0));
     }
 
     #[test]

@@ -3,7 +3,8 @@
 use super::conditions::Condition;
 use super::replay::{end_replay, quietly};
 use super::{Case, Conditions, Failure, Tested, reading, report};
-use crate::playback::{Goals, Playback, ServiceState};
+use crate::playback::{Goals, Playback};
+use crate::rows::ServiceState;
 use netsplit_base::time::SECOND;
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::{OperationView, Status};
@@ -234,8 +235,8 @@ impl Driver<'_> {
     /// The true causal relation of event `a` to event `b`, as the space-time diagram has it.
     pub fn order(&mut self, a: u64, b: u64) -> Tested<&'static str> {
         let [first, second] = [a, b].map(|event| u32::try_from(event).unwrap_or(u32::MAX));
-        self.playback.read_space_time_through(first.max(second));
-        let relation = self.playback.with_space_time(|graph, _, _, _| Cones::of(graph, second)?.relation(graph, first));
+        self.playback.space_time().read_through(first.max(second));
+        let relation = self.playback.space_time().with_diagram(|graph, _, _, _| Cones::of(graph, second)?.relation(graph, first));
         match relation {
             Some(relation) => Ok(relation.name()),
             None => {

@@ -1,7 +1,8 @@
 //! The calls of a test that only read the run at the cursor.
 
 use super::{Conditions, Failure, Tested};
-use crate::playback::{Playback, ServiceRow};
+use crate::playback::Playback;
+use crate::rows::ServiceRow;
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::FieldValue;
 use netsplit_contract::run::Run;

@@ -6,7 +6,7 @@ use netsplit_base::random::Sequence;
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::FieldValue;
 use netsplit_contract::system::CheckedWorld;
-use netsplit_lab::playback::{ServiceRow, ServiceState};
+use netsplit_lab::rows::{ServiceRow, ServiceState};
 use netsplit_lock::Locks;
 use netsplit_lock::core::role::Role;
 use netsplit_lock::journal::leases::{Belief, Write};

@@ -30,8 +30,9 @@ use netsplit_base::time::SECOND;
 use netsplit_base::{NodeId, RunSide};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_lab::moments::{KeyMoment, MomentKind};
-use netsplit_lab::playback::{PauseOn, Playback, ServiceRow};
+use netsplit_lab::playback::{PauseOn, Playback};
 use netsplit_lab::press::{Context, Intent};
+use netsplit_lab::rows::ServiceRow;
 use netsplit_scenario::famous_failure::{famous_failures, run_famous_failure};
 use netsplit_scenario::library;
 use netsplit_sim::plan::{Action, ClockAct, Cut, Plan};
@@ -548,7 +549,7 @@ fn assert_true_after(core: Core, presses: Vec<(u64, Intent)>, seconds: u64) {
     let mut reader = Reader::new(core);
     for (at_ms, intent) in presses {
         seek(&mut lab, at_ms * 1_000);
-        lab.press(intent, &Context::default()).expect("it applies");
+        lab.presser().press(intent, &Context::default()).expect("it applies");
     }
     for _ in 0..40 {
         wait(&mut lab, seconds * SECOND / 40);

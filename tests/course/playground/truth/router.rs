@@ -5,7 +5,7 @@ use super::template::Arguments;
 use netsplit_base::NodeId;
 use netsplit_base::random::Sequence;
 use netsplit_contract::system::CheckedWorld;
-use netsplit_lab::playback::ServiceRow;
+use netsplit_lab::rows::ServiceRow;
 use netsplit_router::Router;
 use netsplit_router::core::policy::{self, Records};
 use netsplit_router::core::role::Role;

@@ -201,7 +201,7 @@ fn a_trace_keeps_a_failover() {
 
 #[test]
 fn shrinking_keeps_a_failover_that_the_violation_needs() {
-    let mut shrinker = with_failover().shortest("session-reads").expect("the read misses its own write");
+    let mut shrinker = with_failover().shortener().begin("session-reads").expect("the read misses its own write");
     while !shrinker.slice(100_000) {}
     let kept: Vec<&Action> = shrinker.best().script.iter().map(|done| &done.action).collect();
     assert_eq!(kept, [&Action::System { verb: "failover".into(), node: IRELAND, args: Vec::new(), text: String::new() }]);

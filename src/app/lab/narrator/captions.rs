@@ -1,6 +1,6 @@
 //! Chooses the caption, one sentence at a time.
 
-use crate::playback::Playback;
+use super::Narrator;
 use crate::press::{Pressed, sentence};
 use netsplit_base::{Level, RunSide};
 use netsplit_shared_views::rows::{EventRow, VerdictRow};
@@ -29,14 +29,14 @@ pub struct Caption {
 
 /// The caption that the page shows, and what decides when it gives way.
 #[derive(Default)]
-pub(crate) struct Captions {
+pub(super) struct Captions {
     current: Caption,
     /// Whether the page has yet to get it.
     is_new: bool,
     /// Whether it tells the reader's own action.
     is_action: bool,
     /// Whether it stays while the run plays to the next step.
-    pub(crate) is_kept: bool,
+    pub(super) is_kept: bool,
     /// Whether a story event has been played since it appeared.
     is_behind: bool,
     /// The real time until which it is being read.
@@ -60,10 +60,6 @@ impl Captions {
         self.is_behind = false;
     }
 
-    pub(crate) fn say(&mut self, text: String) {
-        self.show(Caption { text, ..Caption::default() });
-    }
-
     pub(super) fn take_new(&mut self) -> Option<Caption> {
         std::mem::take(&mut self.is_new).then(|| self.current.clone())
     }
@@ -82,125 +78,140 @@ impl Captions {
     }
 }
 
-impl Playback {
+impl Narrator<'_> {
+    /// Shows a sentence that tells no event.
+    pub(crate) fn say(&mut self, text: String) {
+        self.playback.narrator.captions.show(Caption { text, ..Caption::default() });
+    }
+
+    /// Sets whether the caption stays while the run plays to the next step.
+    pub(crate) fn keep_caption(&mut self, is_kept: bool) {
+        self.playback.narrator.captions.is_kept = is_kept;
+    }
+
     /// Follows a frame whose story event is `newest`. A key event is usually told at once. Otherwise the caption moves on to the
     /// newest event once it has been read. No sentence waits for its turn, because the picture would have moved on.
     pub(super) fn follow_frame(&mut self, newest: Option<EventRow>) {
         let Some(newest) = newest else {
-            if self.captions.has_been_read() {
+            if self.playback.narrator.captions.has_been_read() {
                 self.tell_newest();
             }
             return;
         };
         let played = newest.n;
         let event = self.key_event_up_to(newest);
-        if self.captions.has_been_read() || self.interrupts(&event) {
+        if self.playback.narrator.captions.has_been_read() || self.interrupts(&event) {
             self.tell(event);
-        } else if self.captions.current.event.as_ref().is_none_or(|told| told.n != event.n) {
-            self.captions.is_behind = true;
+        } else if self.playback.narrator.captions.current.event.as_ref().is_none_or(|told| told.n != event.n) {
+            self.playback.narrator.captions.is_behind = true;
         }
-        self.captions.played = played;
+        self.playback.narrator.captions.played = played;
     }
 
     /// The last key event of a frame, or else its newest event. In a playground, the tick has already chosen.
     fn key_event_up_to(&self, newest: EventRow) -> EventRow {
-        if newest.is_major || self.run.is_live() {
+        if newest.is_major || self.playback.run.is_live() {
             return newest;
         }
-        let recent = self.run.recent(Level::Story, FRAME_EVENTS_MAX);
-        recent.into_iter().rfind(|event| event.is_major && event.n > self.captions.played).unwrap_or(newest)
+        let recent = self.playback.run.recent(Level::Story, FRAME_EVENTS_MAX);
+        recent.into_iter().rfind(|event| event.is_major && event.n > self.playback.narrator.captions.played).unwrap_or(newest)
     }
 
     /// A lesson's violation is read first. Equal events share a sentence, but a second leader or a second action is news.
     fn interrupts(&self, event: &EventRow) -> bool {
-        if !event.is_major || (self.captions.current.verdict.is_some() && !self.run.is_live()) {
+        if !event.is_major || (self.playback.narrator.captions.current.verdict.is_some() && !self.playback.run.is_live()) {
             return false;
         }
-        let is_equal = self.captions.unread_event().is_some_and(|unread| unread.key == event.key);
+        let is_equal = self.playback.narrator.captions.unread_event().is_some_and(|unread| unread.key == event.key);
         !is_equal || event.elects || is_action(event)
     }
 
     /// Catches up with the picture, unless that would hide a key event such as the refusal of a forgery.
     pub(super) fn tell_newest(&mut self) {
-        if self.captions.is_behind
-            && self.captions.unread_event().is_none()
-            && let Some(event) = self.run.recent(Level::Story, 1).pop()
+        if self.playback.narrator.captions.is_behind
+            && self.playback.narrator.captions.unread_event().is_none()
+            && let Some(event) = self.playback.run.recent(Level::Story, 1).pop()
         {
             self.tell(event);
         }
     }
 
     fn tell(&mut self, event: EventRow) {
-        self.captions.played = event.n;
-        if self.run.hides_answers() {
-            return self.captions.say(String::new());
+        self.playback.narrator.captions.played = event.n;
+        if self.playback.run.hides_answers() {
+            return self.say(String::new());
         }
-        self.captions.show(Caption { text: event.text.clone(), at_us: Some(event.at_us), event: Some(event), verdict: None });
+        self.playback.narrator.captions.show(Caption {
+            text: event.text.clone(),
+            at_us: Some(event.at_us),
+            event: Some(event),
+            verdict: None,
+        });
     }
 
     /// Tells a press, whose caption may say more than its last event.
     pub(crate) fn tell_press(&mut self, pressed: &Pressed) {
         if let Some(event) = &pressed.event {
             self.tell(event.clone());
-            self.captions.current.text.clone_from(&pressed.caption);
-            self.captions.is_action = true;
-            self.captions.unread_until_ms = self.captions.now_ms + MAJOR_MS;
+            self.playback.narrator.captions.current.text.clone_from(&pressed.caption);
+            self.playback.narrator.captions.is_action = true;
+            self.playback.narrator.captions.unread_until_ms = self.playback.narrator.captions.now_ms + MAJOR_MS;
         } else if !pressed.caption.is_empty() {
-            self.captions.say(pressed.caption.clone());
+            self.say(pressed.caption.clone());
         }
         // No playback follows that would report a violation.
-        if self.run.by_hand() == Some(true) {
+        if self.playback.run.by_hand() == Some(true) {
             self.tell_new_violation();
         }
     }
 
     pub(crate) fn tell_latest(&mut self, level: Level) {
-        match self.run.recent(level, 1).pop() {
+        match self.playback.run.recent(level, 1).pop() {
             Some(event) => self.tell(event),
-            None => self.captions.say(String::new()),
+            None => self.say(String::new()),
         }
         self.skip_violations();
     }
 
     pub(super) fn tell_step(&mut self) {
-        if let Some(event) = self.run.latest() {
+        if let Some(event) = self.playback.run.latest() {
             self.tell(event);
         }
         self.tell_new_violation();
     }
 
     pub(super) fn tell_no_step(&mut self) {
-        self.captions.say(self.quiet_text().to_owned());
+        self.say(self.quiet_text().to_owned());
         self.tell_new_violation();
     }
 
     /// A run that waits for the reader keeps its last event's sentence, which is the result of the reader's action.
     pub(super) fn tell_quiet(&mut self) {
         let mut text = self.quiet_text().to_owned();
-        if self.run.introduction().is_some() {
+        if self.playback.run.introduction().is_some() {
             self.tell_latest(Level::Story);
-            text = format!("{} {text}", self.captions.current.text).trim_start().to_owned();
+            text = format!("{} {text}", self.playback.narrator.captions.current.text).trim_start().to_owned();
         }
-        self.captions.say(text);
+        self.say(text);
     }
 
     fn quiet_text(&self) -> &'static str {
-        let key = if self.run.is_recording() {
+        let key = if self.playback.run.is_recording() {
             "playback.recording-ends"
-        } else if self.run.by_hand() == Some(true) && !self.run.session().run().brief_messages().is_empty() {
+        } else if self.playback.run.by_hand() == Some(true) && !self.playback.run.session().run().brief_messages().is_empty() {
             "playback.needs-delivery"
-        } else if self.run.introduction().is_some() {
+        } else if self.playback.run.introduction().is_some() {
             "playback.needs-action"
         } else {
             "playback.quiet"
         };
-        words::word(self.run.lang(), key)
+        words::word(self.playback.run.lang(), key)
     }
 
     /// The lesson's sentence comes first, then a violation by the last event, and then that event.
     pub(super) fn tell_linked_moment(&mut self) {
         self.tell_latest(Level::Everything);
-        let last = self.cursor().event.checked_sub(1);
+        let last = self.playback.cursor().event.checked_sub(1);
         let is_by_last =
             |verdict: &VerdictRow| last.is_some() && verdict.evidence.as_ref().is_some_and(|seen| seen.event_n == last);
         if let Some((_, verdict)) = self.violations(None).iter().find(|(_, verdict)| is_by_last(verdict)) {
@@ -211,11 +222,11 @@ impl Playback {
 
     /// A finished lesson closes with what was measured. That replaces a checker's sentence, but keeps the way to the evidence.
     pub(crate) fn tell_picture(&mut self) {
-        if self.run.hides_answers() {
+        if self.playback.run.hides_answers() {
             return;
         }
-        let text = self.story().and_then(|story| story.caption);
-        let challenge = if self.run.steps().goal_reached() { self.run.challenge() } else { None };
+        let text = self.playback.story().and_then(|story| story.caption);
+        let challenge = if self.playback.run.steps().goal_reached() { self.playback.run.challenge() } else { None };
         let is_over = match &challenge {
             Some(challenge) => challenge.status == "solved",
             None => self.is_at_lessons_ending(),
@@ -223,20 +234,24 @@ impl Playback {
         if is_over && let Some(property) = self.violated_subject() {
             self.tell_violation(Some(property), text);
         } else if let Some(challenge) = challenge {
-            self.captions.say(challenge.sentence);
+            self.say(challenge.sentence);
         } else if let Some(text) = text.filter(|text| !text.is_empty()) {
-            self.captions.show(Caption { text, at_us: Some(self.cursor().at_us), ..Caption::default() });
+            self.playback.narrator.captions.show(Caption {
+                text,
+                at_us: Some(self.playback.cursor().at_us),
+                ..Caption::default()
+            });
         }
     }
 
     pub(super) fn is_at_lessons_ending(&mut self) -> bool {
-        self.story().and_then(|story| story.ending).is_some_and(|ending| ending.event == self.cursor().event)
+        self.playback.story().and_then(|story| story.ending).is_some_and(|ending| ending.event == self.playback.cursor().event)
     }
 
     /// The property that the lesson or else the caption is about, if it is violated.
     fn violated_subject(&self) -> Option<&'static str> {
-        let told = self.captions.current.verdict.as_ref().map(|verdict| verdict.property);
-        let subject = self.run.lesson().and_then(|lesson| lesson.violates()).or(told)?;
+        let told = self.playback.narrator.captions.current.verdict.as_ref().map(|verdict| verdict.property);
+        let subject = self.playback.run.lesson().and_then(|lesson| lesson.violates()).or(told)?;
         Some(self.violations(Some(subject)).first()?.1.property)
     }
 
@@ -247,19 +262,19 @@ impl Playback {
         let violations = self.violations(property).into_iter().rev();
         let latest = violations.max_by_key(|(_, verdict)| verdict.evidence.as_ref().map(|seen| (seen.at_us, seen.event_n)));
         let Some((which, verdict)) = latest else { return };
-        self.run.set_focus(which);
+        self.playback.run.set_focus(which);
         let text = text.unwrap_or_else(|| verdict.text.clone());
-        self.captions.show(Caption { text, verdict: Some(verdict), ..Caption::default() });
+        self.playback.narrator.captions.show(Caption { text, verdict: Some(verdict), ..Caption::default() });
     }
 
     pub(super) fn tell_new_violation(&mut self) {
-        if self.violation_count() > self.captions.violations {
+        if self.violation_count() > self.playback.narrator.captions.violations {
             self.tell_violation(None, None);
         }
     }
 
     pub(super) fn skip_violations(&mut self) {
-        self.captions.violations = self.violation_count();
+        self.playback.narrator.captions.violations = self.violation_count();
     }
 
     pub(super) fn violation_count(&self) -> usize {
@@ -269,11 +284,11 @@ impl Playback {
     /// The violations of one property or of all, in both runs of a pair. There are none while the answers are hidden.
     fn violations(&self, property: Option<&str>) -> Vec<(RunSide, VerdictRow)> {
         let mut violations = Vec::new();
-        if self.run.hides_answers() {
+        if self.playback.run.hides_answers() {
             return violations;
         }
-        for &which in self.run.sides() {
-            for verdict in self.run.with_focus(which, || self.run.verdicts()) {
+        for &which in self.playback.run.sides() {
+            for verdict in self.playback.run.with_focus(which, || self.playback.run.verdicts()) {
                 if verdict.status == "violated" && property.is_none_or(|property| property == verdict.property) {
                     violations.push((which, verdict));
                 }
@@ -284,12 +299,16 @@ impl Playback {
 
     pub(super) fn note_said(&mut self, property: Option<&str>, text: String) {
         let violation = if property.is_some() { self.violations(property).pop() } else { None };
-        self.captions.show(Caption { text, verdict: violation.map(|(_, verdict)| verdict), ..Caption::default() });
-        self.captions.is_new = false;
+        self.playback.narrator.captions.show(Caption {
+            text,
+            verdict: violation.map(|(_, verdict)| verdict),
+            ..Caption::default()
+        });
+        self.playback.narrator.captions.is_new = false;
     }
 
     pub(super) fn retell(&mut self) {
-        let Caption { text, event, verdict, .. } = std::mem::take(&mut self.captions.current);
+        let Caption { text, event, verdict, .. } = std::mem::take(&mut self.playback.narrator.captions.current);
         if let Some(verdict) = verdict {
             self.tell_violation(None, None);
             if verdict.text != text {
@@ -297,7 +316,7 @@ impl Playback {
             }
             return;
         }
-        match event.and_then(|told| self.run.events(told.n..told.n + 1).pop()) {
+        match event.and_then(|told| self.playback.run.events(told.n..told.n + 1).pop()) {
             Some(event) => self.tell(event),
             None => self.tell_latest(Level::Story),
         }
@@ -306,18 +325,21 @@ impl Playback {
 
     /// If the caption tells only the last action of a press, it gives way to the lesson's sentence or to a list of all.
     fn retell_press(&mut self) {
-        let Some(at_us) = self.captions.current.event.as_ref().filter(|event| is_action(event)).map(|event| event.at_us) else {
+        let Some(at_us) =
+            self.playback.narrator.captions.current.event.as_ref().filter(|event| is_action(event)).map(|event| event.at_us)
+        else {
             return;
         };
-        let branch = self.run.session().cursor().branch;
+        let branch = self.playback.run.session().cursor().branch;
         let mut titles = Vec::new();
-        for done in self.run.interventions() {
-            if done.at.at_us == at_us && !self.run.session().is_missed_on(branch, done.n) {
-                titles.push(sentence(self.run.action_title(&done.action)));
+        for done in self.playback.run.interventions() {
+            if done.at.at_us == at_us && !self.playback.run.session().is_missed_on(branch, done.n) {
+                titles.push(sentence(self.playback.run.action_title(&done.action)));
             }
         }
         if titles.len() > 1 {
-            self.captions.current.text = self.story().and_then(|story| story.caption).unwrap_or_else(|| titles.join(" "));
+            self.playback.narrator.captions.current.text =
+                self.playback.story().and_then(|story| story.caption).unwrap_or_else(|| titles.join(" "));
         }
     }
 }

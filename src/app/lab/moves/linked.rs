@@ -1,6 +1,6 @@
 //! Moves in links. A link has only one branch, so it notes where the actions were, and Undo makes that branch again.
 
-use super::Playback;
+use super::{Mover, Moves};
 use crate::run::replica::all_of;
 use netsplit_base::sorted;
 use netsplit_share::link::{Link, LinkedMove};
@@ -25,30 +25,37 @@ impl EarlierMove {
     }
 }
 
-impl Playback {
-    /// A link to this branch at the cursor, with the moves that made it. `scenario` is the id of the lesson that it shows.
-    pub fn link(&mut self, scenario: Option<&str>) -> Link {
+impl Moves<'_> {
+    /// The moves that made the current branch, latest first, as a link has them.
+    pub(crate) fn linked(&self) -> Vec<LinkedMove> {
         let mut moves = Vec::new();
         let mut branch = self.run.session().cursor().branch;
         let mut script = self.run.interventions();
-        while let Some(record) = self.kept_move(branch) {
+        while let Some(record) = self.kept(branch) {
             let Some(before) = self.run.session().script_on(record.source).get(..record.actions) else { break };
             moves.push(linked(record.n, before, script));
             script = before;
             branch = record.source;
         }
-        for earlier in &self.moves.earlier {
+        for earlier in &self.state.earlier {
             if script.starts_with(&earlier.after) {
                 moves.push(linked(earlier.n, &earlier.before, script));
                 script = &earlier.before;
             }
         }
         moves.truncate(LINKED_MAX);
-        Link { moves, ..self.run.link(scenario) }
+        moves
     }
 
+    /// The index of the link's move that Undo would take back.
+    pub(super) fn earlier(&self) -> Option<usize> {
+        self.state.earlier.iter().position(|earlier| earlier.after == self.run.interventions() && earlier.unmoved().is_some())
+    }
+}
+
+impl Mover<'_> {
     /// Lets Undo take back the moves of a link whose actions this run has, or is about to get as a branch.
-    pub fn learn_moves(&mut self, link: &Link) {
+    pub fn learn(&mut self, link: &Link) {
         let mut script = link.plan.interventions.clone();
         for LinkedMove { n, actions, before } in link.moves.iter().take(LINKED_MAX) {
             script.truncate(*actions);
@@ -59,37 +66,32 @@ impl Playback {
                 }
             }
             sorted::sort_by(&mut script, |a, b| a.at.cmp(&b.at));
-            self.moves.earlier.push(EarlierMove { n: *n, before: script.clone(), after });
+            self.playback.moves.earlier.push(EarlierMove { n: *n, before: script.clone(), after });
         }
-    }
-
-    /// The index of the link's move that Undo would take back.
-    pub(super) fn earlier_move(&self) -> Option<usize> {
-        self.moves.earlier.iter().position(|earlier| earlier.after == self.run.interventions() && earlier.unmoved().is_some())
     }
 
     /// Begins a seek on the branch from before a link's move; false if there is no such move.
-    pub(super) fn undo_earlier_move(&mut self) -> bool {
-        let Some(index) = self.earlier_move() else { return false };
-        let earlier = self.moves.earlier.remove(index);
-        self.halt();
-        let cursor = self.run.session().cursor();
+    pub(crate) fn undo_earlier(&mut self) -> bool {
+        let Some(index) = self.playback.moves().earlier() else { return false };
+        let earlier = self.playback.moves.earlier.remove(index);
+        self.playback.halt();
+        let cursor = self.playback.run.session().cursor();
         // A reload brings back all branches.
-        let session = self.run.session();
+        let session = self.playback.run.session();
         if let Some(source) = session.branch_ids().find(|branch| session.script_on(*branch) == earlier.before) {
-            let _ = self.switch_branch(source.0);
+            let _ = self.playback.switch_branch(source.0);
         } else {
             let Some(first) = earlier.unmoved() else { return false };
             let name = BranchName::Acted { action: first.action.clone(), at_us: first.at.at_us };
-            let Some(trial) = self.run.session_mut().trial(cursor.branch, earlier.before, name) else { return false };
+            let Some(trial) = self.playback.run.session_mut().trial(cursor.branch, earlier.before, name) else { return false };
             self.leave_preview(trial.shared());
-            self.run.session_mut().visit_trial(trial);
-            self.run.replace_before(Vec::new());
-            self.run.branch_changed();
+            self.playback.run.session_mut().visit_trial(trial);
+            self.playback.run.replace_before(Vec::new());
+            self.playback.run.branch_changed();
             // The time bar keeps its length, and so the flags after the cursor.
-            self.run.session_mut().seek_time(cursor.end_us);
+            self.playback.run.session_mut().seek_time(cursor.end_us);
         }
-        self.run.session_mut().seek_moment_begin(all_of(cursor.moment.at_us));
+        self.playback.run.session_mut().seek_moment_begin(all_of(cursor.moment.at_us));
         true
     }
 }

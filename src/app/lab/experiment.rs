@@ -1,8 +1,6 @@
 //! The reader's experiment in a lesson: the actions that no step asks for, their result, and the ways back to the lesson.
 
-use super::Playback;
-use super::rows::CursorRow;
-use super::transport::JobId;
+use crate::playback::{CursorRow, JobId, Playback};
 use netsplit_contract::run::Run;
 use netsplit_scenario::measure::Reading;
 use netsplit_shared_views::rows::{RowContext, outcome};
@@ -40,54 +38,59 @@ pub struct ExperimentRow {
 }
 
 /// The latest experiment with its cursor. Finding it may take a look ahead, and the page asks whenever it draws the story.
-pub(super) struct LastExperiment {
+pub(crate) struct LastExperiment {
     cursor: CursorRow,
     lang: Lang,
     row: Option<ExperimentRow>,
 }
 
-impl Playback {
+/// Describes and undoes what the reader did in a lesson besides its steps.
+pub struct Experiment<'a> {
+    pub(crate) playback: &'a mut Playback,
+}
+
+impl Experiment<'_> {
     /// Describes the actions up to the cursor that the reader took beyond the lesson's steps, cached by cursor and language.
     /// `None` if there are none, or no lesson with steps is open.
-    pub fn experiment(&mut self) -> Option<ExperimentRow> {
-        let cursor = self.cursor();
-        let lang = self.run.row_context().lang;
-        self.run.run_kind_mut().story_mut()?;
-        if let Some(last) = &self.last_experiment
+    pub fn row(&mut self) -> Option<ExperimentRow> {
+        let cursor = self.playback.cursor();
+        let lang = self.playback.run.row_context().lang;
+        self.playback.run.run_kind_mut().story_mut()?;
+        if let Some(last) = &self.playback.last_experiment
             && last.cursor == cursor
             && last.lang == lang
         {
             return last.row.clone();
         }
-        let row = self.find_experiment();
-        self.last_experiment = Some(LastExperiment { cursor, lang, row: row.clone() });
+        let row = self.find();
+        self.playback.last_experiment = Some(LastExperiment { cursor, lang, row: row.clone() });
         row
     }
 
     /// Returns to the moment before the experiment, on a new branch without it and all later actions.
-    pub fn undo_experiment(&mut self) -> Result<JobId, Error> {
-        self.keep_move();
-        self.settle();
-        self.catch_up()?;
-        let parent = self.run.session().cursor().branch;
-        self.run.session_mut().undo_extra_actions()?;
-        Ok(self.after_undo(parent))
+    pub fn undo(&mut self) -> Result<JobId, Error> {
+        self.playback.mover().keep();
+        self.playback.settle();
+        self.playback.comparison().catch_up()?;
+        let parent = self.playback.run.session().cursor().branch;
+        self.playback.run.session_mut().undo_extra_actions()?;
+        Ok(self.playback.after_undo(parent))
     }
 
     /// Describes the reader's actions that no step asks for, and finds a repair to offer; `None` if there are no such actions.
-    fn find_experiment(&mut self) -> Option<ExperimentRow> {
-        self.recognize_retiming();
-        let (extras, after_ending) = self.run.session().extra_actions();
+    fn find(&mut self) -> Option<ExperimentRow> {
+        self.playback.mover().recognize_retiming();
+        let (extras, after_ending) = self.playback.run.session().extra_actions();
         let from_us = extras.first()?.at.at_us;
-        let is_stuck = self.story()?.next == NextMove::Stuck;
-        let RowContext { lang, names } = *self.run.row_context();
+        let is_stuck = self.playback.story()?.next == NextMove::Stuck;
+        let RowContext { lang, names } = *self.playback.run.row_context();
         let actions: Vec<Action> = extras.into_iter().map(|extra| extra.action).collect();
         let text = extra_actions_sentence(lang, &actions, &names);
 
         // Where the lesson has no next step to offer, the row reports the state that the actions led to.
         let mut measured = String::new();
         if is_stuck || after_ending {
-            measured = outcome(&Reading::here(self.run.session(), lang), self.run.lesson()?).measured;
+            measured = outcome(&Reading::here(self.playback.run.session(), lang), self.playback.run.lesson()?).measured;
         }
 
         let repair = self.repair(&actions);
@@ -96,17 +99,20 @@ impl Playback {
             None => String::new(),
         };
         // Looking ahead plays a copy of the run, so it waits until the cursor rests at the branch's end.
-        let may_look_ahead = !self.transport.playing && !self.is_previewing() && self.run.session().cursor().at_end;
+        let may_look_ahead = !self.playback.transport.playing
+            && !self.playback.moves().is_previewing()
+            && self.playback.run.session().cursor().at_end;
         // The repair "leads on" if the stuck step can be completed after it.
-        let repair_leads_on = is_stuck && may_look_ahead && repair.is_some() && self.run.session().leads_on(repair.clone());
+        let repair_leads_on =
+            is_stuck && may_look_ahead && repair.is_some() && self.playback.run.session().leads_on(repair.clone());
         Some(ExperimentRow { text, actions, from_us, after_ending, measured, repair, repair_text, repair_leads_on })
     }
 
     /// The action that undoes the latest unrepaired fault among these actions. Faults without a repair that the run would
     /// accept are skipped; `None` if none is left.
-    pub(crate) fn repair(&self, actions: &[Action]) -> Option<Action> {
-        let run = self.run.session().whole();
-        let plan = self.run.session().plan();
+    fn repair(&self, actions: &[Action]) -> Option<Action> {
+        let run = self.playback.run.session().whole();
+        let plan = self.playback.run.session().plan();
         for fault in unrepaired(actions).into_iter().rev() {
             let repair = match fault.repair() {
                 Some(Repair::By(action)) => Some(action),
@@ -125,15 +131,15 @@ impl Playback {
 
     /// The action that turns off the switch of a system's board which this action has turned on.
     fn switch_off(&self, fault: &Action, plan: &Plan) -> Option<Action> {
-        let run = self.run.session().run();
-        for (index, switch) in self.run.board_switches(run, plan).into_iter().enumerate() {
+        let run = self.playback.run.session().run();
+        for (index, switch) in self.playback.run.board_switches(run, plan).into_iter().enumerate() {
             if !switch.on {
                 continue;
             }
             let Some(Change::Action(turn_off)) = switch.change else { continue };
             // A switch only has the action that flips it, so a copy of the run with the switch off shows what turns it on.
             let Some(copy) = after(run, &turn_off) else { continue };
-            let flipped = self.run.board_switches(&*copy, plan);
+            let flipped = self.playback.run.board_switches(&*copy, plan);
             if let Some(Switch { change: Some(Change::Action(turn_on)), .. }) = flipped.get(index)
                 && turn_on == fault
             {

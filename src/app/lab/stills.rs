@@ -1,6 +1,6 @@
 //! A single still of a view at the cursor, with the sentence about that moment.
 
-use super::Playback;
+use crate::playback::Playback;
 use crate::stage::StillFrame;
 use netsplit_base::Level;
 use netsplit_drawing::callout;
@@ -22,64 +22,69 @@ pub enum StillCaption {
 
 type Draw<'a> = &'a dyn Fn(&mut Playback, &ViewOptions) -> Option<Scene>;
 
-impl Playback {
+/// Draws pictures that stand alone, for files and slides.
+pub struct Stills<'a> {
+    pub(crate) playback: &'a mut Playback,
+}
+
+impl Stills<'_> {
     /// A view at the cursor as a picture that stands alone; `None` if no run has such a view. The size in `options` is ignored.
-    pub fn still(&mut self, view: &str, options: &ViewOptions, caption: StillCaption) -> Option<Still> {
-        self.still_by(view, options, caption, &|lab, options| lab.stage().for_still().whole_scene(view, options))
+    pub fn of_view(&mut self, view: &str, options: &ViewOptions, caption: StillCaption) -> Option<Still> {
+        self.drawn_by(view, options, caption, &|lab, options| lab.stage().for_still().whole_scene(view, options))
     }
 
     /// The still of the History view for any model and position.
-    pub fn history_still(
+    pub fn of_history(
         &mut self,
         model: Model,
         position: Position,
         options: &ViewOptions,
         caption: StillCaption,
     ) -> Option<Still> {
-        self.still_by("history", options, caption, &|lab, whole| {
+        self.drawn_by("history", options, caption, &|lab, whole| {
             let stage = lab.stage().for_still();
             stage.side_by_side("history", whole, &|half| stage.history_or_note(model, position, half))
         })
     }
 
-    /// Like [`still`](Self::still), for a view with options of its own.
-    pub fn still_by(&mut self, view: &str, options: &ViewOptions, caption: StillCaption, draw: Draw<'_>) -> Option<Still> {
-        let ending = self.run.ending();
-        let StillFrame { cards, options } = self.stage().still_frame(view, options, ending.as_ref());
-        let scene = draw(self, &options)?;
+    /// Like [`of_view`](Self::of_view), for a view with options of its own.
+    pub fn drawn_by(&mut self, view: &str, options: &ViewOptions, caption: StillCaption, draw: Draw<'_>) -> Option<Still> {
+        let ending = self.playback.run.ending();
+        let StillFrame { cards, options } = self.playback.stage().still_frame(view, options, ending.as_ref());
+        let scene = draw(self.playback, &options)?;
         if caption == StillCaption::Elsewhere {
             return Some(Still::in_series(scene, &cards));
         }
-        let sentence = self.still_sentence(options.selected.as_deref()).unwrap_or_default();
+        let sentence = self.sentence(options.selected.as_deref()).unwrap_or_default();
         let caption = beside_callout(&scene, sentence);
         Some(Still::cropped(scene, &cards, &caption))
     }
 
     /// The lesson's sentence, that about a given question, or else the latest news.
-    fn still_sentence(&mut self, selected: Option<&str>) -> Option<String> {
-        if self.run.hides_answers() {
+    fn sentence(&mut self, selected: Option<&str>) -> Option<String> {
+        if self.playback.run.hides_answers() {
             return None;
         }
-        if let Some(caption) = self.story().and_then(|story| story.caption) {
+        if let Some(caption) = self.playback.story().and_then(|story| story.caption) {
             return Some(caption);
         }
-        if let Some(answer) = self.run.given_answer(selected) {
+        if let Some(answer) = self.playback.run.given_answer(selected) {
             return Some(answer.caption);
         }
         let (at_us, text) = self.latest_news()?;
-        if at_us == self.run.session().cursor().moment.at_us {
+        if at_us == self.playback.run.session().cursor().moment.at_us {
             return Some(text);
         }
-        Some(format!("{}: {text}", words::time(self.run.row_context().lang, at_us)))
+        Some(format!("{}: {text}", words::time(self.playback.run.row_context().lang, at_us)))
     }
 
     /// The time and the sentence of the latest violation or story event.
     fn latest_news(&self) -> Option<(u64, String)> {
         let mut news = Vec::new();
-        for event in self.run.recent(Level::Story, 1) {
+        for event in self.playback.run.recent(Level::Story, 1) {
             news.push((event.at_us, event.text));
         }
-        for verdict in self.stage().failed_verdicts() {
+        for verdict in self.playback.stage().failed_verdicts() {
             if let Some(evidence) = verdict.evidence {
                 news.push((evidence.at_us, verdict.text));
             }

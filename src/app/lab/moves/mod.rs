@@ -1,10 +1,22 @@
 //! Moving actions to another time: a preview that replaces the previous one, and the one branch that keeps it.
+//!
+//! A [`Mover`] makes moves, and [`Moves`] reads them. `movable` lists what can move, `linked` carries moves in links, and `sweep`
+//! tries all times of one action.
 
-use super::Playback;
-use super::linked_moves::EarlierMove;
+mod linked;
+mod movable;
+mod reading;
+mod sweep;
+
+pub use movable::MovableRow;
+pub use reading::Moves;
+pub use sweep::{StretchRow, Sweep, SweepOptions, SweepRow, Sweeper};
+
+use crate::playback::Playback;
 use crate::run::moved_ending::{SampleRow, is_on_time};
 use crate::run::replica::all_of;
 use crate::run::{SLICE, Spent};
+use linked::EarlierMove;
 use netsplit_base::EventId;
 use netsplit_contract::inspect::NodeBefore;
 use netsplit_shared_views::problem::Problem;
@@ -18,6 +30,18 @@ use std::sync::Arc;
 
 /// The greatest number of events in a scripted run, which is played in one call. A longer lesson never counts as retimed.
 const SCRIPTED_EVENTS_MAX: u64 = 200_000;
+
+/// How a move is shown.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct MoveOptions {
+    /// Whether it becomes a new branch, and not only a preview.
+    pub is_kept: bool,
+    /// If set, the cursor goes to where a sweep judges the moved run: to its lesson's ending or, unless it has exactly the steps'
+    /// actions, to this time.
+    pub until_us: Option<u64>,
+    /// A run that would end after this time is shown and judged there.
+    pub limit_us: Option<u64>,
+}
 
 /// The result of a move or its preview.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -47,13 +71,13 @@ pub struct PendingMove {
 
 /// A move of the press whose first action has the number `n`.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) struct Move {
-    pub(super) source: BranchId,
-    pub(super) n: u32,
-    pub(super) was_us: u64,
+pub(crate) struct Move {
+    source: BranchId,
+    n: u32,
+    was_us: u64,
     at_us: u64,
     /// The number of the source's actions.
-    pub(super) actions: usize,
+    actions: usize,
     /// The cursor on the source.
     cursor: Moment,
     /// Set if the cursor goes to the ending: the time that stands in where the run has none.
@@ -64,17 +88,17 @@ pub(super) struct Move {
 
 /// A playback's previewed and kept moves.
 #[derive(Default)]
-pub(super) struct Moves {
+pub(crate) struct MoveState {
     /// Identifies the only [`PendingMove`] that may still complete.
     ticket: Arc<()>,
     preview: Option<Preview>,
     kept: Vec<(BranchId, Move)>,
     /// Those of the opened links, latest first.
-    pub(super) earlier: Vec<EarlierMove>,
+    earlier: Vec<EarlierMove>,
     /// True once the scripted run has been played, even if it did not reach its ending.
     has_tried_script: bool,
     /// Tells a sweep whether it is continued in the playback in which it began.
-    pub(super) identity: Arc<()>,
+    identity: Arc<()>,
 }
 
 /// A move that the playback shows, but has not kept.
@@ -86,70 +110,62 @@ struct Preview {
     before: Vec<(EventId, NodeBefore)>,
 }
 
-impl Playback {
+/// Previews, keeps and undoes moves.
+pub struct Mover<'a> {
+    pub(crate) playback: &'a mut Playback,
+}
+
+impl Mover<'_> {
     /// Pauses, and begins the run in which the actions with these numbers happen at the allowed time nearest to `at_us`.
-    /// [`move_work`](Playback::move_work) then shows it as a preview or, with `is_kept`, as a new branch.
-    pub fn move_begin(&mut self, ids: &[u32], at_us: u64, is_kept: bool) -> Result<PendingMove, Problem> {
-        self.move_until_begin(ids, at_us, is_kept, None)
-    }
-
-    /// Like [`move_begin`](Playback::move_begin). With `until_us`, the cursor goes to where a sweep judges the moved run: to its
-    /// lesson's ending or, unless it has exactly the steps' actions, to that time.
-    pub fn move_until_begin(
-        &mut self,
-        ids: &[u32],
-        at_us: u64,
-        is_kept: bool,
-        until_us: Option<u64>,
-    ) -> Result<PendingMove, Problem> {
-        self.move_within_begin(ids, at_us, is_kept, until_us, None)
-    }
-
-    /// Like [`move_until_begin`](Playback::move_until_begin). A run that would end after `limit_us` is shown and judged at that time.
-    pub fn move_within_begin(
-        &mut self,
-        ids: &[u32],
-        at_us: u64,
-        is_kept: bool,
-        until_us: Option<u64>,
-        limit_us: Option<u64>,
-    ) -> Result<PendingMove, Problem> {
-        let source = self.move_source();
-        let press = self.run.movable_press(source, ids)?;
-        self.settle();
-        self.drop_job();
-        self.transport.playing = false;
-        self.moves.ticket = Arc::default();
+    /// [`work`](Mover::work) then shows it.
+    pub fn begin(&mut self, ids: &[u32], at_us: u64, options: MoveOptions) -> Result<PendingMove, Problem> {
+        let MoveOptions { is_kept, until_us, limit_us } = options;
+        let source = self.playback.moves().source();
+        let press = self.playback.run.movable_press(source, ids)?;
+        self.playback.settle();
+        self.playback.drop_job();
+        self.playback.transport.playing = false;
+        self.playback.moves.ticket = Arc::default();
         self.load_scripted_run();
-        let range = self.run.move_range(&press.script, press.indexes.clone(), self.horizon_us(), &press.switched);
+        let range = self.playback.run.move_range(
+            &press.script,
+            press.indexes.clone(),
+            self.playback.moves().horizon_us(),
+            &press.switched,
+        );
         let at_us = at_us.clamp(*range.start(), *range.end());
-        let cursor = self.moves.preview.as_ref().map_or(self.run.session().cursor().moment, |preview| preview.origin.moment());
+        let cursor = self
+            .playback
+            .moves
+            .preview
+            .as_ref()
+            .map_or(self.playback.run.session().cursor().moment, |preview| preview.origin.moment());
         let record =
             Move { source, n: ids[0], was_us: press.at_us(), at_us, actions: press.script.len(), cursor, until_us, limit_us };
-        let is_shown = self.moves.preview.as_ref().is_some_and(|preview| preview.record == record);
+        let is_shown = self.playback.moves.preview.as_ref().is_some_and(|preview| preview.record == record);
         let trial = if is_shown || at_us == record.was_us { None } else { self.trial_of(source, &press, at_us) };
         // A moment counts the events at its time, and that count is only the same before the runs diverge.
         let cursor = if cursor.at_us < at_us.min(record.was_us) { cursor } else { all_of(cursor.at_us) };
-        let seeks = vec![cursor, all_of(self.run.session().end_us_on(source))];
-        Ok(PendingMove { ticket: Arc::clone(&self.moves.ticket), record, trial, seeks, is_kept })
+        let seeks = vec![cursor, all_of(self.playback.run.session().end_us_on(source))];
+        Ok(PendingMove { ticket: Arc::clone(&self.playback.moves.ticket), record, trial, seeks, is_kept })
     }
 
     /// Prepares a trial: a tentative variant of the branch `source` in which the actions of one button press happen at `at_us`.
-    pub(crate) fn trial_of(&mut self, source: BranchId, press: &Press, at_us: u64) -> Option<Trial> {
+    fn trial_of(&mut self, source: BranchId, press: &Press, at_us: u64) -> Option<Trial> {
         let name = BranchName::Acted { action: press.actions()[0].action.clone(), at_us };
         let is_moved = at_us != press.at_us();
         // Starting from the script before this press was first moved brings back a repair that those moves have pushed along.
-        let original = if is_moved { self.before_its_moves(source, press) } else { None };
-        let mut script = original.as_ref().unwrap_or(press).moved(at_us, self.run.plans().len());
+        let original = if is_moved { self.playback.moves().before_its_moves(source, press) } else { None };
+        let mut script = original.as_ref().unwrap_or(press).moved(at_us, self.playback.run.plans().len());
         if is_moved {
             self.restore_scripted_moments(&mut script);
         }
-        self.run.session_mut().trial(source, script, name)
+        self.playback.run.session_mut().trial(source, script, name)
     }
 
     /// If all actions are back at the times of the lesson's steps, returns them to their places among the events of those times.
     fn restore_scripted_moments(&self, script: &mut [Intervention]) {
-        let Some(scripted) = self.run.session().scripted_run() else { return };
+        let Some(scripted) = self.playback.run.session().scripted_run() else { return };
         if !scripted.has_actions_of(script) {
             return;
         }
@@ -162,35 +178,20 @@ impl Playback {
         }
     }
 
-    /// A press as it was before the series of its own moves that made a branch. A repair that it has pushed thus comes back.
-    fn before_its_moves(&self, mut branch: BranchId, press: &Press) -> Option<Press> {
-        let ids: Vec<u32> = press.actions().iter().map(|done| done.n).collect();
-        while let Some(record) = self.kept_move(branch)
-            && record.n == ids[0]
-            && record.actions == press.script.len()
-        {
-            branch = record.source;
-        }
-        let original = self.run.movable_press(branch, &ids).ok()?;
-        let moved = original.moved(press.at_us(), self.run.plans().len());
-        let is_same_run = moved.len() == press.script.len() && moved.iter().all(|done| is_on_time(done, &press.script));
-        is_same_run.then_some(original)
-    }
-
     /// Continues a move until the time budget is spent. Returns its row once the playback shows it. Fails with `replaced` after
     /// a later move, a cancellation, or another change of the run.
-    pub fn move_work(&mut self, pending: &mut PendingMove, spent: Spent<'_>) -> Result<Option<MovedRow>, Problem> {
+    pub fn work(&mut self, pending: &mut PendingMove, spent: Spent<'_>) -> Result<Option<MovedRow>, Problem> {
         let Move { source, n, at_us, was_us, until_us, limit_us, .. } = pending.record;
-        if !Arc::ptr_eq(&pending.ticket, &self.moves.ticket) {
-            return Err(Problem::new(self.run.row_context().lang, "replaced", "", &[]));
+        if !Arc::ptr_eq(&pending.ticket, &self.playback.moves.ticket) {
+            return Err(Problem::new(self.playback.run.row_context().lang, "replaced", "", &[]));
         }
         if let Some(trial) = pending.trial.take() {
-            let place = self.run.session_mut().visit_trial(trial);
+            let place = self.playback.run.session_mut().visit_trial(trial);
             let is_complete = match until_us {
                 Some(until_us) => self.play_to_ending(until_us, limit_us, spent),
                 None => self.play_trial(source, &mut pending.seeks, spent),
             };
-            pending.trial = self.run.session_mut().leave(place);
+            pending.trial = self.playback.run.session_mut().leave(place);
             if !is_complete {
                 return Ok(None);
             }
@@ -201,10 +202,14 @@ impl Playback {
         } else if !is_moved {
             self.leave_preview(0);
         }
-        let sample = if is_moved && until_us.is_some() { Some(self.run.sample(n, self.run.row_context().lang)) } else { None };
+        let sample = if is_moved && until_us.is_some() {
+            Some(self.playback.run.sample(n, self.playback.run.row_context().lang))
+        } else {
+            None
+        };
         let row = MovedRow { at_us, branched: pending.is_kept && is_moved, missed: self.newly_missed(source), sample };
         if pending.is_kept {
-            self.keep_move();
+            self.keep();
         }
         Ok(Some(row))
     }
@@ -212,16 +217,16 @@ impl Playback {
     /// Shows the completely played trial of a move, in place of the previous preview.
     fn show_preview(&mut self, record: Move, trial: Trial) {
         self.leave_preview(trial.shared());
-        self.drop_job();
-        let origin = self.run.session_mut().visit_trial(trial);
-        self.moves.preview = Some(Preview { record, origin, before: self.run.replace_before(Vec::new()) });
-        self.run.branch_changed();
+        self.playback.drop_job();
+        let origin = self.playback.run.session_mut().visit_trial(trial);
+        self.playback.moves.preview = Some(Preview { record, origin, before: self.playback.run.replace_before(Vec::new()) });
+        self.playback.run.branch_changed();
     }
 
     /// Plays the visited trial to its ending, or else to `until_us`. Returns false if the time budget is spent first.
-    pub(crate) fn play_to_ending(&mut self, until_us: u64, limit_us: Option<u64>, spent: Spent<'_>) -> bool {
-        while !self.run.session_mut().approach_ending(until_us, limit_us.unwrap_or(u64::MAX), SLICE) {
-            if spent(self.run.session().cursor().position) {
+    fn play_to_ending(&mut self, until_us: u64, limit_us: Option<u64>, spent: Spent<'_>) -> bool {
+        while !self.playback.run.session_mut().approach_ending(until_us, limit_us.unwrap_or(u64::MAX), SLICE) {
+            if spent(self.playback.run.session().cursor().position) {
                 return false;
             }
         }
@@ -231,15 +236,16 @@ impl Playback {
     /// Plays the visited trial as far as its source and to the lesson's ending, and returns to the cursor's time.
     fn play_trial(&mut self, source: BranchId, seeks: &mut Vec<Moment>, spent: Spent<'_>) -> bool {
         loop {
-            if !self.run.session().busy() {
+            if !self.playback.run.session().busy() {
                 let next = match self.delayed_ending_us(source) {
                     Some(ending_us) => Some(all_of(ending_us)),
                     None => seeks.pop(),
                 };
                 let Some(moment) = next else { return true };
-                self.run.session_mut().seek_moment_begin(moment);
+                self.playback.run.session_mut().seek_moment_begin(moment);
             }
-            if self.run.session_mut().slice(SLICE).stop.is_none() && spent(self.run.session().cursor().position) {
+            if self.playback.run.session_mut().slice(SLICE).stop.is_none() && spent(self.playback.run.session().cursor().position)
+            {
                 return false;
             }
         }
@@ -249,25 +255,27 @@ impl Playback {
     /// branch `source`. The trial plays on to that time, so that a move does not take away an ending that the reader had
     /// reached. `None` until the trial has caught up with `source`, and once it has its ending.
     fn delayed_ending_us(&self, source: BranchId) -> Option<u64> {
-        let cursor = self.run.session().cursor();
-        let source_end_us = self.run.session().end_us_on(source);
+        let cursor = self.playback.run.session().cursor();
+        let source_end_us = self.playback.run.session().end_us_on(source);
         let has_caught_up = cursor.end_us >= source_end_us;
-        let source_reaches_ending = self.run.session().scripted_run()?.end_us <= source_end_us;
-        if !has_caught_up || !source_reaches_ending || self.run.session().completed_at().is_some() {
+        let source_reaches_ending = self.playback.run.session().scripted_run()?.end_us <= source_end_us;
+        if !has_caught_up || !source_reaches_ending || self.playback.run.session().completed_at().is_some() {
             return None;
         }
-        let ending_us = self.run.session().retimed_end_us(cursor.branch)?;
+        let ending_us = self.playback.run.session().retimed_end_us(cursor.branch)?;
         if ending_us > cursor.end_us { Some(ending_us) } else { None }
     }
 
     /// A sentence for each action that applies on the source of a move, but not on the current branch.
     fn newly_missed(&self, source: BranchId) -> Vec<String> {
-        let lang = self.run.row_context().lang;
-        let branch = self.run.session().cursor().branch;
+        let lang = self.playback.run.row_context().lang;
+        let branch = self.playback.run.session().cursor().branch;
         let mut sentences = Vec::new();
-        for done in self.run.interventions() {
-            if self.run.session().is_missed_on(branch, done.n) && !self.run.session().is_missed_on(source, done.n) {
-                let action = self.run.action_title(&done.action);
+        for done in self.playback.run.interventions() {
+            if self.playback.run.session().is_missed_on(branch, done.n)
+                && !self.playback.run.session().is_missed_on(source, done.n)
+            {
+                let action = self.playback.run.action_title(&done.action);
                 let at = words::duration(lang, done.at.at_us);
                 sentences.push(words::format(lang, "move.missed", &[("action", &action), ("at", &at)]));
             }
@@ -276,91 +284,63 @@ impl Playback {
     }
 
     /// Ends the preview, and returns to the branch and the cursor from before it.
-    pub fn cancel_move(&mut self) {
-        self.moves.ticket = Arc::default();
-        if self.moves.preview.is_some() {
+    pub fn cancel(&mut self) {
+        self.playback.moves.ticket = Arc::default();
+        if self.playback.moves.preview.is_some() {
             self.leave_preview(0);
         }
     }
 
     /// Removes the preview and all that was cached for its branch's id. The next branch shares this many events with the source.
-    pub(super) fn leave_preview(&mut self, mut shared: u64) {
-        if let Some(preview) = self.moves.preview.take() {
-            self.drop_job();
-            self.run.replace_before(preview.before);
-            shared = self.run.session_mut().leave(preview.origin).map_or(0, |left| left.shared().min(shared));
-            self.run.branch_changed();
+    fn leave_preview(&mut self, mut shared: u64) {
+        if let Some(preview) = self.playback.moves.preview.take() {
+            self.playback.drop_job();
+            self.playback.run.replace_before(preview.before);
+            shared = self.playback.run.session_mut().leave(preview.origin).map_or(0, |left| left.shared().min(shared));
+            self.playback.run.branch_changed();
         }
-        if let Some(script) = self.run.run_kind_mut().story_mut() {
+        if let Some(script) = self.playback.run.run_kind_mut().story_mut() {
             script.last_ending = None;
         }
-        self.last_experiment = None;
-        self.transport.last_reported = None;
-        if let Some(live) = &mut self.space_time {
+        self.playback.last_experiment = None;
+        self.playback.transport.last_reported = None;
+        if let Some(live) = &mut self.playback.space_time {
             live.rewind(shared);
         }
     }
 
     /// Makes the preview an ordinary branch. Every call that may add a branch does this first.
-    pub(crate) fn keep_move(&mut self) {
-        self.moves.ticket = Arc::default();
-        let Some(Preview { record, .. }) = self.moves.preview.take() else { return };
-        let branch = self.run.session().cursor().branch;
-        self.moves.kept.push((branch, record));
-        self.last_experiment = None;
+    pub(crate) fn keep(&mut self) {
+        self.playback.moves.ticket = Arc::default();
+        let Some(Preview { record, .. }) = self.playback.moves.preview.take() else { return };
+        let branch = self.playback.run.session().cursor().branch;
+        self.playback.moves.kept.push((branch, record));
+        self.playback.last_experiment = None;
     }
 
     /// Copies the parent's move to the current branch, which is new, as long as no action of that run is gone.
     pub(crate) fn inherit_from(&mut self, parent: BranchId, inherited: &[Intervention]) {
-        let branch = self.run.session().cursor().branch;
-        let Some(record) = self.kept_move(parent) else { return };
-        let mut moved_run = self.run.session().script_on(record.source).iter().take(record.actions);
+        let branch = self.playback.run.session().cursor().branch;
+        let Some(record) = self.playback.moves().kept(parent) else { return };
+        let mut moved_run = self.playback.run.session().script_on(record.source).iter().take(record.actions);
         if moved_run.all(|own| inherited.iter().any(|done| done.n == own.n)) {
-            self.moves.kept.push((branch, record));
+            self.playback.moves.kept.push((branch, record));
         }
     }
 
-    pub(super) fn kept_move(&self, branch: BranchId) -> Option<Move> {
-        self.moves.kept.iter().find(|(own, _)| *own == branch).map(|(_, record)| *record)
-    }
-
     /// Returns to the source of the move that made this branch; false if there is no such move.
-    pub(crate) fn undo_move(&mut self) -> bool {
-        self.keep_move();
-        let Some(Move { source, cursor, until_us, .. }) = self.latest_move() else { return false };
-        let moment = if until_us.is_some() { cursor } else { all_of(self.run.session().cursor().moment.at_us) };
-        let is_undone = self.switch_branch(source.0).is_ok();
-        self.run.session_mut().seek_moment_begin(moment);
+    pub(crate) fn undo(&mut self) -> bool {
+        self.keep();
+        let Some(Move { source, cursor, until_us, .. }) = self.playback.moves().latest() else { return false };
+        let moment = if until_us.is_some() { cursor } else { all_of(self.playback.run.session().cursor().moment.at_us) };
+        let is_undone = self.playback.switch_branch(source.0).is_ok();
+        self.playback.run.session_mut().seek_moment_begin(moment);
         is_undone
-    }
-
-    /// The latest shift of an action in time: the previewed one, or else the one that made the current branch. `None` once the
-    /// reader has acted again, because the run's ending is then not that shift's result.
-    pub(super) fn latest_move(&self) -> Option<Move> {
-        let latest = match &self.moves.preview {
-            Some(preview) => preview.record,
-            None => self.kept_move(self.run.session().cursor().branch)?,
-        };
-        if latest.actions == self.run.interventions().len() { Some(latest) } else { None }
-    }
-
-    /// The branch that the preview replaces, or else the current one.
-    pub(crate) fn move_source(&self) -> BranchId {
-        self.moves.preview.as_ref().map_or(self.run.session().cursor().branch, |preview| preview.origin.branch())
-    }
-
-    /// The furthest time played, microseconds. A preview does not change it, so that time axes hold still.
-    pub(crate) fn shown_end_us(&self) -> u64 {
-        self.run.session().end_us_on(self.move_source())
-    }
-
-    pub(crate) fn is_previewing(&self) -> bool {
-        self.moves.preview.is_some()
     }
 
     /// Lets the session recognize a retimed lesson. That costs a replay, so it waits until the run may be one.
     pub(crate) fn recognize_retiming(&mut self) {
-        if !self.moves.has_tried_script && self.run.session().may_be_retimed() {
+        if !self.playback.moves.has_tried_script && self.playback.run.session().may_be_retimed() {
             self.load_scripted_run();
         }
     }
@@ -368,18 +348,18 @@ impl Playback {
     /// Plays the lesson as its steps prescribe and gives that run to the session, which needs it to recognize the same actions
     /// at other times. The replay is costly, so it is tried only once, and only when this run has at least as many actions as
     /// the steps.
-    pub(crate) fn load_scripted_run(&mut self) {
-        if self.moves.has_tried_script {
+    fn load_scripted_run(&mut self) {
+        if self.playback.moves.has_tried_script {
             return;
         }
-        let Some(scenario) = self.run.run_kind().scenario() else { return };
+        let Some(scenario) = self.playback.run.run_kind().scenario() else { return };
         let scripted_actions: usize = scenario.lesson.steps.iter().map(|step| step.action_count()).sum();
-        if scripted_actions == 0 || self.run.interventions().len() < scripted_actions {
+        if scripted_actions == 0 || self.playback.run.interventions().len() < scripted_actions {
             return;
         }
-        self.moves.has_tried_script = true;
-        if let Ok(scripted) = scenario.performed_within(&self.run.session().plan(), usize::MAX, SCRIPTED_EVENTS_MAX) {
-            self.run.session_mut().set_scripted_run(&scripted);
+        self.playback.moves.has_tried_script = true;
+        if let Ok(scripted) = scenario.performed_within(&self.playback.run.session().plan(), usize::MAX, SCRIPTED_EVENTS_MAX) {
+            self.playback.run.session_mut().set_scripted_run(&scripted);
         }
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! A quantity has no borders, and neither have outcomes that keep alternating. Then only the samples say anything.
 
-use super::Playback;
+use crate::playback::Playback;
 use crate::run::Spent;
 use crate::run::moved_ending::{SampleRow, is_on_time};
 use netsplit_shared_views::problem::Problem;
@@ -109,22 +109,27 @@ impl Default for SweepOptions {
     }
 }
 
-impl Playback {
+/// Plays the runs of a [`Sweep`].
+pub struct Sweeper<'a> {
+    pub(crate) playback: &'a mut Playback,
+}
+
+impl Sweeper<'_> {
     /// Begins a sweep of the actions with these numbers. A run with exactly a lesson's actions is judged at its ending. By default,
     /// others are judged at the plan's end, but no earlier than a quarter of their length after the latest action: effects that are
     /// cut off would show as false stretches. A challenge is judged at its time limit.
-    pub fn sweep_begin(&mut self, ids: &[u32], options: SweepOptions) -> Result<Sweep, Problem> {
-        let source = self.move_source();
-        let press = self.run.movable_press(source, ids)?;
-        let limit_us = options.to_us.unwrap_or(self.horizon_us());
+    pub fn begin(&mut self, ids: &[u32], options: SweepOptions) -> Result<Sweep, Problem> {
+        let source = self.playback.moves().source();
+        let press = self.playback.run.movable_press(source, ids)?;
+        let limit_us = options.to_us.unwrap_or(self.playback.moves().horizon_us());
         let (first_us, last_us) =
-            self.run.move_range(&press.script, press.indexes.clone(), limit_us, &press.switched).into_inner();
+            self.playback.run.move_range(&press.script, press.indexes.clone(), limit_us, &press.switched).into_inner();
         let to_us = options.to_us.unwrap_or(last_us).clamp(first_us, last_us);
         let from_us = options.from_us.unwrap_or(first_us).clamp(first_us, to_us);
         let until_us = options.until_us.unwrap_or(self.default_judging_us(&press, to_us));
-        let is_invited = self.has_scripted_actions(&press) && self.run.is_invited(&press.actions()[0]);
+        let is_invited = self.has_scripted_actions(&press) && self.playback.run.is_invited(&press.actions()[0]);
         Ok(Sweep {
-            playback: Arc::clone(&self.moves.identity),
+            playback: Arc::clone(&self.playback.moves.identity),
             has_border_words: is_invited && self.is_scripted_apart_from(&press),
             source,
             press,
@@ -133,7 +138,7 @@ impl Playback {
             until_us: until_us.min(options.limit_us.unwrap_or(u64::MAX)),
             limit_us: options.limit_us,
             parts: options.samples.max(1),
-            lang: self.run.row_context().lang,
+            lang: self.playback.run.row_context().lang,
             samples: Vec::new(),
             playing: None,
         })
@@ -143,25 +148,25 @@ impl Playback {
     /// if the press is moved as late as `to_us`. A challenge is always judged at its time limit.
     fn default_judging_us(&self, press: &Press, to_us: u64) -> u64 {
         let last_action_us = press.script.last().map_or(0, |last| last.at.at_us).max(to_us);
-        match self.run.lesson() {
+        match self.playback.run.lesson() {
             Some(lesson) if lesson.challenge.is_some() => lesson.end_us,
             Some(lesson) => lesson.end_us.max(settled_us(lesson.start_us, last_action_us)),
-            None => settled_us(0, last_action_us.max(self.horizon_us())),
+            None => settled_us(0, last_action_us.max(self.playback.moves().horizon_us())),
         }
     }
 
     /// Whether the script around a press has exactly the actions of the lesson's steps, at whatever times.
     fn has_scripted_actions(&mut self, press: &Press) -> bool {
-        self.load_scripted_run();
-        self.run.session().scripted_run().is_some_and(|scripted| scripted.has_actions_of(&press.script))
+        self.playback.mover().load_scripted_run();
+        self.playback.run.session().scripted_run().is_some_and(|scripted| scripted.has_actions_of(&press.script))
     }
 
     /// Whether the lesson has a text for this plan, and all actions outside the press have their scripted times.
     /// Only then do the lesson's words for the times at which the outcome changes apply to a sweep of this press.
     fn is_scripted_apart_from(&self, press: &Press) -> bool {
-        let Some(scenario) = self.run.run_kind().scenario() else { return false };
-        let Some(scripted) = self.run.session().scripted_run() else { return false };
-        if !scenario.has_text_for(&self.run.session().plan()) {
+        let Some(scenario) = self.playback.run.run_kind().scenario() else { return false };
+        let Some(scripted) = self.playback.run.session().scripted_run() else { return false };
+        if !scenario.has_text_for(&self.playback.run.session().plan()) {
             return false;
         }
         let earlier = &press.script[..press.indexes.start];
@@ -170,8 +175,8 @@ impl Playback {
     }
 
     /// Continues a sweep until the time budget is spent, and returns whether it is done.
-    pub fn sweep_work(&mut self, sweep: &mut Sweep, spent: Spent<'_>) -> Result<bool, Problem> {
-        if !Arc::ptr_eq(&sweep.playback, &self.moves.identity) {
+    pub fn work(&mut self, sweep: &mut Sweep, spent: Spent<'_>) -> Result<bool, Problem> {
+        if !Arc::ptr_eq(&sweep.playback, &self.playback.moves.identity) {
             return Err(sweep.replaced());
         }
         loop {
@@ -179,12 +184,14 @@ impl Playback {
                 Some(pending) => pending,
                 None => {
                     let Some(at_us) = sweep.next_us() else { return Ok(true) };
-                    let Some(trial) = self.trial_of(sweep.source, &sweep.press, at_us) else { return Err(sweep.replaced()) };
+                    let Some(trial) = self.playback.mover().trial_of(sweep.source, &sweep.press, at_us) else {
+                        return Err(sweep.replaced());
+                    };
                     PendingSample { at_us, trial }
                 }
             };
             self.play_sample(sweep, pending, spent);
-            if sweep.playing.is_some() || spent(self.run.session().cursor().position) {
+            if sweep.playing.is_some() || spent(self.playback.run.session().cursor().position) {
                 return Ok(false);
             }
         }
@@ -193,14 +200,14 @@ impl Playback {
     /// Plays a sample's run and adds its outcome to the sweep. If the time budget is spent first, the sweep keeps the run for later.
     fn play_sample(&mut self, sweep: &mut Sweep, pending: PendingSample, spent: Spent<'_>) {
         let PendingSample { at_us, trial } = pending;
-        let place = self.run.session_mut().visit_trial(trial);
-        let has_ended = self.play_to_ending(sweep.until_us, sweep.limit_us, spent);
+        let place = self.playback.run.session_mut().visit_trial(trial);
+        let has_ended = self.playback.mover().play_to_ending(sweep.until_us, sweep.limit_us, spent);
         if has_ended {
-            let sample = self.run.sample(sweep.press.actions()[0].n, sweep.lang);
+            let sample = self.playback.run.sample(sweep.press.actions()[0].n, sweep.lang);
             let index = sweep.samples.partition_point(|known| known.at_us < at_us);
             sweep.samples.insert(index, sample);
         }
-        let trial = self.run.session_mut().leave(place);
+        let trial = self.playback.run.session_mut().leave(place);
         if !has_ended {
             sweep.playing = trial.map(|trial| PendingSample { at_us, trial });
         }

@@ -1,6 +1,6 @@
 //! The reader's actions that can move to another time, and how far.
 
-use super::Playback;
+use super::Moves;
 use crate::run::presses::movable_together;
 use netsplit_sim::plan::{Action, Intervention};
 use serde::Serialize;
@@ -31,7 +31,7 @@ pub struct MovableRow {
     pub invitation: Option<String>,
 }
 
-impl Playback {
+impl Moves<'_> {
     /// The movable actions of the current branch, in time order. A recording and a run whose code waits have none.
     pub fn movable(&self) -> Vec<MovableRow> {
         let mut rows = Vec::new();
@@ -65,7 +65,7 @@ impl Playback {
         let first = &press[0];
         let branch = self.run.session().cursor().branch;
         let range = self.run.move_range(script, indexes, self.horizon_us(), switched);
-        let was_us = self.move_to_undo().filter(|(n, _)| *n == first.n).map(|(_, was_us)| was_us);
+        let was_us = self.to_undo().filter(|(n, _)| *n == first.n).map(|(_, was_us)| was_us);
         MovableRow {
             ids: press.iter().map(|done| done.n).collect(),
             name: self.run.press_name(press),
@@ -77,20 +77,5 @@ impl Playback {
             missed: press.iter().any(|done| self.run.session().is_missed_on(branch, done.n)),
             invitation: self.run.invitation(first),
         }
-    }
-
-    /// The number and the earlier time of the action whose move Undo would take back.
-    pub(crate) fn move_to_undo(&self) -> Option<(u32, u64)> {
-        if let Some(latest) = self.latest_move() {
-            return Some((latest.n, latest.was_us));
-        }
-        let unmoved = self.moves.earlier[self.earlier_move()?].unmoved()?;
-        Some((unmoved.n, unmoved.at.at_us))
-    }
-
-    /// The plan's end, or the end of what was played if that is later.
-    pub(crate) fn horizon_us(&self) -> u64 {
-        let planned_us = self.run.run_kind().scenario().map_or(0, |scenario| scenario.lesson.end_us);
-        planned_us.max(self.run.session().end_us_on(self.move_source()))
     }
 }

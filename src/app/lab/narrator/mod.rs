@@ -7,14 +7,14 @@ mod captions;
 mod stops;
 
 pub use captions::Caption;
-pub(crate) use captions::Captions;
-pub(crate) use stops::Stops;
 pub use stops::StopsRow;
 
 use crate::playback::{CursorRow, Playback, Spent};
 use crate::press::Context;
+use captions::Captions;
 use netsplit_base::{Level, RunSide};
 use serde::Serialize;
+use stops::Stops;
 
 /// What the page asks of playback. Unlike a press, a cue never changes the run.
 #[derive(Clone, Debug, PartialEq)]
@@ -84,7 +84,21 @@ pub struct Cued {
     pub focus: Option<RunSide>,
 }
 
-impl Playback {
+/// What a [`Narrator`] remembers between calls.
+#[derive(Default)]
+pub(crate) struct NarratorState {
+    captions: Captions,
+    stops: Stops,
+    /// The result of the cue or press that is under way.
+    cued: Cued,
+}
+
+/// Plays a run for a reader, and chooses its captions and stops.
+pub struct Narrator<'a> {
+    pub(crate) playback: &'a mut Playback,
+}
+
+impl Narrator<'_> {
     /// Follows a cue.
     pub fn cue(&mut self, cue: Cue, context: &Context) -> Cued {
         self.begin_cue(context.now_ms);
@@ -118,24 +132,24 @@ impl Playback {
     }
 
     pub(crate) fn begin_cue(&mut self, now_ms: f64) {
-        self.captions.now_ms = now_ms;
-        self.cued = Cued::default();
+        self.playback.narrator.captions.now_ms = now_ms;
+        self.playback.narrator.cued = Cued::default();
     }
 
     pub(crate) fn end_cue(&mut self) -> Cued {
         Cued {
-            caption: self.captions.take_new(),
-            is_overtaken: self.run.is_live() && self.captions.is_overtaken(),
-            cursor: self.cursor(),
-            focus: self.run.is_pair().then(|| self.run.focus()),
-            ..std::mem::take(&mut self.cued)
+            caption: self.playback.narrator.captions.take_new(),
+            is_overtaken: self.playback.run.is_live() && self.playback.narrator.captions.is_overtaken(),
+            cursor: self.playback.cursor(),
+            focus: self.playback.run.is_pair().then(|| self.playback.run.focus()),
+            ..std::mem::take(&mut self.playback.narrator.cued)
         }
     }
 
     fn reset(&mut self) {
         self.watch(None);
-        self.stops = Stops::default();
-        self.captions = Captions::default();
+        self.playback.narrator.stops = Stops::default();
+        self.playback.narrator.captions = Captions::default();
         self.skip_violations();
     }
 }

@@ -1,6 +1,7 @@
 //! Where playback stops for the reader: at the end of a watched step, where a step is due, and before a prediction.
 
-use crate::playback::{PausedBy, Playback, Spent, TickRow};
+use super::Narrator;
+use crate::playback::{PausedBy, Spent, TickRow};
 use crate::press::Context;
 use netsplit_base::Level;
 use netsplit_timeline::{NextMove, StepMark};
@@ -11,9 +12,9 @@ use serde::Serialize;
 const RATE_DELAY_S: u64 = 2;
 
 #[derive(Default)]
-pub(crate) struct Stops {
+pub(super) struct Stops {
     /// The step to whose end playback goes. One past the last step means the goal.
-    pub(crate) watched: Option<usize>,
+    watched: Option<usize>,
     /// Whether playback stops where a step is due.
     when_due: bool,
     /// The place at which the reader was told that time waits for a step.
@@ -43,14 +44,19 @@ pub struct StopsRow {
     pub is_held: bool,
 }
 
-impl Playback {
+impl Narrator<'_> {
     /// What playback waits for.
     pub fn stops(&mut self) -> StopsRow {
-        StopsRow { watched: self.stops.watched, is_waiting: self.is_waiting(), is_held: self.is_held() }
+        StopsRow { watched: self.playback.narrator.stops.watched, is_waiting: self.is_waiting(), is_held: self.is_held() }
+    }
+
+    /// The step to whose end playback goes.
+    pub(crate) fn watched(&self) -> Option<usize> {
+        self.playback.narrator.stops.watched
     }
 
     pub(crate) fn play(&mut self, context: &Context) {
-        if self.waits_for_turn() || !self.holds(context) {
+        if self.playback.waits_for_turn() || !self.holds(context) {
             self.resume(context);
         }
     }
@@ -62,88 +68,86 @@ impl Playback {
     }
 
     pub(super) fn resume(&mut self, context: &Context) {
-        self.cued.has_resumed = true;
-        if self.waits_for_turn() {
-            self.cued.asks_turn = true;
+        self.playback.narrator.cued.has_resumed = true;
+        if self.playback.waits_for_turn() {
+            self.playback.narrator.cued.asks_turn = true;
             return;
         }
-        self.stops.violations = self.violation_count();
-        let plays_freely = self.stops.when_due && self.stops.watched.is_none() && !self.is_waiting();
-        self.stops.awaits_prediction = plays_freely && context.asks_prediction && self.has_prediction_ahead();
-        self.transport.pause_on.step = self.stops.awaits_prediction || self.stops.watched.is_some();
-        self.transport.playing = true;
+        self.playback.narrator.stops.violations = self.violation_count();
+        let plays_freely =
+            self.playback.narrator.stops.when_due && self.playback.narrator.stops.watched.is_none() && !self.is_waiting();
+        self.playback.narrator.stops.awaits_prediction = plays_freely && context.asks_prediction && self.has_prediction_ahead();
+        self.playback.transport.pause_on.step =
+            self.playback.narrator.stops.awaits_prediction || self.playback.narrator.stops.watched.is_some();
+        self.playback.transport.playing = true;
     }
 
     pub(crate) fn pause(&mut self) {
         self.watch(None);
-        self.transport.playing = false;
+        self.playback.transport.playing = false;
         self.tell_newest();
     }
 
     pub(super) fn pause_before_step(&mut self, context: &Context) {
-        self.transport.playing = false;
+        self.playback.transport.playing = false;
         self.holds(context);
     }
 
     /// Makes playback stop where a step is due. Returns true if one is due now, unless the reader insists by asking again.
     fn holds(&mut self, context: &Context) -> bool {
         self.stop_when_due(context.waits_for_steps && !context.is_by_host);
-        self.cued.is_held = !self.is_held() && self.is_waiting();
-        if self.cued.is_held {
-            self.stops.held_at = Some(self.place());
+        self.playback.narrator.cued.is_held = !self.is_held() && self.is_waiting();
+        if self.playback.narrator.cued.is_held {
+            self.playback.narrator.stops.held_at = Some(self.place());
         }
-        self.cued.is_held
+        self.playback.narrator.cued.is_held
     }
 
     /// A reader who has left a walkthrough's route is not stopped at its steps.
     fn stop_when_due(&mut self, is_wanted: bool) {
-        self.stops.when_due = is_wanted && !self.run.walkthrough().is_some_and(|place| place.off_route);
-        self.run.session_mut().stop_when_due(self.stops.when_due);
+        self.playback.narrator.stops.when_due =
+            is_wanted && !self.playback.run.walkthrough().is_some_and(|place| place.off_route);
+        self.playback.run.session_mut().stop_when_due(self.playback.narrator.stops.when_due);
     }
 
     pub(super) fn watch(&mut self, step: Option<usize>) {
-        if self.stops.watched == step {
+        if self.playback.narrator.stops.watched == step {
             return;
         }
-        self.stops.watched = step;
-        self.transport.pause_on.step = step.is_some();
+        self.playback.narrator.stops.watched = step;
+        self.playback.transport.pause_on.step = step.is_some();
         // Pausing at the goal stays on afterward.
-        self.transport.pause_on.goal |= step == Some(self.run.session().step_count());
+        self.playback.transport.pause_on.goal |= step == Some(self.playback.run.session().step_count());
     }
 
     /// The first step that is not done, or else the goal; `None` in a completed lesson, and without steps.
     pub(super) fn open_step(&self) -> Option<usize> {
-        let done = self.run.steps().done();
-        let is_goal_open = !done.is_empty() && !self.run.steps().goal_reached();
+        let done = self.playback.run.steps().done();
+        let is_goal_open = !done.is_empty() && !self.playback.run.steps().goal_reached();
         done.iter().position(|done| !done).or(is_goal_open.then_some(done.len()))
     }
 
     pub(crate) fn is_waiting(&mut self) -> bool {
-        self.stops.when_due && self.story().is_some_and(|story| story.waits)
+        self.playback.narrator.stops.when_due && self.playback.story().is_some_and(|story| story.waits)
     }
 
     fn is_held(&self) -> bool {
-        self.stops.held_at == Some(self.place())
+        self.playback.narrator.stops.held_at == Some(self.place())
     }
 
     fn place(&self) -> Place {
-        let cursor = self.cursor();
+        let cursor = self.playback.cursor();
         Place { branch: cursor.branch, event: cursor.event, at_us: cursor.at_us }
     }
 
-    /// Whether the run is paused until the reader sends a traitor's message.
-    pub(crate) fn waits_for_turn(&self) -> bool {
-        !self.transport.playing && self.run.turn().is_some_and(|turn| turn.waits)
-    }
-
     pub(super) fn play_frame_for_reader(&mut self, elapsed_ms: f64, spent: Spent<'_>) {
-        let was_watched = self.stops.watched.is_some();
-        let TickRow { moved, events, mut paused_by, paused_there, story, .. } = self.tick(elapsed_ms, spent);
+        let was_watched = self.playback.narrator.stops.watched.is_some();
+        let TickRow { moved, events, mut paused_by, paused_there, story, .. } = self.playback.tick(elapsed_ms, spent);
         if paused_by == Some(PausedBy::Step) && self.is_before_prediction() {
             paused_by = None;
-            self.transport.playing = true;
+            self.playback.transport.playing = true;
         }
-        let keeps_caption = was_watched && paused_by.is_none() && self.captions.is_kept;
+        let keeps_caption = was_watched && paused_by.is_none() && self.playback.narrator.captions.is_kept;
         if !keeps_caption {
             self.follow_frame(story);
         }
@@ -153,30 +157,31 @@ impl Playback {
         match paused_by {
             Some(PausedBy::Step | PausedBy::Goal) => self.end_step(),
             // The reader has asked to play to a step, so a violation on the way is only reported.
-            Some(PausedBy::Violation) if was_watched => self.transport.playing = !self.ends_watch(),
+            Some(PausedBy::Violation) if was_watched => self.playback.transport.playing = !self.ends_watch(),
             _ if was_watched && self.is_stuck() => {
                 self.pause();
                 self.tell_picture();
-                self.cued.has_paused = true;
+                self.playback.narrator.cued.has_paused = true;
             }
             _ => {}
         }
         let is_at_step = paused_by == Some(PausedBy::Step);
         if is_at_step && !was_watched {
-            self.stops.held_at = Some(self.place());
+            self.playback.narrator.stops.held_at = Some(self.place());
         }
-        let may_be_turn = paused_by == Some(PausedBy::Turn) || (is_at_step && !self.run.steps().goal_reached());
+        let may_be_turn = paused_by == Some(PausedBy::Turn) || (is_at_step && !self.playback.run.steps().goal_reached());
         // A run that opens at a turn leaves the keyboard's focus with its story.
-        self.cued.asks_turn = may_be_turn && (events > 0 || was_watched) && self.waits_for_turn();
-        self.cued.has_moved = moved;
-        self.cued.has_paused |= paused_by.is_some();
+        self.playback.narrator.cued.asks_turn = may_be_turn && (events > 0 || was_watched) && self.playback.waits_for_turn();
+        self.playback.narrator.cued.has_moved = moved;
+        self.playback.narrator.cued.has_paused |= paused_by.is_some();
     }
 
     fn tell_pause(&mut self, reason: PausedBy, is_on_compared: bool) {
         self.tell_newest();
         if is_on_compared {
-            let branch = self.run.session().compared().map(|branch| self.run.name_of(branch)).unwrap_or_default();
-            self.captions.say(words::format(self.run.lang(), "playback.fails-there", &[("branch", &branch)]));
+            let branch =
+                self.playback.run.session().compared().map(|branch| self.playback.run.name_of(branch)).unwrap_or_default();
+            self.say(words::format(self.playback.run.lang(), "playback.fails-there", &[("branch", &branch)]));
         } else if reason == PausedBy::Violation {
             self.tell_violation(None, None);
         } else if reason == PausedBy::Quiet {
@@ -188,31 +193,38 @@ impl Playback {
     }
 
     fn is_stuck(&mut self) -> bool {
-        self.story().is_some_and(|story| story.next == NextMove::Stuck)
+        self.playback.story().is_some_and(|story| story.next == NextMove::Stuck)
     }
 
     /// Whether a step has ended on the way to the prediction, with no other reason to stop.
     fn is_before_prediction(&mut self) -> bool {
-        if !self.stops.awaits_prediction || self.is_waiting() || self.run.steps().goal_reached() {
+        if !self.playback.narrator.stops.awaits_prediction || self.is_waiting() || self.playback.run.steps().goal_reached() {
             return false;
         }
         self.has_prediction_ahead() || self.has_left_steps()
     }
 
     fn has_prediction_ahead(&mut self) -> bool {
-        let over = self.story().map_or(0, |story| story.marks.len());
-        self.run.lesson().is_some_and(|lesson| lesson.asks_after() > over)
+        let over = self.playback.story().map_or(0, |story| story.marks.len());
+        self.playback.run.lesson().is_some_and(|lesson| lesson.asks_after() > over)
     }
 
     /// Whether the reader has skipped or changed a step, so that the prediction's situation may not come.
     fn has_left_steps(&mut self) -> bool {
-        self.story().is_some_and(|story| story.next == NextMove::Back || story.marks.iter().any(|mark| *mark != StepMark::Done))
+        self.playback
+            .story()
+            .is_some_and(|story| story.next == NextMove::Back || story.marks.iter().any(|mark| *mark != StepMark::Done))
     }
 
     /// Ends the watch, unless the reader waits for a later step. Returns whether playback should stay paused.
     fn ends_watch(&mut self) -> bool {
-        let steps = self.run.steps();
-        let is_done = self.stops.watched.is_none_or(|step| steps.done().get(step).copied().unwrap_or(steps.goal_reached()));
+        let steps = self.playback.run.steps();
+        let is_done = self
+            .playback
+            .narrator
+            .stops
+            .watched
+            .is_none_or(|step| steps.done().get(step).copied().unwrap_or(steps.goal_reached()));
         let ends = is_done || self.is_waiting();
         if ends {
             self.watch(None);
@@ -223,15 +235,15 @@ impl Playback {
     /// Plays on to a later step, or describes the picture at which this one has stopped playback.
     fn end_step(&mut self) {
         if !self.ends_watch() {
-            self.transport.playing = true;
+            self.playback.transport.playing = true;
             return;
         }
-        let marks = self.story().map(|story| story.marks).unwrap_or_default();
+        let marks = self.playback.story().map(|story| story.marks).unwrap_or_default();
         if marks.last() == Some(&StepMark::Missed) {
-            self.captions.say(words::format(self.run.lang(), "playback.step-missed", &[("n", &marks.len().to_string())]));
-        } else if self.violation_count() > self.stops.violations {
+            self.say(words::format(self.playback.run.lang(), "playback.step-missed", &[("n", &marks.len().to_string())]));
+        } else if self.violation_count() > self.playback.narrator.stops.violations {
             self.tell_violation(None, None);
-        } else if self.captions.unread_event().is_none() {
+        } else if self.playback.narrator.captions.unread_event().is_none() {
             self.tell_latest(self.level_of_cause());
         }
         self.tell_picture();
@@ -240,8 +252,8 @@ impl Playback {
     /// A step is ended by the event at the cursor, which may not be a story event. But rates change with the first event of a second,
     /// whatever that is. Then the cause is the story event just before.
     fn level_of_cause(&self) -> Level {
-        let [before, last] = &self.run.recent(Level::Everything, 2)[..] else { return Level::Everything };
-        let Some(story) = self.run.recent(Level::Story, 1).pop() else { return Level::Everything };
+        let [before, last] = &self.playback.run.recent(Level::Everything, 2)[..] else { return Level::Everything };
+        let Some(story) = self.playback.run.recent(Level::Story, 1).pop() else { return Level::Everything };
         let [before_s, last_s, story_s] = [before, last, &story].map(|event| event.at_us / 1_000_000);
         if before_s < last_s && last_s <= story_s + RATE_DELAY_S { Level::Story } else { Level::Everything }
     }
