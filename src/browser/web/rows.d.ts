@@ -822,6 +822,46 @@ export interface Failure {
   name: string;
 }
 
+/** A failure that a playground can show with one press. */
+export interface FamousFailure {
+  /** The argument for `rehearse`. */
+  id: string;
+  /** Its name. */
+  title: string;
+  /** What to do, and what to look for. */
+  question: string;
+  /** The id of the lesson on the same subject. */
+  lesson: string;
+  /** The label of its remedy, if it has one. */
+  remedy: string | null;
+}
+
+/** A famous failure's run, ready to be played. */
+export interface FamousFailureRun {
+  /** The playground's plan, with the famous failure's settings and actions. */
+  plan: Plan;
+  /** The view that shows the point. */
+  view: ViewName;
+  /** Virtual time at which to start playing. */
+  start_us: Microseconds;
+  /** Virtual time at which the point is made. */
+  end_us: Microseconds;
+  /** The steps, in order. */
+  steps: Array<FamousFailureStep>;
+  /** What the run shows at its end. */
+  result: string;
+  /** The amount of harm by then, if the famous failure has a remedy. */
+  harm: number | null;
+}
+
+/** A step of a famous failure's run. */
+export interface FamousFailureStep {
+  /** Virtual time of its actions. */
+  at_us: Microseconds;
+  /** What they do. */
+  text: string;
+}
+
 /** The outcome of a message that is no longer in flight. */
 export interface Fate {
   /** A sentence that says where and when the message was delivered or lost. */
@@ -1588,11 +1628,11 @@ export interface OperationRow {
   response: string | null;
 }
 
-/** The film or shown solution that a run came from. Runs that are made from it, such as with another setting, keep it. */
+/** The famous failure or shown solution that a run came from. Runs that are made from it, such as with another setting, keep it. */
 export interface Origin {
-  /** The id of a playground's film. */
+  /** The id of a playground's famous failure. Links and saved runs store it as `film`. */
   film?: string;
-  /** The reader's own plan from before the film, as the JSON text of a saved run. It is missing if that was the built-in one. */
+  /** The reader's own plan from before the famous failure, as the JSON text of a saved run. It is missing if that was the built-in one. */
   before?: string;
   /** Whether it is a challenge's shown solution, which earns no progress. */
   is_solution: boolean;
@@ -1618,7 +1658,7 @@ export interface Pacing {
   factor: number;
   /** The callout of the key event on which playback dwells. */
   callout: string | null;
-  /** The callout of a film's last frame, while the cursor is there. */
+  /** The callout of a famous failure's last frame, while the cursor is there. */
   ending: string | null;
 }
 
@@ -1665,7 +1705,7 @@ export interface Plan {
   lesson?: string;
   /** The version of the engine that ran the plan's code. */
   engine?: string;
-  /** The film or shown solution that the run came from. */
+  /** The famous failure or shown solution that the run came from. */
   origin?: Origin;
   /** The version of the system's behavior that made the run. */
   behaviour: number;
@@ -1808,17 +1848,17 @@ export interface Playground {
   about: string;
   /** The questions of the `famous_failures`. */
   questions: Array<string>;
-  /** The things to try, which `rehearse` can perform. */
+  /** The famous failures, which `rehearse` can perform. */
   famous_failures: Array<FamousFailure>;
   /** Size, traffic and settings. */
   controls: Array<SetupControl>;
   /** The views that have a tab, in order. The others are under a menu. If it is empty, all have a tab. */
   tabs: ViewName[];
-  /** The index of the stop at which the reader took over a walkthrough. Such a run has no suggestions or controls. */
+  /** The index of the stop at which the reader took over a walkthrough. Such a run has no famous failures or controls. */
   from_stop: number | null;
-  /** The label of the button that leads to a typed starting point. A run that has one has no suggestions or controls. */
+  /** The label of the button that leads to a typed starting point. A run that has one has no famous failures or controls. */
   given: string | null;
-  /** The film with which the run opened, as its id and whether it has its remedy. */
+  /** The famous failure with which the run opened, as its id and whether it has its remedy. */
   famous_failure: [string, boolean] | null;
 }
 
@@ -1862,7 +1902,7 @@ export interface Pressed {
   cued: Cued;
   /** The plan of the run that the press asks for, for `Lab.open`. This run stays as it is. */
   opens: Plan | null;
-  /** The steps and the result of the film that it opens. */
+  /** The steps and the result of the famous failure that it opens. */
   famous_failure: FamousFailureRun | null;
 }
 
@@ -2044,32 +2084,6 @@ export interface QuickAction {
   obstacle: string | null;
   /** If playback can end the obstacle, the caption of a press that waits for that. */
   waiting: string | null;
-}
-
-/** A suggestion's run, ready to be played. */
-export interface FamousFailureRun {
-  /** The playground's plan, with the suggestion's settings and actions. */
-  plan: Plan;
-  /** The view that shows the point. */
-  view: ViewName;
-  /** Virtual time at which to start playing. */
-  start_us: Microseconds;
-  /** Virtual time at which the point is made. */
-  end_us: Microseconds;
-  /** The steps, in order. */
-  steps: Array<FamousFailureStep>;
-  /** What the run shows at its end. */
-  result: string;
-  /** The amount of harm by then, if the suggestion has a remedy. */
-  harm: number | null;
-}
-
-/** A step of a rehearsal. */
-export interface FamousFailureStep {
-  /** Virtual time of its actions. */
-  at_us: Microseconds;
-  /** What they do. */
-  text: string;
 }
 
 /** The request form's contents for one operation. */
@@ -2649,20 +2663,6 @@ export interface Stretch {
   when: string;
   /** True if the name is one of the lesson's outcomes. */
   written: boolean;
-}
-
-/** A failure that a playground can show with one press. */
-export interface FamousFailure {
-  /** The argument for `rehearse`. */
-  id: string;
-  /** Its name. */
-  title: string;
-  /** What to do, and what to look for. */
-  question: string;
-  /** The id of the lesson on the same subject. */
-  lesson: string;
-  /** The label of its remedy, if it has one. */
-  remedy: string | null;
 }
 
 /** How a run ends for each time of an action, as far as that was sampled. */
