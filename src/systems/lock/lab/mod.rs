@@ -8,7 +8,6 @@ pub(crate) mod event_kinds;
 pub(crate) mod expiry;
 pub mod journal;
 pub(crate) mod key_events;
-pub mod leases;
 pub(crate) mod playground;
 pub(crate) mod requirements;
 pub(crate) mod service;

@@ -5,9 +5,13 @@ use crate::legibility::decisive::shows;
 use crate::support::lab::lab_of;
 use crate::support::scenarios::plan_with_steps;
 use netsplit_base::NodeId;
+use netsplit_contract::run::Run;
+use netsplit_contract::system::CheckedWorld;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::{Form, Role, Scene};
-use netsplit_lock::leases::{LeaseKind, leases_of};
+use netsplit_lock::Locks;
+use netsplit_lock::core::role::Role as LockRole;
+use netsplit_sim::kernel::Process;
 use netsplit_sim::plan::{Action, Cut, Plan};
 
 fn lesson(ttl_us: i64) -> Plan {
@@ -27,16 +31,31 @@ fn slivers(scene: &Scene, node: u16) -> usize {
     hued.filter(|shape| matches!(shape.form, Form::Rect { at, width: 5.0, .. } if (top..bottom).contains(&at.y))).count()
 }
 
+/// The end of the holder's lease by the timer in the leader's core, if a running server has one.
+fn lease_ends_us(run: &dyn Run) -> Option<u64> {
+    let world = CheckedWorld::<Locks>::of(run).expect("a run of locks").world();
+    let now_us = world.kernel().now_us();
+    for node in (0..world.plan().cluster.servers).map(NodeId) {
+        let (LockRole::Replica(replica), Process::Running) = (world.core(node), world.process(node)) else { continue };
+        let table = replica.table().expect("a table of locks");
+        let Some(holder) = table.names().find_map(|name| table.queue(name).first()) else { continue };
+        let clock = world.kernel().node(node).expect("a server").clock;
+        if let Some(left_us) = replica.left_us(holder.lease, clock.read(now_us)) {
+            return Some(now_us + clock.true_delay(left_us));
+        }
+    }
+    None
+}
+
 #[test]
 fn the_time_left_is_that_of_the_leaders_timer() {
     let mut lab = lab_of(lesson(1_000_000));
     let mut gaps = 0;
     for at_ms in (2_700..3_700).step_by(70) {
         seek_ms(&mut lab, at_ms);
-        let rows = leases_of(lab.run().session().run()).expect("locks have leases").rows;
-        let timer = rows.iter().filter(|row| row.kind == LeaseKind::Node).find_map(|row| row.leases.first());
+        let timer = lease_ends_us(lab.run().session().run());
         let scene = lab.scene("leases", &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
-        let wanted = timer.map_or("No leader".to_owned(), |it| format!("{} ms", (it.until_us + 500) / 1_000 - at_ms));
+        let wanted = timer.map_or("No leader".to_owned(), |end_us| format!("{} ms", (end_us + 500) / 1_000 - at_ms));
         assert!(shows(&scene, &wanted, true), "{at_ms} ms: {wanted}");
         gaps += usize::from(timer.is_none());
     }

@@ -7,17 +7,18 @@ use crate::support::scenarios::{built_in, plan_with_steps};
 use crate::support::scenes::{assert_shows, texts};
 use netsplit_base::NodeId;
 use netsplit_base::time::{MS, SECOND};
+use netsplit_contract::system::CheckedWorld;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
 use netsplit_drawing::scene::{Dash, Form, Role, Shape};
 use netsplit_lab::playback::{Goals, Playback};
-use netsplit_lock::leases::leases_of;
-use netsplit_lock::views::leases::{LeasesInput, leases_scene};
+use netsplit_lock::Locks;
+use netsplit_lock::journal::leases::{Belief, Leases};
 use netsplit_scenario::library;
 use netsplit_scenario::verify::ends_us;
 use netsplit_sim::plan::{Action, Cluster, Cut, NodePlan, Plan};
 use netsplit_toolkit::open;
-use netsplit_words::{Lang, Names};
+use netsplit_words::Lang;
 
 /// A scenario with the actions of its steps.
 fn watched(id: &str, lang: Lang) -> Playback {
@@ -35,6 +36,15 @@ fn label(scene: &Scene, id: &str) -> String {
 fn scene_at(lab: &mut Playback, at_ms: u64) -> Scene {
     seek(lab, at_ms * MS);
     lab.scene("leases", &ViewOptions::sized(1_100.0, 600.0)).expect("there is such a view")
+}
+
+/// The records that the view is drawn from.
+fn journal(lab: &Playback) -> &Leases {
+    CheckedWorld::<Locks>::of(lab.run().session().run()).expect("a run of locks").checks().leases()
+}
+
+fn beliefs_of(lab: &Playback, client: u16) -> Vec<Belief> {
+    journal(lab).beliefs().filter(|belief| belief.client == NodeId(client)).cloned().collect()
 }
 
 fn has_red_bar(scene: &Scene) -> bool {
@@ -144,8 +154,7 @@ fn renewals_delays_and_restarts_are_drawn() {
 fn a_pause_right_after_a_grant_starts_no_second_belief() {
     let mut lab = watched("lock/raft-pause-unfenced", Lang::En);
     seek(&mut lab, 2 * SECOND);
-    let leases = leases_of(lab.run().session().run()).expect("locks have leases");
-    assert_eq!(leases.rows.iter().find(|row| row.node == NodeId(6)).expect("client 1").leases.len(), 1);
+    assert_eq!(beliefs_of(&lab, 6).len(), 1);
 }
 
 #[test]
@@ -156,12 +165,8 @@ fn fifty_clients_fold_into_a_few_lanes() {
 }
 
 #[test]
-fn the_released_entry_draws_the_same_view() {
-    let mut lab = watched("lock/clock-jump-unfenced", Lang::En);
-    seek(&mut lab, 4_500 * MS);
-    let (run, options) = (lab.run().session().run(), &ViewOptions::sized(1_100.0, 600.0));
-    let leases = &leases_of(run).expect("locks have leases");
-    let scene = leases_scene(&LeasesInput { leases, nodes: &run.nodes(), names: Names::of(run), now_us: 4.5e6, options });
+fn a_stale_write_after_a_clock_jump_is_the_figure() {
+    let scene = scene_at(&mut watched("lock/clock-jump-unfenced", Lang::En), 4_500);
     assert_shows(&scene, &["Lock node S3", "Client 2's key", "x = 33"]);
     assert_eq!(label(&scene, "figure"), "Stored value: 33. Client 1 overwrote x = 34. Token 1 is older than token 2.");
 }
@@ -169,10 +174,7 @@ fn the_released_entry_draws_the_same_view() {
 #[test]
 fn a_belief_ends_by_the_holders_own_clock_unless_it_writes_later() {
     let mut lab = watched("lock/pause-unfenced", Lang::En);
-    let first = |lab: &Playback, client: u16| {
-        let leases = leases_of(lab.run().session().run()).expect("locks have leases");
-        leases.rows.iter().find(|row| row.node == NodeId(client)).expect("a client").leases[0]
-    };
+    let first = |lab: &Playback, client: u16| beliefs_of(lab, client).remove(0);
     seek(&mut lab, 12 * SECOND);
     assert!((9_900 * MS..10 * SECOND).contains(&first(&lab, 6).until_us), "{:?}", first(&lab, 6));
     // It writes as the holder: the verdict counts that as a belief, and so does the picture.
@@ -187,8 +189,7 @@ fn a_belief_ends_by_the_holders_own_clock_unless_it_writes_later() {
     assert!(scene.label.contains("Client 1 acts as the holder of x."), "{}", scene.label);
     assert!(has_red_bar(&scene));
     seek(&mut lab, 13 * SECOND);
-    let leases = leases_of(lab.run().session().run()).expect("locks have leases");
-    let values: Vec<(u64, bool)> = leases.writes.iter().map(|write| (write.value, write.accepted)).collect();
+    let values: Vec<(u64, bool)> = journal(&lab).writes().map(|arrival| (arrival.write.value, arrival.accepted)).collect();
     assert_eq!(values, [(34, true), (33, true)]);
 }
 
@@ -203,9 +204,7 @@ fn a_write_under_validation_is_described_and_drawn() {
     };
     assert_eq!(told(&mut lab, 12_000), "2 writes accepted, 0 rejected, 0 being verified");
     let mut lab = watched("lock/raft-sequencer-cached", Lang::En);
-    let asked = |lab: &Playback| {
-        leases_of(lab.run().session().run()).expect("locks have leases").writes.iter().any(|w| w.ruled_us.is_none())
-    };
+    let asked = |lab: &Playback| journal(lab).writes().any(|write| write.ruled_us.is_none());
     let open = (1_500..1_520).find(|at_ms| {
         seek(&mut lab, at_ms * MS);
         asked(&lab)
@@ -215,7 +214,6 @@ fn a_write_under_validation_is_described_and_drawn() {
     assert_eq!(told(&mut lab, 1_600), "1 write accepted, 0 rejected, 0 being verified");
 }
 
-/// A crashed node keeps nothing in memory, and the highest fencing token is that of any key, also of one that is free.
 #[test]
 fn a_nodes_label_matches_its_state() {
     let client = NodeId(6);
@@ -228,15 +226,9 @@ fn a_nodes_label_matches_its_state() {
     plan.workload.operations.push(holds);
     plan.faults = vec![crate::support::runs::at(3_000, Action::Crash(NodeId(0)))];
     let mut lab = playing(plan, Lang::En);
-    let row = |lab: &Playback, node: u16| {
-        let leases = leases_of(lab.run().session().run()).expect("locks have leases");
-        let row = leases.rows.into_iter().find(|row| row.node == NodeId(node)).expect("a node");
-        (row.fence, row.leases.len())
-    };
-    seek(&mut lab, 1_900 * MS);
-    assert_eq!(row(&lab, 0), (Some(2), 0), "y is free, and its fence is known");
+    let free = label(&scene_at(&mut lab, 1_900), "node:0");
+    assert!(free.starts_with("Lock node S1: Free."), "{free}");
     seek(&mut lab, 3_500 * MS);
-    assert_eq!((row(&lab, 0), row(&lab, 1)), ((None, 1), (Some(2), 1)), "what it has lost is seen");
     let scene = lab.scene("leases", &ViewOptions::sized(800.0, 500.0)).expect("there is such a view");
     assert!(label(&scene, "node:0").starts_with("Lock node S1: Crashed."), "{}", label(&scene, "node:0"));
     assert!(label(&scene, "node:1").starts_with("Lock node S2: Held by client 1, 8.5 s left."), "{}", label(&scene, "node:1"));
@@ -253,22 +245,15 @@ fn a_key_that_a_crash_took_leaves_a_mark_unless_it_was_on_disk() {
             crate::support::runs::at(1_200, Action::Restart { node: NodeId(2), empty: false }),
         ];
         let mut lab = playing(plan, Lang::En);
-        let mut marks = |at_ms: u64| {
+        for at_ms in [900, 1_100, 1_500] {
             seek(&mut lab, at_ms * MS);
-            let leases = leases_of(lab.run().session().run()).expect("locks have leases");
-            let row = leases.rows.into_iter().find(|row| row.node == NodeId(2)).expect("S3");
-            let ends: Vec<u64> = row.leases.iter().filter(|lease| lease.lost).map(|lease| lease.until_us).collect();
             let scene = lab.scene("leases", &ViewOptions::sized(1_200.0, 500.0)).expect("there is such a view");
             assert_eq!(
                 scene.targets().iter().any(|lane| lane.label.contains("1.000 s: lost in the crash.")),
                 at_ms > 1_000 && persist == 0,
                 "{at_ms}"
             );
-            ends
-        };
-        assert_eq!(marks(900), Vec::<u64>::new());
-        assert_eq!(marks(1_100), [SECOND]);
-        assert_eq!(marks(1_500), if persist == 1 { vec![] } else { vec![SECOND] }, "{persist}");
+        }
     }
 }
 
@@ -277,8 +262,7 @@ fn a_key_that_a_crash_took_leaves_a_mark_unless_it_was_on_disk() {
 fn a_lease_belief_that_ends_and_resumes_is_drawn_as_two_spans() {
     let mut lab = watched("lock/extend-after-expiry", Lang::En);
     seek(&mut lab, 11 * SECOND);
-    let leases = leases_of(lab.run().session().run()).expect("locks have leases");
-    let own = leases.rows.into_iter().find(|row| row.node == NodeId(6)).expect("client 1").leases;
+    let own = beliefs_of(&lab, 6);
     let times: Vec<(u64, u64)> = own.iter().map(|lease| (lease.from_us / (100 * MS), lease.until_us / (100 * MS))).collect();
     assert!(matches!(times[..], [(1, 99..=100), (102, 195..)]), "{times:?}");
 }

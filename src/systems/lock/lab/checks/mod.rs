@@ -36,7 +36,7 @@ use netsplit_raft::checks::{RaftChecks, RunsRaft};
 use netsplit_raft::core::Server;
 use netsplit_sim::kernel::Process;
 use netsplit_sim::plan::Cluster;
-use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::trace::Event;
 use netsplit_sim::{Deployment, World};
 use std::sync::Arc;
 
@@ -170,11 +170,6 @@ impl<D: Deployment<Node = Role>> Checker<D> for LockChecks {
             let up = matches!(world.process(node), Process::Running | Process::Paused);
             self.leases.client(event, node, client, up, world);
         }
-        if let (EventKind::Crashed, Some(node)) = (event.kind, event.node())
-            && let Role::Node(lock) = world.core(node)
-        {
-            self.leases.crash(event, node, lock, world);
-        }
         self.history.step(event, world);
         let violations = &mut self.violations;
         if let Some(node) = event.node().filter(|node| event.kind.is_step() && world.process(*node) == Process::Running) {
@@ -268,5 +263,14 @@ fn is_leased<D: Deployment<Node = Role>>(world: &World<D>, config: &Config, key:
 #[cfg(test)]
 fn test_event() -> Event {
     let none = netsplit_base::EventId::NONE;
-    Event { id: none, at_us: 1, cause: none, item: none, kind: EventKind::Delivered, sub: 0, peer: NodeId(0), detail: 0 }
+    Event {
+        id: none,
+        at_us: 1,
+        cause: none,
+        item: none,
+        kind: netsplit_sim::trace::EventKind::Delivered,
+        sub: 0,
+        peer: NodeId(0),
+        detail: 0,
+    }
 }

@@ -3,12 +3,10 @@
 
 use crate::checks::clock;
 use crate::core::message::{Accepted, Token};
-use crate::core::node::LockNode;
 use crate::core::resource::{Resource, WriteDecision};
 use crate::core::role::{Holder, Role};
 use crate::core::session::{Phase, SessionEvent};
 use netsplit_base::NodeId;
-use netsplit_replicated::locks::command::Revision;
 use netsplit_sim::trace::Event;
 use netsplit_sim::{Deployment, World};
 use std::collections::VecDeque;
@@ -50,33 +48,15 @@ pub struct Write {
     pub ruled_us: Option<u64>,
     /// The write's key, tokens and value.
     pub write: Accepted,
-    /// The generation of the sequencer that was shown with it.
-    pub shown: Option<Revision>,
     /// Whether the resource accepted the write.
     pub accepted: bool,
 }
 
-/// A key that a node kept when it crashed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Lost {
-    /// The node that crashed.
-    pub node: NodeId,
-    /// The key that names the lock.
-    pub key: u32,
-    /// The lock value, which identifies the acquiring attempt.
-    pub token: Token,
-    /// Start of the interval, in microseconds of true time.
-    pub from_us: u64,
-    /// When the node crashed, microseconds.
-    pub at_us: u64,
-}
-
-/// Recent beliefs, writes, and keys lost in crashes.
+/// Recent beliefs and writes.
 #[derive(Clone, Debug, Default)]
 pub struct Leases {
     beliefs: VecDeque<Belief>,
     writes: VecDeque<Write>,
-    lost: VecDeque<Lost>,
 }
 
 impl Leases {
@@ -88,25 +68,6 @@ impl Leases {
     /// Writes, oldest first.
     pub fn writes(&self) -> impl Iterator<Item = &Write> {
         self.writes.iter()
-    }
-
-    /// Keys that nodes kept when they crashed, oldest first. Some may have come back from the disk since.
-    pub fn lost(&self) -> impl Iterator<Item = &Lost> {
-        self.lost.iter()
-    }
-
-    /// A node crashed.
-    pub(crate) fn crash<D: Deployment>(&mut self, event: &Event, node: NodeId, lock: &LockNode, world: &World<D>) {
-        let now = clock(world, node);
-        for (key, entry) in lock.keys().filter(|(_, entry)| lock.left_us(entry, now) > 0) {
-            let age_us = now.monotonic_us.saturating_sub(entry.since.monotonic_us);
-            let age_us = world.kernel().node(node).map_or(age_us, |state| state.clock.true_delay(age_us));
-            let from_us = event.at_us.saturating_sub(age_us);
-            self.lost.push_back(Lost { node, key, token: entry.token, from_us, at_us: event.at_us });
-        }
-        while self.lost.len() > MOST {
-            self.lost.pop_front();
-        }
     }
 
     /// Records an event at a client. `up` is true for a paused client too.
@@ -194,21 +155,18 @@ impl Leases {
         for observation in resource.observations() {
             let pending = self.writes.iter().position(|write| write.ruled_us.is_none() && write.nth == observation.nth);
             let came_us = pending.and_then(|at| self.writes.remove(at)).map_or(event.at_us, |write| write.came_us);
-            let shown = observation.shown.map(|shown| shown.generation);
             let (nth, write, accepted) = (observation.nth, observation.write, observation.ruling == WriteDecision::Accepted);
-            self.writes.push_back(Write { nth, came_us, ruled_us: Some(event.at_us), write, shown, accepted });
+            self.writes.push_back(Write { nth, came_us, ruled_us: Some(event.at_us), write, accepted });
         }
         // A crash discards pending sequencer checks.
         self.writes.retain(|write| write.ruled_us.is_some() || resource.checks().iter().any(|check| check.nth == write.nth));
         for check in resource.checks() {
             if !self.writes.iter().any(|write| write.ruled_us.is_none() && write.nth == check.nth) {
-                let (shown, write) = (Some(check.shown.generation), check.write);
                 self.writes.push_back(Write {
                     nth: check.nth,
                     came_us: event.at_us,
                     ruled_us: None,
-                    write,
-                    shown,
+                    write: check.write,
                     accepted: false,
                 });
             }

@@ -1,58 +1,18 @@
-//! Builds the chart from a run, or from the released `LeasesView`.
+//! Builds the chart from a run.
 
-use super::LeasesInput;
 use super::chart::{Chart, Hold, Outcome, Write};
 use super::layout::sliding_us;
 use crate::Locks;
 use crate::checks::LockChecks;
-use crate::core::config::{Config, Variant};
-use crate::core::message::{Accepted, Kind, Token};
-use crate::journal::history::{End, Grant, OPEN, Sent, Value};
+use crate::core::config::Variant;
+use crate::core::message::Kind;
+use crate::journal::history::{OPEN, Sent};
 use crate::journal::leases::{self, Belief, MOST};
-use crate::leases::{Lease, LeaseKind};
-use netsplit_base::{NodeId, sorted};
-use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_sim::plan::{Action, ClockAct, Plan};
 use netsplit_toolkit::ViewInput;
 use netsplit_toolkit::partitions;
-use netsplit_toolkit::past::Outage;
-use netsplit_words::{Lang, Names};
-
-fn empty(lang: Lang, names: Names, now_us: f64, config: &Config) -> Chart {
-    Chart {
-        lang,
-        names,
-        now_us: now_us as u64,
-        complete_from_us: 0,
-        ttl_us: config.ttl_us,
-        slack_us: config.node_timeout_us.min(config.ttl_us / 50),
-        permits: config.consensus.permits as usize,
-        is_on_raft: config.variant == Variant::Raft,
-        has_sequencers: config.consensus.sequencers,
-        keys_survive_crashes: config.persist,
-        expired_keys_block: !config.rules.may_set(Some(0)),
-        expects_writes: false,
-        first_key: 0,
-        is_live: false,
-        link_fault: None,
-        holds: Vec::new(),
-        waits: Vec::new(),
-        keys: Vec::new(),
-        leases: Vec::new(),
-        leaders: Vec::new(),
-        countdowns: Vec::new(),
-        logged: Vec::new(),
-        logs_from_us: 0,
-        delays: Vec::new(),
-        writes: Vec::new(),
-        values: Vec::new(),
-        outages: Vec::new(),
-        partitions: Vec::new(),
-        jumps: Vec::new(),
-    }
-}
 
 /// The chart of a run; `None` if it is not one of locks.
 pub(super) fn of_run(input: &ViewInput<'_>) -> Option<Chart> {
@@ -63,7 +23,18 @@ pub(super) fn of_run(input: &ViewInput<'_>) -> Option<Chart> {
         Action::Clock { node, act: ClockAct::Jump(by_us) } => Some((node, event.at_us, by_us)),
         _ => None,
     };
+    let config = live.world().deployment().config();
     let mut chart = Chart {
+        lang: input.options.lang,
+        names: input.names,
+        now_us: input.now_us as u64,
+        ttl_us: config.ttl_us,
+        slack_us: config.node_timeout_us.min(config.ttl_us / 50),
+        permits: config.consensus.permits as usize,
+        is_on_raft: config.variant == Variant::Raft,
+        has_sequencers: config.consensus.sequencers,
+        keys_survive_crashes: config.persist,
+        expired_keys_block: !config.rules.may_set(Some(0)),
         complete_from_us: complete_from_us(checks),
         expects_writes: !history.sent.is_empty() || plans_writes(live.world().plan()),
         first_key: netsplit_contract::keys::first_of(live.world().plan()),
@@ -78,7 +49,11 @@ pub(super) fn of_run(input: &ViewInput<'_>) -> Option<Chart> {
         values: history.values.all(),
         outages: input.past.outages(),
         jumps: actions.iter().filter_map(jump).collect(),
-        ..empty(input.options.lang, input.names, input.now_us, live.world().deployment().config())
+        partitions: Vec::new(),
+        leases: Vec::new(),
+        keys: Vec::new(),
+        holds: Vec::new(),
+        writes: Vec::new(),
     };
     chart.partitions =
         partitions::since(chart.complete_from_us, input.past, chart.names.cluster.nodes(), chart.lang, chart.names);
@@ -177,53 +152,4 @@ fn outcome(ruled_us: Option<u64>, is_accepted: bool) -> Outcome {
         Some(_) if is_accepted => Outcome::Accepted,
         Some(_) => Outcome::Rejected,
     }
-}
-
-/// The chart of a `LeasesView`. That type names a hold by its client and fencing token, and a write by no key.
-pub(super) fn of_leases(input: &LeasesInput<'_>) -> Chart {
-    let view = input.leases;
-    let mut chart = Chart {
-        ttl_us: view.ttl_us,
-        permits: view.permits.max(1),
-        has_sequencers: view.sequencers,
-        expects_writes: !view.writes.is_empty(),
-        ..empty(input.options.lang, input.names, input.now_us, &Config::default())
-    };
-    let token = |client: NodeId, fence: u64| Token { client, op: fence as u32, attempt: 0 };
-    for (row, lease) in view.rows.iter().flat_map(|row| row.leases.iter().map(move |lease| (row, lease))) {
-        let &Lease { key, fence, from_us, until_us, shared, .. } = lease;
-        let token = token(lease.holder, fence);
-        if row.kind == LeaseKind::Client {
-            chart.holds.push(Hold { key, token, fence, is_shared: shared, from_us, until_us, backed_until_us: OPEN });
-        } else {
-            let (node, end) = (Some(row.node), if lease.lost { End::Crash } else { End::Expiry });
-            chart.keys.push(Grant { node, key, token, from_us, until_us, expires_us: until_us, renewed_us: None, end });
-        }
-    }
-    sorted::sort_by_key(&mut chart.holds, |hold| hold.from_us);
-    chart.leases = chart.majorities();
-    for arrival in &view.writes {
-        let key = chart.holds.first().map_or(0, |hold| hold.key);
-        let write = Accepted { key, token: token(arrival.client, arrival.fence), fence: arrival.fence, value: arrival.value };
-        let until_us = arrival.ruled_us.unwrap_or(chart.now_us);
-        chart.writes.push(Write {
-            write,
-            sent_us: arrival.came_us,
-            until_us,
-            outcome: outcome(arrival.ruled_us, arrival.accepted),
-        });
-        if arrival.accepted {
-            chart.values.iter_mut().rev().take(1).for_each(|value| value.until_us = until_us);
-            chart.values.push(Value { write, from_us: until_us, until_us: OPEN });
-        }
-    }
-    for node in input.nodes.iter().filter(|node| matches!(node.status, NodeStatus::Paused | NodeStatus::Crashed)) {
-        chart.outages.push(Outage {
-            node: node.id,
-            is_pause: node.status == NodeStatus::Paused,
-            from_us: chart.now_us,
-            to_us: None,
-        });
-    }
-    chart
 }

@@ -18,12 +18,9 @@ mod storage;
 use self::canvas::Canvas;
 use self::chart::Chart;
 use self::layout::{Layout, Subject};
-use crate::leases::LeasesView;
-use netsplit_contract::inspect::NodeView;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
 use netsplit_toolkit::{Axis, View, ViewInput};
-use netsplit_words::Names;
 
 /// The view.
 pub(crate) const VIEW: View = View { id: "leases", axis: Axis::Ahead, draw: draw_view };
@@ -34,26 +31,6 @@ fn draw_view(input: &ViewInput<'_>) -> Scene {
         Some(chart) => draw(&chart, input.options),
         None => Scene::new(input.options.width, input.options.height, ""),
     }
-}
-
-/// The input of the view.
-#[derive(Clone, Copy, Debug)]
-pub struct LeasesInput<'a> {
-    /// The lock holders and their leases.
-    pub leases: &'a LeasesView,
-    /// All nodes, by number.
-    pub nodes: &'a [NodeView],
-    /// The names of nodes.
-    pub names: Names,
-    /// The cursor, microseconds.
-    pub now_us: f64,
-    /// The viewer's display options.
-    pub options: &'a ViewOptions,
-}
-
-/// Draws the view from these leases alone, without the nodes' earlier keys and faults. Ids: `node:0`, `service`, `figure`.
-pub fn leases_scene(input: &LeasesInput<'_>) -> Scene {
-    draw(&collect::of_leases(input), input.options)
 }
 
 fn draw(chart: &Chart, options: &ViewOptions) -> Scene {
