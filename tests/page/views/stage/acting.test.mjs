@@ -75,12 +75,19 @@ async function selectMessage(page) {
 
 test("a message in flight is delivered, dropped, duplicated or delayed", async (t) => {
   const { page } = await lab.visit(t, calm);
-  for (const act of ["Deliver now", "Drop", "Duplicate", "Delay by 100 ms"]) {
+  for (const [act, done] of [
+    ["Deliver now", /^You deliver a message from .* now\./],
+    ["Drop", /^You drop a message from /],
+    ["Duplicate", /^You duplicate a message from /],
+    ["Delay by 100 ms", /^You delay a message from .* by 100 ms\./],
+  ]) {
     await selectMessage(page);
     const { event } = await cursor(page);
     await page.keyboard.press("Shift+F10");
     await page.getByRole("menuitem", { name: act, exact: true }).click();
     await cursorWhere(page, (at) => at.event > event);
+    // The lab words the caption from the action that the run recorded.
+    assert.match(await caption(page), done);
   }
 });
 
