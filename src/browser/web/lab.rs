@@ -5,7 +5,7 @@ use super::arguments::{Arguments, is_absent};
 use super::entropy;
 use super::lab_files::OwnLesson;
 use super::lab_lesson::{no_steps, perform_steps};
-use super::lab_source::{KEYS, KEYS_OF_LINK, overridden, warn_of_ignored_keys};
+use super::lab_source::{KEYS, KEYS_OF_LINK, overridden, refuse_other_keys};
 use super::panic::{self, PanicContext};
 use super::tools::unpack_link;
 use js_sys::Promise;
@@ -91,7 +91,7 @@ impl Lab {
     /// waits for it. Given only a system, it opens an empty cluster. If the system derives the number of servers from a plan's
     /// settings and design, the plan gets that number. With `steps: true`, the run includes the actions of the lesson's steps.
     /// With `free_play: true`, a system opens as in the page, with a few requests to watch. `settings`, `mutants`, `servers` and
-    /// `clients` change the plan. An unknown key causes a warning on the console.
+    /// `clients` change the plan. An unknown key is an error.
     #[wasm_bindgen(unchecked_return_type = "Result<Lab>")]
     pub fn open(
         #[wasm_bindgen(unchecked_param_type = "LabSource")] source: JsValue,
@@ -116,7 +116,7 @@ impl Lab {
             }
             let packed = read.bytes(&link, "source.link")?;
             let (link, Attachments { lesson, engine, origin }) = unpack_link(&packed, "source.link")?;
-            warn_of_ignored_keys(read, source, &KEYS_OF_LINK);
+            refuse_other_keys(read, source, &KEYS_OF_LINK)?;
             let own = lesson.map(|text| OwnLesson::read(text, "source.link")).transpose()?;
             return OpenLab::open_link(read, link, own).map(|opened| opened.made_with(engine.as_deref(), origin));
         }
@@ -138,7 +138,7 @@ impl Lab {
             }
         };
         let seed = if is_absent(&seed) { plan.seed } else { read.seed(&seed, "source.seed")? };
-        warn_of_ignored_keys(read, source, &KEYS);
+        refuse_other_keys(read, source, &KEYS)?;
         let plan = overridden(read, source, Plan { seed, ..plan })?;
         let plan = if performs_steps { perform_steps(read, plan, lesson.as_ref())? } else { plan };
         OpenLab::open(lang, plan, lesson, own).map(|opened| opened.made_with(engine.as_deref(), origin))

@@ -1,4 +1,4 @@
-//! The keys of `Lab.open`'s source that change its plan, and the warning about keys that mean nothing.
+//! The keys of `Lab.open`'s source that change its plan, and the refusal of keys that mean nothing.
 
 use super::answers::Fallible;
 use super::arguments::{Arguments, is_absent};
@@ -10,7 +10,6 @@ use netsplit_scenario::overrides::Overrides;
 use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::Plan;
 use wasm_bindgen::JsValue;
-use wasm_bindgen::prelude::wasm_bindgen;
 
 /// The keys of a source without a link.
 pub(super) const KEYS: [&str; 11] =
@@ -18,26 +17,20 @@ pub(super) const KEYS: [&str; 11] =
 /// A link has its whole run.
 pub(super) const KEYS_OF_LINK: [&str; 2] = ["link", "steps"];
 
-#[wasm_bindgen]
-extern "C" {
-    #[wasm_bindgen(js_namespace = console, js_name = warn)]
-    fn console_warn(text: &str);
-}
-
-/// Unknown keys are no error, because released programs may pass them.
-pub(super) fn warn_of_ignored_keys(read: Arguments, source: &JsValue, known: &[&str]) {
-    for key in read.unknown_keys(source, known) {
-        let hint = if KEYS.contains(&key.as_str()) { "a link cannot be changed".to_owned() } else { did_you_mean(&key, KEYS) };
-        console_warn(&format!("Lab.open ignores the key `{key}`: {hint}"));
-    }
+/// A misspelled key would otherwise open another run than the one that was meant.
+pub(super) fn refuse_other_keys(read: Arguments, source: &JsValue, known: &[&str]) -> Fallible<()> {
+    let Some(key) = read.unknown_keys(source, known).into_iter().next() else { return Ok(()) };
+    let hint = if KEYS.contains(&key.as_str()) { "a link cannot be changed".to_owned() } else { did_you_mean(&key, KEYS) };
+    Err(Problem {
+        code: "bad-value",
+        place: format!("source.{key}"),
+        message: format!("`Lab.open` takes no key `{key}` here"),
+        hint,
+    })
 }
 
 /// The plan with the source's `settings`, `mutants`, `servers` and `clients`.
 pub(super) fn overridden(read: Arguments, source: &JsValue, plan: Plan) -> Fallible<Plan> {
-    // A program may have spread a whole plan into the source, which has always opened its system's empty cluster.
-    if !is_absent(&read.property(source, "workload", "source")?) {
-        return Ok(plan);
-    }
     let overrides = read_overrides(read, source, "source", "mutants")?;
     if overrides == Overrides::default() {
         return Ok(plan);

@@ -238,15 +238,14 @@ test("`lab.act` reads every action of the manual as a scenario file does", async
   assert.deepEqual(outcome({ crash: "leader" }), outcome({ crash: 0 }));
 });
 
-test("`Lab.open` changes the plan, and warns of a key that it ignores", (t) => {
-  const warn = t.mock.method(console, "warn", () => {});
+test("`Lab.open` changes the plan, and refuses a key that it does not know", () => {
   const source = { scenario: "raft/play", servers: 3, mutants: ["fig8"], settings: { heartbeat_us: "20 ms" } };
   const plan = unwrap(Lab.open(source)).plan();
   assert.deepEqual([plan.cluster.servers, plan.mutants, plan.settings.at(-1).value], [3, ["fig8"], 20_000]);
   assert.equal(Lab.open({ ...source, settings: { heartbeat: 1 } }).error.place, "source.settings");
-  assert.equal(warn.mock.callCount(), 0);
-  unwrap(Lab.open({ scenario: "raft/play", sed: 1 }));
-  assert.match(warn.mock.calls[0].arguments[0], /`sed`: did you mean `seed`/);
+  const { error } = Lab.open({ scenario: "raft/play", sed: 1 });
+  assert.deepEqual([error.place, error.hint], ["source.sed", "did you mean `seed`?"]);
+  assert.equal(Lab.open(plan).ok, false, "a plan is no source");
 });
 
 test("`runUntil` can wait from the cursor and fail, and it warns of misleading roles", async () => {
