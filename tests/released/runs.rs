@@ -170,7 +170,7 @@ fn a_file_with_films_keeps_their_callouts_and_still_passes() {
     let (scenario, compiled) = file::read("films.toml", &read("cc01600", "films.toml")).expect("it opens");
     let report = verify(&compiled).expect("it runs");
     assert!(report.passed(), "{report:#?}");
-    let film = &scenario.story.as_ref().expect("a story").suggestions[1];
+    let film = &scenario.story.as_ref().expect("a story").famous_failures[1];
     assert_eq!(film.callout, "S3 acted last, but has the lowest timestamp. A lower one does not mean an earlier event.");
     assert_eq!(film.callout_at, "S3");
     let remedy = film.remedy.as_ref().expect("a remedy");

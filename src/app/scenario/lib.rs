@@ -56,7 +56,7 @@ pub use fix::Fix;
 pub use lesson::{Expectation, Lesson, LessonStep, Prediction, Twin, When};
 pub use library::Card;
 #[doc(inline)]
-pub use netsplit_scenario_syntax::{diagnostic, schema, toml};
+pub use netsplit_scenario_syntax::{diagnostic, grammar, schema, toml};
 pub use story::Story;
 pub use switch::Switch;
 pub use verify::{Check, Report, verify, verify_fix, verify_twin};

@@ -2,6 +2,7 @@
 
 pub mod build_script;
 pub mod diagnostic;
+pub mod grammar;
 pub mod schema;
 mod table;
 pub mod toml;

@@ -4,12 +4,13 @@ use super::reference::about_setting;
 use crate::support::json::sort_keys;
 use netsplit_contract::inspect::SystemInfo;
 use netsplit_json::{Map, Value, json};
-use netsplit_scenario::toml::grammar::{Key, SCENARIO, Shape};
+use netsplit_scenario::grammar::{Key, Shape, Written};
+use netsplit_scenario::schema::Scenario;
 use netsplit_toolkit as toolkit;
 
 pub(super) fn schema() -> Value {
     let mut definitions = Map::new();
-    let mut schema = of_shape(&SCENARIO, &mut definitions);
+    let mut schema = of_shape(&Scenario::SHAPE, &mut definitions);
     schema["$schema"] = json!("http://json-schema.org/draft-07/schema#");
     schema["title"] = json!("Netsplit scenario");
     schema["definitions"] = Value::Object(definitions);

@@ -12,9 +12,7 @@ mod verification;
 mod wrong_passes;
 
 use crate::support::command::netsplit_command;
-use netsplit_json::Value;
-use netsplit_scenario::toml::grammar::{SCENARIO, Shape};
-use netsplit_scenario::{Compiled, file, library, toml, verify, verify_twin};
+use netsplit_scenario::{Compiled, file, toml, verify, verify_twin};
 use netsplit_toolkit as toolkit;
 use std::fs;
 
@@ -158,27 +156,6 @@ fn every_template_and_every_example_of_the_manual_verifies() {
         assert_eq!(failures(&text), [""; 0], "{text}");
         read(&text.replace("# {", "{"));
     }
-}
-
-#[test]
-fn the_grammar_has_every_field_of_the_types() {
-    fn walk(value: &Value, shape: &Shape) {
-        match (value, shape) {
-            (Value::Array(items), Shape::List(inner)) => items.iter().for_each(|item| walk(item, inner)),
-            (_, Shape::OneOrList(inner)) if value["all"].is_array() => walk(&value["all"], &Shape::List(inner)),
-            (_, Shape::OneOrList(inner)) => walk(value, inner),
-            (Value::Object(fields), Shape::Table(keys) | Shape::OneOf(_, keys)) => {
-                // A file has these fields of the story inside its captions and its prediction.
-                let moved = ["subjects", "claims", "views", "prediction_step", "prediction_shuffle"];
-                for (name, value) in fields.iter().filter(|(name, _)| !moved.contains(&name.as_str())) {
-                    walk(value, keys.iter().find(|key| key.name == name).expect(name).shape);
-                }
-            }
-            _ => {}
-        }
-    }
-    let everything = toml::parse("", include_str!("../../released/96ed6b2/scenario.toml")).unwrap();
-    library::all().iter().chain([&everything]).for_each(|scenario| walk(&netsplit_json::to_value(scenario), &SCENARIO));
 }
 
 #[test]

@@ -1,8 +1,9 @@
 //! Generates the tables of the manual: the keys of scenario files, the names and events of the systems, and the course.
 
 use netsplit_contract::inspect::{FieldKind, NodeStatus, Scope, SystemInfo};
+use netsplit_scenario::grammar::{Key, Shape, Written};
 use netsplit_scenario::library;
-use netsplit_scenario::toml::grammar::{Key, SCENARIO, Shape};
+use netsplit_scenario::schema::Scenario;
 use netsplit_shared_views::rows;
 use netsplit_shared_views::sentences::system_text;
 use netsplit_sim::plan::Action;
@@ -37,25 +38,25 @@ fn page_of(path: &str) -> &'static str {
 pub(super) fn keys() -> BTreeMap<&'static str, String> {
     let mut pages: BTreeMap<&str, String> = BTreeMap::new();
     let mut seen = BTreeSet::new();
-    let mut open = VecDeque::from([(String::new(), &SCENARIO)]);
+    let mut open = VecDeque::from([(String::new(), &Scenario::SHAPE)]);
     while let Some((path, shape)) = open.pop_front() {
         let shape = if let Shape::List(inner) | Shape::OneOrList(inner) = shape { *inner } else { shape };
         if shape.keys().is_empty() || !seen.insert(format!("{shape:?}")) {
             continue;
         }
-        let (path, rows) = if let Shape::OneOf(_, keys) = shape {
+        let mut keys = Vec::from_iter(shape.keys());
+        keys.sort_by_key(|key| !key.required);
+        let (path, rows) = if let Shape::OneOf(..) = shape {
             let rows = keys.iter().map(|key| [format!("`{}`", key.as_choice()), key.about.to_owned()]);
             (last(&path), table(["One of", "Meaning"], rows))
         } else {
             let row =
                 |key: &Key| [format!("`{}`", key.example()), if key.required { "yes" } else { "" }.into(), key.about.into()];
-            (path.as_str(), table(["Key and example", "Required", "Meaning"], shape.keys().iter().map(row)))
+            (path.as_str(), table(["Key and example", "Required", "Meaning"], keys.iter().copied().map(row)))
         };
         let section = if path.is_empty() { rows } else { format!("\n### `{path}`\n{rows}") };
         pages.entry(page_of(path)).or_default().push_str(&section);
-        open.extend(
-            shape.keys().iter().map(|key| (format!("{path}.{}", key.name).trim_start_matches('.').to_owned(), key.shape)),
-        );
+        open.extend(keys.iter().map(|key| (format!("{path}.{}", key.name).trim_start_matches('.').to_owned(), key.shape)));
     }
     pages
 }

@@ -272,7 +272,7 @@ const NAME_SYSTEMS: [&str; 9] = [
     "share::saved",
     "share::link::phrases",
     // Examples and defaults.
-    "scenario_syntax::toml::grammar",
+    "scenario_syntax::schema",
     "bin::netsplit::mutants",
     "bin::netsplit::new",
     // The names for `--model`.

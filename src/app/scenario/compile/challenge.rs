@@ -3,9 +3,9 @@
 use super::Compiler;
 use crate::challenge::{Challenge, Part, Solution};
 use crate::diagnostic::did_you_mean;
+use crate::grammar::Written;
 use crate::schema as text;
 use crate::switch::Switch;
-use crate::toml::grammar;
 use netsplit_sim::plan::Plan;
 use netsplit_toolkit as toolkit;
 
@@ -61,7 +61,7 @@ impl Compiler<'_> {
 
     fn action_named(&mut self, path: &str, written: &str) -> String {
         let name = written.trim().to_ascii_lowercase().replace(['_', ' '], "-");
-        let common = grammar::ACTION.keys().iter().map(|key| key.name).filter(|name| *name != "system");
+        let common = text::Action::SHAPE.keys().iter().map(|key| key.name).filter(|name| *name != "system");
         let known: Vec<&str> = common.chain(self.action_verbs.unwrap_or_default().iter().copied()).collect();
         if self.action_verbs.is_some() && !known.contains(&name.as_str()) {
             self.error(path, format!("there is no action `{written}`"), did_you_mean(&name, known));

@@ -58,7 +58,7 @@ pub struct FamousFailureStep {
 
 /// The famous failures in a playground's file.
 pub fn famous_failures(playground: &Scenario) -> &[FamousFailure] {
-    playground.story.as_ref().map_or(&[], |story| &story.suggestions)
+    playground.story.as_ref().map_or(&[], |story| &story.famous_failures)
 }
 
 /// One of a famous failure's texts in a language. `part` is the end of its key.
@@ -154,7 +154,7 @@ fn take_step(session: &mut Session, lesson: &Lesson, step: usize) -> Result<(), 
 pub(crate) fn without_famous_failures(playground: &Scenario) -> Scenario {
     let mut scenario = playground.clone();
     if let Some(story) = &mut scenario.story {
-        story.suggestions.clear();
+        story.famous_failures.clear();
     }
     scenario.story.take_if(|story| *story == Default::default());
     scenario

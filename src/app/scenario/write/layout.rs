@@ -2,8 +2,7 @@
 
 use super::design;
 use crate::recorded::Recorded;
-use crate::schema::{Scenario, Story};
-use crate::toml::grammar::PREDICTION_IN_STORY;
+use crate::schema::{PREDICTION_IN_STORY, Scenario, Story};
 use netsplit_json::to_json;
 use netsplit_json::{Map, Value, json};
 use serde::Serialize;

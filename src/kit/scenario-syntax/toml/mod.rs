@@ -1,17 +1,15 @@
 //! Parses scenarios from TOML and reports all errors at once, each with line, column and a hint.
 //!
-//! `syntax` parses the text, `reader` checks the document against the [`grammar`], and `value` hands the result to serde. The
-//! build script reads the built-in scenarios with these files, so they use only `schema` and `diagnostic`.
+//! `syntax` parses the text, `reader` checks the document against the [`grammar`](crate::grammar), and `value` hands the result to serde.
 
 mod design;
-pub mod grammar;
 mod reader;
 mod syntax;
 mod value;
 
 use super::diagnostic::{self, Diagnostic};
 use super::schema::{self, Action, Scenario};
-use grammar::Shape;
+use crate::grammar::Written;
 use reader::Reader;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
@@ -33,7 +31,7 @@ pub fn parse(file: &str, text: &str) -> Result<Scenario, Vec<Diagnostic>> {
 
 /// Reads one action, as a fault or a step has it after `do =`: `{ crash = "S1" }`.
 pub fn parse_action(text: &str) -> Result<Action, Diagnostic> {
-    match Source::read::<schema::Fault>("", &format!("do = {text}\nat = \"0 s\""), &grammar::FAULT) {
+    match Source::read::<schema::Fault>("", &format!("do = {text}\nat = \"0 s\"")) {
         (Some(fault), source) if source.is_sound() => Ok(fault.action),
         (_, source) => Err(source.report(Vec::new()).swap_remove(0)),
     }
@@ -67,7 +65,7 @@ fn line_in_block(rest: &str, path: &str) -> Option<usize> {
 
 /// As much of a scenario as can be read, with placeholders for the values that cannot.
 pub fn draft(file: &str, text: &str) -> (Option<Scenario>, Source) {
-    let (mut scenario, source) = Source::read::<Scenario>(file, text, &grammar::SCENARIO);
+    let (mut scenario, source) = Source::read::<Scenario>(file, text);
     if let Some(scenario) = &mut scenario {
         let name = file.rsplit(['/', '\\']).next().unwrap_or(file);
         let name = if name.is_empty() { "scenario" } else { name };
@@ -96,11 +94,11 @@ pub struct Source {
 
 impl Source {
     /// Without a value there is at least one error.
-    fn read<T: DeserializeOwned>(file: &str, text: &str, shape: &Shape) -> (Option<T>, Source) {
+    fn read<T: DeserializeOwned + Written>(file: &str, text: &str) -> (Option<T>, Source) {
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
         let mut source = Source { file: file.to_owned(), text, ..Source::default() };
         let Some(document) = syntax::parse(&source.text, &mut source.errors) else { return (None, source) };
-        let value = Reader::new(&mut source).read(document.as_item(), shape, "", 0);
+        let value = Reader::new(&mut source).read(document.as_item(), &T::SHAPE, "", 0);
         let typed = T::deserialize(value).map_err(|error| source.errors.push((0, Diagnostic::at("", error.to_string(), ""))));
         (typed.ok(), source)
     }

@@ -1,10 +1,10 @@
 //! Checks a TOML document against the grammar. A wrong value is reported and replaced by a placeholder, so reading goes on.
 
 use super::diagnostic::{Diagnostic, did_you_mean, nearest};
-use super::grammar::{self, Key, Shape};
-use super::schema::{Shift, Story};
+use super::schema::{Cluster, PREDICTION_IN_STORY, Plan, Scenario, Shift, Story};
 use super::value::Value;
 use super::{MOST, Source, design};
+use crate::grammar::{Key, Shape, Written};
 use toml_edit::{Item, TableLike};
 
 pub(super) struct Reader<'a> {
@@ -275,7 +275,7 @@ fn split_captions(story: &mut Vec<(String, Value)>) {
 fn split_prediction(scenario: &mut Vec<(String, Value)>) {
     let Some((_, Value::Table(prediction))) = scenario.iter_mut().find(|(name, _)| name == "prediction") else { return };
     let mut moved = Vec::new();
-    for (key, field) in grammar::PREDICTION_IN_STORY {
+    for (key, field) in PREDICTION_IN_STORY {
         if let Some(at) = prediction.iter().position(|(name, _)| name == key) {
             moved.push((field.to_owned(), prediction.remove(at).1));
         }
@@ -319,10 +319,10 @@ fn home(name: &str) -> Option<String> {
         Shape::Table(_) | Shape::Map(..) | Shape::Design => format!("it belongs in the plan: `[plan.{}]`", key.name),
         _ => "move it directly below `[plan]`".to_owned(),
     };
-    of(&grammar::SCENARIO)
+    of(&Scenario::SHAPE)
         .map(|_| "move it to the top of the file, above the first `[table]`".to_owned())
-        .or_else(|| of(&grammar::PLAN).map(in_plan))
-        .or_else(|| of(&grammar::CLUSTER).map(|_| "the plan needs `cluster = { servers = 3, clients = 1 }`".to_owned()))
+        .or_else(|| of(&Plan::SHAPE).map(in_plan))
+        .or_else(|| of(&Cluster::SHAPE).map(|_| "the plan needs `cluster = { servers = 3, clients = 1 }`".to_owned()))
 }
 
 pub(super) fn key_at(table: &dyn TableLike, name: &str, near: usize) -> usize {
