@@ -1,20 +1,17 @@
 //! Compares the current branch with another one, which a second cursor keeps at the same time.
 
 use crate::playback::{PausedBy, Playback, TickRow};
-use crate::run::{OpenRun, SLICE, Spent};
+use crate::run::{SLICE, Spent};
 use netsplit_base::Level;
-use netsplit_shared_views::rows::{About, EventRow};
+use netsplit_shared_views::rows::EventRow;
 use netsplit_sim::plan::{Action, Intervention};
 use netsplit_timeline::{Acted, BranchId, Error, Progress, Stop};
 use netsplit_toolkit::fault_log::FaultLog;
-use netsplit_words as words;
 use serde::Serialize;
 
 /// The maximum number of slices that the compared branch plays to catch up before a user action: 4,096 events, about 10 ms on a
 /// phone.
 const NEAR_SLICES: u32 = 64;
-/// The maximum length of the sentence about a divergence, in characters.
-const SENTENCE_MAX: usize = 110;
 
 /// The compared branch at its own cursor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -34,22 +31,6 @@ pub struct ComparedRow {
     pub latest: Option<EventRow>,
 }
 
-/// The point at which two branches first differ.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Divergence"))]
-pub struct DivergenceRow {
-    /// Number of events that they share.
-    pub position: u64,
-    /// The first branch's event at that position, if it has been played.
-    pub event_a: Option<EventRow>,
-    /// The second branch's event at that position, if it has been played.
-    pub event_b: Option<EventRow>,
-    /// The time of the earlier of the two events, microseconds.
-    pub at_us: u64,
-    /// A sentence about the difference, which names the branches by their letters.
-    pub text: String,
-}
-
 /// The results of acting on both compared branches.
 #[derive(Clone, Debug)]
 pub struct ActedInBoth {
@@ -64,12 +45,6 @@ pub struct ActedInBoth {
 pub(crate) struct ComparedCaches {
     interventions: Vec<Intervention>,
     fault_log: Option<FaultLog>,
-}
-
-/// The letter that the page shows beside a branch's name: `A` to `Z`, then `AA`.
-fn letter(BranchId(id): BranchId) -> String {
-    let before = if id < 26 { String::new() } else { letter(BranchId(id / 26 - 1)) };
-    format!("{before}{}", char::from(b'A' + (id % 26) as u8))
 }
 
 /// Keeps a second branch at the time of the cursor, and reads or changes it there.
@@ -96,10 +71,10 @@ impl Comparison<'_> {
         let there = self.playback.run.session().follows();
         let at_us = self.playback.run.session().followed_us();
         let (event, latest) = self.on_other(|lab| {
-            let latest = lab.run().recent(Level::Story, 1).pop();
+            let latest = lab.run().event_log().recent(Level::Story, 1).pop();
             (lab.run().session().cursor().position, latest)
         })?;
-        Some(ComparedRow { branch: branch.0, name: self.playback.run.name_of(branch), there, at_us, event, latest })
+        Some(ComparedRow { branch: branch.0, name: self.playback.run.branch_list().name(branch), there, at_us, event, latest })
     }
 
     /// Calls `read` with the compared branch as the current one. `None` without a comparison.
@@ -194,61 +169,5 @@ impl Comparison<'_> {
         self.playback.run.swap_caches(&mut interventions, &mut fault_log);
         self.playback.transport.playing = playing;
         Ok(seen)
-    }
-}
-
-impl OpenRun {
-    /// The point at which two branches first differ; `None` if they are equal as far as they have been played.
-    pub fn divergence(&mut self, a: u32, b: u32) -> Result<Option<DivergenceRow>, Error> {
-        let (a, b) = (BranchId(a), BranchId(b));
-        let Some(found) = self.session_mut().divergence(a, b)? else { return Ok(None) };
-        let (event_a, event_b) = (self.event_on(a, found.position), self.event_on(b, found.position));
-        let text = self.difference_text(found.at_us, found.position, [(a, &event_a), (b, &event_b)]);
-        Ok(Some(DivergenceRow { position: found.position, event_a, event_b, at_us: found.at_us, text }))
-    }
-
-    /// Describes a divergence by the user action that only one branch has, or else by both events. If that sentence is too long,
-    /// it names only the time and the nodes.
-    fn difference_text(&self, at_us: u64, position: u64, both: [(BranchId, &Option<EventRow>); 2]) -> String {
-        let sentence = self.difference_sentence(at_us, position, both);
-        if sentence.chars().count() <= SENTENCE_MAX { sentence } else { self.difference_place(at_us, both) }
-    }
-
-    fn difference_sentence(&self, at_us: u64, position: u64, both: [(BranchId, &Option<EventRow>); 2]) -> String {
-        let lang = self.row_context().lang;
-        let at = words::time(lang, at_us);
-        let is_user_action = |branch| self.session().event_on(branch, position).is_some_and(|event| event.by_hand());
-        let acted = both.iter().filter(|(branch, _)| is_user_action(*branch)).collect::<Vec<_>>();
-        if let [(branch, Some(event))] = acted[..] {
-            let args = [("at", &*at), ("branch", &*letter(*branch)), ("what", &*event.text)];
-            return words::format(lang, "compare.acted", &args);
-        }
-        let [a, b] = both.map(|(branch, event)| match event {
-            Some(event) => format!("{}: {}", letter(branch), event.text),
-            None => words::format(lang, "compare.nothing", &[("branch", &letter(branch))]),
-        });
-        words::format(lang, "compare.differ", &[("at", &at), ("a", &a), ("b", &b)])
-    }
-
-    /// The short form of a divergence: its time and the nodes involved.
-    fn difference_place(&self, at_us: u64, both: [(BranchId, &Option<EventRow>); 2]) -> String {
-        let lang = self.row_context().lang;
-        let [in_a, in_b] = both.map(|(branch, _)| letter(branch));
-        let [a, b] = both.map(|(_, event)| match event.as_ref().map(|event| event.node) {
-            Some(Some(node)) => words::node_name(lang, node, self.row_context().names.nodes),
-            Some(None) => words::word(lang, "compare.network").to_owned(),
-            None => words::word(lang, "compare.nobody").to_owned(),
-        });
-        let at = words::time(lang, at_us);
-        words::format(lang, "compare.concern", &[("at", &at), ("in_a", &in_a), ("a", &a), ("in_b", &in_b), ("b", &b)])
-    }
-
-    /// The row of an event of any branch.
-    fn event_on(&self, branch: BranchId, n: u64) -> Option<EventRow> {
-        let event = self.session().event_on(branch, n)?;
-        let notes = self.session().notes_on(branch, n);
-        let (context, action) = self.wording(&event, self.action_among(self.session().script_on(branch), &event));
-        let row = context.event(n, &event, About { notes: &notes, action: action.as_ref(), ..About::default() });
-        Some(EventRow { text: self.attributed(&event, row.key, row.text), ..row })
     }
 }

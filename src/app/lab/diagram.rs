@@ -2,6 +2,7 @@
 
 use crate::playback::Playback;
 use crate::stage::Stage;
+use crate::stage::chips::Chips;
 use netsplit_base::{EventId, NodeId};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
@@ -162,7 +163,7 @@ impl Texts for RunTexts<'_> {
 
 impl Texts for Stage<'_> {
     fn event(&self, event: u32) -> String {
-        self.run.sentence(event.into()).unwrap_or_default()
+        self.run.event_log().sentence(event.into()).unwrap_or_default()
     }
 
     fn message(&self, label: u16) -> String {
@@ -170,11 +171,11 @@ impl Texts for Stage<'_> {
     }
 
     fn message_type(&self, event: u32) -> Option<String> {
-        Some(self.run.message_of(&self.run.session().event(event.into())?)?.name())
+        Some(self.run.user_program().message_of(&self.run.session().event(event.into())?)?.name())
     }
 
     fn chips(&self) -> Vec<Chip> {
-        self.stage_chips(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() })
+        Chips::of(self).all(&ViewOptions { verdicts_elsewhere: true, ..ViewOptions::default() })
     }
 }
 
@@ -229,8 +230,9 @@ impl SpaceTime<'_> {
     /// Starts comparing the diagram with another branch; `None` ends the comparison.
     pub fn compare(&mut self, branch: Option<u32>) {
         let mut live = self.take();
-        let named =
-            |id: u32| self.playback.run.branches().into_iter().find(|row| row.id == id).map(|row| (BranchId(id), row.name));
+        let named = |id: u32| {
+            self.playback.run.branch_list().all().into_iter().find(|row| row.id == id).map(|row| (BranchId(id), row.name))
+        };
         live.compare(self.playback.run.session(), branch.and_then(named));
         self.playback.space_time = Some(live);
     }

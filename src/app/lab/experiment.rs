@@ -1,5 +1,6 @@
 //! The reader's experiment in a lesson: the actions that no step asks for, their result, and the ways back to the lesson.
 
+use crate::board::controls::SystemControls;
 use crate::playback::{CursorRow, JobId, Playback};
 use netsplit_contract::run::Run;
 use netsplit_scenario::measure::Reading;
@@ -132,14 +133,14 @@ impl Experiment<'_> {
     /// The action that turns off the switch of a system's board which this action has turned on.
     fn switch_off(&self, fault: &Action, plan: &Plan) -> Option<Action> {
         let run = self.playback.run.session().run();
-        for (index, switch) in self.playback.run.board_switches(run, plan).into_iter().enumerate() {
+        for (index, switch) in SystemControls::of(&self.playback.run).board_switches(run, plan).into_iter().enumerate() {
             if !switch.on {
                 continue;
             }
             let Some(Change::Action(turn_off)) = switch.change else { continue };
             // A switch only has the action that flips it, so a copy of the run with the switch off shows what turns it on.
             let Some(copy) = after(run, &turn_off) else { continue };
-            let flipped = self.playback.run.board_switches(&*copy, plan);
+            let flipped = SystemControls::of(&self.playback.run).board_switches(&*copy, plan);
             if let Some(Switch { change: Some(Change::Action(turn_on)), .. }) = flipped.get(index)
                 && turn_on == fault
             {

@@ -78,10 +78,10 @@ impl Shortener<'_> {
     }
 }
 
-impl OpenRun {
+impl ShortestRow {
     /// The row of a shrunk failure.
-    pub fn shortest_row(&self, shrinker: &Shrinker, failure: FailureRow) -> ShortestRow {
-        let title = |done: &Intervention| self.action_title(&done.action);
+    pub fn new(run: &OpenRun, shrinker: &Shrinker, failure: FailureRow) -> ShortestRow {
+        let title = |done: &Intervention| run.labels().action_title(&done.action);
         ShortestRow {
             failure,
             kept: shrinker.best().script.iter().map(title).collect(),

@@ -1,7 +1,13 @@
 //! The application without a browser. `web` and the command line only convert its arguments and results.
 //!
-//! `run` has the open run, and reads it at the cursor. `stage` draws it, and `board`, `steps`, `explore`, `moments`, `slides` and `authoring` borrow
-//! it too. A [`Playback`](playback::Playback) owns the run and moves its cursor. Other types borrow the playback:
+//! An [`OpenRun`](run::OpenRun) keeps a session with its kind and its names. Each subject has a reader that borrows it:
+//!
+//! - `inspect` has the events, nodes, verdicts, settings, outages and the time bar, and `stage` draws the pictures.
+//! - `board` and `requests` offer faults and requests, and `branches` and `pair` set timelines and runs side by side.
+//! - `lesson`, `playground`, `given` and `program` have what only some runs need.
+//! - `explore`, `moments`, `slides` and `authoring` work on a copy of the run.
+//!
+//! A [`Playback`](playback::Playback) owns the run and moves its cursor. Other types borrow the playback:
 //! `press` does what the reader asks for, `narrator` plays and tells the run, `moves` moves actions in time, and `compare` follows
 //! a second branch.
 
@@ -9,7 +15,8 @@
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
 mod authoring;
-mod board;
+pub mod board;
+pub mod branches;
 pub mod call_rows;
 mod cards;
 pub mod compare;
@@ -18,7 +25,10 @@ pub mod experiment;
 pub mod explore;
 pub mod failure;
 pub mod file_notices;
+pub mod given;
 pub mod graft;
+pub mod inspect;
+pub mod lesson;
 pub mod moments;
 pub mod moves;
 #[cfg(feature = "cli")]
@@ -27,16 +37,19 @@ pub mod narrator;
 pub mod pair;
 pub mod pictures;
 pub mod playback;
+pub mod playground;
 pub mod press;
+pub mod program;
 pub mod recorder;
 pub mod request_results;
+pub mod requests;
 pub mod rows;
-mod run;
+pub mod run;
 mod slides;
-mod stage;
+pub mod stage;
 #[cfg(feature = "cli")]
 pub mod status;
-mod steps;
+
 pub mod stills;
 pub mod testing;
 pub mod verification;

@@ -1,6 +1,6 @@
 //! The status card and the outages of any run, for the command line. Unlike a playground's time bar, they need no timeline.
 
-use crate::run::service::{ServiceRow, outage_phrase};
+use crate::inspect::availability::{ServiceRow, outage_phrase};
 use netsplit_base::{Note, RunSide};
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::pair::part;

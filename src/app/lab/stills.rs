@@ -1,5 +1,7 @@
 //! A single still of a view at the cursor, with the sentence about that moment.
 
+use crate::given::StartingPoint;
+use crate::lesson::ending::Ending;
 use crate::playback::Playback;
 use crate::stage::StillFrame;
 use netsplit_base::Level;
@@ -49,7 +51,7 @@ impl Stills<'_> {
 
     /// Like [`of_view`](Self::of_view), for a view with options of its own.
     pub fn drawn_by(&mut self, view: &str, options: &ViewOptions, caption: StillCaption, draw: Draw<'_>) -> Option<Still> {
-        let ending = self.playback.run.ending();
+        let ending = Ending::of(&mut self.playback.run).row();
         let StillFrame { cards, options } = self.playback.stage().still_frame(view, options, ending.as_ref());
         let scene = draw(self.playback, &options)?;
         if caption == StillCaption::Elsewhere {
@@ -68,7 +70,7 @@ impl Stills<'_> {
         if let Some(caption) = self.playback.story().and_then(|story| story.caption) {
             return Some(caption);
         }
-        if let Some(answer) = self.playback.run.given_answer(selected) {
+        if let Some(answer) = StartingPoint::of(&self.playback.run).answer(selected) {
             return Some(answer.caption);
         }
         let (at_us, text) = self.latest_news()?;
@@ -81,7 +83,7 @@ impl Stills<'_> {
     /// The time and the sentence of the latest violation or story event.
     fn latest_news(&self) -> Option<(u64, String)> {
         let mut news = Vec::new();
-        for event in self.playback.run.recent(Level::Story, 1) {
+        for event in self.playback.run.event_log().recent(Level::Story, 1) {
             news.push((event.at_us, event.text));
         }
         for verdict in self.playback.stage().failed_verdicts() {

@@ -5,6 +5,9 @@ use super::{Done, Failure, Language, Source, duration};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::palette::Theme;
 use netsplit_drawing::svg::to_svg;
+use netsplit_lab::given::StartingPoint;
+use netsplit_lab::inspect::system::SystemGuide;
+use netsplit_lab::lesson::walkthrough::Walkthrough;
 use netsplit_lab::playback::{Goals, Playback};
 use netsplit_scenario::Diagnostic;
 use netsplit_scenario::diagnostic::did_you_mean;
@@ -88,7 +91,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         Err(moment) => playback.seek_moment(moment),
     };
     playback.work(&mut |_| false);
-    if let Some(given) = playback.run().given().filter(|given| given.text.is_some()) {
+    if let Some(given) = StartingPoint::of(playback.run()).form().filter(|given| given.text.is_some()) {
         own_view.get_or_insert(given.view.to_owned());
     }
     if let Some(number) = arguments.stop {
@@ -98,7 +101,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         own_view = Some(question_view(&playback, arguments.view.as_deref(), own_view.as_deref())?.to_owned());
         playback.hide_answers(true);
     }
-    let views: Vec<&str> = playback.run().system().view_texts.iter().map(|view| view.id).collect();
+    let views: Vec<&str> = SystemGuide::of(playback.run()).description().view_texts.iter().map(|view| view.id).collect();
     let view = arguments.view.clone().or(own_view).unwrap_or_else(|| views.first().copied().unwrap_or_default().to_owned());
     let selected = arguments.select.as_ref().map(|name| shape_id(&playback, &view, name)).transpose()?;
     let options = ViewOptions { lang, selected, ..ViewOptions::sized(arguments.width.into(), arguments.height.into()) };
@@ -134,7 +137,7 @@ fn question_view(playback: &Playback, asked: Option<&str>, own: Option<&str>) ->
 
 /// Moves to the stop with this number, and returns its view.
 fn go_to_stop(playback: &mut Playback, number: u16) -> Result<String, Diagnostic> {
-    let Some(place) = playback.run().walkthrough() else {
+    let Some(place) = Walkthrough::of(playback.run()).place() else {
         return Err(Diagnostic::at("--stop", "this scenario is not a walkthrough", "use --at or --steps"));
     };
     let index = usize::from(number) - 1;

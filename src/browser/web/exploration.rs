@@ -78,7 +78,7 @@ impl Exploration {
     #[wasm_bindgen(js_name = isBranch)]
     pub fn is_branch(&self) -> bool {
         let Ok(finding) = self.found() else { return false };
-        with(&self.lab, |opened, _| Ok(opened.playback.run().is_branch(&finding.plan))).unwrap_or(false)
+        with(&self.lab, |opened, _| Ok(opened.playback.run().branch_list().could_include(&finding.plan))).unwrap_or(false)
     }
 
     /// Adds the finding to the lab as a branch, unless the current branch leads to it. The cursor does not move.
@@ -179,7 +179,7 @@ impl Exploration {
     fn begin_graft(&self) -> Fallible<(Option<Graft>, u64)> {
         let Finding { plan, property, position, moment, .. } = self.found()?;
         with(&self.lab, |opened, read| {
-            if !opened.playback.run().is_branch(&plan) {
+            if !opened.playback.run().branch_list().could_include(&plan) {
                 return Err(read.problem("other-run", "", &[]));
             }
             match opened.playback.grafter().begin_finding(&plan.interventions, moment.at_us, property.as_deref()) {

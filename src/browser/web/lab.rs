@@ -11,7 +11,11 @@ use super::tools::unpack_link;
 use js_sys::Promise;
 use netsplit_contract::program::unchangeable;
 use netsplit_contract::validate::MAX_NODES;
+use netsplit_lab::board::controls::SystemControls;
+use netsplit_lab::inspect::settings::RunSettings;
+use netsplit_lab::inspect::system::SystemGuide;
 use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::requests::form::RequestForms;
 use netsplit_scenario::{Compiled, Lesson, free_play, library};
 use netsplit_share::Link;
 use netsplit_share::Origin;
@@ -312,8 +316,11 @@ pub(super) fn with<T>(
 /// A link's bytes, as JavaScript has them.
 fn packed(link: &Link, opened: &OpenLab) -> Fallible<JsValue> {
     let run = opened.playback.run();
-    let attached =
-        Attachments { lesson: opened.own_text().map(str::to_owned), engine: run.engine_version(), origin: run.origin() };
+    let attached = Attachments {
+        lesson: opened.own_text().map(str::to_owned),
+        engine: run.user_program().engine_version(),
+        origin: run.origin(),
+    };
     let packed = link.pack_all(attached).map_err(|error| Problem::of_link("link", &error))?;
     Ok(js_sys::Uint8Array::from(packed.as_slice()).into())
 }
@@ -333,7 +340,7 @@ impl Lab {
     /// The code that the servers run; null if the system takes none.
     #[wasm_bindgen(unchecked_return_type = "ProgramRow | null")]
     pub fn program(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.run().program())
+        self.get(JsValue::NULL, |opened| opened.playback.run().user_program().row())
     }
 
     /// Switches to a language that was added with `addLanguage`.
@@ -348,31 +355,33 @@ impl Lab {
     /// The static description of the system.
     #[wasm_bindgen(unchecked_return_type = "SystemText")]
     pub fn system(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.run().system())
+        self.get(JsValue::NULL, |opened| SystemGuide::of(opened.playback.run()).description())
     }
 
     /// The legends of the system's views, and its glossary.
     #[wasm_bindgen(unchecked_return_type = "HelpText")]
     pub fn help(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.run().help())
+        self.get(JsValue::NULL, |opened| SystemGuide::of(opened.playback.run()).help())
     }
 
     /// The operations that clients support in this run, with their arguments.
     #[wasm_bindgen(unchecked_return_type = "Ask[]")]
     pub fn asks(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().asks())
+        self.get(empty_list(), |opened| RequestForms::of(opened.playback.run()).asks())
     }
 
     /// The names of the servers that an operation accepts as its key.
     #[wasm_bindgen(js_name = serversFor, unchecked_return_type = "string[]")]
     pub fn servers_for(&self, #[wasm_bindgen(unchecked_param_type = "string")] verb: JsValue) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().servers_for(&verb.as_string().unwrap_or_default()))
+        self.get(empty_list(), |opened| {
+            RequestForms::of(opened.playback.run()).servers_for(&verb.as_string().unwrap_or_default())
+        })
     }
 
     /// The request form's contents for an operation; null if the clients do not accept it.
     #[wasm_bindgen(js_name = formFor, unchecked_return_type = "RequestForm | null")]
     pub fn form_for(&self, #[wasm_bindgen(unchecked_param_type = "string")] verb: JsValue) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.run().form_for(&verb.as_string().unwrap_or_default()))
+        self.get(JsValue::NULL, |opened| RequestForms::of(opened.playback.run()).form_for(&verb.as_string().unwrap_or_default()))
     }
 
     /// What stands between a client and a server that its request names; null if they are not a client and a server.
@@ -384,32 +393,34 @@ impl Lab {
     ) -> JsValue {
         let node =
             |value: &JsValue| value.as_f64().filter(|n| f64::from(*n as u16) == *n).map(|n| netsplit_base::NodeId(n as u16));
-        self.get(JsValue::NULL, |opened| opened.playback.run().route(node(&client)?, node(&server)?))
+        self.get(JsValue::NULL, |opened| RequestForms::of(opened.playback.run()).route(node(&client)?, node(&server)?))
     }
 
     /// The system's lists of switches.
     #[wasm_bindgen(unchecked_return_type = "Board[]")]
     pub fn boards(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().boards())
+        self.get(empty_list(), |opened| SystemControls::of(opened.playback.run()).boards())
     }
 
     /// The switches of a board at the cursor; none for an unknown id.
     #[wasm_bindgen(unchecked_return_type = "SwitchGroup[]")]
     pub fn switches(&self, #[wasm_bindgen(unchecked_param_type = "string")] board: JsValue) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().switches(&board.as_string().unwrap_or_default()))
+        self.get(empty_list(), |opened| {
+            SystemControls::of(opened.playback.run()).switches(&board.as_string().unwrap_or_default())
+        })
     }
 
     /// The system's commands at the cursor, in groups.
     #[wasm_bindgen(unchecked_return_type = "CommandGroup[]")]
     pub fn commands(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().commands())
+        self.get(empty_list(), |opened| SystemControls::of(opened.playback.run()).commands())
     }
 
     /// The plan that a command's action needs, such as one with a further node; null if the run's own plan serves.
     #[wasm_bindgen(js_name = planForCommand, unchecked_return_type = "object | null")]
     pub fn plan_for_command(&self, #[wasm_bindgen(unchecked_param_type = "Action")] action: JsValue) -> JsValue {
         let plan = self.with(|opened, read| {
-            let plan = opened.playback.run().plan_for_command(&read.data(&action, "action")?);
+            let plan = SystemControls::of(opened.playback.run()).plan_for_command(&read.data(&action, "action")?);
             Ok(plan.map_or(JsValue::NULL, |plan| row(&opened.saved(plan))))
         });
         plan.unwrap_or(JsValue::NULL)
@@ -418,13 +429,13 @@ impl Lab {
     /// The least and the greatest number of servers that the system allows with the run's settings.
     #[wasm_bindgen(js_name = serverRange, unchecked_return_type = "number[]")]
     pub fn server_range(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().server_range().to_vec())
+        self.get(empty_list(), |opened| RunSettings::of(opened.playback.run()).server_range().to_vec())
     }
 
     /// For each node, the names of the settings that it can override.
     #[wasm_bindgen(js_name = nodeSettings, unchecked_return_type = "string[][]")]
     pub fn node_settings(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().node_settings())
+        self.get(empty_list(), |opened| RunSettings::of(opened.playback.run()).node_settings())
     }
 
     /// The settings, broken rules and faults that have no effect. In a pair: in the focused run, or with `both` in all that have them.
@@ -432,15 +443,15 @@ impl Lab {
     #[wasm_bindgen(unchecked_return_type = "NoticeRow[]")]
     pub fn notices(&self, #[wasm_bindgen(unchecked_optional_param_type = "boolean")] both: JsValue) -> JsValue {
         self.get(empty_list(), |opened| match both.is_truthy() {
-            true => opened.playback.run().all_notices(),
-            false => opened.playback.run().notices(),
+            true => RunSettings::of(opened.playback.run()).all_notices(),
+            false => RunSettings::of(opened.playback.run()).notices(),
         })
     }
 
     /// The system's breakable rules, settings and properties.
     #[wasm_bindgen(unchecked_return_type = "RulesText")]
     pub fn rules(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.run().rules())
+        self.get(JsValue::NULL, |opened| SystemGuide::of(opened.playback.run()).rules())
     }
 
     /// This run's plan for a different number of servers and clients; null if the numbers are invalid. A number of servers that

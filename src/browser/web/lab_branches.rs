@@ -7,7 +7,7 @@ use netsplit_base::NodeId;
 use netsplit_json::Value;
 use netsplit_lab::call_rows::Acted;
 use netsplit_lab::press::named_node;
-use netsplit_lab::rows::BranchList;
+
 use netsplit_scenario::compile;
 use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::{Action, Operation};
@@ -19,7 +19,7 @@ impl Lab {
     /// All branches, by number.
     #[wasm_bindgen(unchecked_return_type = "Branch[]")]
     pub fn branches(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().branches())
+        self.get(empty_list(), |opened| opened.playback.run().branch_list().all())
     }
 
     /// Like `branches`, with the actions of only one branch: the one with this number, or else the current one.
@@ -28,7 +28,7 @@ impl Lab {
         self.get(empty_list(), |opened| {
             let run = opened.playback.run();
             let listed = listed.as_f64().unwrap_or(f64::from(run.session().cursor().branch.0));
-            BranchList::of(run).rows(|branch| branch.0 == listed as u32)
+            run.branch_list().rows(|branch| branch.0 == listed as u32)
         })
     }
 

@@ -99,10 +99,9 @@ impl Lab {
         answer(self.with(|opened, read| {
             let branch = read.whole(&branch, "branch", SAFE_INTEGER_MAX)?.min(u32::MAX.into()) as u32;
             let (view, theme, dpr) = view_options(read, &options, Naming::None)?;
-            let seen = opened
-                .playback
-                .comparison()
-                .glance(branch, |lab| (lab.stage().bare_scene("cluster", &view), lab.run().recent(Level::Story, 1).pop()));
+            let seen = opened.playback.comparison().glance(branch, |lab| {
+                (lab.stage().bare_scene("cluster", &view), lab.run().event_log().recent(Level::Story, 1).pop())
+            });
             let (scene, latest) = seen.map_err(|error| opened.problem(&error))?;
             if let Some(scene) = scene {
                 Picture { scene, theme, dpr }.paint(read, &canvas)?;
@@ -130,6 +129,10 @@ impl OpenLab {
     /// The argument `link`, whose plan may differ from this run's only in the user's actions.
     fn link_of_this_run(&self, read: Arguments, link: &JsValue) -> Fallible<Link> {
         let (link, _) = unpack_link(&read.bytes(link, "link")?, "link")?;
-        if self.playback.run().is_branch(&link.plan) { Ok(link) } else { Err(read.problem("other-run", "link", &[])) }
+        if self.playback.run().branch_list().could_include(&link.plan) {
+            Ok(link)
+        } else {
+            Err(read.problem("other-run", "link", &[]))
+        }
     }
 }

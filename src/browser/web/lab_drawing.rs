@@ -11,7 +11,9 @@ use netsplit_drawing::layout::{Camera, LOGS, LayoutKind, LogPart, Naming, ViewOp
 use netsplit_drawing::palette::Theme;
 use netsplit_drawing::scene::Scene;
 use netsplit_drawing::svg::to_svg;
+use netsplit_lab::inspect::system::SystemGuide;
 use netsplit_lab::playback::Playback;
+use netsplit_lab::stage::chips::Chips;
 use netsplit_toolkit as toolkit;
 use netsplit_toolkit::Axis;
 use serde::Deserialize;
@@ -79,7 +81,7 @@ impl Lab {
     #[wasm_bindgen(js_name = brokenRuleChips, unchecked_return_type = "[number, number] | null")]
     pub fn broken_rule_chips(&self, #[wasm_bindgen(unchecked_param_type = "number")] width: JsValue) -> JsValue {
         let width = width.as_f64().filter(|width| (1.0..=SIDE_MAX).contains(width));
-        self.get(JsValue::NULL, |opened| opened.playback.stage().broken_rule_chips(width?))
+        self.get(JsValue::NULL, |opened| Chips::of(&opened.playback.stage()).broken_rules_extent(width?))
     }
 
     /// Paints a view onto a canvas, whose bitmap is made to fit.
@@ -172,7 +174,7 @@ impl Picture {
 
 impl OpenLab {
     pub(super) fn view_named(&self, read: Arguments, view: &JsValue) -> Fallible<&'static str> {
-        let views = self.playback.run().views();
+        let views = SystemGuide::of(self.playback.run()).views();
         let choices: Vec<(&str, &str)> = views.iter().map(|view| (*view, *view)).collect();
         read.choice(view, "view", &choices)
     }
@@ -196,7 +198,7 @@ impl OpenLab {
         let (options, theme, dpr) = view_options(read, options, naming)?;
         let options = ViewOptions { span, ..options };
         let draw = |lab: &Playback, options: &ViewOptions| match &history {
-            Some(_) if lab.run().lacks_view(view) => lab.scene(view, options),
+            Some(_) if SystemGuide::of(lab.run()).lacks_view(view) => lab.scene(view, options),
             Some(look) if look.lanes_only => Some(lab.stage().history(look.model).lanes(look.position, options)),
             Some(look) => Some(lab.stage().history_scene(look.model, look.position, options)),
             None => lab.scene(view, options),
@@ -209,8 +211,9 @@ impl OpenLab {
             }
         };
         let scene = if there { self.playback.comparison().on_other(draw).flatten() } else { draw(&mut self.playback) };
-        let scene =
-            scene.ok_or_else(|| read.problem("bad-choice", "view", &[("choices", &self.playback.run().views().join(", "))]))?;
+        let scene = scene.ok_or_else(|| {
+            read.problem("bad-choice", "view", &[("choices", &SystemGuide::of(self.playback.run()).views().join(", "))])
+        })?;
         Ok(Picture { scene, theme, dpr })
     }
 }

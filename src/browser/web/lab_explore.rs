@@ -7,7 +7,7 @@ use super::exploration::Exploration;
 use super::lab::{Lab, OpenLab};
 use netsplit_contract::validate::MAX_NODES;
 use netsplit_json::SAFE_INTEGER_MAX;
-use netsplit_lab::explore::{Options, STATES_MAX, default_bounds};
+use netsplit_lab::explore::{Explorer, Options, STATES_MAX, default_bounds};
 use netsplit_search::{Bounds, Method, Seeds};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -20,7 +20,7 @@ impl Lab {
     /// The choices for `explore` in this run, and the default bounds.
     #[wasm_bindgen(unchecked_return_type = "Explorable")]
     pub fn explorable(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.run().explorer().explorable())
+        self.get(JsValue::NULL, |opened| Explorer::of(opened.playback.run()).explorable())
     }
 
     /// Prepares a search for a run that violates a property or reaches a condition; `run` on the result carries it out. In a pair,
@@ -31,7 +31,7 @@ impl Lab {
         answer(self.with(|opened, read| {
             let options = Given { read, options: &options }.options(opened)?;
             opened.playback.settle();
-            let query = opened.playback.run().explorer().query(options)?;
+            let query = Explorer::of(opened.playback.run()).query(options)?;
             Exploration::new(self, opened, &query).map(JsValue::from)
         }))
     }

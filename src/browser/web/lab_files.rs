@@ -125,7 +125,7 @@ impl OpenLab {
         RunWithLesson {
             run: SavedRun::new(plan),
             lesson: self.own_text().map(str::to_owned),
-            engine: self.playback.run().engine_version(),
+            engine: self.playback.run().user_program().engine_version(),
             origin: self.playback.run().origin(),
         }
     }

@@ -3,6 +3,8 @@
 use super::answers::{answer, row};
 use super::lab::{Lab, OpenLab, empty_list, lesson_for};
 use super::lab_board::selected_node;
+use netsplit_lab::lesson::measurements::Measurements;
+use netsplit_lab::pair::RunPair;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -74,18 +76,18 @@ impl Lab {
     /// The first difference between the two runs that a client noticed; null if there is none up to the cursor.
     #[wasm_bindgen(js_name = firstDifference, unchecked_return_type = "Difference | null")]
     pub fn first_difference(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.run().pair()?.difference)
+        self.get(JsValue::NULL, |opened| RunPair::of(opened.playback.run()).row()?.difference)
     }
 
     /// Active partitions.
     #[wasm_bindgen(unchecked_return_type = "CutRow[]")]
     pub fn cuts(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().cuts())
+        self.get(empty_list(), |opened| opened.playback.run().inspector().cuts())
     }
 
     /// The results at the cursor, as sentences: all violations, and the verdicts and fields that the scenario's conditions name.
     #[wasm_bindgen(unchecked_return_type = "string[]")]
     pub fn measured(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().measured())
+        self.get(empty_list(), |opened| Measurements::of(opened.playback.run()).sentences())
     }
 }

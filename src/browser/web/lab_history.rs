@@ -55,7 +55,9 @@ impl Lab {
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "{ there?: boolean; run?: Which }")] options: JsValue,
     ) -> JsValue {
-        self.list(|opened, read| opened.on_branch(read, &options, |lab| row(&standings(lab.run().judged_run(), read.lang))))
+        self.list(|opened, read| {
+            opened.on_branch(read, &options, |lab| row(&standings(lab.run().checks().judged_run(), read.lang)))
+        })
     }
 
     /// The verdict that the History view shows instead of `standings`, in a run of your own nodes; otherwise null.
@@ -64,11 +66,9 @@ impl Lab {
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "{ there?: boolean; run?: Which }")] options: JsValue,
     ) -> JsValue {
-        answer(
-            self.with(|opened, read| {
-                opened.on_branch(read, &options, |lab| row(&workload_check(lab.run().judged_run(), read.lang)))
-            }),
-        )
+        answer(self.with(|opened, read| {
+            opened.on_branch(read, &options, |lab| row(&workload_check(lab.run().checks().judged_run(), read.lang)))
+        }))
     }
 
     /// The operations that the History view shows with these options and `lanes_only`.

@@ -6,6 +6,8 @@ use super::lab::{Lab, lesson_for};
 use super::tools::tools;
 use netsplit_lab::call_rows::RunWithLesson;
 use netsplit_lab::call_rows::SwitchedRun;
+use netsplit_lab::lesson::walkthrough::Walkthrough;
+use netsplit_lab::stage::axis::LessonAxis;
 use netsplit_scenario::Compiled;
 use netsplit_scenario::verify::with_own_steps;
 use netsplit_share::Origin;
@@ -42,7 +44,7 @@ impl Lab {
     /// The reader's place in a walkthrough; null in any other run.
     #[wasm_bindgen(unchecked_return_type = "Walkthrough | null")]
     pub fn walkthrough(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.run().walkthrough())
+        self.get(JsValue::NULL, |opened| Walkthrough::of(opened.playback.run()).place())
     }
 
     /// Pauses at a walkthrough's stop, from 0, on a branch with only the steps' actions. The value is false if there is no such
@@ -61,7 +63,7 @@ impl Lab {
     /// run, and if the system has no playground.
     #[wasm_bindgen(js_name = planFromStop, unchecked_return_type = "Plan | null")]
     pub fn plan_from_stop(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| Some(opened.saved(opened.playback.run().plan_from_stop()?)))
+        self.get(JsValue::NULL, |opened| Some(opened.saved(Walkthrough::of(opened.playback.run()).plan_from_stop()?)))
     }
 
     /// The reader's actions that no step of the lesson asks for, with their result and repair; null if there are none.
@@ -73,7 +75,7 @@ impl Lab {
     /// The times that a view over time shows in this lesson without `options.span`, in microseconds. Null if the view chooses them.
     #[wasm_bindgen(js_name = lessonSpan, unchecked_return_type = "[number, number] | null")]
     pub fn lesson_span(&self, #[wasm_bindgen(unchecked_param_type = "ViewName")] view: JsValue) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.stage().lesson_span(&view.as_string()?))
+        self.get(JsValue::NULL, |opened| LessonAxis::of(&opened.playback.stage()).span(&view.as_string()?))
     }
 
     /// Moves the cursor back to where the open step's action was due.
@@ -97,7 +99,7 @@ impl Lab {
             let (index, option) = (read.whole(&index, "index", 1_000)?, read.whole(&option, "option", 1_000)?);
             let scenario = lesson_for(read, opened.built_in_id(), opened.own.as_deref())?;
             let session =
-                scenario.and_then(|scenario| opened.playback.run().switched(&scenario, index as usize, option as usize));
+                scenario.and_then(|scenario| opened.playback.run().story().switched(&scenario, index as usize, option as usize));
             let run = session.map(|session| (opened.saved(session.plan()), session.point()));
             Ok(row(&run.map(|(plan, point)| SwitchedRun { plan, event: point.position, at_us: point.at_us })))
         });
@@ -137,7 +139,7 @@ impl Lab {
     /// Null in other runs.
     #[wasm_bindgen(js_name = fixStart, unchecked_return_type = "number | null")]
     pub fn fix_start(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.run().fix_start_us())
+        self.get(JsValue::NULL, |opened| opened.playback.run().story().fix_start_us())
     }
 
     /// Like `plan()`, with one of the lesson's switches set to an option; null if there is none with these indexes.

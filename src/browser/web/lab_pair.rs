@@ -4,6 +4,7 @@ use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab, empty_list};
 use netsplit_base::RunSide;
+use netsplit_lab::pair::RunPair;
 use netsplit_toolkit as toolkit;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -36,7 +37,7 @@ impl Lab {
     #[cfg(feature = "tools")]
     #[wasm_bindgen(unchecked_return_type = "Partner[]")]
     pub fn partners(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().partners())
+        self.get(empty_list(), |opened| RunPair::of(opened.playback.run()).partners())
     }
 
     /// Like `plan()`, for the first run by itself: without the second run and the actions that reached only that one.
@@ -49,7 +50,7 @@ impl Lab {
     #[wasm_bindgen(js_name = verdictsOf, unchecked_return_type = "VerdictRow[]")]
     pub fn verdicts_of(&self, #[wasm_bindgen(unchecked_param_type = "Which")] run: JsValue) -> JsValue {
         self.list(|opened, read| {
-            Ok(opened.playback.with_focus(opened.which(read, &run, "run")?, |lab| row(&lab.run().verdicts())))
+            Ok(opened.playback.with_focus(opened.which(read, &run, "run")?, |lab| row(&lab.run().checks().verdicts())))
         })
     }
 }

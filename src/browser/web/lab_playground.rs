@@ -5,6 +5,7 @@ use super::arguments::{Arguments, is_absent};
 use super::lab::Lab;
 use netsplit_lab::call_rows::RunWithLesson;
 use netsplit_lab::playback::Playback;
+use netsplit_lab::playground::OpenPlayground;
 use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::Plan;
 use netsplit_toolkit as toolkit;
@@ -16,7 +17,7 @@ impl Lab {
     /// The playground's texts, and the controls that start a new run; null if the run is no playground.
     #[wasm_bindgen(unchecked_return_type = "Playground | null")]
     pub fn playground(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.run().playground())
+        self.get(JsValue::NULL, |opened| OpenPlayground::of(opened.playback.run()).row())
     }
 
     /// The playground's plan without your actions. Given a control's id and the index of an option, it has that change. Fails
@@ -32,7 +33,7 @@ impl Lab {
         answer(self.with(|opened, read| {
             let mut plan = requested_plan(&opened.playback, read, &control, &option)?;
             if read.flag_or_not(&keep_actions, "keep_actions")? {
-                plan = opened.playback.run().with_actions(plan);
+                plan = OpenPlayground::of(opened.playback.run()).with_actions(plan);
             }
             toolkit::open(&plan).map_err(|error| Problem::of_plan(read.lang, error))?;
             Ok(row(&opened.saved(plan)))
@@ -61,11 +62,11 @@ impl Lab {
 fn requested_plan(playback: &Playback, read: Arguments, control: &JsValue, option: &JsValue) -> Fallible<Plan> {
     let no_playground = || read.problem("no-playground", "", &[]);
     if is_absent(control) {
-        return playback.run().playground_plan().ok_or_else(no_playground);
+        return OpenPlayground::of(playback.run()).plan().ok_or_else(no_playground);
     }
-    let controls = playback.run().playground().ok_or_else(no_playground)?.controls;
+    let controls = OpenPlayground::of(playback.run()).row().ok_or_else(no_playground)?.controls;
     let choices: Vec<_> = controls.iter().map(|control| (control.id, control)).collect();
     let control = read.choice(control, "control", &choices)?;
     let option = read.whole(option, "option", control.options.len() as u64 - 1)?;
-    playback.run().playground_plan_with(control.id, option as usize).ok_or_else(no_playground)
+    OpenPlayground::of(playback.run()).plan_with(control.id, option as usize).ok_or_else(no_playground)
 }

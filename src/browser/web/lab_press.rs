@@ -9,7 +9,7 @@ use netsplit_base::{Level, NodeId};
 use netsplit_json::Value;
 use netsplit_lab::narrator::{Cue, Cued, StopsRow};
 use netsplit_lab::press::{Chosen, Context, Intent, Limits, named_node};
-use netsplit_lab::rows::{BranchList, FamousFailurePhase};
+use netsplit_lab::rows::FamousFailurePhase;
 use netsplit_sim::plan::Action;
 use std::rc::Rc;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -206,7 +206,7 @@ impl OpenLab {
         set(&backup, "link", &self.link().unwrap_or(JsValue::NULL));
         set(&backup, "link_there", &self.link_there());
         set(&backup, "compared", &row(&self.playback.run().session().compared().map(|branch| branch.0)));
-        let branches = BranchList::of(self.playback.run());
+        let branches = self.playback.run().branch_list();
         set(&backup, "branches", &row(&branches.rows(|_| false)));
         set(&backup, "twins", &row(&branches.twins()));
         backup.into()

@@ -7,7 +7,10 @@ use super::promises::promise;
 use js_sys::Promise;
 use netsplit_base::{Level, NodeId};
 use netsplit_json::SAFE_INTEGER_MAX;
+use netsplit_lab::board::controls::SystemControls;
 use netsplit_lab::call_rows::StepState;
+use netsplit_lab::inspect::settings::RunSettings;
+use netsplit_lab::inspect::time_bar::TimeBar;
 use netsplit_lab::rows::TimeBarRow;
 use netsplit_scenario::predicate::Shown;
 use netsplit_shared_views::rows;
@@ -20,7 +23,7 @@ impl Lab {
     /// All nodes, by number.
     #[wasm_bindgen(unchecked_return_type = "NodeRow[]")]
     pub fn nodes(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().nodes())
+        self.get(empty_list(), |opened| opened.playback.run().inspector().nodes())
     }
 
     /// A node as it was just before an event of this branch; null if that has not been played, or there is no such node.
@@ -42,7 +45,7 @@ impl Lab {
         };
         let opened = Rc::clone(&self.opened);
         promise(move |spent| {
-            let worked = with(&opened, |opened, _| Ok(opened.playback.run().node_before(id, &mut before, spent)));
+            let worked = with(&opened, |opened, _| Ok(opened.playback.run().inspector().node_before(id, &mut before, spent)));
             worked.transpose().map(|found| answer(found.map(|found| row(&found))))
         })
     }
@@ -50,25 +53,25 @@ impl Lab {
     /// Messages in flight.
     #[wasm_bindgen(unchecked_return_type = "MessageRow[]")]
     pub fn messages(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().messages())
+        self.get(empty_list(), |opened| opened.playback.run().inspector().messages())
     }
 
     /// The groups of nodes with the same job, such as clients or regions. Every node is in one of them.
     #[wasm_bindgen(unchecked_return_type = "GroupRow[]")]
     pub fn groups(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().groups())
+        self.get(empty_list(), |opened| opened.playback.run().inspector().groups())
     }
 
     /// Links that currently have a fault.
     #[wasm_bindgen(unchecked_return_type = "LinkRow[]")]
     pub fn links(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().links())
+        self.get(empty_list(), |opened| opened.playback.run().inspector().links())
     }
 
     /// Nodes that are down or paused, traitors, faults in the system's own terms, and cuts, each in a sentence.
     #[wasm_bindgen(unchecked_return_type = "FaultRow[]")]
     pub fn faults(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().faults())
+        self.get(empty_list(), |opened| opened.playback.run().inspector().faults())
     }
 
     /// Entries of a node's log from position `first` to `last`, as far as they exist; at most ten thousand.
@@ -83,7 +86,7 @@ impl Lab {
             let node = NodeId(read.whole(&node, "node", u16::MAX.into())? as u16);
             let first = read.whole(&first, "first", SAFE_INTEGER_MAX)?;
             let last = read.whole(&last, "last", SAFE_INTEGER_MAX)?;
-            Ok(row(&opened.playback.run().log(node, first, last)))
+            Ok(row(&opened.playback.run().inspector().log(node, first, last)))
         })
     }
 
@@ -104,7 +107,8 @@ impl Lab {
     /// The event with this id; null if it lies after the cursor, or is no longer in memory.
     #[wasm_bindgen(js_name = eventById, unchecked_return_type = "EventRow | null")]
     pub fn event_by_id(&self, #[wasm_bindgen(unchecked_param_type = "Id")] id: JsValue) -> JsValue {
-        self.with(|opened, read| Ok(row(&opened.playback.run().event_by_id(read.data(&id, "id")?)))).unwrap_or(JsValue::NULL)
+        self.with(|opened, read| Ok(row(&opened.playback.run().event_log().row_by_id(read.data(&id, "id")?))))
+            .unwrap_or(JsValue::NULL)
     }
 
     /// The outcome of the message with this id; null if it has not been delivered or lost before the cursor.
@@ -112,7 +116,7 @@ impl Lab {
     pub fn fate(&self, #[wasm_bindgen(unchecked_param_type = "Id")] message: JsValue) -> JsValue {
         let fate = self.with(|opened, read| {
             let message = read.data(&message, "message")?;
-            Ok(row(&opened.playback.run().fate(message)))
+            Ok(row(&opened.playback.run().event_log().fate(message)))
         });
         fate.unwrap_or(JsValue::NULL)
     }
@@ -134,20 +138,20 @@ impl Lab {
             let levels = [("story", Level::Story), ("protocol", Level::Protocol), ("everything", Level::Everything)];
             let level = read.choice(&level, "level", &levels)?;
             let most = read.whole(&most, "most", u32::MAX.into())?;
-            Ok(row(&opened.playback.run().recent(level, most as usize)))
+            Ok(row(&opened.playback.run().event_log().recent(level, most as usize)))
         })
     }
 
     /// The marks of this branch, in order.
     #[wasm_bindgen(unchecked_return_type = "Mark[]")]
     pub fn marks(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().marks())
+        self.get(empty_list(), |opened| TimeBar::of(opened.playback.run()).marks())
     }
 
     /// The leaders, lock holders, partitions, commits, faults and violations of this branch.
     #[wasm_bindgen(js_name = timeBar, unchecked_return_type = "TimeBar")]
     pub fn time_bar(&self) -> JsValue {
-        self.get(row(&TimeBarRow::default()), |opened| opened.playback.run().time_bar())
+        self.get(row(&TimeBarRow::default()), |opened| TimeBar::of(opened.playback.run()).row())
     }
 
     /// The last operations of clients, oldest first; at most ten thousand.
@@ -155,14 +159,14 @@ impl Lab {
     pub fn operations(&self, #[wasm_bindgen(unchecked_param_type = "number")] most: JsValue) -> JsValue {
         self.list(|opened, read| {
             let most = read.whole(&most, "most", u32::MAX.into())?;
-            Ok(row(&opened.playback.run().operations(most as usize)))
+            Ok(row(&opened.playback.run().inspector().operations(most as usize)))
         })
     }
 
     /// Every property, in the current state at the cursor.
     #[wasm_bindgen(unchecked_return_type = "VerdictRow[]")]
     pub fn verdicts(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().verdicts())
+        self.get(empty_list(), |opened| opened.playback.run().checks().verdicts())
     }
 
     /// The scenario's steps: done or not, and the action that does them in the current state.
@@ -200,44 +204,44 @@ impl Lab {
     /// The settings and rules in which this run differs from its scenario or, without one, from free play or the empty cluster.
     #[wasm_bindgen(unchecked_return_type = "Change[]")]
     pub fn changes(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().changes())
+        self.get(empty_list(), |opened| RunSettings::of(opened.playback.run()).changes())
     }
 
     /// The pending events. `act({choose: item})` triggers one now.
     #[wasm_bindgen(unchecked_return_type = "EnabledRow[]")]
     pub fn enabled(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().enabled())
+        self.get(empty_list(), |opened| opened.playback.run().inspector().enabled())
     }
 
     /// Whether all links hold their messages, so that the user delivers them; null if the run does not offer that. While they do
     /// and the run is paused, `act` also completes the disk writes that follow.
     #[wasm_bindgen(js_name = byHand, unchecked_return_type = "boolean | null")]
     pub fn by_hand(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.run().by_hand())
+        self.get(JsValue::NULL, |opened| SystemControls::of(opened.playback.run()).by_hand())
     }
 
     /// What a traitor can do to a message, including `truth` and `silent`; null if the system has no traitors.
     #[wasm_bindgen(unchecked_return_type = "Lie[] | null")]
     pub fn lies(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.run().lies())
+        self.get(JsValue::NULL, |opened| opened.playback.run().inspector().lies())
     }
 
     /// The traitors at the cursor, by node, with their behavior and the messages that convict them.
     #[wasm_bindgen(unchecked_return_type = "Traitor[]")]
     pub fn traitors(&self) -> JsValue {
-        self.get(empty_list(), |opened| opened.playback.run().traitors())
+        self.get(empty_list(), |opened| opened.playback.run().inspector().traitors())
     }
 
     /// The next draft of a traitor that writes its messages; null if there is none. `act({traitor: {node, act: {tell}}})` sends it.
     #[wasm_bindgen(unchecked_return_type = "Turn | null")]
     pub fn turn(&self) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.run().turn())
+        self.get(JsValue::NULL, |opened| opened.playback.run().inspector().turn())
     }
 
     /// The words of the run's mode for a term of the page, such as `clients`; null if the usual words apply.
     #[wasm_bindgen(unchecked_return_type = "string | null")]
     pub fn term(&self, #[wasm_bindgen(unchecked_param_type = "string")] term: JsValue) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.run().term(&term.as_string().unwrap_or_default()))
+        self.get(JsValue::NULL, |opened| opened.playback.run().labels().term(&term.as_string().unwrap_or_default()))
     }
 
     /// The list that a call returns, or an empty one after an error.

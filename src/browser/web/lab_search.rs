@@ -67,7 +67,7 @@ fn shortest_slice(
         }
     }
     let found = arrive(opened, arriving, spent)?;
-    Ok(found.map(|found| opened.playback.run().shortest_row(shortest, found)))
+    Ok(found.map(|found| ShortestRow::new(opened.playback.run(), shortest, found)))
 }
 
 /// Creates the branch of a failure.

@@ -4,6 +4,7 @@ use super::answers::row;
 use super::arguments::is_absent;
 use super::lab::Lab;
 use netsplit_json::SAFE_INTEGER_MAX;
+use netsplit_lab::inspect::availability::Availability;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -14,7 +15,7 @@ impl Lab {
     pub fn service(&self, #[wasm_bindgen(unchecked_optional_param_type = "Which")] run: JsValue) -> JsValue {
         let found = self.with(|opened, read| {
             let run = if is_absent(&run) { opened.playback.run().focus() } else { opened.which(read, &run, "run")? };
-            Ok(row(&opened.playback.run().service(run)))
+            Ok(row(&Availability::of(opened.playback.run()).service(run)))
         });
         found.unwrap_or(JsValue::NULL)
     }
@@ -29,7 +30,7 @@ impl Lab {
         self.list(|opened, read| {
             let from_us = read.whole_or(&from_us, "from_us", SAFE_INTEGER_MAX, 0)?;
             let to_us = read.whole_or(&to_us, "to_us", SAFE_INTEGER_MAX, SAFE_INTEGER_MAX)?;
-            Ok(row(&opened.playback.run().outages(opened.playback.run().focus(), from_us, to_us)))
+            Ok(row(&Availability::of(opened.playback.run()).outages(opened.playback.run().focus(), from_us, to_us)))
         })
     }
 }

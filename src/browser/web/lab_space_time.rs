@@ -57,7 +57,7 @@ impl Lab {
     pub fn space_time_compare(&self, #[wasm_bindgen(unchecked_param_type = "number | null")] branch: JsValue) -> JsValue {
         answer(self.with(|opened, read| {
             let branch = if is_absent(&branch) { None } else { Some(read.whole(&branch, "branch", u32::MAX.into())? as u32) };
-            let branches = opened.playback.run().branches();
+            let branches = opened.playback.run().branch_list().all();
             if let Some(unknown) = branch.filter(|branch| branches.iter().all(|row| row.id != *branch)) {
                 let unknown = netsplit_timeline::Error::NoSuchBranch(netsplit_timeline::BranchId(unknown));
                 return Err(opened.problem(&unknown));

@@ -49,7 +49,7 @@ impl Lab {
 pub(super) fn provenance(playback: &Playback) -> Option<ProvenanceRow> {
     let run = playback.run();
     let mut provenance = run.provenance()?;
-    let has_file = run.program().is_some_and(|program| program.file.is_some());
+    let has_file = run.user_program().row().is_some_and(|program| program.file.is_some());
     if has_file && let Some(text) = &mut provenance.text {
         let lang = run.row_context().lang;
         *text = text.replace(words::word(lang, "link.changed"), words::word(lang, "program.file-changed"));

@@ -35,7 +35,7 @@ impl Lab {
     pub fn node(&self, #[wasm_bindgen(unchecked_param_type = "number")] id: JsValue) -> JsValue {
         let node = self.with(|opened, read| {
             let id = NodeId(read.whole(&id, "id", u16::MAX.into())? as u16);
-            Ok(row(&opened.playback.run().node(id)))
+            Ok(row(&opened.playback.run().inspector().node(id)))
         });
         node.unwrap_or(JsValue::NULL)
     }
@@ -43,7 +43,7 @@ impl Lab {
     /// How many nodes are running, down or paused, and whether the network is partitioned.
     #[wasm_bindgen(unchecked_return_type = "NodeCounts", js_name = nodeCounts)]
     pub fn node_counts(&self) -> JsValue {
-        self.get(row(&NodeCounts::default()), |opened| opened.playback.run().node_counts())
+        self.get(row(&NodeCounts::default()), |opened| opened.playback.run().inspector().node_counts())
     }
 
     /// Which part of the logs the log view shows with these options; null if there is no such view.

@@ -14,6 +14,7 @@ use netsplit_drawing::layout::{Naming, ViewOptions};
 use netsplit_drawing::scene::Scene;
 use netsplit_drawing::still::{Still, stage_size};
 use netsplit_json::{Map, Value};
+use netsplit_lab::inspect::system::SystemGuide;
 use netsplit_lab::playback::Playback;
 use netsplit_lab::stills::StillCaption;
 use netsplit_shared_views::space_time::DiagramOptions;
@@ -38,7 +39,11 @@ impl Lab {
             };
             match still {
                 Some(still) => Ok(row(&still)),
-                None => Err(read.problem("bad-choice", "view", &[("choices", &opened.playback.run().views().join(", "))])),
+                None => Err(read.problem(
+                    "bad-choice",
+                    "view",
+                    &[("choices", &SystemGuide::of(opened.playback.run()).views().join(", "))],
+                )),
             }
         }))
     }

@@ -112,7 +112,7 @@ fn correct_clocks_agree_with_the_true_order_of_every_pair() {
 #[test]
 fn a_command_is_described_in_the_words_of_the_lesson() {
     let told: Vec<String> =
-        ended("clock/vectors-tell").run().recent(Level::Story, 100).into_iter().map(|event| event.text).collect();
+        ended("clock/vectors-tell").run().event_log().recent(Level::Story, 100).into_iter().map(|event| event.text).collect();
     for wanted in ["You added a local event at S3.", "You told S1 to send a message to S3."] {
         assert_says(&told.join(" "), wanted);
     }

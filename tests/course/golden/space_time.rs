@@ -77,7 +77,7 @@ fn two_branches_are_compared() {
     let job = playback.seek_time(700_000);
     playback.work(&mut |_| false);
     assert!(!matches!(playback.job(job), JobState::Working));
-    let others: Vec<u32> = playback.run().branches().iter().filter(|row| !row.current).map(|row| row.id).collect();
+    let others: Vec<u32> = playback.run().branch_list().all().iter().filter(|row| !row.current).map(|row| row.id).collect();
     assert_eq!(others.len(), 1, "the old future is kept");
     playback.space_time().follow(u32::MAX);
     playback.space_time().compare(others.first().copied());
@@ -174,7 +174,7 @@ fn branches_that_differ_only_in_what_messages_carry_are_told_apart() {
         seek(&mut playback, 1_000_000);
     }
     playback.space_time().follow(u32::MAX);
-    let other = playback.run().branches().iter().filter(|row| !row.current).map(|row| row.id).max();
+    let other = playback.run().branch_list().all().iter().filter(|row| !row.current).map(|row| row.id).max();
     playback.space_time().compare(other);
     playback.space_time().follow(u32::MAX);
     let (first, [here, there]) = differences(&mut playback).expect("both are read");

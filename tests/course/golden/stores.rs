@@ -11,6 +11,7 @@ use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::palette::Theme;
 use netsplit_drawing::scene::{Form, Scene};
 use netsplit_judge::Model;
+use netsplit_lab::pair::tally::Tallies;
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::file;
 use netsplit_scenario::verify::with_steps;
@@ -39,7 +40,7 @@ fn bold_texts(scene: &Scene) -> Vec<&str> {
 }
 
 fn lost(lab: &Playback) -> Option<u64> {
-    lab.run().tally().into_iter().find(|figure| figure.id == "lost").expect("stores count lost writes").value
+    Tallies::of(lab.run()).figures().into_iter().find(|figure| figure.id == "lost").expect("stores count lost writes").value
 }
 
 /// Seven requests to both stores, of which the fourth is the first stale read.

@@ -20,6 +20,7 @@ use netsplit_drawing::palette::Theme;
 use netsplit_drawing::scene::Scene;
 use netsplit_drawing::svg::to_svg;
 use netsplit_lab::playback::Playback;
+use netsplit_lab::stage::axis::LessonAxis;
 use netsplit_registry::SYSTEMS;
 use netsplit_scenario::schema::{Scenario, Story};
 use netsplit_scenario::{Lesson, library};
@@ -47,14 +48,14 @@ const WINDOWS: [Window; 4] = [
 /// The picture of each run, as the page asks for it.
 fn pictures(lab: &Playback, lesson: &Lesson, window: &Window, lang: Lang) -> Vec<Scene> {
     let (width, height) = match lab.stage().summaries().len() {
-        0 if lab.run().turn().is_some_and(|turn| turn.waits) => (window.beside_form, window.whole.1),
+        0 if lab.run().inspector().turn().is_some_and(|turn| turn.waits) => (window.beside_form, window.whole.1),
         0 => window.whole,
         1 => (window.whole.0, window.of_pair.1),
         _ => window.of_pair,
     };
     let view = entry(&lesson.system).and_then(|entry| entry.pictures.views.iter().find(|view| view.id == lesson.view));
     let span = match view.map(|view| view.axis) {
-        Some(Axis::Time(least_us @ 1..)) if lab.stage().lesson_span(&lesson.view).is_none() => {
+        Some(Axis::Time(least_us @ 1..)) if LessonAxis::of(&lab.stage()).span(&lesson.view).is_none() => {
             Some((0.0, lab.cursor().at_us.max(least_us) as f64))
         }
         _ => None,

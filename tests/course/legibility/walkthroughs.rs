@@ -9,6 +9,7 @@ use crate::support::legibility::text_faults;
 use crate::support::scenarios::{from_toml, is_walkthrough};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
+use netsplit_lab::lesson::walkthrough::Walkthrough;
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::{library, toml};
 use netsplit_words::Lang;
@@ -108,7 +109,7 @@ fn faults_of(id: &str, lines: Option<&str>) -> Vec<String> {
         for lang in Lang::ALL {
             lab.run_mut().set_lang(lang);
             let name = format!("{}.stop-{}.{}", id.replace('/', "."), stop + 1, lang.code());
-            let place = lab.run().walkthrough().expect("it is a walkthrough");
+            let place = Walkthrough::of(lab.run()).place().expect("it is a walkthrough");
             let text = place.text.unwrap_or_else(|| panic!("{name} has no text"));
             let options = ViewOptions { lang, verdicts_elsewhere: true, callout_elsewhere: true, ..ViewOptions::default() };
             let scenes = WINDOWS.map(|(_, width, height)| {

@@ -5,6 +5,8 @@ use crate::support::lab::session_of;
 use crate::support::scenarios::{built_in, is_walkthrough};
 use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence};
+use netsplit_lab::board::controls::SystemControls;
+use netsplit_lab::inspect::settings::RunSettings;
 use netsplit_lab::playback::{PauseOn, Playback, SPEED_MAX};
 use netsplit_lab::rows::StoryRow;
 use netsplit_scenario::schema::Scenario;
@@ -83,7 +85,7 @@ impl<'a> Reader<'a> {
                 }
                 self.lab.act_and_complete(self.lab.run().steps().due_actions()).expect("a due action is possible");
             }
-            NextMove::Play => match self.lab.run().turn().filter(|turn| turn.waits) {
+            NextMove::Play => match self.lab.run().inspector().turn().filter(|turn| turn.waits) {
                 Some(turn) => _ = self.lab.act(Action::Traitor { node: turn.node, act: TraitorAct::Tell(Vec::new()) }),
                 None => self.play(self.scenario.lesson.end_us / 4, true),
             },
@@ -122,7 +124,7 @@ impl<'a> Reader<'a> {
     }
 
     fn switch(&mut self, switch: usize, option: usize) {
-        let session = self.lab.run().switched(self.scenario, switch, option);
+        let session = self.lab.run().story().switched(self.scenario, switch, option);
         let Some(session) = session else {
             let at_us = self.lab.cursor().at_us;
             self.reopen(
@@ -259,7 +261,11 @@ fn read_at_random(written: &Scenario, scenario: &Compiled) {
         let mut reader = Reader::new(written, scenario, &plan);
         let (ending, marks) = (reader.finish(), reader.story().marks);
         assert!(is_explained(&ending) && marks.iter().all(|mark| *mark == StepMark::Done), "{id}: {marks:?}, {ending:?}");
-        assert!(!needs_story(written) || !ending.verdict.is_empty(), "{id} has no outcome for {:?}", reader.lab.run().changes());
+        assert!(
+            !needs_story(written) || !ending.verdict.is_empty(),
+            "{id} has no outcome for {:?}",
+            RunSettings::of(reader.lab.run()).changes()
+        );
         untrue.extend(reader.audit(&ending));
         orderly.push(ending);
     }
@@ -274,7 +280,12 @@ fn read_at_random(written: &Scenario, scenario: &Compiled) {
         let ending = reader.finish();
         untrue.extend(reader.audit(&ending));
         let is_orderly = orderly.contains(&ending) || reader.is_untimed() && is_explained(&ending);
-        assert!(meddles || is_orderly, "{id}, way {way}: {:?} after {:?}", reader.story(), reader.lab.run().branches().pop());
+        assert!(
+            meddles || is_orderly,
+            "{id}, way {way}: {:?} after {:?}",
+            reader.story(),
+            reader.lab.run().branch_list().all().pop()
+        );
         // Exactly the steps' actions at other times end like a moved run, whose main button leads on.
         let (plan, steps) = (reader.lab.run().session().plan(), reader.story().marks);
         let step_actions: usize = scenario.lesson.steps.iter().map(|step| step.action_count()).sum();
@@ -429,10 +440,8 @@ fn a_repair_is_offered_until_it_is_made_and_may_unblock_the_step() {
 fn a_fault_from_a_systems_board_is_repaired_by_its_switch() {
     let (written, scenario) = written_and_compiled("router/nearest");
     let mut reader = Reader::new(written, &scenario, &scenario.plan);
-    let change = |reader: &Reader<'_>| match reader
-        .lab
-        .run()
-        .switches(reader.lab.run().boards()[0].id)
+    let change = |reader: &Reader<'_>| match SystemControls::of(reader.lab.run())
+        .switches(SystemControls::of(reader.lab.run()).boards()[0].id)
         .remove(0)
         .switches
         .remove(0)
@@ -502,7 +511,7 @@ fn a_reader_who_plays_past_every_step_is_taken_back_to_the_verified_run() {
             reader.press();
         }
         assert_eq!(reader.lab.run().session().plan(), with_steps(&scenario).expect("it opens"), "{id}");
-        assert!(reader.finish().as_written && reader.lab.run().branches().len() > 1, "{id}");
+        assert!(reader.finish().as_written && reader.lab.run().branch_list().all().len() > 1, "{id}");
     }
 }
 

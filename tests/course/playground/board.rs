@@ -7,7 +7,9 @@ use netsplit_base::random::{Purpose, Sequence};
 use netsplit_base::time::{MS, SECOND};
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::run::Run;
+use netsplit_lab::board::controls::SystemControls;
 use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::playground::OpenPlayground;
 use netsplit_lab::rows::{FaultBoard, FaultSwitch, Press};
 use netsplit_scenario::library;
 use netsplit_sim::plan::{Action, Cut, Plan, Setting};
@@ -176,10 +178,10 @@ fn a_failing_region_is_repaired_even_while_it_is_cut_off() {
         flip(&mut lab, name);
         play(&mut lab, SECOND);
     }
-    assert_eq!(lab.run().faults().len(), 3);
+    assert_eq!(lab.run().inspector().faults().len(), 3);
     press_quick(&mut lab, "repair");
     play(&mut lab, SECOND);
-    assert_eq!(lab.run().faults(), []);
+    assert_eq!(lab.run().inspector().faults(), []);
 }
 
 #[test]
@@ -201,14 +203,14 @@ fn the_checkers_of_a_region_have_a_switch_that_leaves_its_partition_alone() {
 fn starting_over_drops_an_added_server_even_after_undo() {
     let usual = plan_of("raft/play");
     let add_s6 = Action::System { verb: "add-server".into(), node: NodeId(0), args: vec![6], text: String::new() };
-    let grown = open(usual.clone()).run().plan_for_command(&add_s6).expect("S6 is new");
+    let grown = SystemControls::of(open(usual.clone()).run()).plan_for_command(&add_s6).expect("S6 is new");
     let mut lab = open(grown.clone());
-    assert_eq!(lab.run().playground_plan(), Some(grown), "an unused spare is a setting");
+    assert_eq!(OpenPlayground::of(lab.run()).plan(), Some(grown), "an unused spare is a setting");
     lab.act(add_s6).expect("S1 leads");
-    assert_eq!(lab.run().playground_plan().as_ref(), Some(&usual));
+    assert_eq!(OpenPlayground::of(lab.run()).plan().as_ref(), Some(&usual));
     lab.undo().expect("there is an action");
     lab.work(&mut |_| false);
-    assert_eq!(lab.run().playground_plan(), Some(usual));
+    assert_eq!(OpenPlayground::of(lab.run()).plan(), Some(usual));
 }
 
 #[test]

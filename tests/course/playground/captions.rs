@@ -15,7 +15,7 @@ use regex_lite::Regex;
 
 /// The sentences with this key up to the cursor, oldest first.
 fn captions(lab: &Playback, key: &str) -> Vec<String> {
-    lab.run().recent(Level::Protocol, 1_000).into_iter().filter(|row| row.key == key).map(|row| row.text).collect()
+    lab.run().event_log().recent(Level::Protocol, 1_000).into_iter().filter(|row| row.key == key).map(|row| row.text).collect()
 }
 
 /// All texts of a picture, each between two bars.
@@ -78,7 +78,7 @@ fn each_event_of_a_process_ends_with_the_timestamp_in_the_picture() {
     let ending = Regex::new(r"(\([^()]+\)|\d+)\.$").unwrap();
     for clock in ["lamport", "vector", "hybrid"] {
         let mut lab = lab_at(with_clock(clock), 3 * SECOND);
-        for row in lab.run().recent(Level::Story, 20) {
+        for row in lab.run().event_log().recent(Level::Story, 20) {
             lab.seek_event(row.n + 1);
             lab.work(&mut |_| false);
             let picture = texts(&lab, "cluster");
@@ -100,7 +100,7 @@ fn under_random_faults_every_caption_is_filled_in_both_languages() {
         }
         for lang in Lang::ALL {
             lab.run_mut().set_lang(lang);
-            for row in lab.run().recent(Level::Protocol, 1_000) {
+            for row in lab.run().event_log().recent(Level::Protocol, 1_000) {
                 assert!(!row.text.contains('{'), "{}", row.text);
             }
         }

@@ -7,6 +7,7 @@ use crate::support::scenes::texts;
 use netsplit_base::RunSide;
 use netsplit_base::time::{MS, SECOND};
 use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::inspect::availability::Availability;
 use netsplit_lab::playback::Playback;
 use netsplit_sim::plan::Plan;
 
@@ -42,7 +43,7 @@ fn outage_edges(plan: Plan, end_s: u64) -> Vec<u64> {
     let mut edges = Vec::new();
     for tenth in 0..end_s * 10 {
         seek(&mut lab, tenth * 100 * MS + 50 * MS);
-        if lab.run().service(RunSide::First).expect("the system is built in").harm == (edges.len() % 2 == 0) {
+        if Availability::of(lab.run()).service(RunSide::First).expect("the system is built in").harm == (edges.len() % 2 == 0) {
             edges.push(tenth);
         }
     }

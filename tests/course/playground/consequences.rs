@@ -11,7 +11,9 @@ use netsplit_base::time::{MS, SECOND};
 use netsplit_base::{Level, NodeId, RunSide};
 use netsplit_contract::inspect::FieldValue;
 use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::inspect::availability::Availability;
 use netsplit_lab::playback::Playback;
+use netsplit_lab::playground::OpenPlayground;
 use netsplit_lab::rows::{FaultBoard, FaultSwitch, Press};
 use netsplit_scenario::famous_failure::{famous_failures, run_famous_failure};
 use netsplit_scenario::library;
@@ -87,9 +89,9 @@ fn seen(mut lab: Playback, uses: &[Use]) -> BTreeSet<String> {
             apply(&mut lab, Use::Button("repair"));
         }
         watch(&mut lab, 1);
-        seen.extend(lab.run().service(RunSide::First).map(|card| card.headline));
+        seen.extend(Availability::of(lab.run()).service(RunSide::First).map(|card| card.headline));
     }
-    let rows = lab.run().recent(Level::Story, 1_000).into_iter();
+    let rows = lab.run().event_log().recent(Level::Story, 1_000).into_iter();
     seen.extend(rows.filter(|row| !row.key.starts_with("world.")).map(|row| row.text));
     seen
 }
@@ -125,7 +127,7 @@ fn every_setting_changes_what_the_reader_sees() {
     let mut idle = Vec::new();
     for system in systems() {
         let lab = playground(system);
-        for control in lab.run().playground().expect(system).controls {
+        for control in OpenPlayground::of(lab.run()).row().expect(system).controls {
             let other = if control.chosen == Some(0) { control.options.len() - 1 } else { 0 };
             if SITUATIONS.iter().all(|uses| seen(changed(&lab, control.id, other), uses) == seen(playground(system), uses)) {
                 idle.push((system, control.id));
@@ -245,7 +247,8 @@ fn a_message_arrives_before_it_was_sent_only_by_wall_clocks() {
             wait(&mut lab, 50 * MS);
             is_drawn |= texts(&picture(&lab)).join(" ").contains("Received before it was sent?");
         }
-        let is_told = lab.run().recent(Level::Story, 100).iter().any(|row| row.text.contains("arrives before it was sent"));
+        let is_told =
+            lab.run().event_log().recent(Level::Story, 100).iter().any(|row| row.text.contains("arrives before it was sent"));
         let receiver = lab.run().session().run().node(NodeId(1)).expect("S2");
         let is_counted = field(&receiver, "clock.field.reversed").expect("a field") != &FieldValue::Int(0);
         assert_eq!([is_drawn, is_told, is_counted], [is_wall; 3]);
@@ -255,6 +258,6 @@ fn a_message_arrives_before_it_was_sent_only_by_wall_clocks() {
 
 #[test]
 fn wall_clocks_are_legible() {
-    let plan = playground("clock").run().playground_plan_with("clock", 3).expect("an option");
+    let plan = OpenPlayground::of(playground("clock").run()).plan_with("clock", 3).expect("an option");
     assert_always_legible(&[plan], 500 * MS, &[]);
 }

@@ -4,7 +4,9 @@ use crate::support::lab::{lab_of, seek};
 use crate::support::scenes::{assert_shows, texts};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::inspect::availability::Availability;
 use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::playground::OpenPlayground;
 use netsplit_scenario::famous_failure::{famous_failures, run_famous_failure};
 use netsplit_scenario::schema::{FamousFailure, Scenario};
 use netsplit_scenario::{file, library};
@@ -40,7 +42,7 @@ fn watch(playground: &Scenario, famous_failure: &FamousFailure, with_remedy: boo
     let pace = library::compiled(&playground.id).expect("it exists").expect("it compiles").lesson.pace_us_per_ms;
     let session = Session::open(run.plan, Config::default(), netsplit_toolkit::open).expect("the plan opens");
     let mut lab = Playback::new(session, Lang::En, Goals::default(), pace as f64);
-    assert!(lab.run().playground().is_some());
+    assert!(OpenPlayground::of(lab.run()).row().is_some());
     lab.seek_time(run.start_us);
     lab.work(&mut |_| false);
     lab.set_pacing(true);
@@ -67,7 +69,7 @@ fn watch(playground: &Scenario, famous_failure: &FamousFailure, with_remedy: boo
     assert_eq!(scene.find("callout").and_then(|shape| shape.label.as_ref()), Some(text), "{}", famous_failure.id);
     assert_eq!(lab.pacing().ending.as_ref(), Some(text), "{}", famous_failure.id);
     assert_no_node_is_hidden(&lab, &run.view, &famous_failure.id);
-    assert!(lab.run().branches()[0].interventions.iter().all(|action| !action.missed), "{}", famous_failure.id);
+    assert!(lab.run().branch_list().all()[0].interventions.iter().all(|action| !action.missed), "{}", famous_failure.id);
     shown_ms
 }
 
@@ -162,7 +164,7 @@ fn the_wait_for_a_crashed_holder_has_one_length_in_the_callout_at_the_client_and
         let famous_failure = run_famous_failure(&playground, crash, with_remedy, Lang::En).expect("it is built in");
         let mut lab = lab_of(famous_failure.plan);
         seek(&mut lab, famous_failure.end_us);
-        let outages = lab.run().outages(RunSide::First, 0, famous_failure.end_us);
+        let outages = Availability::of(lab.run()).outages(RunSide::First, 0, famous_failure.end_us);
         let (_, length) = outages[0].labels[0].split_once(" for ").expect("the label has a length");
         assert!(callout.contains(&length.replace('\u{a0}', " ")), "{length}: {callout}");
         let scene = lab.scene("cluster", &ViewOptions::sized(1026.0, 434.0)).expect("it exists");

@@ -11,7 +11,9 @@ use netsplit_base::random::{Purpose, Sequence};
 use netsplit_contract::system::CheckedWorld;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
+use netsplit_lab::given::StartingPoint;
 use netsplit_lab::playback::Playback;
+use netsplit_lab::playground::OpenPlayground;
 use netsplit_lab::rows::LessonForm;
 use netsplit_raft::Raft;
 use netsplit_raft::core::Server;
@@ -27,7 +29,7 @@ const SEVEN: &str = "Leader 1 1 2 2 5 5 5 7 7 7\n(a) 1 1 2 2 5 5 5 7\n(b) 1 1 2\
     (d) 1 1 2 2 5 5 5 7 7 8 8 8\n(e) 1 1 2 2 2 2 2\n(f) 1 1 3 3 3 4 4 4 4 4 4";
 
 fn read(text: &str) -> Result<Plan, Problem> {
-    lab_of(Plan::new("raft", 3, 1)).run().given_plan(text)
+    StartingPoint::of(lab_of(Plan::new("raft", 3, 1)).run()).plan_from(text)
 }
 
 fn open(text: &str) -> Playback {
@@ -59,7 +61,7 @@ fn safe_count(lab: &Playback) -> usize {
 
 /// Presses the button, and returns the caption that announced the result.
 fn stand(lab: &mut Playback, candidate: usize) -> String {
-    let answer = lab.run().given_answer(Some(&format!("node:{candidate}"))).unwrap();
+    let answer = StartingPoint::of(lab.run()).answer(Some(&format!("node:{candidate}"))).unwrap();
     lab.act(answer.trial.expect("the server can stand").1).unwrap();
     answer.caption
 }
@@ -88,17 +90,20 @@ fn shared(a: &[u64], b: &[u64]) -> usize {
 #[test]
 fn the_example_is_answered_and_a_loser_is_seen_to_lose() {
     let mut lab = open(EXAMPLE);
-    let answer = lab.run().given_answer(None).unwrap();
+    let answer = StartingPoint::of(lab.run()).answer(None).unwrap();
     assert_eq!(answer.headline, "S1, S2 or S3 can win");
     assert_eq!(answer.reason, "Entries 1 and 2 survive every election. The others can be lost.");
     assert_eq!(answer.caption, "S1 would get 4 of 5 votes. As the leader, it would replace entry 3 of S2.");
     stand(&mut lab, 4);
     seek(&mut lab, 200_000);
-    assert_eq!(lab.run().given_answer(Some("node:4")).unwrap().caption, "S5 got 2 of 5 votes and lost. It needs 3 to win.");
+    assert_eq!(
+        StartingPoint::of(lab.run()).answer(Some("node:4")).unwrap().caption,
+        "S5 got 2 of 5 votes and lost. It needs 3 to win."
+    );
     stand(&mut lab, 0);
     seek(&mut lab, 900_000);
     assert_shows(&picture(&lab, 0), &["4 of 5 voted for S1", "committed"]);
-    assert!(picture(&lab, 0).find("deleted:1:3:3").is_some() && lab.run().given_answer(None).is_none());
+    assert!(picture(&lab, 0).find("deleted:1:3:3").is_some() && StartingPoint::of(lab.run()).answer(None).is_none());
 }
 
 #[test]
@@ -124,7 +129,8 @@ fn the_answers_agree_with_played_elections() {
             }
         }
         let Some(kept) = outcomes.iter().map(|log| shared(log, &outcomes[0])).min() else { continue };
-        let is_exact = fault.is_none() && !open(&text).run().given_answer(None).unwrap().reason.contains("later ones");
+        let is_exact =
+            fault.is_none() && !StartingPoint::of(open(&text).run()).answer(None).unwrap().reason.contains("later ones");
         assert!(if is_exact { safe == kept } else { safe <= kept }, "{text}");
     }
 }
@@ -133,7 +139,7 @@ fn the_answers_agree_with_played_elections() {
 fn check_election(lab: &mut Playback, candidate: usize, text: &str) -> bool {
     let before = logs_of(lab);
     let forecast = picture(lab, candidate);
-    let headline = lab.run().given_answer(None).unwrap().headline;
+    let headline = StartingPoint::of(lab.run()).answer(None).unwrap().headline;
     let caption = stand(lab, candidate);
     seek(lab, 200_000);
     let mut votes = 0;
@@ -165,7 +171,7 @@ fn check_election(lab: &mut Playback, candidate: usize, text: &str) -> bool {
 fn an_entry_on_a_majority_is_safe_only_if_no_later_winner_lacks_it() {
     assert_eq!(safe_count(&open("1 2 4\n1 2\n1 2\n1\n1 3")), 1);
     assert_eq!(safe_count(&open("1 2 4\n1 2 4\n1 2 4\n1\n1 3")), 3);
-    let reason = open("1 2 4\n1 5\n3").run().given_answer(None).unwrap().reason;
+    let reason = StartingPoint::of(open("1 2 4\n1 5\n3").run()).answer(None).unwrap().reason;
     assert_eq!(reason, "Entry 1 of S2 survives the next election, but may not survive later ones. The others can be lost.");
 }
 
@@ -195,16 +201,16 @@ fn the_logs_are_on_disk_from_the_start() {
     let wipe = Action::Restart { node: NodeId(1), empty: true };
     lab.act_all(vec![Action::Crash(NodeId(0)), restart(NodeId(0)), Action::Crash(NodeId(1)), wipe]).unwrap();
     assert_eq!(logs_of(&lab), [vec![4, 4], vec![], vec![4]]);
-    assert_eq!(lab.run().given_answer(None).unwrap().headline, "S1 or S3 can win");
-    assert_eq!(lab.run().given_answer(Some("node:1")).unwrap().trial, None);
+    assert_eq!(StartingPoint::of(lab.run()).answer(None).unwrap().headline, "S1 or S3 can win");
+    assert_eq!(StartingPoint::of(lab.run()).answer(Some("node:1")).unwrap().trial, None);
 }
 
 #[test]
 fn a_broken_rule_gets_no_forecast_and_is_caught() {
     let text = "1 1\n1 1\n1";
-    let timeouts = ["node:0", "node:2"].map(|id| open(text).run().given_answer(Some(id)).unwrap().trial.unwrap().1);
+    let timeouts = ["node:0", "node:2"].map(|id| StartingPoint::of(open(text).run()).answer(Some(id)).unwrap().trial.unwrap().1);
     let mut lab = lab_at(Plan { mutants: vec!["no_up_to_date_check".into()], ..read(text).unwrap() }, 0);
-    assert_eq!(lab.run().given_answer(None), None);
+    assert_eq!(StartingPoint::of(lab.run()).answer(None), None);
     lab.act(Action::Crash(NodeId(2))).unwrap();
     lab.act(timeouts[0].clone()).unwrap();
     seek(&mut lab, 300_000);
@@ -254,7 +260,7 @@ fn text_is_read_as_people_type_it() {
     ] {
         assert_eq!(read(text).expect(text), expected, "{text}");
     }
-    assert_eq!(open("S0 1\nS1 2").run().given().unwrap().text.unwrap(), "Server 0: 1\nServer 1: 2");
+    assert_eq!(StartingPoint::of(open("S0 1\nS1 2").run()).form().unwrap().text.unwrap(), "Server 0: 1\nServer 1: 2");
 }
 
 #[test]
@@ -387,7 +393,7 @@ fn the_form_a_saved_file_and_a_made_lesson_keep_logs_and_names() {
     for text in [EXAMPLE, SEVEN, "S0 1\nS1 -\nS2 1", "S1: [123]\nS2: [123]\nS3: 120"] {
         let plan = read(text).unwrap();
         let mut lab = open(text);
-        assert_eq!(read(&lab.run().given().unwrap().text.unwrap()).unwrap(), plan);
+        assert_eq!(read(&StartingPoint::of(lab.run()).form().unwrap().text.unwrap()).unwrap(), plan);
         let saved = write::run(&plan, None, 1_000_000).unwrap();
         assert!(saved.contains(", log = [1") && !saved.contains("design"), "{saved}");
         assert_eq!(from_toml(&saved).plan, plan);
@@ -402,7 +408,7 @@ fn the_form_a_saved_file_and_a_made_lesson_keep_logs_and_names() {
 
 #[test]
 fn a_smaller_playground_keeps_the_first_logs() {
-    let plan = open(EXAMPLE).run().playground_plan_with("size", 0).unwrap();
+    let plan = OpenPlayground::of(open(EXAMPLE).run()).plan_with("size", 0).unwrap();
     assert_eq!(logs_of(&lab_at(plan, 0)), logs_of(&open(EXAMPLE))[..3]);
 }
 
@@ -412,7 +418,7 @@ fn hidden_answers_leave_only_the_logs() {
     lab.hide_answers(true);
     let scene = picture(&lab, 1);
     assert!(texts(&scene).iter().all(|text| text.len() <= 2));
-    let all = format!("{scene:?} {:?}", lab.run().given_answer(None)).to_lowercase();
+    let all = format!("{scene:?} {:?}", StartingPoint::of(lab.run()).answer(None)).to_lowercase();
     assert!(["vote", "safe", "of 5", "s3 can"].iter().all(|word| !all.contains(word)));
 }
 

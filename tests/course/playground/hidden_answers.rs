@@ -9,6 +9,8 @@ use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::palette::Theme;
 use netsplit_drawing::svg::to_svg;
 use netsplit_judge::Model;
+use netsplit_lab::given::StartingPoint;
+use netsplit_lab::inspect::time_bar::TimeBar;
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::write;
 use netsplit_share::{SavedRun, link_text};
@@ -65,7 +67,7 @@ fn a_hidden_violation_neither_pauses_playback_nor_marks_the_time_bar() {
             lab.tick(50.0, &mut |_| false);
         }
         assert_eq!(lab.cursor().playing, hidden);
-        assert_eq!(lab.run().time_bar().marks.iter().any(|mark| mark.shape == "violation"), !hidden);
+        assert_eq!(TimeBar::of(lab.run()).row().marks.iter().any(|mark| mark.shape == "violation"), !hidden);
     }
 }
 
@@ -74,7 +76,7 @@ fn a_run_names_the_views_that_can_hide_their_answers() {
     assert_eq!(lab_of(plan_of("raft/play")).stage().question_views(), ["history"]);
     assert_eq!(lab_of(plan_of("clock/play")).stage().question_views(), ["clocks"]);
     let raft = lab_of(plan_of("raft/play"));
-    let given = raft.run().given_plan(raft.run().given().unwrap().example).unwrap();
+    let given = StartingPoint::of(raft.run()).plan_from(StartingPoint::of(raft.run()).form().unwrap().example).unwrap();
     assert_eq!(lab_of(given).stage().question_views()[0], "log");
 }
 
@@ -97,7 +99,8 @@ fn the_command_line_draws_only_the_question_of_a_link_or_file_that_hides_its_ans
     };
     for id in ["raft/play", "clock/play"] {
         let playground = lab_of(plan_of(id));
-        let plan = playground.run().given_plan(playground.run().given().unwrap().example).unwrap();
+        let plan =
+            StartingPoint::of(playground.run()).plan_from(StartingPoint::of(playground.run()).form().unwrap().example).unwrap();
 
         let link = link_text::write(&lab_of(plan.clone()).run_mut().link(None)).unwrap();
         let question = draw(&["--link", &format!("https://course.example/?lang=en&answers=0{link}")], "");

@@ -113,7 +113,7 @@ fn check_claims(lab: &mut Playback, moment: &KeyMoment, case: &str) -> usize {
     lab.seek_event(moment.events.start);
     lab.work(&mut |_| false);
     let before = statuses(lab, moment.subject());
-    let had_cuts = !lab.run().cuts().is_empty();
+    let had_cuts = !lab.run().inspector().cuts().is_empty();
     go_to(lab, moment.shown);
     let after = statuses(lab, moment.subject());
     let mut claims = 0;
@@ -143,12 +143,15 @@ fn check_claims(lab: &mut Playback, moment: &KeyMoment, case: &str) -> usize {
         claims += 1;
     }
     if sentence.contains("partition heals") {
-        assert!(had_cuts && lab.run().cuts().is_empty(), "{case}");
+        assert!(had_cuts && lab.run().inspector().cuts().is_empty(), "{case}");
         claims += 1;
     }
     if sentence.contains("Everything is repaired") {
         let run = lab.run().session().run();
-        assert!(run.nodes().iter().all(|node| node.status == NodeStatus::Running) && lab.run().cuts().is_empty(), "{case}");
+        assert!(
+            run.nodes().iter().all(|node| node.status == NodeStatus::Running) && lab.run().inspector().cuts().is_empty(),
+            "{case}"
+        );
         assert!(switches(lab).iter().all(|switch| !switch.on), "{case}");
         claims += 1;
     }

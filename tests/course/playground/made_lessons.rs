@@ -6,6 +6,7 @@ use crate::support::lab::{lab_at, lab_of, seek, session_of};
 use crate::support::scenarios::{built_in, from_toml, plan_of, plan_with_steps};
 use netsplit_base::random::{Purpose, Sequence};
 use netsplit_base::{NodeId, RunSide};
+use netsplit_lab::inspect::availability::Availability;
 use netsplit_lab::playback::Playback;
 use netsplit_lab::rows::LessonForm;
 use netsplit_lab::verification::{VerifyOptions, verify_file};
@@ -79,11 +80,15 @@ fn assert_becomes_lesson(mut author: Playback, case: &str) {
     seek(&mut author, ending.at_us);
     seek(&mut reader, ending.at_us);
     assert_eq!(reader.run().session().fingerprint(), author.run().session().fingerprint(), "{case}\n{file}");
-    assert_eq!(reader.run().service(RunSide::First), author.run().service(RunSide::First), "{case}");
+    assert_eq!(
+        Availability::of(reader.run()).service(RunSide::First),
+        Availability::of(author.run()).service(RunSide::First),
+        "{case}"
+    );
 
     let start_us = made.stops[0].at_us;
-    let kept = reader.run().outages(RunSide::First, start_us, ending.at_us);
-    for outage in author.run().outages(RunSide::First, start_us, ending.at_us) {
+    let kept = Availability::of(reader.run()).outages(RunSide::First, start_us, ending.at_us);
+    for outage in Availability::of(author.run()).outages(RunSide::First, start_us, ending.at_us) {
         let span = outage.from_us..=outage.to_us.unwrap_or(u64::MAX);
         assert!(made.stops.iter().any(|stop| span.contains(&stop.at_us)), "{case}: {outage:?}\n{file}");
         assert!(kept.iter().any(|it| it.from_us == outage.from_us), "{case}: {outage:?} in {kept:?}");
@@ -236,7 +241,8 @@ fn the_lesson_stops_where_playback_dwelt_and_names_the_outage() {
     for (event, callout) in &dwelt {
         assert!(made.stops.iter().any(|stop| stop.event == *event && stop.caption.ends_with(callout)), "{callout} {made:?}");
     }
-    let outage = format!("No writes for {}", lab.run().outages(RunSide::First, start_us, u64::MAX)[0].labels[1]);
+    let outage =
+        format!("No writes for {}", Availability::of(lab.run()).outages(RunSide::First, start_us, u64::MAX)[0].labels[1]);
     assert!(made.expected.starts_with(&outage), "{made:?}");
     assert!(follow(&made.file).story().unwrap().ending.unwrap().measured.starts_with(&outage));
 }
@@ -247,7 +253,7 @@ fn a_caption_without_a_key_moment_has_the_whole_card() {
     lab.act(Action::Crash(NodeId(4))).unwrap();
     seek(&mut lab, 9_000_000);
     let made = lab.make_lesson(&LessonForm::default()).unwrap();
-    let card = lab.run().service(RunSide::First).unwrap();
+    let card = Availability::of(lab.run()).service(RunSide::First).unwrap();
     assert!(card.reason.starts_with("It "), "{}", card.reason);
     assert_eq!(made.stops.last().unwrap().caption, card.text());
 }
@@ -271,7 +277,10 @@ fn a_lesson_on_clocks_has_no_clients_and_tells_both_sides() {
     let made = lab.make_lesson(&LessonForm::default()).unwrap();
     let told = format!("{} {} {:?}", made.question, made.expected, made.stops).to_lowercase();
     assert!(!told.contains("client") && !told.contains("service"), "{told}");
-    assert!(made.stops.last().unwrap().caption.ends_with(&lab.run().service(RunSide::First).unwrap().reason), "{told}");
+    assert!(
+        made.stops.last().unwrap().caption.ends_with(&Availability::of(lab.run()).service(RunSide::First).unwrap().reason),
+        "{told}"
+    );
 }
 
 #[test]

@@ -12,6 +12,7 @@ use netsplit_base::time::{MS, SECOND};
 use netsplit_contract::inspect::FieldValue;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_lab::playback::Playback;
+use netsplit_lab::playground::OpenPlayground;
 use netsplit_lab::press::named_node;
 use netsplit_scenario::predicate;
 use netsplit_scenario::verify::{ends_us, with_steps};
@@ -144,9 +145,15 @@ impl Figure {
     fn playground(id: &str, servers: Option<&str>) -> Figure {
         let mut lab = open(id, None, Lang::En);
         if let Some(servers) = servers {
-            let size = lab.run().playground().expect(id).controls.into_iter().find(|control| control.id == "size").expect(id);
+            let size = OpenPlayground::of(lab.run())
+                .row()
+                .expect(id)
+                .controls
+                .into_iter()
+                .find(|control| control.id == "size")
+                .expect(id);
             let option = size.options.iter().position(|option| option == servers).expect(servers);
-            lab = open(id, lab.run().playground_plan_with(size.id, option), Lang::En);
+            lab = open(id, OpenPlayground::of(lab.run()).plan_with(size.id, option), Lang::En);
         }
         Figure { id: id.to_owned(), lab }
     }

@@ -5,6 +5,7 @@ use netsplit_base::time::MS;
 use netsplit_contract::inspect::Fill;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::{Dash, Form, Scene};
+use netsplit_lab::inspect::system::SystemGuide;
 use netsplit_lab::playback::{Goals, Playback};
 use netsplit_scenario::{Compiled, file, library};
 use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, Cut, Operation, Selector};
@@ -226,7 +227,7 @@ fn a_fault_on_all_links_is_one_label_in_every_view() {
     for system in ["raft", "lock", "clock", "router", "store", "region", "paxos", "rpc"] {
         let [mut healthy, mut lossy] = [system; 2].map(Player::free);
         lossy.change_all_links(ChannelPatch { loss_ppm: Some(300_000), ..ChannelPatch::default() });
-        for view in healthy.lab.run().system().views {
+        for view in SystemGuide::of(healthy.lab.run()).description().views {
             healthy.view = view.to_string();
             lossy.view = view.to_string();
             let texts = lossy.texts(LAPTOP);

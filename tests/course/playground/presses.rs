@@ -6,6 +6,7 @@ use netsplit_base::random::{Purpose, Sequence};
 use netsplit_lab::moves::MoveOptions;
 use netsplit_lab::narrator::Cue;
 use netsplit_lab::playback::Playback;
+use netsplit_lab::playground::OpenPlayground;
 use netsplit_lab::press::{Context, Intent, Limits, NodeVerb, Pressed};
 use netsplit_scenario::{free_play, library};
 use netsplit_share::link::Attachments;
@@ -150,7 +151,7 @@ fn words_name_nodes_as_people_do() {
     );
     assert_eq!(refusal(&mut lab, "heal", &Context::default()), "cannot-now");
     press(&mut lab, "split S1, client 1");
-    assert!(lab.run().node_counts().cut);
+    assert!(lab.run().inspector().node_counts().cut);
     assert!(matches!(&press(&mut lab, "Put x=7").actions[..], [Action::Request { operation, .. }] if operation.args == [7]));
     assert_eq!(press(&mut lab, "repair").caption, "You repair every fault.");
     assert!(press(&mut lab, "undo").caption.starts_with("Undone: your last 2 actions."));
@@ -251,14 +252,14 @@ fn a_step_acts_only_when_it_is_due() {
 
 #[test]
 fn start_over_takes_back_a_famous_failure_also_in_a_link() {
-    let own = open("lock/play", None, Lang::En).run().playground_plan_with("size", 0).expect("a smaller cluster");
+    let own = OpenPlayground::of(open("lock/play", None, Lang::En).run()).plan_with("size", 0).expect("a smaller cluster");
     let mut lab = open("lock/play", Some(own.clone()), Lang::En);
     let opens = press(&mut lab, "show paused-holder").opens.expect("a famous failure is another run");
     assert_ne!(Plan { interventions: Vec::new(), ..opens.run.plan.clone() }, own);
     let mut famous_failure = open("lock/play", Some(opens.run.plan), Lang::En);
     famous_failure.run_mut().set_origin(opens.origin);
     let mut copy = through_link("lock/play", &mut famous_failure, Lang::De);
-    assert_eq!(copy.run().playground().expect("a playground").famous_failure, Some(("paused-holder", false)));
+    assert_eq!(OpenPlayground::of(copy.run()).row().expect("a playground").famous_failure, Some(("paused-holder", false)));
     let again = press(&mut copy, "start over").opens.expect("another run");
     assert_eq!((again.run.plan, again.origin), (own, None));
 }

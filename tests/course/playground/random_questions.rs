@@ -1,6 +1,7 @@
 //! *Random question*: every seed gives a text that the form accepts, and Raft's logs can really occur.
 
 use crate::support::lab::lab_of;
+use netsplit_lab::given::StartingPoint;
 use netsplit_scenario::library;
 use std::collections::BTreeSet;
 
@@ -11,9 +12,9 @@ fn accepted_texts(system: &str) -> Vec<String> {
     let lab = lab_of(library::empty_cluster(system).expect("the system exists"));
     let mut texts = Vec::new();
     for seed in 0..SEEDS {
-        let text = lab.run().random_given(seed).expect("the system has a form");
-        assert_eq!(lab.run().random_given(seed).as_ref(), Some(&text));
-        assert!(lab.run().given_plan(&text).is_ok(), "seed {seed}: {text}");
+        let text = StartingPoint::of(lab.run()).random_text(seed).expect("the system has a form");
+        assert_eq!(StartingPoint::of(lab.run()).random_text(seed).as_ref(), Some(&text));
+        assert!(StartingPoint::of(lab.run()).plan_from(&text).is_ok(), "seed {seed}: {text}");
         texts.push(text);
     }
     let distinct = BTreeSet::from_iter(&texts).len() as u64;

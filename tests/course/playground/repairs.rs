@@ -3,6 +3,7 @@
 use super::presses::{open, seek};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::system::CheckedWorld;
+use netsplit_lab::inspect::availability::Availability;
 use netsplit_lab::playback::Playback;
 use netsplit_raft::Raft;
 use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cut, DiskAct};
@@ -32,7 +33,7 @@ fn split(side: &[u16]) -> Action {
 }
 
 fn card(lab: &Playback) -> String {
-    lab.run().service(RunSide::First).expect("it has a card").headline
+    Availability::of(lab.run()).service(RunSide::First).expect("it has a card").headline
 }
 
 /// A playground that has lost 90 % of its messages for 15 s.

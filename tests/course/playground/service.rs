@@ -8,7 +8,9 @@ use netsplit_base::random::{Purpose, Sequence};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::{Fill, NodeStatus};
 use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::inspect::availability::Availability;
 use netsplit_lab::playback::{PauseOn, Playback};
+use netsplit_lab::playground::OpenPlayground;
 use netsplit_lab::rows::ServiceState::{Down, Idle, Partial, Up};
 use netsplit_lab::rows::{ServiceRow, ServiceState};
 use netsplit_scenario::library;
@@ -31,7 +33,7 @@ pub(super) fn wait(lab: &mut Playback, for_us: u64) {
 }
 
 fn card(lab: &Playback) -> ServiceRow {
-    lab.run().service(RunSide::First).expect("the system is built in")
+    Availability::of(lab.run()).service(RunSide::First).expect("the system is built in")
 }
 
 pub(super) fn says(lab: &Playback) -> String {
@@ -108,7 +110,7 @@ fn state_by_history(lab: &Playback, from_us: u64) -> Option<ServiceState> {
 
 fn assert_same_on_return(lab: &mut Playback, samples: &[(u64, ServiceRow)], case: &str) {
     for (at_us, card) in samples {
-        let on_bar = lab.run().outages(RunSide::First, *at_us, *at_us).first().map(|outage| outage.state);
+        let on_bar = Availability::of(lab.run()).outages(RunSide::First, *at_us, *at_us).first().map(|outage| outage.state);
         let expected = matches!(card.state, Partial | Down).then_some(card.state);
         assert_eq!(on_bar, expected, "{case} at {at_us}: {card:?}");
         assert!(card.reason.ends_with('.') && !format!("{}{}", card.headline, card.reason).contains('{'), "{case}: {card:?}");
@@ -131,7 +133,7 @@ fn under_random_faults_the_card_agrees_with_the_history_and_the_time_bar() {
             let mut lab = lab_of(plan);
             lab.set_pause_on(PauseOn { violation: false, ..lab.pause_on() });
             let mut samples = sample(&mut lab, period_us(&system));
-            assert_eq!(lab.run().outages(RunSide::First, 0, u64::MAX), [], "{case} is healthy");
+            assert_eq!(Availability::of(lab.run()).outages(RunSide::First, 0, u64::MAX), [], "{case} is healthy");
             assert_eq!(card(&lab).state, Up, "{case}");
             for _ in 0..5 {
                 let from_us = lab.cursor().at_us;
@@ -142,7 +144,7 @@ fn under_random_faults_the_card_agrees_with_the_history_and_the_time_bar() {
                 }
                 samples.extend(sample(&mut lab, period_us(&system)));
                 let state = card(&lab).state;
-                let outages = lab.run().outages(RunSide::First, from_us, u64::MAX);
+                let outages = Availability::of(lab.run()).outages(RunSide::First, from_us, u64::MAX);
                 let is_steady = outages.iter().all(|outage| outage.from_us <= from_us && outage.to_us.is_none());
                 // The history has neither the router's rates nor the events behind an order.
                 let is_in_history = system != "router" && (system != "bus" || state != Partial);
@@ -181,8 +183,11 @@ fn each_run_of_a_pair_has_its_own_card() {
     crash(&mut lab, 0..2);
     wait(&mut lab, 6 * SECOND);
     assert_eq!(says(&lab), "CP: No client is served. Only 1 of 3 replicas is running. A quorum needs 2.");
-    assert_eq!(lab.run().service(RunSide::Second).expect("it exists").headline, "AP: Clients get answers");
-    assert_eq!(lab.run().outages(RunSide::First, 0, u64::MAX)[0].labels, ["CP: no service for 6 s so far", "6 s"]);
+    assert_eq!(Availability::of(lab.run()).service(RunSide::Second).expect("it exists").headline, "AP: Clients get answers");
+    assert_eq!(
+        Availability::of(lab.run()).outages(RunSide::First, 0, u64::MAX)[0].labels,
+        ["CP: no service for 6 s so far", "6 s"]
+    );
 }
 
 #[test]
@@ -237,7 +242,7 @@ fn a_slow_voter_that_no_quorum_needs_is_not_blamed() {
 
 #[test]
 fn slow_voters_are_blamed_by_every_other_kind_of_quorum() {
-    let single_decree = lab_of(plan("paxos/play")).run().playground_plan_with("mode", 0).expect("the option exists");
+    let single_decree = OpenPlayground::of(lab_of(plan("paxos/play")).run()).plan_with("mode", 0).expect("the option exists");
     for (plan, slow, cause) in [
         (plan("lock/play"), 0..3, "Too few nodes can answer"),
         (with(plan("lock/play"), "raft", 1), 0..3, "A quorum's votes take longer"),
@@ -260,7 +265,7 @@ fn a_timeout_during_a_pause_leaves_no_outage_on_the_time_bar() {
     seek(&mut lab, 17_700_000);
     press(&mut lab, "repair");
     wait(&mut lab, 10 * SECOND);
-    assert_eq!(lab.run().outages(RunSide::First, 17_700_000, u64::MAX), []);
+    assert_eq!(Availability::of(lab.run()).outages(RunSide::First, 17_700_000, u64::MAX), []);
 }
 
 #[test]
@@ -292,8 +297,11 @@ fn changing_a_partition_does_not_interrupt_an_outage() {
     let side = vec![leader, NodeId((leader.0 + 1) % 5)];
     lab.act_all(vec![Action::Heal(Vec::new()), Action::Cut(Cut::Islands(vec![side]))]).expect("there is a partition");
     wait(&mut lab, SECOND / 50);
-    let periods: Vec<_> =
-        lab.run().outages(RunSide::First, 0, u64::MAX).iter().map(|outage| (outage.from_us, outage.to_us)).collect();
+    let periods: Vec<_> = Availability::of(lab.run())
+        .outages(RunSide::First, 0, u64::MAX)
+        .iter()
+        .map(|outage| (outage.from_us, outage.to_us))
+        .collect();
     assert_eq!(periods, [(cut_us, None)]);
 }
 

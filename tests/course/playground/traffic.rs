@@ -3,7 +3,10 @@
 use netsplit_base::NodeId;
 use netsplit_base::time::{MS, SECOND};
 use netsplit_contract::inspect::OperationView;
+use netsplit_lab::inspect::settings::RunSettings;
+use netsplit_lab::inspect::time_bar::TimeBar;
 use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::playground::OpenPlayground;
 use netsplit_registry::SYSTEMS;
 use netsplit_scenario::{Compiled, file, library, verify, write};
 use netsplit_share::Link;
@@ -45,16 +48,16 @@ fn free_play(system: &str) -> Plan {
 }
 
 pub(super) fn changed(lab: &Playback, control: &str, option: usize) -> Playback {
-    opened(lab.run().playground_plan_with(control, option).expect(control))
+    opened(OpenPlayground::of(lab.run()).plan_with(control, option).expect(control))
 }
 
 fn chosen(lab: &Playback) -> Vec<Option<usize>> {
-    lab.run().playground().expect("a playground").controls.iter().map(|control| control.chosen).collect()
+    OpenPlayground::of(lab.run()).row().expect("a playground").controls.iter().map(|control| control.chosen).collect()
 }
 
 /// Asserts that a control has this option, and that no other has moved. Only one that imitates a real system sets others too.
 fn assert_only_change(before: &Playback, after: &Playback, index: usize, option: usize) {
-    let row = before.run().playground().expect("a playground");
+    let row = OpenPlayground::of(before.run()).row().expect("a playground");
     let mut expected = chosen(if row.controls[index].id.starts_with("like_") { after } else { before });
     expected[index] = Some(option);
     assert_eq!(chosen(after), expected, "{}", row.system);
@@ -97,7 +100,7 @@ fn every_system_has_a_playground_outside_the_course() {
         assert!(verify(&scenario).expect(system).passed(), "{system}");
         assert!(library::cards().iter().all(|card| card.id != scenario.lesson.id), "{system}");
         let mut lab = playground(system);
-        assert_eq!((lab.story(), lab.run().changes()), (None, Vec::new()), "{system}");
+        assert_eq!((lab.story(), RunSettings::of(lab.run()).changes()), (None, Vec::new()), "{system}");
         assert!(chosen(&lab).len() <= 5 && !chosen(&lab).contains(&None), "{system}");
     }
 }
@@ -107,7 +110,7 @@ fn raft_opens_with_a_leader_and_the_lock_with_a_holder() {
     for system in ["raft", "lock"] {
         let mut lab = playground(system);
         wait(&mut lab, scenario(system).lesson.start_us);
-        assert!(lab.run().time_bar().roles.iter().any(|role| role.to_us.is_none()), "{system}");
+        assert!(TimeBar::of(lab.run()).row().roles.iter().any(|role| role.to_us.is_none()), "{system}");
     }
 }
 
@@ -117,7 +120,7 @@ fn the_lock_is_held_most_of_the_time_in_both_designs() {
         let mut lab = changed(&playground("lock"), "raft", design);
         let end_us = 120 * SECOND;
         wait(&mut lab, end_us);
-        let holders = lab.run().time_bar().roles.into_iter().filter(|role| role.labels[0].starts_with("client"));
+        let holders = TimeBar::of(lab.run()).row().roles.into_iter().filter(|role| role.labels[0].starts_with("client"));
         let held_us: u64 = holders.map(|role| role.to_us.unwrap_or(end_us) - role.from_us).sum();
         assert!(held_us > end_us / 10 * 6, "design {design}: {held_us}");
     }
@@ -190,8 +193,8 @@ fn a_link_and_a_scenario_file_replay_a_changed_playground() {
         let mut again = opened(plan);
         wait(&mut again, 2 * SECOND);
         assert_eq!(again.run().session().fingerprint(), lab.run().session().fingerprint());
-        assert_eq!(again.run().playground(), lab.run().playground());
-        assert_eq!(again.run().playground_plan().expect("a playground").interventions, []);
+        assert_eq!(OpenPlayground::of(again.run()).row(), OpenPlayground::of(lab.run()).row());
+        assert_eq!(OpenPlayground::of(again.run()).plan().expect("a playground").interventions, []);
     }
 }
 
@@ -218,7 +221,7 @@ fn a_file_with_the_setting_is_a_playground_with_its_own_title() {
     let text = "system = 'raft'\ntitle = 'Week 3'\n[plan]\ncluster.servers = 3\nend = '1 s'\nsettings.playground = 1";
     let (_, scenario) = file::read("week.toml", text).expect("it compiles");
     let lab = Playback::of_lesson(session(scenario.plan.clone()), Lang::En, scenario);
-    assert_eq!(lab.run().playground().expect("a playground").title, "Week 3");
+    assert_eq!(OpenPlayground::of(lab.run()).row().expect("a playground").title, "Week 3");
 }
 
 #[test]
@@ -241,7 +244,7 @@ fn time_goes_on_while_every_node_is_down() {
 /// The combinations of all options of each choice with both ends of each stepper and slider.
 fn combinations(system: &str) -> Vec<Playback> {
     let mut labs = vec![playground(system)];
-    for (index, control) in labs[0].run().playground().expect(system).controls.iter().enumerate() {
+    for (index, control) in OpenPlayground::of(labs[0].run()).row().expect(system).controls.iter().enumerate() {
         let last = control.options.len() - 1;
         let options: Vec<usize> = if control.kind == "choice" { (0..=last).collect() } else { vec![0, last] };
         for lab in std::mem::take(&mut labs) {
@@ -275,8 +278,8 @@ fn every_combination_of_controls_serves_its_clients() {
 fn free_play_keeps_its_plan_and_takes_every_option() {
     for system in systems() {
         let lab = opened(free_play(system));
-        assert_eq!(lab.run().playground_plan(), Some(free_play(system)));
-        for (index, control) in lab.run().playground().expect(system).controls.iter().enumerate() {
+        assert_eq!(OpenPlayground::of(lab.run()).plan(), Some(free_play(system)));
+        for (index, control) in OpenPlayground::of(lab.run()).row().expect(system).controls.iter().enumerate() {
             for option in 0..control.options.len() {
                 assert_only_change(&lab, &changed(&lab, control.id, option), index, option);
             }
@@ -301,7 +304,7 @@ fn a_lesson_is_no_playground_even_with_its_plan() {
     let plan = scenario("raft").plan;
     let mut lab = Playback::of_lesson(session(plan.clone()), Lang::En, Compiled { plan, lesson });
     assert!(lab.story().is_some());
-    assert_eq!((lab.run().playground(), lab.run().playground_plan()), (None, None));
+    assert_eq!((OpenPlayground::of(lab.run()).row(), OpenPlayground::of(lab.run()).plan()), (None, None));
 }
 
 /// The router's hour has millions of events, so only the benchmark plays it.

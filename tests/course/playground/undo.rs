@@ -5,6 +5,7 @@ use crate::support::cases::{case_count, one_in};
 use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence};
 use netsplit_lab::playback::Playback;
+use netsplit_lab::playground::OpenPlayground;
 use netsplit_lab::press::{Context, Intent};
 use netsplit_lab::rows::FamousFailurePhase;
 use netsplit_sim::plan::{Action, ClockAct};
@@ -56,7 +57,7 @@ fn a_repair_drops_the_later_faults_of_a_link_and_of_a_fork() {
     for mut lab in [linked, lab] {
         assert!(press(&mut lab, "repair").branched);
         seek(&mut lab, 5_000_000);
-        assert_eq!(lab.run().node_counts().down, 0);
+        assert_eq!(lab.run().inspector().node_counts().down, 0);
     }
 }
 
@@ -71,7 +72,7 @@ fn a_repair_drops_the_later_faults_of_a_lessons_link() {
     let mut linked = through_link("raft/leader-crash", &mut lab, Lang::En);
     assert!(press(&mut linked, "repair").branched);
     seek(&mut linked, 5_000_000);
-    assert_eq!(linked.run().node_counts().down, 0);
+    assert_eq!(linked.run().inspector().node_counts().down, 0);
 }
 
 #[test]
@@ -163,7 +164,7 @@ fn a_famous_failure_has_its_result_only_from_its_last_frame_on_and_with_all_its_
     };
     for id in playgrounds() {
         let mut playground = open(&id, None, Lang::En);
-        for famous_failure in one_in(3, playground.run().playground().expect("a playground").famous_failures) {
+        for famous_failure in one_in(3, OpenPlayground::of(playground.run()).row().expect("a playground").famous_failures) {
             let shown = press(&mut playground, &format!("show {}", famous_failure.id)).famous_failure.expect("a famous failure");
             let case = format!("{id}, {}", famous_failure.id);
             let mut lab = open(&id, Some(shown.plan), Lang::En);

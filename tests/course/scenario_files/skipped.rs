@@ -3,6 +3,7 @@
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_lab::file_notices::Origin;
+use netsplit_lab::inspect::settings::RunSettings;
 use netsplit_lab::playback::{Goals, Playback};
 use netsplit_lab::verified_runs::VerifiedRuns;
 use netsplit_scenario::{Compiled, compile, file, library, verify};
@@ -32,7 +33,7 @@ fn session(plan: Plan) -> Session {
 fn notices(system: &str, rest: &str) -> Vec<String> {
     let scenario = scenario(system, rest);
     let lab = Playback::of_lesson(session(scenario.plan.clone()), Lang::En, scenario);
-    lab.run().all_notices().into_iter().map(|row| format!("{}: {}", row.path, row.text)).collect()
+    RunSettings::of(lab.run()).all_notices().into_iter().map(|row| format!("{}: {}", row.path, row.text)).collect()
 }
 
 /// These actions, all at 1 s.

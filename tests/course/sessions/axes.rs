@@ -6,6 +6,7 @@ use crate::support::scenarios::{built_in, plan_of};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_lab::moves::MoveOptions;
 use netsplit_lab::playback::Playback;
+use netsplit_lab::stage::axis::LessonAxis;
 use netsplit_registry::SYSTEMS;
 use netsplit_toolkit::Axis;
 
@@ -64,7 +65,7 @@ fn a_lesson_shares_its_axis_and_holds_it_still_during_a_move() {
     for (id, view) in LESSONS {
         let case = format!("{id}, {view}");
         let mut lab = completed(&built_in(id));
-        let (from_us, to_us) = lab.stage().lesson_span(view).expect(&case);
+        let (from_us, to_us) = LessonAxis::of(&lab.stage()).span(view).expect(&case);
         let span = (from_us as f64, to_us as f64);
         assert_covers(&knots(&lab, view, None), span, &case);
         let held = assert_covers(&knots(&lab, view, Some(span)), span, &case);

@@ -126,10 +126,10 @@ fn an_action_applies_to_both_branches_and_forks_in_the_past() {
     seek_both(&mut lab, 1_500_000);
     let acted = lab.comparison().act_in_both(vec![Action::Crash(NodeId(1))]).expect("it is near");
     assert!(acted.here.is_ok_and(|done| done[0].branched) && acted.there.is_ok_and(|done| done[0].branched));
-    assert_eq!(lab.run().branches().len(), 4, "both old futures are kept");
+    assert_eq!(lab.run().branch_list().all().len(), 4, "both old futures are kept");
     let compared = lab.comparison().row().expect("still");
     assert_eq!((lab.cursor().branch, compared.branch), (2, 3));
-    let down = |lab: &mut Playback| lab.run().node_counts().down;
+    let down = |lab: &mut Playback| lab.run().inspector().node_counts().down;
     assert_eq!((down(&mut lab), lab.comparison().on_other(down)), (1, Some(2)));
     // Now both are at their ends.
     let acted = lab.comparison().act_in_both(vec![Action::Crash(NodeId(2))]).expect("it is near");
@@ -154,13 +154,13 @@ fn one_far_behind() -> Playback {
 #[test]
 fn actions_are_refused_until_the_other_branch_has_caught_up_in_slices() {
     let mut lab = one_far_behind();
-    let before = (lab.cursor().event, lab.run().branches(), lab.run().session().fingerprint());
+    let before = (lab.cursor().event, lab.run().branch_list().all(), lab.run().session().fingerprint());
     let refused = lab.comparison().act_in_both(vec![Action::Crash(NodeId(1))]).map(|_| ());
     assert_eq!(refused, Err(timeline::Error::Behind));
     let far = lab.comparison().row().expect("still");
     assert!(!far.there && far.at_us > 2_000_000 && far.at_us < 600_000_000, "some of the way: {}", far.at_us);
     assert_eq!((lab.cursor().event, lab.run().session().fingerprint()), (before.0, before.2));
-    assert_eq!(lab.run().branches().len(), before.1.len(), "nothing was done");
+    assert_eq!(lab.run().branch_list().all().len(), before.1.len(), "nothing was done");
     assert!(lab.cursor().busy, "ticks take it there");
     lab.tick(0.0, &mut |_| true);
     let further = lab.comparison().row().expect("still");
@@ -183,7 +183,7 @@ fn undo_in_a_comparison_applies_to_both_branches() {
     settle(&mut lab);
     let now = lab.cursor().at_us;
     assert_eq!(there(&mut lab).1, now);
-    let down = |lab: &mut Playback| lab.run().node_counts().down;
+    let down = |lab: &mut Playback| lab.run().inspector().node_counts().down;
     assert_eq!((down(&mut lab), lab.comparison().on_other(down)), (0, Some(1)), "S1 is down there, S2 on none");
 
     let mut far = one_far_behind();
@@ -194,7 +194,7 @@ fn undo_in_a_comparison_applies_to_both_branches() {
 #[test]
 fn grouped_actions_are_undone_together_on_each_branch_and_its_forks() {
     let crash = |n| Action::Crash(NodeId(n));
-    let down = |lab: &mut Playback| lab.run().node_counts().down;
+    let down = |lab: &mut Playback| lab.run().inspector().node_counts().down;
     let mut lab = lab_of(plan(7));
     seek_both(&mut lab, 1_000_000);
     lab.act_all(vec![crash(0), crash(1)]).expect("they run");
@@ -229,7 +229,7 @@ fn an_action_refused_on_one_branch_still_applies_to_the_other() {
     assert!(acted.here.is_ok() && acted.there.is_err(), "there it is down");
     let acted = lab.comparison().act_in_both(vec![Action::Crash(NodeId(0))]).expect("it is near");
     assert!(acted.here.is_err() && acted.there.is_err());
-    lab.switch_branch(lab.run().branches()[1].id).expect("it exists");
+    lab.switch_branch(lab.run().branch_list().all()[1].id).expect("it exists");
     assert_eq!(lab.comparison().row().map(|row| row.branch), Some(2), "the two have changed places");
     let acted = lab.comparison().act_in_both(vec![Action::Restart { node: NodeId(0), empty: false }]).expect("it is near");
     assert!(acted.here.is_ok() && acted.there.is_ok());
@@ -326,16 +326,16 @@ fn a_glance_shows_the_end_of_a_branch_and_leaves_everything_as_it_was() {
     seek_both(&mut lab, 1_234_567);
     lab.comparison().set(Some(1)).expect("it exists");
     settle(&mut lab);
-    let before = (lab.cursor(), lab.run().session().fingerprint(), there(&mut lab), lab.run().branches());
+    let before = (lab.cursor(), lab.run().session().fingerprint(), there(&mut lab), lab.run().branch_list().all());
     let look = |lab: &mut Playback| {
-        (lab.cursor().at_us, lab.run().node_counts().down, lab.scene("cluster", &ViewOptions::sized(192.0, 120.0)))
+        (lab.cursor().at_us, lab.run().inspector().node_counts().down, lab.scene("cluster", &ViewOptions::sized(192.0, 120.0)))
     };
     let (at_us, down, picture) = lab.comparison().glance(1, look).expect("it exists");
     assert_eq!((at_us, down), (1_800_000, 1));
     assert!(picture.is_some_and(|scene| !scene.shapes.is_empty()));
-    assert_eq!(lab.comparison().glance(0, |lab| lab.run().node_counts().down), Ok(0));
+    assert_eq!(lab.comparison().glance(0, |lab| lab.run().inspector().node_counts().down), Ok(0));
     assert!(lab.comparison().glance(9, |_| ()).is_err());
-    assert_eq!((lab.cursor(), lab.run().session().fingerprint(), there(&mut lab), lab.run().branches()), before);
+    assert_eq!((lab.cursor(), lab.run().session().fingerprint(), there(&mut lab), lab.run().branch_list().all()), before);
 }
 
 #[test]
@@ -350,7 +350,7 @@ fn a_branch_round_trips_through_a_link() {
         let before = lab.run().session().fingerprint();
         let branch = graft(&mut lab, script.clone(), Some("sent".to_owned())).expect("the same run");
         assert_eq!(lab.run().session().fingerprint(), before, "the cursor stays");
-        assert_eq!(lab.run().branches()[1].name, "sent");
+        assert_eq!(lab.run().branch_list().all()[1].name, "sent");
         lab.comparison().set(Some(branch)).expect("it exists");
         seek_both(&mut lab, 1_700_000);
         assert_eq!(there(&mut lab).0, expected);
@@ -372,7 +372,7 @@ fn a_branch_from_a_link_shares_the_actions_common_to_both() {
     let mut lab = lab_of(ours);
     seek_both(&mut lab, 1_700_000);
     let branch = graft(&mut lab, script, None).expect("the same run");
-    let row = lab.run().branches().pop().expect("it is there");
+    let row = lab.run().branch_list().all().pop().expect("it is there");
     assert_eq!((row.id, row.from_us, row.interventions.len()), (branch, 900_000, 2), "they part where the second was done");
     lab.comparison().set(Some(branch)).expect("it exists");
     settle(&mut lab);
@@ -383,7 +383,7 @@ fn a_branch_from_a_link_shares_the_actions_common_to_both() {
 fn the_shared_prefix_of_a_fork_belongs_to_its_parent() {
     let mut lab = two_branches();
     lab.switch_branch(1).expect("it exists");
-    let from = lab.run().branches()[1].from_event;
+    let from = lab.run().branch_list().all()[1].from_event;
     assert!(from > 0);
     let owners = [0, 1, from, from + 1].map(|events| lab.run().session().owner_of(events));
     assert_eq!(owners, [BranchId(0), BranchId(0), BranchId(0), BranchId(1)]);
@@ -434,7 +434,7 @@ fn a_branch_that_forks_out_of_bounds_is_refused() {
     let far = Intervention::new(at, 0, Action::Crash(NodeId(0)));
     assert!(graft(&mut lab, vec![far], None).is_err());
     assert_eq!((lab.cursor().event, lab.run().session().fingerprint()), before, "the cursor stays");
-    assert_eq!(lab.run().branches().len(), 1);
+    assert_eq!(lab.run().branch_list().all().len(), 1);
 }
 
 #[test]
@@ -455,7 +455,7 @@ fn calls_in_any_order_are_total() {
     lab.comparison().act_in_both(vec![]).expect("it is near").here.expect("nothing to do is done");
     lab.undo().expect("the request");
     settle(&mut lab);
-    assert_eq!(graft(&mut lab, vec![], None), Ok(lab.run().branches().len() as u32 - 1));
+    assert_eq!(graft(&mut lab, vec![], None), Ok(lab.run().branch_list().all().len() as u32 - 1));
     let mut session = session_of(plan(3));
     assert_eq!(session.follow(1).stop, Some(Stop::Reached));
     assert!(!session.change_places() && session.follows());
@@ -473,7 +473,7 @@ fn branches_with_the_same_name_are_told_apart() {
     lab.undo().expect("S1 was crashed");
     settle(&mut lab);
     lab.run_mut().rename_branch(fork, "original".into()).expect("it exists");
-    let names: Vec<String> = lab.run().branches().into_iter().map(|branch| branch.name).collect();
+    let names: Vec<String> = lab.run().branch_list().all().into_iter().map(|branch| branch.name).collect();
     let expected =
         ["original", "Crash S1 at 1.000 s", "original (2)", "without: Crash S1 at 1.000 s", "without: Crash S1 at 1.000 s (2)"];
     assert_eq!(names, expected);
@@ -492,6 +492,6 @@ fn branches_from_links_keep_their_names() {
     lab.follow(&acted);
     settle(&mut lab);
     graft(&mut lab, original.plan.interventions, original.branch).expect("the same run");
-    let names: Vec<String> = lab.run().branches().into_iter().map(|branch| branch.name).collect();
+    let names: Vec<String> = lab.run().branch_list().all().into_iter().map(|branch| branch.name).collect();
     assert_eq!(names, ["Crash S1 at 1.000 s", "original"]);
 }

@@ -1,6 +1,7 @@
 //! Every system's free play has something to watch and things to try.
 
 use crate::support::lab::session_of;
+use netsplit_lab::inspect::settings::RunSettings;
 use netsplit_lab::playback::{Goals, Playback};
 use netsplit_registry::SYSTEMS;
 use netsplit_scenario::{Compiled, file, library};
@@ -27,7 +28,7 @@ fn free_play_starts_at_once_and_leaves_room_for_the_reader() {
         let (_, Compiled { plan, lesson }) = file::read(id, &read(&format!("src/systems/{id}/lab/free-play.toml"))).expect(id);
         let scripted = plan.workload.operations.len();
         let mut lab = lab(plan, lesson.pace_us_per_ms);
-        assert_eq!(lab.run().changes(), [], "{id} is recognized");
+        assert_eq!(RunSettings::of(lab.run()).changes(), [], "{id} is recognized");
         watch(&mut lab, 1);
         assert!(watch(&mut lab, 2) > 0, "{id}: nothing happens in the next two seconds");
         watch(&mut lab, 12);
@@ -44,7 +45,7 @@ fn free_play_starts_at_once_and_leaves_room_for_the_reader() {
 fn the_clocks_released_free_play_is_still_recognized() {
     let (_, released) = file::read("clock", &read("src/systems/clock/lab/released/free-play.toml")).expect("it compiles");
     assert_eq!(released.plan.workload.operations.len(), 4);
-    assert_eq!(lab(released.plan, 1).run().changes(), []);
+    assert_eq!(RunSettings::of(lab(released.plan, 1).run()).changes(), []);
 }
 
 #[test]
@@ -52,7 +53,7 @@ fn an_empty_cluster_has_no_requests_and_no_changes() {
     for id in SYSTEMS.iter().map(|entry| entry.id) {
         let plan = library::empty_cluster(id).expect(id);
         assert_eq!(plan.workload, Workload::default(), "{id}");
-        assert_eq!(lab(plan, 1).run().changes(), [], "{id}");
+        assert_eq!(RunSettings::of(lab(plan, 1).run()).changes(), [], "{id}");
     }
 }
 

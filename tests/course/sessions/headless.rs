@@ -50,7 +50,7 @@ fn every_playground_answers_goes_down_and_recovers() {
         };
         simulate(&scenario.id, Options::new().clients(2), |cluster| {
             assert_eq!(cluster.ask(request).outcome, "ok");
-            let servers: Vec<_> = cluster.lab().run().nodes().into_iter().filter(|node| !node.client).collect();
+            let servers: Vec<_> = cluster.lab().run().inspector().nodes().into_iter().filter(|node| !node.client).collect();
             for server in &servers {
                 cluster.crash(&server.name);
                 assert_eq!(cluster.field::<String>(&server.name, "status"), "crashed");

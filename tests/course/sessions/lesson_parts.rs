@@ -3,6 +3,7 @@
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::from_toml;
 use netsplit_json::json;
+use netsplit_lab::inspect::settings::RunSettings;
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::verify::{ends_us, with_steps};
 use netsplit_scenario::{Compiled, file, verify, verify_fix, write};
@@ -120,10 +121,10 @@ fn a_switch_that_gives_the_plan_of_the_fix_gives_its_explanation() {
     let fixed = parts(&fast);
     assert_eq!((&fixed["is_fix"], &fixed["paragraphs"][0][0]["text"]), (&json!(true), &json!("Nothing changed.")));
     assert_eq!((&fixed["takeaway"], &fixed["switches"][1]["chosen"]), (&own["takeaway"], &json!(1)));
-    assert!(opened(&scenario, fast.clone()).run().changes().is_empty());
+    assert!(RunSettings::of(opened(&scenario, fast.clone()).run()).changes().is_empty());
 
     let broken = switched(0, 0, fast.clone());
-    assert_eq!((&parts(&broken)["is_fix"], opened(&scenario, broken).run().changes().len()), (&json!(false), 2));
+    assert_eq!((&parts(&broken)["is_fix"], RunSettings::of(opened(&scenario, broken).run()).changes().len()), (&json!(false), 2));
     assert_eq!(switched(1, 0, fast), scenario.plan);
 }
 

@@ -4,6 +4,8 @@ use crate::support::cases::scenario_sample;
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::built_in;
 use netsplit_base::{NodeId, RunSide};
+use netsplit_lab::inspect::settings::RunSettings;
+use netsplit_lab::lesson::measurements::Measurements;
 use netsplit_lab::playback::{PauseOn, Playback};
 use netsplit_registry::SYSTEMS;
 use netsplit_scenario::verify::with_steps;
@@ -182,7 +184,7 @@ fn setting(name: &str, value: i64) -> Setting {
 }
 
 fn changes(scenario: &Compiled, plan: &Plan) -> Vec<String> {
-    opened(scenario, plan).run().changes().into_iter().map(|change| change.text).collect()
+    RunSettings::of(opened(scenario, plan).run()).changes().into_iter().map(|change| change.text).collect()
 }
 
 #[test]
@@ -193,7 +195,7 @@ fn a_cured_storm_ends_with_its_recovery() {
     let mut lab = opened(&scenario, &plan);
     finish(&mut lab);
     assert_eq!(met(&lab)[1..], [None; 3], "there is no storm");
-    let recovered = lab.run().measured().remove(0);
+    let recovered = Measurements::of(lab.run()).sentences().remove(0);
     assert!(recovered.starts_with("The system recovered at"), "{recovered}");
     // The plot counts successes per second: the recovery is in the first of the good seconds that last to the end.
     let seconds: f64 = recovered.split(' ').find_map(|word| word.parse().ok()).expect("a time");
@@ -213,7 +215,7 @@ fn no_lesson_hangs_when_nothing_gets_through() {
         plan.network.default.loss_ppm = 1_000_000;
         let mut lab = opened(&scenario, &plan);
         finish(&mut lab);
-        assert!(lab.run().changes().is_empty(), "{}: the Settings tab cannot do this", entry.id);
+        assert!(RunSettings::of(lab.run()).changes().is_empty(), "{}: the Settings tab cannot do this", entry.id);
     }
 }
 
@@ -247,9 +249,12 @@ fn events_after_the_scenarios_end_are_still_measured() {
     assert!(met(&lab).iter().all(Option::is_some), "{:?}", lab.run().steps().ends());
     assert!(lab.cursor().at_us > scenario.lesson.end_us);
     assert!(
-        lab.run().measured().iter().any(|text| text.starts_with("Virginia") && text.contains("last request after")),
+        Measurements::of(lab.run())
+            .sentences()
+            .iter()
+            .any(|text| text.starts_with("Virginia") && text.contains("last request after")),
         "{:?}",
-        lab.run().measured()
+        Measurements::of(lab.run()).sentences()
     );
 }
 
@@ -271,7 +276,7 @@ fn every_kind_of_changed_setting_is_named() {
     let map = built_in("router/region-down");
     let info = netsplit_toolkit::info("router").expect("a system");
     let lab = opened(&map, &map.plan);
-    let own = lab.run().node_settings()[2][0];
+    let own = RunSettings::of(lab.run()).node_settings()[2][0];
     let usual = info.settings.iter().find(|known| known.name == own).expect("a setting").default;
     for (value, count) in [(usual, 0), (usual + 1, 1)] {
         let mut plan = map.plan.clone();
@@ -293,7 +298,7 @@ fn old_defaults_count_as_no_change_and_the_lesson_ends() {
     for entry in SYSTEMS.iter().filter(|entry| !entry.runs_programs) {
         let scenario = built_in(entry.template);
         let mut lab = opened(&scenario, &as_of(scenario.plan.clone(), 1));
-        assert_eq!(lab.run().changes(), [], "{}", entry.id);
+        assert_eq!(RunSettings::of(lab.run()).changes(), [], "{}", entry.id);
         finish(&mut lab);
     }
 }

@@ -5,8 +5,10 @@ use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::{built_in, plan_of};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::Status;
+use netsplit_lab::inspect::time_bar::TimeBar;
 use netsplit_lab::moves::{MovableRow, MoveOptions, MovedRow, StretchRow, SweepOptions, SweepRow};
 use netsplit_lab::playback::{Goals, PauseOn, Playback};
+use netsplit_lab::stage::axis::LessonAxis;
 use netsplit_registry::SYSTEMS;
 use netsplit_scenario::verify::with_steps;
 use netsplit_scenario::{Compiled, file};
@@ -153,17 +155,23 @@ fn nothing_moves_while_code_waits() {
 fn a_preview_holds_cursor_and_axis_still_and_a_cancel_restores_everything() {
     let mut lab = completed(&built_in(LOCK));
     let state = |lab: &mut Playback| {
-        (lab.cursor(), lab.run().branches(), lab.story(), lab.run().session().fingerprint(), lab.run().time_bar())
+        (
+            lab.cursor(),
+            lab.run().branch_list().all(),
+            lab.story(),
+            lab.run().session().fingerprint(),
+            TimeBar::of(lab.run()).row(),
+        )
     };
-    let (before, axis, ids) = (state(&mut lab), lab.stage().lesson_span("leases"), invited(&lab).ids);
+    let (before, axis, ids) = (state(&mut lab), LessonAxis::of(&lab.stage()).span("leases"), invited(&lab).ids);
     let checkpoints = lab.run().session().memory().checkpoint_count;
     for at_us in [9_500 * MS, 12_900 * MS, 10_500 * MS] {
         shift(&mut lab, &ids, at_us, false);
         assert_eq!(
-            (lab.cursor().at_us, lab.cursor().end_us, lab.stage().lesson_span("leases")),
+            (lab.cursor().at_us, lab.cursor().end_us, LessonAxis::of(&lab.stage()).span("leases")),
             (before.0.at_us, before.0.end_us, axis)
         );
-        assert_eq!((lab.run().branches().len(), invited(&lab).was_us), (2, Some(before.1[0].interventions[1].at_us)));
+        assert_eq!((lab.run().branch_list().all().len(), invited(&lab).was_us), (2, Some(before.1[0].interventions[1].at_us)));
         assert_ne!(lab.run().session().fingerprint(), before.3);
     }
     lab.mover().cancel();
@@ -173,11 +181,11 @@ fn a_preview_holds_cursor_and_axis_still_and_a_cancel_restores_everything() {
 #[test]
 fn an_unfinished_preview_shows_the_previous_run_and_gives_way_to_the_next() {
     let mut lab = completed(&built_in("raft/far-behind"));
-    let (ids, before) = (invited(&lab).ids, (lab.cursor(), lab.run().branches()));
+    let (ids, before) = (invited(&lab).ids, (lab.cursor(), lab.run().branch_list().all()));
     let mut slow =
         lab.mover().begin(&ids, 510 * MS, MoveOptions { is_kept: false, ..MoveOptions::default() }).expect("it can move");
     assert_eq!(lab.mover().work(&mut slow, &mut |_| true), Ok(None));
-    assert_eq!((lab.cursor().event, lab.run().branches()), (before.0.event, before.1));
+    assert_eq!((lab.cursor().event, lab.run().branch_list().all()), (before.0.event, before.1));
     shift(&mut lab, &ids, 700 * MS, false);
     assert_eq!(lab.mover().work(&mut slow, &mut |_| false).map_err(|problem| problem.code), Err("replaced"));
     assert_eq!(invited(&lab).at_us, 700 * MS);
@@ -192,7 +200,7 @@ fn a_kept_move_is_one_branch_with_a_true_ending_a_link_and_an_undo() {
     shift(&mut lab, &resume.ids, 11_500 * MS, false);
     assert!(lab.story().and_then(|story| story.ending).is_some_and(|ending| ending.harm));
     assert!(shift(&mut lab, &resume.ids, 9_500 * MS, true).branched);
-    assert_eq!(lab.run().branches().len(), 2);
+    assert_eq!(lab.run().branch_list().all().len(), 2);
     let story = lab.story().expect("a lesson");
     let ending = story.ending.as_ref().expect("an ending");
     assert_eq!((story.next, ending.harm, ending.as_written, ending.off_path), (NextMove::End, false, false, false));
@@ -205,7 +213,7 @@ fn a_kept_move_is_one_branch_with_a_true_ending_a_link_and_an_undo() {
 
     lab.undo().expect("there is a move");
     lab.work(&mut |_| false);
-    assert_eq!((lab.run().session().fingerprint(), lab.run().branches().len(), invited(&lab)), (original, 2, resume));
+    assert_eq!((lab.run().session().fingerprint(), lab.run().branch_list().all().len(), invited(&lab)), (original, 2, resume));
 }
 
 #[test]
@@ -268,7 +276,7 @@ fn a_late_crash_in_the_opening_keeps_its_caption_switches_and_undo_after_a_reloa
     copy.work(&mut |_| false);
     for lab in [&mut lab, &mut copy] {
         assert!(lab.story().and_then(|story| story.caption).is_some_and(|caption| caption.starts_with("S1 has crashed")));
-        assert!(lab.run().switched(&scenario, 0, 0).is_some());
+        assert!(lab.run().story().switched(&scenario, 0, 0).is_some());
         assert_eq!(Vec::from_iter(lab.moves().movable().into_iter().map(|row| row.ids)), [[0, 1, 2]]);
         lab.undo().expect("there is a crash");
         assert_eq!(lab.run().session().plan().interventions, []);

@@ -3,6 +3,9 @@
 use crate::support::lab::seek;
 use netsplit_base::{Level, NodeId, RunSide};
 use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::inspect::time_bar::TimeBar;
+use netsplit_lab::pair::RunPair;
+use netsplit_lab::pair::tally::Tallies;
 use netsplit_lab::playback::{Goals, PausedBy, Playback};
 use netsplit_scenario::predicate::{Shown, parse_for};
 use netsplit_scenario::{compile, library, schema, verify, verify_twin};
@@ -56,7 +59,11 @@ fn two_runs_are_told_apart_only_by_settings_that_have_an_effect() {
     let about = |mode| {
         let settings = |w| [("mode", mode), ("w", w)].map(|(name, value)| Setting { name: name.into(), value }).to_vec();
         let second = Some(SecondRun { settings: settings(3), ..SecondRun::default() });
-        open(Plan { settings: settings(1), second, ..Plan::new("store", 3, 1) }).run().pair().unwrap().runs.map(|run| run.about)
+        RunPair::of(open(Plan { settings: settings(1), second, ..Plan::new("store", 3, 1) }).run())
+            .row()
+            .unwrap()
+            .runs
+            .map(|run| run.about)
     };
     assert_eq!(about(1), ["Write quorum (W): 1", "Write quorum (W): 3"]);
     assert_eq!(about(0), ["Reads and writes need 2 of 3 replicas."; 2]);
@@ -69,8 +76,8 @@ fn assert_each_equals_its_plan_alone(lab: &mut Playback) {
         lab.run_mut().set_focus(which);
         assert_eq!(lab.run().session().run().run_fingerprint(), alone.run().session().fingerprint(), "{which:?}");
         assert_eq!(
-            (lab.run().nodes(), lab.run().tally(), lab.run().time_bar().roles),
-            (alone.run().nodes(), alone.run().tally(), alone.run().time_bar().roles)
+            (lab.run().inspector().nodes(), Tallies::of(lab.run()).figures(), TimeBar::of(lab.run()).row().roles),
+            (alone.run().inspector().nodes(), Tallies::of(alone.run()).figures(), TimeBar::of(alone.run()).row().roles)
         );
         let events = |lab: &mut Playback, which| -> Vec<_> {
             let end = lab.cursor().event;
@@ -95,7 +102,7 @@ fn each_run_equals_its_plan_alone_after_seeks_and_undo() {
     lab.undo().unwrap();
     lab.settle();
     seek(&mut lab, 3 * SECOND);
-    assert_eq!(RunSide::BOTH.map(|which| lab.with_focus(which, |lab| lab.run().node_counts()).down), [0, 0]);
+    assert_eq!(RunSide::BOTH.map(|which| lab.with_focus(which, |lab| lab.run().inspector().node_counts()).down), [0, 0]);
     assert_each_equals_its_plan_alone(&mut lab);
 }
 
@@ -114,16 +121,16 @@ fn an_action_follows_a_simultaneous_fault_in_both_runs() {
 #[test]
 fn the_first_difference_is_described_and_marked() {
     let mut lab = played();
-    let pair = lab.run().pair().unwrap();
+    let pair = RunPair::of(lab.run()).row().unwrap();
     let difference = pair.difference.unwrap();
     assert_eq!(difference.text, r#"Client 1 sent "put x 2": Run 1 acknowledges it, but in Run 2 the outcome is unknown."#);
-    assert!(lab.run().recent(Level::Story, 100).iter().any(|row| row.text == difference.text));
+    assert!(lab.run().event_log().recent(Level::Story, 100).iter().any(|row| row.text == difference.text));
     assert_eq!(pair.runs.map(|run| [0, 1, 2].map(|n| run.tally[n].value.unwrap())), [[1, 0, 0], [0, 0, 1]]);
     assert_eq!(lab.run().session().part(RunSide::First).tally().median_us, Some(difference.at_us - SECOND));
     let marked =
-        |lab: &Playback| lab.run().time_bar().marks.iter().find(|mark| mark.shape == "difference").map(|mark| mark.at_us);
+        |lab: &Playback| TimeBar::of(lab.run()).row().marks.iter().find(|mark| mark.shape == "difference").map(|mark| mark.at_us);
     seek(&mut lab, SECOND / 2);
-    assert_eq!((lab.run().pair().unwrap().difference, marked(&lab)), (None, Some(difference.at_us)));
+    assert_eq!((RunPair::of(lab.run()).row().unwrap().difference, marked(&lab)), (None, Some(difference.at_us)));
     lab.fork(None);
     assert_eq!(marked(&lab), None);
 
@@ -183,7 +190,7 @@ fn a_violation_in_the_second_run_counts() {
     lab.set_playing(true);
     assert_eq!((0..100).find_map(|_| lab.tick(100.0, &mut |_| false).paused_by), Some(PausedBy::Violation));
     assert_eq!(lab.run().focus(), RunSide::Second);
-    let evidence = lab.run().verdicts().into_iter().find_map(|verdict| verdict.evidence).unwrap();
+    let evidence = lab.run().checks().verdicts().into_iter().find_map(|verdict| verdict.evidence).unwrap();
     assert_eq!(evidence.event_n, Some(lab.cursor().event - 1));
 }
 
@@ -204,7 +211,7 @@ fn a_data_type_that_cp_does_not_have_is_named_and_not_counted_as_refused() {
     let operation = Operation { verb: "add".into(), key: "x".into(), args: vec![5], target: None };
     lab.act(Action::Request { client: NodeId(3), operation }).unwrap();
     seek(&mut lab, 2 * SECOND);
-    let difference = lab.run().pair().unwrap().difference.unwrap().text;
+    let difference = RunPair::of(lab.run()).row().unwrap().difference.unwrap().text;
     assert_eq!(difference, "Client 1 sent \"add 5 to x\": CP does not support that data type, but AP acknowledges it.");
     lab.act(Action::Cut(Cut::Isolate(NodeId(3)))).unwrap();
     lab.act(put()).unwrap();

@@ -8,6 +8,7 @@ use netsplit_base::{Level, NodeId};
 use netsplit_contract::inspect::EntryState;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::{Form, Shape};
+use netsplit_lab::inspect::system::SystemGuide;
 use netsplit_lab::playback::{Goals, JobState, PausedBy, Playback};
 use netsplit_scenario::{When, compile, library};
 use netsplit_sim::plan::{Action, Cluster, Cut, Generator, Operation, Plan};
@@ -56,7 +57,7 @@ fn somebody_leads() -> Predicate {
 }
 
 fn leader(lab: &Playback) -> NodeId {
-    lab.run().nodes().iter().find(|node| node.role.letter == 'L').expect("somebody leads").id
+    lab.run().inspector().nodes().iter().find(|node| node.role.letter == 'L').expect("somebody leads").id
 }
 
 #[test]
@@ -79,7 +80,7 @@ fn a_leader_crash_reports_which_servers_have_its_last_write() {
         };
         let written = entry(&lab, leader);
         lab.act(Action::Crash(leader)).expect("it runs");
-        let sentence = lab.run_mut().latest().expect("it has happened").text;
+        let sentence = lab.run().event_log().latest().expect("it has happened").text;
         // Who has it is who still has it after everybody has crashed. The client does nothing but write.
         (0..5).map(NodeId).filter(|node| *node != leader).for_each(|node| _ = lab.act(Action::Crash(node)).expect("it runs"));
         (0..5).map(NodeId).for_each(|node| _ = lab.act(Action::Restart { node, empty: false }).expect("it is down"));
@@ -121,8 +122,14 @@ fn the_answer_about_acknowledged_writes_waits_until_the_new_leader_has_committed
             done.push(lab.cursor().at_us);
         }
         assert!(lab.run().steps().goal_reached() && done[0] < done[1], "{done:?}");
-        let new =
-            lab.run().nodes().into_iter().find(|node| node.status == "running" && node.role.letter == 'L').expect("a leader").id;
+        let new = lab
+            .run()
+            .inspector()
+            .nodes()
+            .into_iter()
+            .find(|node| node.status == "running" && node.role.letter == 'L')
+            .expect("a leader")
+            .id;
         assert!(committed(&lab, new).starts_with(&acknowledged), "crashed at {crash_us}");
     }
 }
@@ -132,7 +139,7 @@ fn a_request_reports_its_target_and_its_obstacle() {
     let ask = |lab: &mut Playback| {
         let operation = Operation { verb: "put".into(), key: "x".into(), args: vec![1_001], target: Some(NodeId(0)) };
         lab.act(Action::Request { client: NodeId(5), operation }).expect("a client");
-        lab.run_mut().latest().expect("it has happened").text
+        lab.run().event_log().latest().expect("it has happened").text
     };
     let quiet = || {
         let mut lab = watched(Plan { workload: Default::default(), ..plan(7) }, Goals::default());
@@ -225,7 +232,7 @@ fn the_story_is_described_once() {
     let told: Vec<_> = (0..200).filter_map(|_| lab.tick(16.0, &mut |_| false).story).collect();
     assert!(told.iter().any(|row| row.key == "raft.becomes-leader"), "{told:?}");
     assert!(told.windows(2).all(|rows| rows[0].n < rows[1].n));
-    assert_eq!(lab.run().recent(Level::Story, 1).last(), told.last());
+    assert_eq!(lab.run().event_log().recent(Level::Story, 1).last(), told.last());
 }
 
 #[test]
@@ -320,7 +327,7 @@ fn a_replay_pauses_at_a_completed_step() {
     lab.set_pause_on(netsplit_lab::playback::PauseOn { step: true, ..on });
     assert_eq!(frames(&mut lab, 100), Some(PausedBy::Step));
     assert_eq!(lab.run().steps().done(), [true]);
-    assert_eq!(lab.run().nodes().iter().filter(|node| node.role.letter == 'L').count(), 1);
+    assert_eq!(lab.run().inspector().nodes().iter().filter(|node| node.role.letter == 'L').count(), 1);
     assert_eq!(frames(&mut lab, 10), None, "and once only");
 }
 
@@ -329,20 +336,20 @@ fn a_message_becomes_its_delivery_or_its_loss() {
     let mut lab = lab();
     lab.seek_time(900_000);
     finish(&mut lab);
-    let (crashed, messages) = (leader(&lab), lab.run().messages());
-    assert!(messages.iter().all(|message| lab.run().fate(message.id).is_none()), "they are in flight");
+    let (crashed, messages) = (leader(&lab), lab.run().inspector().messages());
+    assert!(messages.iter().all(|message| lab.run().event_log().fate(message.id).is_none()), "they are in flight");
     lab.act(Action::Crash(crashed)).expect("it runs");
     lab.seek_time(1_000_000);
     finish(&mut lab);
     for message in &messages {
-        let fate = lab.run().fate(message.id).expect("no link takes so long");
+        let fate = lab.run().event_log().fate(message.id).expect("no link takes so long");
         let (kind, verb) = if message.to == crashed { ("lost", "lost at") } else { ("delivered", "delivered to") };
         assert_eq!((fate.event.kind, fate.event.item), (kind, Some(message.id)));
         assert!(fate.text.contains(verb) && fate.text.contains(message.kind_name), "{}", fate.text);
     }
     lab.seek_time(900_000);
     finish(&mut lab);
-    assert!(messages.iter().all(|message| lab.run().fate(message.id).is_none()), "the future is not told");
+    assert!(messages.iter().all(|message| lab.run().event_log().fate(message.id).is_none()), "the future is not told");
 }
 
 #[test]
@@ -355,8 +362,9 @@ fn the_first_index_at_which_logs_differ_is_found() {
     for at_us in (200_000..2_400_000).step_by(100_000) {
         lab.seek_time(at_us);
         finish(&mut lab);
-        for node in lab.run().nodes().iter().filter(|node| !node.client) {
-            let first = lab.run().log(node.id, 1, u64::MAX).iter().find(|entry| entry.conflict).map(|entry| entry.index);
+        for node in lab.run().inspector().nodes().iter().filter(|node| !node.client) {
+            let first =
+                lab.run().inspector().log(node.id, 1, u64::MAX).iter().find(|entry| entry.conflict).map(|entry| entry.index);
             assert_eq!(node.log.expect("servers have logs").conflict, first, "{} at {at_us}", node.name);
             found += usize::from(first.is_some());
         }
@@ -421,7 +429,7 @@ fn steps_forth_and_back_end_where_they_began() {
     let step = lab.step_story(u64::MAX);
     finish(&mut lab);
     assert_eq!(lab.job(step), JobState::Ended(Stop::Reached));
-    assert_eq!(lab.run_mut().latest().map(|row| row.level), Some(Level::Story));
+    assert_eq!(lab.run().event_log().latest().map(|row| row.level), Some(Level::Story));
 }
 
 #[test]
@@ -440,7 +448,7 @@ fn a_run_that_goes_on_without_a_story_is_not_called_quiet() {
             slices += 1;
         }
         match lab.job(step) {
-            JobState::Ended(Stop::Reached) => assert_eq!(lab.run_mut().latest().map(|row| row.level), Some(Level::Story)),
+            JobState::Ended(Stop::Reached) => assert_eq!(lab.run().event_log().latest().map(|row| row.level), Some(Level::Story)),
             JobState::Ended(stop) => break stop,
             JobState::Working => {}
         }
@@ -487,7 +495,7 @@ fn acting_in_the_past_forks_and_undo_restores_the_original_branch() {
     let leader = leader(&lab);
     let acted = lab.act(Action::Crash(leader)).expect("it runs");
     assert!(acted.branched);
-    let row = lab.run().event(acted.position).expect("it was executed");
+    let row = lab.run().event_log().row(acted.position).expect("it was executed");
     assert_eq!((row.kind, row.node, row.at_us), ("crashed", Some(leader), 1_000_000));
     assert_eq!(
         lab.act(Action::Crash(leader)).map(|_| ()).map_err(|error| matches!(error, timeline::Error::Refused(_))),
@@ -496,7 +504,7 @@ fn acting_in_the_past_forks_and_undo_restores_the_original_branch() {
     lab.seek_time(2_000_000);
     finish(&mut lab);
     assert_ne!(lab.run().session().fingerprint(), original);
-    let branches = lab.run().branches();
+    let branches = lab.run().branch_list().all();
     assert_eq!((branches.len(), branches[1].interventions.len(), branches[1].current), (2, 1, true));
     assert!(lab.run_mut().divergence(0, acted.branch.0).expect("both exist").is_some());
     lab.undo().expect("there is something to undo");
@@ -516,7 +524,7 @@ fn an_action_on_several_nodes_is_one_undo_step() {
     let two = lab.run().session().fingerprint();
     assert_eq!(lab.act_all(crash(&[1, 2, 9])).expect("one runs").len(), 1, "what cannot be done is left out");
     assert!(lab.act_all(crash(&[0, 1])).is_err(), "and if nothing can, that is said");
-    assert_eq!((lab.run().node_counts().down, lab.run().node_counts().cut), (3, false));
+    assert_eq!((lab.run().inspector().node_counts().down, lab.run().inspector().node_counts().cut), (3, false));
     for expected in [two, before] {
         lab.undo().expect("there is something to undo");
         finish(&mut lab);
@@ -558,7 +566,7 @@ fn a_plan_taken_from_a_lab_gives_the_same_run() {
     let client = NodeId(5);
     let operation = Operation { verb: "put".into(), key: "x".into(), args: vec![1_000_001], target: None };
     lab.act(Action::Request { client, operation }).expect("clients put");
-    let message = lab.run().messages().first().map(|message| message.id);
+    let message = lab.run().inspector().messages().first().map(|message| message.id);
     if let Some(message) = message {
         let act = netsplit_sim::plan::MessageAct::Drop;
         lab.act(Action::Message { message, act }).expect("it is in flight");
@@ -590,7 +598,7 @@ fn every_view_says_which_rule_is_broken() {
             let mut lab = watched(plan, Goals::default());
             lab.seek_time(150_000);
             finish(&mut lab);
-            for view in lab.run().system().views {
+            for view in SystemGuide::of(lab.run()).description().views {
                 assert_eq!(says(&lab, view), wanted, "{id}, {view}");
             }
         }
@@ -609,7 +617,7 @@ fn a_node_before_an_event_is_the_node_that_stepping_there_shows() {
         let mut slices = 0;
         let node = loop {
             slices += 1;
-            if let Some(node) = lab.run().node_before(NodeId(1), &mut before, &mut || true) {
+            if let Some(node) = lab.run().inspector().node_before(NodeId(1), &mut before, &mut || true) {
                 break node;
             }
         };
@@ -618,7 +626,7 @@ fn a_node_before_an_event_is_the_node_that_stepping_there_shows() {
         let mut fresh = self::lab();
         fresh.seek_event(n);
         finish(&mut fresh);
-        assert_eq!(format!("{node:?}"), format!("{:?}", fresh.run().node(NodeId(1))), "before event {n}");
+        assert_eq!(format!("{node:?}"), format!("{:?}", fresh.run().inspector().node(NodeId(1))), "before event {n}");
     }
     assert!(lab.run().session().before(9_000).is_none(), "it has not been played");
 }
@@ -638,7 +646,7 @@ fn every_view_has_a_picture_at_every_width() {
         let mut lab = watched(compiled.plan, Goals::default());
         lab.seek_time(until_us);
         finish(&mut lab);
-        for view in lab.run().system().views {
+        for view in SystemGuide::of(lab.run()).description().views {
             for width in one_in(8, (1..=200).step_by(3)) {
                 for span in [None, Some((0.0, 1.0)), Some((500_000.0, 500_020.0))] {
                     let options = ViewOptions { span, ..ViewOptions::sized(f64::from(width), 64.0) };
@@ -711,11 +719,11 @@ fn a_message_is_said_to_arrive_exactly_if_it_does() {
     let mut seen = Vec::new();
     for at_ms in (1_001..2_000).step_by(20) {
         seek(&mut lab, at_ms * 1_000);
-        seen.extend(lab.run().messages());
+        seen.extend(lab.run().inspector().messages());
     }
     seek(&mut lab, 3_000_000);
     for message in &seen {
-        let fate = lab.run().fate(message.id).expect("it has ended");
+        let fate = lab.run().event_log().fate(message.id).expect("it has ended");
         assert_eq!(message.spoken.contains("arrives at"), !fate.text.contains("lost"), "{}: {}", message.spoken, fate.text);
     }
     for ending in [" s", "will be lost", "will be lost unless a fault is repaired first"] {

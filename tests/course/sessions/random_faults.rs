@@ -120,7 +120,7 @@ fn every_playground_keeps_its_properties_and_ends_repaired() {
         // A client may give up under long faults, which leaves this check undecided. It must still not fail.
         let options = if ["pbft", "hotstuff"].contains(&&*scenario.system) { options.allow("bft-progress") } else { options };
         simulate(&scenario.id, options, |cluster| {
-            let first = cluster.lab().run().nodes().remove(0).name;
+            let first = cluster.lab().run().inspector().nodes().remove(0).name;
             cluster.pause(&first);
             let began_us = cluster.lab().cursor().at_us;
             // Longer times have longer faults, which reach the limits of more systems.

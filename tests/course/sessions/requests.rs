@@ -5,6 +5,7 @@ use crate::support::scenarios::plan_of;
 use netsplit_base::NodeId;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::requests::form::RequestForms;
 use netsplit_sim::plan::{Action, Cut, Intervention, Operation, Plan};
 use netsplit_toolkit::corrections::as_of;
 use netsplit_words::Lang;
@@ -35,7 +36,7 @@ fn partitioned() -> Playback {
 fn send(lab: &mut Playback, client: NodeId, verb: &str, args: &[u64], target: Option<NodeId>) -> String {
     let operation = Operation { verb: verb.into(), key: "x".into(), args: args.to_vec(), target };
     lab.act(Action::Request { client, operation }).expect("a client");
-    lab.run_mut().latest().expect("it has happened").text
+    lab.run().event_log().latest().expect("it has happened").text
 }
 
 /// Plays until the user's request has its result. Returns the captions about it.
@@ -60,7 +61,7 @@ fn label(lab: &Playback, node: NodeId) -> String {
 fn a_request_to_an_unreachable_server_goes_at_once_and_every_change_of_server_is_described() {
     let mut lab = partitioned();
     let backlog = lab.run().session().run().operations_with("pending");
-    let warning = lab.run().route(CLIENT, S1).expect("a route").warning.expect("S1 is cut off");
+    let warning = RequestForms::of(lab.run()).route(CLIENT, S1).expect("a route").warning.expect("S1 is cut off");
     assert!(warning.starts_with("Client 1 cannot reach S1 because of the partition. After a timeout the client tries"));
     assert_eq!(
         send(&mut lab, CLIENT, "put", &[1_001], Some(S1)),
@@ -74,28 +75,31 @@ fn a_request_to_an_unreachable_server_goes_at_once_and_every_change_of_server_is
     let told = captions(&mut lab);
     assert_eq!(told[0], "Client 1 has no result from S1 and sends your request to S2 next.");
     assert_eq!(told[1], "Client 1 has no result from S2 and sends your request to S3 next.");
-    let leader = lab.run().nodes().into_iter().find(|node| node.role.letter == 'L').expect("a leader").name;
+    let leader = lab.run().inspector().nodes().into_iter().find(|node| node.role.letter == 'L').expect("a leader").name;
     let result = format!("put x 1001: done at {leader}, not S1");
     assert_eq!(told.last(), Some(&format!("Client 1 has the result of your request: \"{result}\".")));
     assert!(label(&lab, CLIENT).contains(&result), "{}", label(&lab, CLIENT));
     seek(&mut lab, 6_000_000);
-    assert!(lab.run().verdicts().iter().all(|verdict| verdict.status == "holds"));
+    assert!(lab.run().checks().verdicts().iter().all(|verdict| verdict.status == "holds"));
 }
 
 #[test]
 fn a_write_from_the_minority_side_is_never_acknowledged() {
     let mut lab = partitioned();
-    let route = lab.run().route(CLIENT, S1).expect("a route");
+    let route = RequestForms::of(lab.run()).route(CLIENT, S1).expect("a route");
     assert_eq!(route.other_client, None);
     lab.act_all(route.moves).expect("the client moves");
-    assert_eq!(lab.run().route(CLIENT, S1).expect("a route").warning, None);
-    assert!(lab.run().route(CLIENT, S4).expect("a route").warning.is_some());
-    assert!(lab.run().links().iter().any(|link| (link.from, link.to, link.cut) == (S1, S4, true)), "the servers stay apart");
+    assert_eq!(RequestForms::of(lab.run()).route(CLIENT, S1).expect("a route").warning, None);
+    assert!(RequestForms::of(lab.run()).route(CLIENT, S4).expect("a route").warning.is_some());
+    assert!(
+        lab.run().inspector().links().iter().any(|link| (link.from, link.to, link.cut) == (S1, S4, true)),
+        "the servers stay apart"
+    );
     send(&mut lab, CLIENT, "put", &[1_001], Some(S1));
     let told = captions(&mut lab);
     assert_eq!(told.last().expect("a result"), "Client 1 has the result of your request: \"put x 1001: outcome unknown\".");
 
-    lab.act_all(lab.run().route(CLIENT, S4).expect("a route").moves).expect("the client moves back");
+    lab.act_all(RequestForms::of(lab.run()).route(CLIENT, S4).expect("a route").moves).expect("the client moves back");
     let sent_us = lab.cursor().at_us;
     send(&mut lab, CLIENT, "put", &[1_002], Some(S4));
     assert!(captions(&mut lab).last().expect("a result").contains("put x 1002: done"));
@@ -104,7 +108,7 @@ fn a_write_from_the_minority_side_is_never_acknowledged() {
 
 #[test]
 fn a_route_names_each_obstacle_and_a_client_that_gets_around_it() {
-    let warning = |lab: &Playback, client| lab.run().route(client, S1).expect("a route").warning;
+    let warning = |lab: &Playback, client| RequestForms::of(lab.run()).route(client, S1).expect("a route").warning;
     for (fault, why) in [
         (Action::Crash(S1), "S1 has crashed."),
         (Action::Pause(S1), "S1 is paused"),
@@ -124,9 +128,17 @@ fn a_route_names_each_obstacle_and_a_client_that_gets_around_it() {
         let client = NodeId(lab.run().session().run().cluster().servers);
         lab.act(Action::Cut(Cut::Isolate(client))).expect("it can be done");
         assert!(warning(&lab, client).expect("an obstacle").contains(then), "{id}");
-        assert_eq!(lab.run().route(client, S1).expect("a route").other_client, Some(NodeId(client.0 + 1)), "{id}");
         assert_eq!(
-            [lab.run().route(S1, S1), lab.run().route(client, client), lab.run().route(NodeId(999), S1)],
+            RequestForms::of(lab.run()).route(client, S1).expect("a route").other_client,
+            Some(NodeId(client.0 + 1)),
+            "{id}"
+        );
+        assert_eq!(
+            [
+                RequestForms::of(lab.run()).route(S1, S1),
+                RequestForms::of(lab.run()).route(client, client),
+                RequestForms::of(lab.run()).route(NodeId(999), S1)
+            ],
             [None, None, None]
         );
     }
@@ -185,7 +197,7 @@ fn a_client_blames_only_the_server_that_did_not_answer() {
         let mut lines = Vec::new();
         while lab.cursor().at_us < crash_us + 2_000_000 {
             lab.step();
-            lines.push(lab.run().node(CLIENT).expect("the client").spoken);
+            lines.push(lab.run().inspector().node(CLIENT).expect("the client").spoken);
         }
         assert!(lines.iter().any(|line| line.contains("S1 did not answer; asking S2")), "{crash_us}");
         let blames_another = |line: &&String| line.contains("did not answer") && !line.contains("S1 did not answer");

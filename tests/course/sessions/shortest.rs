@@ -5,6 +5,7 @@ use crate::support::scenarios::plan_of;
 use crate::support::swarm::{self, Spec};
 use netsplit_base::time::SECOND;
 use netsplit_contract::inspect::Status;
+use netsplit_lab::failure::ShortestRow;
 use netsplit_lab::playback::Playback;
 use netsplit_sim::plan::{Intervention, Moment, Plan};
 use netsplit_timeline::Stop;
@@ -74,7 +75,7 @@ fn a_shrunk_run_is_minimal() {
             break row;
         }
     };
-    let said = lab.run().shortest_row(&shortest, short.clone());
+    let said = ShortestRow::new(lab.run(), &shortest, short.clone());
     assert_eq!((said.kept.len(), said.left_out.len()), (best.script.len(), shortest.left_out().len()));
     lab.switch_branch(short.branch).expect("it exists");
     let job = lab.seek_event(short.event);

@@ -7,6 +7,7 @@ use crate::support::scenarios::{built_in, is_walkthrough};
 use netsplit_lab::moves::{MovableRow, MoveOptions, SweepRow};
 use netsplit_lab::playback::Playback;
 use netsplit_lab::rows::SampleRow;
+use netsplit_lab::stage::axis::LessonAxis;
 use netsplit_scenario::{Compiled, library};
 use netsplit_shared_views::rows::EndingRow;
 use netsplit_words::Lang;
@@ -18,7 +19,7 @@ const LONG_EVENTS: u64 = 3_000;
 
 /// The sweep of a flag over the time bar of a lesson at its ending.
 pub(super) fn visible_sweep(lab: &mut Playback, scenario: &Compiled, flag: &MovableRow, samples: u32) -> SweepRow {
-    let to_us = lab.stage().lesson_span(&scenario.lesson.view).map_or(lab.cursor().end_us, |(_, to_us)| to_us);
+    let to_us = LessonAxis::of(&lab.stage()).span(&scenario.lesson.view).map_or(lab.cursor().end_us, |(_, to_us)| to_us);
     sweep(lab, &flag.ids, samples, Some(to_us))
 }
 

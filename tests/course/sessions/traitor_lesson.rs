@@ -59,7 +59,7 @@ fn finish(mut lab: Playback, lies: &[Lie]) -> Ending {
             let summary = row["summary"][0].as_array().into_iter().flatten().filter_map(|it| it["text"].as_str()).collect();
             return Ending { turns, marks: story.marks, as_written: ending.as_written, summary, verdict: ending.verdict };
         }
-        if let Some(turn) = lab.run().turn() {
+        if let Some(turn) = lab.run().inspector().turn() {
             assert!(turn.receivers.iter().all(|to| to.choices.len() == CHOICES.len()), "{turn:?}");
             let told = turn.receivers.iter().zip(lies[turns]).map(|(to, n)| (to.node, to.choices[n].lie.to_owned()));
             act(&mut lab, TraitorAct::Tell(told.collect()));

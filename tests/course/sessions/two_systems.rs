@@ -3,6 +3,9 @@
 use crate::support::lab::seek;
 use netsplit_base::{Level, NodeId, RunSide};
 use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::inspect::system::SystemGuide;
+use netsplit_lab::pair::RunPair;
+use netsplit_lab::pair::tally::Tallies;
 use netsplit_lab::playback::{Goals, Playback};
 use netsplit_scenario::{Compiled, file, verify, write};
 use netsplit_share::{Link, SavedRun};
@@ -52,12 +55,12 @@ fn played(plan: Plan, until_us: u64) -> Playback {
 }
 
 fn figure(lab: &Playback, run: RunSide, id: &str) -> Option<u64> {
-    lab.with_focus(run, |lab| lab.run().tally()).into_iter().find(|figure| figure.id == id).unwrap().value
+    lab.with_focus(run, |lab| Tallies::of(lab.run()).figures()).into_iter().find(|figure| figure.id == id).unwrap().value
 }
 
 /// The sentences of one run, without its name.
 fn sentences(lab: &mut Playback, run: RunSide) -> Vec<String> {
-    let (prefix, end) = (format!("{}: ", lab.run().run_name(run)), lab.cursor().event);
+    let (prefix, end) = (format!("{}: ", lab.run().labels().run_name(run)), lab.cursor().event);
     let own = lab.run_mut().events(0..end).into_iter().filter(|row| row.id.which() == run && row.key != "pair.differs");
     own.map(|row| row.text.strip_prefix(&prefix).unwrap_or(&row.text).to_owned()).collect()
 }
@@ -82,8 +85,8 @@ fn each_run_has_the_events_and_sentences_that_it_has_alone() {
             let mut alone = played(toolkit::alone(&plan, run), 2 * SECOND);
             assert_eq!(pair.run().session().part(run).run_fingerprint(), alone.run().session().fingerprint());
             assert_eq!(sentences(&mut pair, run), sentences(&mut alone, RunSide::First));
-            assert_eq!(pair.with_focus(run, |lab| lab.run().nodes()), alone.run().nodes());
-            assert_eq!(pair.with_focus(run, |lab| lab.run().rules()), alone.run().rules());
+            assert_eq!(pair.with_focus(run, |lab| lab.run().inspector().nodes()), alone.run().inspector().nodes());
+            assert_eq!(pair.with_focus(run, |lab| SystemGuide::of(lab.run()).rules()), SystemGuide::of(alone.run()).rules());
         }
         assert_eq!(pair.stage().summaries().iter().map(|run| &*run.title).collect::<Vec<_>>(), ["Raft", "CP store"]);
     }
@@ -150,7 +153,8 @@ fn a_fault_on_a_kind_of_message_reaches_only_the_system_that_has_it() {
 
         let planned = played(compiled(&text("", &lose(name))).plan, 2 * SECOND);
         let mut acted = played(healthy.run().session().plan(), 1_500_000);
-        let kind = acted.run().system().messages.iter().find(|known| known.name == name).map(|known| known.number);
+        let kind =
+            SystemGuide::of(acted.run()).description().messages.iter().find(|known| known.name == name).map(|known| known.number);
         let set = ChannelPatch { loss_ppm: Some(1_000_000), ..ChannelPatch::default() };
         acted.act(Action::Channel(ChannelRule { select: Selector { kind, ..Selector::default() }, set })).unwrap();
         seek(&mut acted, 2 * SECOND);
@@ -158,9 +162,15 @@ fn a_fault_on_a_kind_of_message_reaches_only_the_system_that_has_it() {
             let other = toolkit::alone(&lab.run().session().plan(), run.other());
             assert!(other.faults.is_empty() && other.interventions.is_empty());
             assert_eq!(losses(&lab).map(|lost| lost > 0), RunSide::BOTH.map(|each| each == run), "{name}");
-            let told =
-                lab.run().recent(Level::Story, 1_000).into_iter().find(|row| row.key == "world.link-changed").unwrap().text;
-            assert!(told.starts_with(&lab.run().run_name(run)) && told.contains(name), "{told}");
+            let told = lab
+                .run()
+                .event_log()
+                .recent(Level::Story, 1_000)
+                .into_iter()
+                .find(|row| row.key == "world.link-changed")
+                .unwrap()
+                .text;
+            assert!(told.starts_with(&lab.run().labels().run_name(run)) && told.contains(name), "{told}");
         }
     }
 }
@@ -187,20 +197,20 @@ fn the_tally_counts_messages_and_time_per_decision() {
     assert_eq!(figure(&lab, RunSide::Second, "messages"), Some(0));
     assert_eq!(figure(&lab, RunSide::Second, "decision-time"), Some(9_000));
 
-    let [first, second] = RunSide::BOTH.map(|run| lab.with_focus(run, |lab| lab.run().tally()));
+    let [first, second] = RunSide::BOTH.map(|run| lab.with_focus(run, |lab| Tallies::of(lab.run()).figures()));
     assert!(first.iter().map(|figure| figure.id).eq(second.iter().map(|figure| figure.id)));
     assert_eq!(RunSide::BOTH.map(|run| figure(&lab, run, "stale-reads")), [None, Some(0)]);
     seek(&mut lab, SECOND / 2);
     seek(&mut lab, 2 * SECOND);
-    assert_eq!(lab.run().tally(), first);
+    assert_eq!(Tallies::of(lab.run()).figures(), first);
 }
 
 #[test]
 fn answers_are_compared_only_while_both_systems_get_the_same_requests() {
     let generated = played(compiled(&text("", "").replace("put = 1", "put = 1, get = 1")).plan, 2 * SECOND);
-    let [first, second] = RunSide::BOTH.map(|run| generated.with_focus(run, |lab| lab.run().operations(100)));
+    let [first, second] = RunSide::BOTH.map(|run| generated.with_focus(run, |lab| lab.run().inspector().operations(100)));
     assert!(first.iter().zip(&second).any(|(a, b)| a.request == b.request && a.response != b.response));
-    assert_eq!(generated.run().pair().unwrap().difference, None);
+    assert_eq!(RunPair::of(generated.run()).row().unwrap().difference, None);
 
     let scripted = r#"operations = [
   { at = "1 s", client = "client 1", ask = "put x 1", of = "S1" },
@@ -209,7 +219,7 @@ fn answers_are_compared_only_while_both_systems_get_the_same_requests() {
 faults = [{ at = "900 ms", do = { cut = { links = ["S1, S2 -> S3"] } } }]"#;
     let mut plan = compiled(&text("", scripted).replace("\"cp\"", "\"ap\"")).plan;
     plan.workload.generator = None;
-    let difference = played(plan, 3 * SECOND).run().pair().unwrap().difference.unwrap();
+    let difference = RunPair::of(played(plan, 3 * SECOND).run()).row().unwrap().difference.unwrap();
     assert_eq!(difference.text, "Client 1 sent \"get x\": Raft answers \"1\", but AP finds no value.");
 }
 
@@ -219,7 +229,9 @@ fn raft_and_multi_paxos_get_the_same_requests_and_need_one_round_trip_for_each()
         text("", "").replace("store", "paxos").replace("\"cp\"", "\"multi\"").replace("put = 1", "put = 1, get = 1, cas = 1");
     let lab = played(compiled(&text).plan, 3 * SECOND);
     let asked = |run| {
-        lab.with_focus(run, |lab| lab.run().operations(100)).into_iter().map(|row| (row.invoked_us, row.request, row.response))
+        lab.with_focus(run, |lab| lab.run().inspector().operations(100))
+            .into_iter()
+            .map(|row| (row.invoked_us, row.request, row.response))
     };
     assert!(asked(RunSide::First).count() > 5 && asked(RunSide::First).eq(asked(RunSide::Second)));
     assert_eq!(RunSide::BOTH.map(|run| figure(&lab, run, "messages")), [Some(4_000); 2]);
@@ -237,7 +249,8 @@ fn a_view_of_one_system_says_that_the_other_lacks_it() {
 
 #[test]
 fn partners_are_the_systems_that_take_the_same_requests() {
-    let titles = |plan: Plan| played(plan, 0).run().partners().into_iter().map(|partner| partner.title).collect::<Vec<_>>();
+    let titles =
+        |plan: Plan| RunPair::of(played(plan, 0).run()).partners().into_iter().map(|partner| partner.title).collect::<Vec<_>>();
     let plan = compiled(&text("", "")).plan;
     let of_raft = titles(plan.alone(RunSide::First));
     assert_eq!(of_raft, ["Multi-Paxos", "PBFT", "HotStuff", "CP store", "AP store", "Two-phase commit"]);

@@ -7,7 +7,10 @@ use netsplit_base::{NodeId, RunSide};
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Form;
+use netsplit_lab::inspect::availability::Availability;
+use netsplit_lab::lesson::walkthrough::Walkthrough;
 use netsplit_lab::playback::{PauseOn, Playback, SPEED_MAX};
+use netsplit_lab::playground::OpenPlayground;
 use netsplit_lab::rows::WalkthroughRow;
 use netsplit_scenario::{Compiled, file, library, verify};
 use netsplit_sim::plan::{Action, Plan};
@@ -48,7 +51,7 @@ fn at_stop(text: &str, stop: usize) -> Playback {
 }
 
 fn place(lab: &Playback) -> WalkthroughRow {
-    lab.run().walkthrough().expect("it is a walkthrough")
+    Walkthrough::of(lab.run()).place().expect("it is a walkthrough")
 }
 
 fn callout(lab: &Playback) -> Option<String> {
@@ -85,7 +88,7 @@ fn next_back_and_a_link_arrive_at_the_same_stops() {
             next(&mut lab);
             assert_eq!(place(&lab), *first);
         }
-        assert_eq!(lab.run().branches().len(), 1);
+        assert_eq!(lab.run().branch_list().all().len(), 1);
         lab.go_to_stop(2).unwrap();
         let link = lab.run_mut().link(None);
         let mut sent = opened(&scenario, link.plan.clone());
@@ -110,14 +113,14 @@ fn a_broken_run_shows_no_stop_and_is_kept_when_the_reader_returns() {
         }
         assert!(lab.go_to_stop(stop).unwrap());
         assert_eq!(place(&lab), before);
-        assert_eq!(lab.run().branches().len(), 2);
+        assert_eq!(lab.run().branch_list().all().len(), 2);
         assert!(lab.go_to_stop(3).unwrap() && lab.run().steps().goal_reached());
     }
 }
 
 /// The playground that *Break it here* opens.
 fn taken_over(scenario: &Compiled, lab: &Playback) -> Playback {
-    let mut playground = opened(scenario, lab.run().plan_from_stop().expect("the system has a playground"));
+    let mut playground = opened(scenario, Walkthrough::of(lab.run()).plan_from_stop().expect("the system has a playground"));
     playground.seek_moment(lab.run().session().cursor().moment);
     playground.work(&mut |_| false);
     playground
@@ -134,9 +137,10 @@ fn every_stop_becomes_a_playground_in_the_same_state() {
             assert!(lab.go_to_stop(stop).unwrap());
             let mut playground = taken_over(&scenario, &lab);
             assert_eq!(playground.run().session().fingerprint(), lab.run().session().fingerprint(), "{name}");
-            assert_eq!(playground.run().playground().and_then(|row| row.from_stop), Some(stop), "{name}");
+            assert_eq!(OpenPlayground::of(playground.run()).row().and_then(|row| row.from_stop), Some(stop), "{name}");
             assert!(
-                playground.run().service(RunSide::First).is_some() && playground.run().board().fault_board(None).is_some(),
+                Availability::of(playground.run()).service(RunSide::First).is_some()
+                    && playground.run().board().fault_board(None).is_some(),
                 "{name}"
             );
             let now = lab.run().session().cursor().moment;

@@ -7,6 +7,7 @@ use netsplit_base::time::{MS, SECOND};
 use netsplit_contract::inspect::Status;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_json::{Value, json};
+use netsplit_lab::inspect::time_bar::TimeBar;
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::exercise::{FailingRun, Grader, Shortener, Untestable};
 use netsplit_scenario::{Compiled, file};
@@ -117,13 +118,13 @@ fn the_lab_shows_too_few_successes_from_the_failed_request_onward_and_never_a_pa
     let mut lab = lab_of(failure(&all).unwrap().plan);
     let worst_at = |lab: &mut Playback, at_us| {
         seek(lab, at_us);
-        lab.run().verdicts().iter().map(|it| it.status).max().unwrap()
+        lab.run().checks().verdicts().iter().map(|it| it.status).max().unwrap()
     };
     assert_eq!([at_us, 9 * SECOND, at_us].map(|us| worst_at(&mut lab, us)), ["unknown", "violated", "violated"]);
     assert!(format!("{:?}", lab.scene("cluster", &ViewOptions::default())).contains("n0 replies too late"));
-    let marks = lab.run().marks().into_iter().filter(|mark| mark.shape == "violation");
+    let marks = TimeBar::of(lab.run()).marks().into_iter().filter(|mark| mark.shape == "violation");
     assert_eq!(Vec::from_iter(marks.map(|mark| (mark.at_us, mark.label))), [(at_us, sentence)]);
-    assert_eq!(Vec::from_iter(lab.run().time_bar().marks.iter().map(|mark| mark.at_us)), [at_us]);
+    assert_eq!(Vec::from_iter(TimeBar::of(lab.run()).row().marks.iter().map(|mark| mark.at_us)), [at_us]);
     assert_eq!(worst_at(&mut lab, at_us - 1), "unknown");
 }
 

@@ -11,6 +11,7 @@ use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::palette::Theme;
 use netsplit_drawing::svg;
 use netsplit_json::{Value, json};
+use netsplit_lab::inspect::time_bar::TimeBar;
 use netsplit_lab::playback::Playback;
 use netsplit_shared_views::sentences::action_title;
 use netsplit_sim::plan::{Action, Cut, MessageAct, Operation, Plan};
@@ -128,7 +129,7 @@ fn a_click_on_a_lost_message_leads_to_its_line_and_moment() {
     assert_eq!(scene.hit(lost.x + lost.width / 2.0, lost.y + lost.height / 2.0), Some(&*lost.id));
     let message = lab.program_message(&lost.id).unwrap();
     assert_eq!((message.line, &*message.body), (Some(6), r#"{"type":"gossip","value":7}"#));
-    let event = lab.run().fate(message.id).unwrap().event;
+    let event = lab.run().event_log().fate(message.id).unwrap().event;
     assert_eq!(event.text, "gossip {value: 7} from n0 cannot reach n2 because the link is cut.");
     assert_eq!(lab.program_message(&format!("event:{}", event.n)).as_ref(), Some(&message));
     seek(&mut lab, 3_000_000);
@@ -136,7 +137,7 @@ fn a_click_on_a_lost_message_leads_to_its_line_and_moment() {
         |selected| lab.scene("cluster", &ViewOptions { selected, ..options.clone() }).unwrap().find(&lost.id).is_some();
     assert!(is_drawn(Some(lost.id.clone())) && !is_drawn(None));
     seek(&mut lab, 0);
-    let mark = lab.run().time_bar().overlay.unwrap().phases.remove(0);
+    let mark = TimeBar::of(lab.run()).row().overlay.unwrap().phases.remove(0);
     assert_eq!((Some(mark.from_us), &*mark.labels[0]), (message.lost_us, "7 is lost"));
     assert_eq!(lab.program_message(&lost.id), Some(message));
     for id in ["", "node:0", "event:0", "event:99999", "edge:0", "message:n0>n1#999", "message:n900>n901#0"] {
@@ -155,7 +156,7 @@ fn no_message_is_blamed_for_a_value_that_a_crash_erased() {
 #[test]
 fn messages_and_their_duplicates_go_by_their_type() {
     let mut plan = broadcast(2);
-    let request = played(&plan, Lang::En, 200).run().messages().remove(0);
+    let request = played(&plan, Lang::En, 200).run().inspector().messages().remove(0);
     assert!(request.spoken.starts_with("broadcast from client 1 to n0"), "{}", request.spoken);
     plan.faults.insert(1, at(200, Action::Message { message: request.id, act: MessageAct::Duplicate }));
     let mut lab = played(&plan, Lang::En, 300);
@@ -173,11 +174,14 @@ fn the_history_has_the_verbs_of_the_workload() {
 #[test]
 fn the_log_and_the_disk_follow_the_cursor() {
     let mut lab = played(&broadcast(3), Lang::En, END_MS);
-    assert_eq!([None, Some("n0"), Some("node:1"), Some("?")].map(|node| lab.run().program_log(node).lines.len()), [12, 12, 0, 0]);
+    assert_eq!(
+        [None, Some("n0"), Some("node:1"), Some("?")].map(|node| lab.run().user_program().log(node).lines.len()),
+        [12, 12, 0, 0]
+    );
     seek(&mut lab, 590_000);
-    let (node, last) = (lab.run().program_node("n0").unwrap(), lab.run().program_log(None).lines.pop().unwrap());
+    let (node, last) = (lab.run().user_program().node("n0").unwrap(), lab.run().user_program().log(None).lines.pop().unwrap());
     assert_eq!((&*last.text, last.line, &*node.shown[0].value, node.disk.as_deref()), ("got 2", Some(4), "[1,2]", Some("[1,2]")));
-    assert_eq!(["client 1", "node:99"].map(|node| lab.run().program_node(node)), [None, None]);
+    assert_eq!(["client 1", "node:99"].map(|node| lab.run().user_program().node(node)), [None, None]);
 }
 
 #[test]
@@ -191,8 +195,9 @@ fn halted_servers_say_why() {
     });
     let plan = plan("echo", 5, 1);
     let lab = played(&plan, Lang::En, 100);
-    let errors = Vec::from_iter(lab.run().program_errors().into_iter().map(|error| (error.kind, error.line, error.nodes.len())));
-    assert_eq!((errors, lab.run().program_log(None).earlier), (vec![("thrown", Some(12), 3), ("time", Some(3), 1)], 50));
+    let errors =
+        Vec::from_iter(lab.run().user_program().errors().into_iter().map(|error| (error.kind, error.line, error.nodes.len())));
+    assert_eq!((errors, lab.run().user_program().log(None).earlier), (vec![("thrown", Some(12), 3), ("time", Some(3), 1)], 50));
     assert_legible("halted", &plan, 100, &["n1, n2 and n3 halt at line 12", "{n} is not a function", "ran too long"]);
 }
 

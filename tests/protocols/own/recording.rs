@@ -10,6 +10,7 @@ use netsplit_contract::inspect::Status;
 use netsplit_contract::program::with_code;
 use netsplit_contract::run::Run;
 use netsplit_json::{Value, json};
+use netsplit_lab::inspect::time_bar::TimeBar;
 use netsplit_lab::playback::Playback;
 use netsplit_own::driver::{Command, Driver, Problem, ProblemKind, SERVERS_MAX, TooLarge};
 use netsplit_share::SavedRun;
@@ -219,12 +220,15 @@ fn a_violation_stands_at_its_evidence_and_stays_while_one_rewinds() {
     plan.workload.generator.as_mut().unwrap().mix[0].0 = "send".to_owned();
     let same_offset: Program = |input, _| vec![reply(input, json!({"offset": 0, "msgs": {}, "offsets": {}}))];
     let mut playback = playback(&drive(&plan, same_offset, 0, 20 * SECOND), 20 * SECOND);
-    let verdicts = playback.run().verdicts();
+    let verdicts = playback.run().checks().verdicts();
     let evidence = verdicts.iter().find_map(|verdict| verdict.evidence.as_ref()).unwrap();
     assert!(evidence.at_us < SECOND && evidence.events.len() == 4, "{evidence:?}");
     seek(&mut playback, 0);
-    assert_eq!((playback.run().time_bar().marks[0].at_us, &playback.run().verdicts()), (evidence.at_us, &verdicts));
-    assert_eq!(playback.run().marks().iter().find(|mark| mark.shape == "violation").unwrap().at_us, evidence.at_us);
+    assert_eq!(
+        (TimeBar::of(playback.run()).row().marks[0].at_us, &playback.run().checks().verdicts()),
+        (evidence.at_us, &verdicts)
+    );
+    assert_eq!(TimeBar::of(playback.run()).marks().iter().find(|mark| mark.shape == "violation").unwrap().at_us, evidence.at_us);
 }
 
 #[test]
@@ -260,8 +264,9 @@ fn a_replay_shows_bodies_and_the_log_up_to_the_cursor() {
     driver.advance(2 * SECOND).unwrap();
     driver.stderr(N0, 3 * SECOND, "last words\r");
     (0..9_000).for_each(|_| driver.stderr(N1, 3 * SECOND, &body));
-    let log =
-        |at: &Playback, node| Vec::from_iter(at.run().program_log(Some(node)).lines.into_iter().rev().map(|line| line.text));
+    let log = |at: &Playback, node| {
+        Vec::from_iter(at.run().user_program().log(Some(node)).lines.into_iter().rev().map(|line| line.text))
+    };
     let end = playback(&driver, 2 * SECOND);
     assert_eq!(log(&playback(&driver, MS), "n0"), ["init"]);
     assert_eq!(log(&end, "n0")[..2], ["last words", "echo"]);

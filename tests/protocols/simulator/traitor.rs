@@ -8,6 +8,7 @@ use netsplit_base::random::{Purpose, Sequence};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::byzantine::TraitorView;
 use netsplit_contract::inspect::{NodeView, Status};
+use netsplit_lab::inspect::time_bar::TimeBar;
 use netsplit_lab::playback::{Goals, Playback};
 use netsplit_scenario::{file, predicate, write};
 use netsplit_share::saved::SavedRun;
@@ -173,7 +174,7 @@ fn a_second_face_has_its_own_timers_and_no_disk() {
     let heartbeat = |node: NodeView| node.timers.iter().find(|timer| timer.name == "heartbeat").expect("a leader").item;
     let (first, second) = (heartbeat(session.run().node(S1).unwrap()), heartbeat(second_face(&session)));
     let lab = Playback::new(session, Lang::En, Goals::default(), 33.0);
-    let pending = |item| lab.run().enabled().into_iter().find(|row| row.item == item).expect("it is pending").text;
+    let pending = |item| lab.run().inspector().enabled().into_iter().find(|row| row.item == item).expect("it is pending").text;
     assert_eq!([first, second].map(pending), ["Trigger S1's heartbeat timer", "Trigger the heartbeat timer of S1's second face"]);
 }
 
@@ -533,7 +534,7 @@ fn the_time_bar_says_what_each_receiver_was_told_if_labels_can_show_it() {
     ] {
         let mut session = pbft(write_by_hand(R0));
         play(&mut session, [tell(R0, &[(REPLICAS[1], "silent"), (REPLICAS[2], lie)])], 0);
-        let marks = Playback::new(session, Lang::En, Goals::default(), 33.0).run().marks();
+        let marks = TimeBar::of(Playback::new(session, Lang::En, Goals::default(), 33.0).run()).marks();
         assert_eq!(marks.last().expect("a mark").label, label);
     }
 }

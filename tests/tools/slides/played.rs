@@ -4,6 +4,8 @@ use crate::support::cases::one_in;
 use crate::support::lab::{lab_of, seek, session_of};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::given::StartingPoint;
+use netsplit_lab::inspect::availability::Availability;
 use netsplit_lab::playback::Playback;
 use netsplit_lab::rows::{Deck, DeckOptions, Slide};
 use netsplit_scenario::famous_failure::{famous_failures, run_famous_failure};
@@ -158,7 +160,7 @@ fn a_crash_is_told_in_the_third_person_and_the_ending_has_its_outage() {
     assert!(deck.slides[1].text.contains("the leader of term 1, crashes"), "{}", deck.slides[1].text);
     let elected = deck.slides.iter().find(|slide| slide.title == "A new leader").expect("a leader is elected");
     assert!(elected.picture.svg.contains("A majority"));
-    let outage = &lab.run().outages(RunSide::First, deck.from_us, deck.to_us)[0];
+    let outage = &Availability::of(lab.run()).outages(RunSide::First, deck.from_us, deck.to_us)[0];
     assert!(deck.slides[deck.count - 1].text.contains(&outage.labels[1]), "{outage:?}");
 }
 
@@ -222,7 +224,7 @@ fn a_lesson_that_the_reader_has_left_is_told_as_a_played_run() {
 
 #[test]
 fn hidden_answers_leave_only_the_question_about_given_logs() {
-    let plan = opened("raft/play").run().given_plan("S1: 1 2\nS2: 1\nS3: 1 1").expect("the logs are valid");
+    let plan = StartingPoint::of(opened("raft/play").run()).plan_from("S1: 1 2\nS2: 1\nS3: 1 1").expect("the logs are valid");
     let mut lab = lab_of(plan);
     assert!(deck_of(&lab).count > 2, "with the answers, the deck shows the election");
     lab.hide_answers(true);

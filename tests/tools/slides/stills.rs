@@ -6,6 +6,11 @@ use netsplit_base::NodeId;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::palette::Theme;
 use netsplit_drawing::svg::to_svg;
+use netsplit_lab::given::StartingPoint;
+use netsplit_lab::inspect::availability::Availability;
+use netsplit_lab::inspect::system::SystemGuide;
+use netsplit_lab::lesson::walkthrough::Walkthrough;
+use netsplit_lab::pair::RunPair;
 use netsplit_lab::playback::Playback;
 use netsplit_lab::rows::DeckOptions;
 use netsplit_lab::stills::{Still, StillCaption};
@@ -59,7 +64,7 @@ fn a_halo_lies_beneath_its_text() {
 #[test]
 fn a_playground_has_its_card_on_white() {
     let mut lab = opened("raft/play", 1_000_000);
-    let service = lab.run().service(lab.run().focus()).unwrap();
+    let service = Availability::of(lab.run()).service(lab.run().focus()).unwrap();
     let picture = still(&mut lab, "cluster");
     for text in [&service.headline, &service.reason] {
         assert!(written(&picture).contains(text) && picture.description.contains(text), "{text}");
@@ -81,7 +86,7 @@ fn a_single_picture_is_cropped_and_a_series_keeps_its_size() {
 fn the_text_of_a_stop_is_drawn_once_or_left_to_the_slide() {
     let mut lab = opened("raft/how-it-works", 0);
     lab.go_to_stop(2).unwrap();
-    let text = lab.run().walkthrough().unwrap().text.unwrap();
+    let text = Walkthrough::of(lab.run()).place().unwrap().text.unwrap();
     assert_eq!(written(&still(&mut lab, "cluster")).matches(&text).count(), 1);
     let picture = slide(&mut lab, "cluster");
     assert!(!written(&picture).contains(&text));
@@ -102,8 +107,11 @@ fn instructions_stay_on_the_page() {
 }
 
 fn given_example(playground: &Playback) -> Playback {
-    let mut lab = lab_at(playground.run().given_plan(playground.run().given().unwrap().example).unwrap(), 0);
-    let start_us = lab.run().given().unwrap().start_us;
+    let mut lab = lab_at(
+        StartingPoint::of(playground.run()).plan_from(StartingPoint::of(playground.run()).form().unwrap().example).unwrap(),
+        0,
+    );
+    let start_us = StartingPoint::of(lab.run()).form().unwrap().start_us;
     seek(&mut lab, start_us);
     lab
 }
@@ -111,8 +119,8 @@ fn given_example(playground: &Playback) -> Playback {
 #[test]
 fn hidden_answers_stay_hidden() {
     let mut lab = given_example(&opened("raft/play", 0));
-    let view = lab.run().given().unwrap().view;
-    let answer = lab.run().given_answer(None).unwrap().headline;
+    let view = StartingPoint::of(lab.run()).form().unwrap().view;
+    let answer = StartingPoint::of(lab.run()).answer(None).unwrap().headline;
     assert!(written(&still(&mut lab, view)).contains(&answer), "{answer}");
     lab.hide_answers(true);
     let question = written(&still(&mut lab, view));
@@ -122,9 +130,9 @@ fn hidden_answers_stay_hidden() {
 
 #[test]
 fn the_key_of_a_diagram_names_its_concurrent_pairs() {
-    let plan = opened("clock/play", 0).run().given_plan("P1: a b\nP2: c d\nb -> d").unwrap();
+    let plan = StartingPoint::of(opened("clock/play", 0).run()).plan_from("P1: a b\nP2: c d\nb -> d").unwrap();
     let mut lab = lab_at(plan, 0);
-    let start_us = lab.run().given().unwrap().start_us;
+    let start_us = StartingPoint::of(lab.run()).form().unwrap().start_us;
     seek(&mut lab, start_us);
     let key = written(&still(&mut lab, "clocks")).replace('\u{a0}', " ");
     assert!(key.contains("The pairs are (a, c) and (b, c).") && !key.contains("Select"), "{key}");
@@ -136,7 +144,7 @@ fn every_view_names_a_lessons_outcome_at_its_ending_and_a_failed_check_later() {
     let ending = lab.story().unwrap().ending.unwrap();
     for (at_us, verdict) in [(ending.at_us, ending.verdict.as_str()), (ending.at_us + 1_000, "checks failed")] {
         seek(&mut lab, at_us);
-        for view in lab.run().system().view_texts {
+        for view in SystemGuide::of(lab.run()).description().view_texts {
             assert!(written(&slide(&mut lab, view.id)).contains(verdict), "{}: {verdict}", view.id);
         }
     }
@@ -155,7 +163,7 @@ fn the_slides_of_a_remedy_show_its_outcome_and_no_violation_beside_its_point() {
 fn a_pair_shows_both_runs() {
     let mut lab = opened("store/one-partition", 0);
     let text = written(&still(&mut lab, "cluster"));
-    for run in lab.run().pair().unwrap().runs {
+    for run in RunPair::of(lab.run()).row().unwrap().runs {
         assert!(text.contains(&run.name), "{text}");
     }
 }

@@ -4,6 +4,7 @@ use crate::support::cases::scenario_sample;
 use crate::support::lab::{seek, session_of};
 use crate::support::scenarios::{built_in, from_toml};
 use netsplit_base::NodeId;
+use netsplit_lab::lesson::walkthrough::Walkthrough;
 use netsplit_lab::playback::Playback;
 use netsplit_lab::rows::{Deck, DeckOptions, LessonForm, Slide};
 use netsplit_scenario::compile::Compiled;
@@ -50,16 +51,16 @@ fn follow(slide: &Slide) -> Playback {
 fn a_walkthrough_has_a_slide_per_stop_whose_link_opens_that_stop() {
     let mut lab = open("raft/step-by-step", Lang::En);
     lab.go_to_stop(17).unwrap();
-    let before = lab.run().walkthrough().unwrap();
+    let before = Walkthrough::of(lab.run()).place().unwrap();
     let deck = deck_of(&lab);
-    assert_eq!(lab.run().walkthrough().unwrap(), before);
+    assert_eq!(Walkthrough::of(lab.run()).place().unwrap(), before);
 
     let (takeaway, stops) = deck.slides.split_last().unwrap();
     assert_eq!(takeaway.title, "Takeaway");
     assert_eq!(stops.len(), before.stops_us.len());
     assert_eq!(stops[1].title, "Followers wait");
     for (stop, slide) in stops.iter().enumerate() {
-        let place = follow(slide).run().walkthrough().unwrap();
+        let place = Walkthrough::of(follow(slide).run()).place().unwrap();
         assert_eq!((place.stop, place.text.as_ref(), &place.views[stop]), (stop, Some(&slide.text), &slide.view));
     }
 }
@@ -119,7 +120,7 @@ fn with_hidden_answers_a_lesson_ends_at_its_prediction() {
 #[test]
 fn another_position_of_a_switch_gets_its_own_explanation_and_no_prediction() {
     let scenario = built_in(LESSON);
-    let plan = open(LESSON, Lang::En).run().switched(&scenario, 0, 1).unwrap().plan();
+    let plan = open(LESSON, Lang::En).run().story().switched(&scenario, 0, 1).unwrap().plan();
     let deck = deck_of(&open_with(scenario, plan, Lang::En));
     assert!(deck.slides[0].text.contains("Changed in this run"));
     assert!(deck.slides.iter().all(|slide| slide.choices.is_empty()));

@@ -95,12 +95,14 @@ fn declarations() -> String {
         shared_views::help { HelpText }
         shared_views::history { CheckRow, Page, Report }
         shared_views::trace_report { FileRow }
-        lab::compare { ComparedRow, DivergenceRow }
+        lab::compare { ComparedRow }
+        lab::branches::divergence { DivergenceRow }
         lab::narrator { StopsRow }
         lab::explore { ExplorableRow }
         lab::failure { ShortestRow }
         lab::press { DueStep, Pressed }
-        lab::pair { Partner, RunSummary }
+        lab::pair::partners { Partner }
+        lab::stage::summary { RunSummary }
         lab::experiment { ExperimentRow }
         lab::moves { MovableRow, MovedRow, SweepRow }
         lab::playback { CursorRow, PacingRow, StoryStepRow, TickRow }

@@ -7,7 +7,12 @@ use netsplit_base::NodeId;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_json::Value;
 use netsplit_judge::Model;
+use netsplit_lab::board::controls::SystemControls;
+use netsplit_lab::inspect::availability::Availability;
+use netsplit_lab::inspect::system::SystemGuide;
+use netsplit_lab::inspect::time_bar::TimeBar;
 use netsplit_lab::playback::{StoryStepRow, TickRow};
+use netsplit_lab::requests::form::RequestForms;
 use netsplit_shared_views::notices::notices;
 use netsplit_sim::plan::{
     Action, ChannelPatch, ChannelRule, ClockAct, ClockPlan, Cluster, Cut, Generator, MessageAct, Plan, Selector,
@@ -137,11 +142,11 @@ fn interventions() -> Vec<Action> {
 fn every_row_of_an_eventful_run_fits_its_declared_type() {
     let mut lab = lab_of(eventful());
     let mut seen = Seen { types: declarations(), count: BTreeMap::new() };
-    seen.check("SystemText", &lab.run().system());
-    seen.check("RulesText", &lab.run().rules());
+    seen.check("SystemText", &SystemGuide::of(lab.run()).description());
+    seen.check("RulesText", &SystemGuide::of(lab.run()).rules());
     let skewed = vec![ClockPlan { node: NodeId(0), wall_offset_us: 1, rate_ppm: 0 }];
     seen.check("NoticeRow", &notices(&Plan { clocks: skewed, ..Plan::new("raft", 3, 1) }, Lang::En)[0]);
-    seen.check("HelpText", &lab.run().help());
+    seen.check("HelpText", &SystemGuide::of(lab.run()).help());
     seen.check("TickResult", &TickRow::default());
     lab.set_playing(true);
     lab.set_speed(500.0);
@@ -151,44 +156,45 @@ fn every_row_of_an_eventful_run_fits_its_declared_type() {
             if tick > 0 && !all_cases() {
                 continue;
             }
-            seen.all("NodeRow", &lab.run().nodes());
-            seen.all("MessageRow", &lab.run().messages());
-            seen.all("GroupRow", &lab.run().groups());
-            seen.all("LinkRow", &lab.run().links());
-            seen.all("CutRow", &lab.run().cuts());
-            seen.all("FaultRow", &lab.run().faults());
-            seen.all("VerdictRow", &lab.run().verdicts());
+            seen.all("NodeRow", &lab.run().inspector().nodes());
+            seen.all("MessageRow", &lab.run().inspector().messages());
+            seen.all("GroupRow", &lab.run().inspector().groups());
+            seen.all("LinkRow", &lab.run().inspector().links());
+            seen.all("CutRow", &lab.run().inspector().cuts());
+            seen.all("FaultRow", &lab.run().inspector().faults());
+            seen.all("VerdictRow", &lab.run().checks().verdicts());
             let history = lab.stage().history(Model::Linearizable);
             seen.check("StandingRow", &history.standing());
             seen.check("HistoryReport", &history.report());
             seen.check("HistoryPage", &history.page(Default::default(), &ViewOptions::sized(400.0, 200.0)));
-            seen.all("EnabledRow", &lab.run().enabled());
+            seen.all("EnabledRow", &lab.run().inspector().enabled());
         }
-        if let (Action::ResetChannels, Some(message)) = (&action, lab.run().messages().first()) {
+        if let (Action::ResetChannels, Some(message)) = (&action, lab.run().inspector().messages().first()) {
             action = Action::Message { message: message.id, act: MessageAct::Delay(5) };
         }
         seen.check("Action", &action);
         let _ = lab.act(action);
         seen.check("Cursor", &lab.cursor());
         seen.all("QuickAction", &lab.run().board().quick_actions());
-        seen.check("NodeCounts", &lab.run().node_counts());
+        seen.check("NodeCounts", &lab.run().inspector().node_counts());
         seen.check("LogPart", &lab.stage().log_part(&ViewOptions::sized(720.0, 460.0)));
     }
-    let fates: Vec<_> = lab.run_mut().events(0..u64::MAX).iter().filter_map(|row| lab.run().fate(row.item?)).collect();
+    let fates: Vec<_> =
+        lab.run_mut().events(0..u64::MAX).iter().filter_map(|row| lab.run().event_log().fate(row.item?)).collect();
     seen.all("Fate", &Vec::from_iter(one_in(23, fates)));
-    seen.all("EntryRow", &lab.run().log(NodeId(0), 0, u64::MAX));
-    seen.check("Service", &lab.run().service(lab.run().focus()));
+    seen.all("EntryRow", &lab.run().inspector().log(NodeId(0), 0, u64::MAX));
+    seen.check("Service", &Availability::of(lab.run()).service(lab.run().focus()));
     seen.all("EventRow", &Vec::from_iter(one_in(23, lab.run_mut().events(0..u64::MAX))));
-    seen.check("TimeBar", &lab.run().time_bar());
-    seen.all("Mark", &lab.run().marks());
-    seen.all("OperationRow", &lab.run().operations(usize::MAX));
+    seen.check("TimeBar", &TimeBar::of(lab.run()).row());
+    seen.all("Mark", &TimeBar::of(lab.run()).marks());
+    seen.all("OperationRow", &lab.run().inspector().operations(usize::MAX));
     seek(&mut lab, 1_000_000);
     lab.step_story(2_000_000);
     lab.work(&mut |_| false);
     seen.check("StoryStep", &StoryStepRow::new(&mut lab, Stop::Limit));
     seen.check("StoryStep", &StoryStepRow::new(&mut lab, Stop::Reached));
     lab.act(Action::Crash(NodeId(1))).expect("it runs");
-    seen.all("Branch", &lab.run().branches());
+    seen.all("Branch", &lab.run().branch_list().all());
     seen.check("Divergence", &lab.run_mut().divergence(0, 1).expect("both exist").expect("they differ"));
     lab.comparison().set(Some(0)).expect("it exists");
     seen.check("Compared", &lab.comparison().row().expect("it is compared"));
@@ -217,15 +223,17 @@ fn cards_and_texts_of_all_scenarios_fit_their_declared_types() {
         seen.check("ScenarioText", &netsplit_shared_views::rows::ScenarioText::new(Lang::En, &compiled.lesson));
         seen.check("Plan", &netsplit_share::SavedRun::new(compiled.plan.clone()));
         let lab = lab_of(compiled.plan);
-        seen.check("SystemText", &lab.run().system());
-        for board in lab.run().boards() {
+        seen.check("SystemText", &SystemGuide::of(lab.run()).description());
+        for board in SystemControls::of(lab.run()).boards() {
             seen.check("Board", &board);
-            seen.all("SwitchGroup", &lab.run().switches(board.id));
+            seen.all("SwitchGroup", &SystemControls::of(lab.run()).switches(board.id));
         }
-        if let Some(route) = lab.run().route(netsplit_base::NodeId(scenario.plan.cluster.servers), netsplit_base::NodeId(0)) {
+        if let Some(route) =
+            RequestForms::of(lab.run()).route(netsplit_base::NodeId(scenario.plan.cluster.servers), netsplit_base::NodeId(0))
+        {
             seen.check("Route", &route);
         }
-        for ask in lab.run().asks() {
+        for ask in RequestForms::of(lab.run()).asks() {
             let asked = ask.numbers.len();
             assert!((ask.least..=ask.most).contains(&asked), "{}: a form asks for {asked} numbers of {}", scenario.id, ask.verb);
             seen.check("Ask", &ask);

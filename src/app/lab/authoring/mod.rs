@@ -9,6 +9,8 @@ mod stops;
 
 pub use form::{LessonForm, MadeLesson, MadeStep, MadeStop};
 
+use crate::given::StartingPoint;
+use crate::inspect::availability::Availability;
 use crate::run::OpenRun;
 use netsplit_base::RunSide;
 use netsplit_contract::inspect::Status;
@@ -104,13 +106,13 @@ fn own_question(open: &OpenRun, played: &PlayedRun) -> String {
 
 /// The question about the starting point, at the last of the lesson's stops at which it is open.
 fn last_question(open: &OpenRun, played: &PlayedRun, answers: Answers) -> Option<GivenAnswer> {
-    played.stops().rev().find_map(|player| open.question_at(player, answers))
+    played.stops().rev().find_map(|player| StartingPoint::of(open).question_at(player, answers))
 }
 
 fn dated_title(open: &OpenRun, done: &Intervention) -> String {
     let lang = open.lang();
     let at = words::time(lang, done.at.at_us);
-    words::format(lang, "branch.acted", &[("action", &open.action_title(&done.action)), ("at", &at)])
+    words::format(lang, "branch.acted", &[("action", &open.labels().action_title(&done.action)), ("at", &at)])
 }
 
 /// Adds the expectations, and the lab's account of the run.
@@ -119,11 +121,11 @@ fn describe_ending(open: &OpenRun, played: &PlayedRun, scenario: &mut Scenario) 
     if let Some(answer) = last_question(open, played, Answers::Shown) {
         sentences.push(format!("{}. {}", answer.headline, answer.reason));
     }
-    let outages_of = |which: &RunSide| open.outage_sentences(*which, played.start_us(), played.end_us());
+    let outages_of = |which: &RunSide| Availability::of(open).outage_sentences(*which, played.start_us(), played.end_us());
     let outages = Vec::from_iter(open.sides().iter().flat_map(outages_of));
     sentences.extend_from_slice(&outages);
     for &which in open.sides() {
-        sentences.push(open.with_run_name(which, expect_ending(open, played, which, scenario)));
+        sentences.push(open.labels().with_run_name(which, expect_ending(open, played, which, scenario)));
     }
     scenario.happened = sentences.join(" ");
     // No condition can check an outage's length. Without one, the account is only for the author's run.

@@ -1,8 +1,10 @@
 //! Where a made lesson stops between its actions, how its steps are named, and what its captions say.
 
+use crate::branches::presses::Presses;
+use crate::given::StartingPoint;
+use crate::inspect::availability::{Availability, OutageRow};
 use crate::moments::{KeyMoment, KeyMomentSearch, MomentKind};
 use crate::run::OpenRun;
-use crate::run::service::OutageRow;
 use netsplit_base::RunSide;
 use netsplit_base::sorted::sort_few;
 use netsplit_scenario::measure::as_template;
@@ -51,7 +53,7 @@ impl Account {
         }
         let end_us = played.end_us();
         for &which in self.replica.sides() {
-            let mut outages = self.replica.outages_between(which, played.start_us(), end_us);
+            let mut outages = Availability::of(&self.replica).outages_between(which, played.start_us(), end_us);
             sort_few(&mut outages, |a, b| a.length_us(end_us) > b.length_us(end_us));
             for outage in outages.iter().take(STOPS_MAX) {
                 if !played.steps.iter().any(|step| self.is_inside(&step.before, which, outage)) {
@@ -63,7 +65,8 @@ impl Account {
 
     fn is_inside(&self, player: &Player, which: RunSide, outage: &OutageRow) -> bool {
         let is_in_time = (outage.from_us..=outage.to_us.unwrap_or(u64::MAX)).contains(&player.moment().at_us);
-        is_in_time && self.replica.service_in(player, which).is_some_and(|service| service.state == outage.state)
+        is_in_time
+            && Availability::of(&self.replica).service_in(player, which).is_some_and(|service| service.state == outage.state)
     }
 
     /// A step with actions is named by what they do, and any other by what it leads to.
@@ -76,7 +79,7 @@ impl Account {
         }
         match self.moments.iter().find(|(_, moment)| moment.events.start == step.before.position()) {
             Some((_, KeyMoment { kind: MomentKind::Press { instruction, .. }, .. })) => instruction.clone(),
-            _ => self.replica.press_name(&step.actions),
+            _ => Presses::of(&self.replica).name(&step.actions),
         }
     }
 
@@ -84,12 +87,12 @@ impl Account {
         if let Some(moment) = self.moment_between(start, end) {
             return Some(moment.title().to_owned());
         }
-        Some(self.replica.service_in(end, RunSide::First).filter(|_| self.has_card(end))?.headline)
+        Some(Availability::of(&self.replica).service_in(end, RunSide::First).filter(|_| self.has_card(end))?.headline)
     }
 
     /// Whether one card names the state of the whole run.
     fn has_card(&self, player: &Player) -> bool {
-        !self.replica.is_pair() && self.replica.question_at(player, Answers::Hidden).is_none()
+        !self.replica.is_pair() && StartingPoint::of(&self.replica).question_at(player, Answers::Hidden).is_none()
     }
 
     /// The moment that a step shows at its end.
@@ -115,11 +118,11 @@ impl Account {
     fn moment_caption(&self, moment: &KeyMoment, start: &Player, end: &Player) -> String {
         let mut told = vec![moment.caption()];
         for &which in self.replica.sides() {
-            if let Some(before) = self.replica.service_in(start, which)
-                && let Some(now) = self.replica.service_in(end, which)
+            if let Some(before) = Availability::of(&self.replica).service_in(start, which)
+                && let Some(now) = Availability::of(&self.replica).service_in(end, which)
                 && before.state.is_outage() != now.state.is_outage()
             {
-                told.push(self.replica.with_run_name(which, format!("{}.", now.headline)));
+                told.push(self.replica.labels().with_run_name(which, format!("{}.", now.headline)));
             }
         }
         told.join(" ")
@@ -128,13 +131,17 @@ impl Account {
     /// The status card at a moment, or the open question about a starting point.
     fn service_caption(&self, player: &Player) -> String {
         let run = &self.replica;
-        if let Some(asked) = run.question_at(player, Answers::Hidden) {
+        if let Some(asked) = StartingPoint::of(run).question_at(player, Answers::Hidden) {
             return format!("{} {}", asked.headline, asked.reason);
         }
         let mut told = Vec::new();
         for &which in run.sides() {
-            let Some(service) = run.service_in(player, which) else { continue };
-            told.push(if run.is_pair() { run.with_run_name(which, format!("{}.", service.headline)) } else { service.text() });
+            let Some(service) = Availability::of(run).service_in(player, which) else { continue };
+            told.push(if run.is_pair() {
+                run.labels().with_run_name(which, format!("{}.", service.headline))
+            } else {
+                service.text()
+            });
         }
         told.join(" ")
     }

@@ -44,7 +44,7 @@ impl<'a> Channels<'a> {
                 continue;
             }
             let select = rule.select.clone();
-            let title = self.board.open.action_title(&Action::Channel(ChannelRule { select: select.clone(), set }));
+            let title = self.board.open.labels().action_title(&Action::Channel(ChannelRule { select: select.clone(), set }));
             let repair = if n < self.first_added {
                 vec![Action::Channel(ChannelRule { select, set: reliable() })]
             } else {

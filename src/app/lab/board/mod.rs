@@ -4,6 +4,7 @@
 //! `channels` each know one family of faults, `switches` arranges them, and `quick` has the playground's buttons.
 
 mod channels;
+pub mod controls;
 mod nodes;
 mod partition;
 mod quick;
@@ -14,6 +15,7 @@ pub(crate) use channels::Channels;
 pub(crate) use partition::Partition;
 pub use rows::{ActiveFault, FaultBoard, FaultSlider, FaultSwitch, FaultSwitchRow, Press, QuickAction, SliderStop};
 
+use crate::board::controls::SystemControls;
 use crate::run::OpenRun;
 use netsplit_base::{NodeId, RunSide, sorted};
 use netsplit_contract::pair::part;
@@ -28,13 +30,7 @@ const LISTED_MAX: usize = 20;
 /// The controls of an open run's faults.
 #[derive(Clone, Copy)]
 pub struct Switchboard<'a> {
-    run: &'a OpenRun,
-}
-
-impl OpenRun {
-    pub fn board(&self) -> Switchboard<'_> {
-        Switchboard { run: self }
-    }
+    pub(crate) run: &'a OpenRun,
 }
 
 impl Switchboard<'_> {
@@ -161,7 +157,7 @@ impl<'a> Board<'a> {
 
     /// Delivery by hand holds all links, which is no fault.
     fn is_delivered_by_hand(&self) -> bool {
-        self.open.by_hand_in(self.spec.run) == Some(true)
+        SystemControls::of(self.open).by_hand_in(self.spec.run) == Some(true)
     }
 
     pub(crate) fn all_nodes(&self) -> impl Iterator<Item = NodeId> + use<> {

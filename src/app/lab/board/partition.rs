@@ -4,7 +4,8 @@
 
 use super::Board;
 use super::rows::{ActiveFault, Press};
-use crate::run::controls::is_cut_individually;
+use crate::board::controls::SystemControls;
+use crate::inspect::faults::is_cut_individually;
 use netsplit_base::{NodeId, sorted};
 use netsplit_drawing::quorum;
 use netsplit_drawing::sides::sides_of;
@@ -263,7 +264,7 @@ impl<'a> Partition<'a> {
         let board = self.board;
         let switched = self.switched_links();
         let mut unnamed = self.partial_cuts.clone();
-        for named in (board.open.controls().faults)(board.spec.run, board.lang) {
+        for named in (SystemControls::of(board.open).declared().faults)(board.spec.run, board.lang) {
             if !named.links.is_empty() && named.links.iter().all(|link| is_cut_individually(*link, &self.partial_cuts)) {
                 let has_control = named.links.iter().all(|link| switched.contains(link));
                 let cut = Cut::Links(named.links);

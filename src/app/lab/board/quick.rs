@@ -2,6 +2,7 @@
 
 use super::rows::{Press, QuickAction};
 use super::{Board, Switchboard};
+use crate::requests::form::RequestForms;
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{NodeStatus, NodeView};
 use netsplit_sim::plan::{Action, Operation};
@@ -174,9 +175,9 @@ impl Board<'_> {
 
     /// The operation that the request form starts with for this verb, or for its first verb if the settings rule this one out.
     fn operation(&self, verb: &str, client: NodeId) -> Option<Operation> {
-        let asks = self.open.asks();
+        let asks = RequestForms::of(self.open).asks();
         let ask = asks.iter().find(|ask| ask.verb == verb).or(asks.first())?;
-        let form = self.open.form_for(ask.verb)?;
+        let form = RequestForms::of(self.open).form_for(ask.verb)?;
         let mut args = Vec::from_iter(self.spec.first_number);
         for number in ask.numbers.iter().skip(args.len()) {
             match number.usual {

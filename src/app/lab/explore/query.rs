@@ -57,13 +57,11 @@ pub struct Explorer<'a> {
     run: &'a OpenRun,
 }
 
-impl OpenRun {
-    pub fn explorer(&self) -> Explorer<'_> {
-        Explorer { run: self }
+impl<'a> Explorer<'a> {
+    pub fn of(run: &'a OpenRun) -> Explorer<'a> {
+        Explorer { run }
     }
-}
 
-impl Explorer<'_> {
     /// The choices for a search of the focused run.
     pub fn explorable(&self) -> ExplorableRow {
         let (plan, run) = (self.focused_plan(false), self.run.session().part(self.run.focus()));

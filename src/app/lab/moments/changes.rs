@@ -1,7 +1,9 @@
 //! Words a press by what it has changed. Its actions alone would mislead: to change a partition, the board heals it and cuts again.
 
+use super::events::MomentWriter;
 use super::{KeyMoment, MomentKind, Part, sentences};
 use crate::board::{Board, Channels, Partition};
+use crate::branches::presses::Presses;
 use crate::run::OpenRun;
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::NodeStatus;
@@ -48,7 +50,7 @@ struct Effect<'a> {
     after: Board<'a>,
 }
 
-impl OpenRun {
+impl MomentWriter<'_> {
     /// The moment of a press; `None` if it has changed nothing. `explained` has the keys of the meanings that were already told.
     pub(crate) fn press_moment(
         &self,
@@ -56,17 +58,19 @@ impl OpenRun {
         [before, after]: [&Player; 2],
         explained: &mut Vec<&'static str>,
     ) -> Option<KeyMoment> {
-        let mut changes = match (Board::of(self, before.run(), RunSide::First), Board::of(self, after.run(), RunSide::First)) {
-            (Some(before), Some(after)) => Effect { open: self, actions, before, after }.changes(),
-            _ => actions.iter().map(|action| self.own_change(action, before.run())).collect(),
-        };
+        let mut changes =
+            match (Board::of(self.run, before.run(), RunSide::First), Board::of(self.run, after.run(), RunSide::First)) {
+                (Some(before), Some(after)) => Effect { open: self.run, actions, before, after }.changes(),
+                _ => actions.iter().map(|action| self.own_change(action, before.run())).collect(),
+            };
         if changes.is_empty() {
             return None;
         }
-        let mut instruction = self.joined_instructions(changes.iter().map(|change| change.instruction.clone()).collect());
+        let mut instruction =
+            Presses::of(self.run).joined_instructions(changes.iter().map(|change| change.instruction.clone()).collect());
         let mut parts = Vec::new();
-        if changes.len() > 1 && self.board().fault_count(before.run()) > 1 && self.board().fault_count(after.run()) == 0 {
-            instruction = words::word(self.lang(), "quick.repair").to_owned();
+        if changes.len() > 1 && self.run.board().fault_count(before.run()) > 1 && self.run.board().fault_count(after.run()) == 0 {
+            instruction = words::word(self.run.lang(), "quick.repair").to_owned();
             let needs_order = changes.iter().any(|change| change.part.needs_order);
             parts.push(Part { needs_order, ..Part::titled(self.say("moment.repaired", &[]), &[], String::new()) });
         }
@@ -74,7 +78,7 @@ impl OpenRun {
         let is_only = changes.len() == 1;
         parts.extend(changes.into_iter().map(|change| self.explain(change, is_only, explained)));
         if !untold.is_empty() {
-            let more = words::format(self.lang(), "slides.more-changes", &[("n", &untold.len().to_string())]);
+            let more = words::format(self.run.lang(), "slides.more-changes", &[("n", &untold.len().to_string())]);
             let mut part = Part::of(String::new(), None, more);
             for change in untold.into_iter().filter(|change| change.part.needs_order) {
                 part.needs_order = true;
@@ -84,7 +88,7 @@ impl OpenRun {
         }
         Some(KeyMoment {
             kind: MomentKind::Press { instruction, is_compound: false },
-            run: self.focus(),
+            run: self.run.focus(),
             parts,
             events: before.position()..after.position(),
             at_us: after.moment().at_us,
@@ -109,7 +113,7 @@ impl OpenRun {
 
     /// A text about a group of nodes.
     fn say(&self, key: &str, nodes: &[NodeId]) -> String {
-        let RowContext { lang, names } = self.context_of(RunSide::First);
+        let RowContext { lang, names } = self.run.context_of(RunSide::First);
         let args = [("who", Arg::Words(render::nodes(*lang, nodes, names.nodes))), ("many", Arg::Number(nodes.len() as u64))];
         render::capital_unless_name(render::fill(words::word(*lang, key), &args), names)
     }
@@ -120,7 +124,7 @@ impl OpenRun {
             && (!explained.contains(&key) || (is_only && part.detail.is_empty()))
         {
             // A system has its own sentence if the general ones about memory and disks miss its point.
-            part.meaning = words::format(self.lang(), &words::own_key(self.row_context().names.system, key), &[]);
+            part.meaning = words::format(self.run.lang(), &words::own_key(self.run.row_context().names.system, key), &[]);
             explained.push(key);
         }
         part
@@ -128,10 +132,10 @@ impl OpenRun {
 
     /// A change in the words of its action. `whole` is the run before it.
     fn own_change(&self, action: &Action, whole: &dyn Run) -> Change {
-        let (RowContext { lang, names }, worded) = self.in_words_of(RunSide::First, action.clone());
+        let (RowContext { lang, names }, worded) = self.run.labels().in_words_of(RunSide::First, action.clone());
         let before = action.node().and_then(|node| part(whole, RunSide::First).node_before(node));
         let sentence = action_sentence(*lang, &worded, false, before.as_ref(), names);
-        let title = self.action_title(action);
+        let title = self.run.labels().action_title(action);
         Change { instruction: title.clone(), part: Part::of(title, action.node(), sentence), meaning: None }
     }
 }
@@ -255,13 +259,16 @@ impl Effect<'_> {
         let back = Vec::from_iter(nodes().filter(|node| before.is_cut_off(*node) && !after.is_cut_off(*node)));
         let others = Vec::from_iter(nodes().filter(|node| before.is_cut_off(*node) && after.is_cut_off(*node)));
         if self.after.spec.kernel.links.cuts().is_empty() {
-            let change = self.change("moment.heal", &back, self.open.say("moment.heal.detail", &back));
+            let change = self.change("moment.heal", &back, MomentWriter::of(self.open).say("moment.heal.detail", &back));
             return Some(Change { meaning: Some("slides.heal"), ..change });
         }
         if left.is_empty() && !back.is_empty() {
             let remains = if others.is_empty() { "moment.links-stay-cut" } else { "moment.stay-cut-off" };
             let key = if self.are_in_majority(&back, after) { "moment.rejoin" } else { "moment.reconnect" };
-            return Some(Change { meaning: Some("slides.heal"), ..self.change(key, &back, self.open.say(remains, &others)) });
+            return Some(Change {
+                meaning: Some("slides.heal"),
+                ..self.change(key, &back, MomentWriter::of(self.open).say(remains, &others))
+            });
         }
         let change = if back.is_empty() && !left.is_empty() && after.has_two_sides() {
             let detail = if others.is_empty() { String::new() } else { after.sentence() };
@@ -335,16 +342,16 @@ impl Effect<'_> {
 
     fn switch_change(&self, label: &str, is_on: bool, node: NodeId) -> Change {
         let key = format!("{label}.{}", if is_on { "begins" } else { "ends" });
-        self.change(&key, &[node], self.open.say(&format!("{key}.detail"), &[node]))
+        self.change(&key, &[node], MomentWriter::of(self.open).say(&format!("{key}.detail"), &[node]))
     }
 
     /// A change whose title has this key. The key of its instruction adds `.do`.
     fn change(&self, key: &str, nodes: &[NodeId], detail: String) -> Change {
-        let part = Part::titled(self.open.say(key, nodes), nodes, detail);
-        Change { instruction: self.open.say(&format!("{key}.do"), nodes), part, meaning: None }
+        let part = Part::titled(MomentWriter::of(self.open).say(key, nodes), nodes, detail);
+        Change { instruction: MomentWriter::of(self.open).say(&format!("{key}.do"), nodes), part, meaning: None }
     }
 
     fn own(&self, action: &Action) -> Change {
-        self.open.own_change(action, self.before.spec.run)
+        MomentWriter::of(self.open).own_change(action, self.before.spec.run)
     }
 }

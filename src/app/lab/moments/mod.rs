@@ -7,9 +7,11 @@
 mod changes;
 mod events;
 mod lookahead;
+mod places;
 mod presses;
 mod search;
 
+pub(crate) use events::MomentWriter;
 pub(crate) use lookahead::{KeyEvent, Lookahead};
 pub(crate) use presses::press_length;
 pub(crate) use search::KeyMomentSearch;

@@ -1,21 +1,19 @@
 //! Lists the key moments of a branch, on a replica and in slices. They do not depend on the speed that the reader has chosen.
 
-use super::lookahead::{KeyEvent, Lookahead};
+use super::lookahead::Lookahead;
+use super::places::{Found, Place, TakenAction};
 use super::presses::press_length;
-use super::{KeyMoment, MomentKind};
+use super::{KeyMoment, MomentKind, MomentWriter};
+use crate::moments::places::PlaceFinder;
 use crate::run::replica::all_of;
 use crate::run::{OpenRun, SLICE, Spent};
 use netsplit_base::{RunSide, sorted};
 use netsplit_contract::pair::part;
 use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::{Action, Moment};
-use netsplit_sim::trace::{Boot, Event};
-use netsplit_timeline::MarkShape;
-use netsplit_timeline::outages::{ServiceChange, lasting};
 use netsplit_timeline::player::Player;
 use netsplit_timeline::steps::Point;
-use netsplit_toolkit::board::BoardSpec;
-use netsplit_toolkit::board::OwnFault;
+use netsplit_toolkit::board::{BoardSpec, OwnFault};
 use netsplit_toolkit::narration_of;
 
 /// Finds the places first, and then visits each one for its words.
@@ -31,28 +29,6 @@ pub(crate) struct KeyMomentSearch {
     places: Option<Vec<Place>>,
     moments: Vec<KeyMoment>,
     explained: Vec<&'static str>,
-}
-
-/// A key moment without its words. `point` is just after it.
-struct Place {
-    point: Point,
-    found: Found,
-}
-
-enum Found {
-    /// The adjacent actions of one instant. They are all planned, or all the reader's.
-    Actions(Vec<TakenAction>),
-    KeyEvent(Box<KeyEvent>),
-    Violation(&'static str),
-    Service(RunSide),
-}
-
-struct TakenAction {
-    /// The index of its event.
-    index: u64,
-    event: Event,
-    action: Action,
-    is_planned: bool,
 }
 
 impl KeyMomentSearch {
@@ -99,15 +75,15 @@ impl KeyMomentSearch {
                 return None;
             }
         }
-        let mut places = replica.action_places(*first);
+        let mut places = PlaceFinder::of(replica).action_places(*first);
         for key_event in lookahead.found() {
             let point = Point { position: key_event.position, at_us: key_event.event.at_us };
             places.push(Place { point, found: Found::KeyEvent(Box::new(key_event.clone())) });
         }
-        replica.add_violations(&mut places, *first);
+        PlaceFinder::of(replica).add_violations(&mut places, *first);
         let is_paced = replica.run_kind().can_be_paced() && !narration_of(replica.session().run()).key_events.is_empty();
         if lookahead.found().is_empty() && !is_paced {
-            replica.add_service_changes(&mut places, self.from.at_us, self.to_us);
+            PlaceFinder::of(replica).add_service_changes(&mut places, self.from.at_us, self.to_us);
         }
         sorted::sort_by_key(&mut places, |place| (place.point.at_us, place.point.position));
         places.reverse();
@@ -122,17 +98,17 @@ impl KeyMomentSearch {
             Found::KeyEvent(key_event) => {
                 replica.session_mut().seek(point.position);
                 replica.set_focus(key_event.run());
-                replica.key_event_moment(*key_event)
+                MomentWriter::of(replica).key_event_moment(*key_event)
             }
             Found::Violation(property) => {
                 replica.session_mut().seek(point.position);
                 replica.focus_on_latest();
-                replica.violation_moment(property)
+                MomentWriter::of(replica).violation_moment(property)
             }
             Found::Service(which) => {
                 replica.session_mut().seek_time(point.at_us);
                 replica.set_focus(which);
-                replica.service_moment()
+                MomentWriter::of(replica).service_moment()
             }
         };
         replica.set_focus(focus);
@@ -152,11 +128,13 @@ impl KeyMomentSearch {
             }
             let (press, rest) = taken.split_at(length);
             let actions = Vec::from_iter(press.iter().map(|taken| taken.action.clone()));
-            let after = replica.position_after(&press[length - 1]);
+            let after = PlaceFinder::of(replica).position_after(&press[length - 1]);
             replica.session_mut().seek(after);
-            if let Some(mut moment) = replica.press_moment(&actions, [&before, replica.session().player()], &mut self.explained) {
+            if let Some(mut moment) =
+                MomentWriter::of(replica).press_moment(&actions, [&before, replica.session().player()], &mut self.explained)
+            {
                 if let [only] = press {
-                    replica.add_first_effect(&mut moment, only);
+                    MomentWriter::of(replica).add_first_effect(&mut moment, only);
                 } else if let MomentKind::Press { is_compound, .. } = &mut moment.kind {
                     *is_compound = !first.is_planned;
                 }
@@ -182,112 +160,21 @@ impl KeyMomentSearch {
         // Another press of this instant could deny what this one says of other subjects.
         let may_wait = is_last_of_instant || moment.parts.len() == 1;
         for at_us in [latest_us.min(just_before(places.last())), latest_us] {
-            if may_wait && at_us > moment.at_us && self.replica.shows_flipped(&flipped, at_us) {
+            if may_wait && at_us > moment.at_us && self.shows_flipped(&flipped, at_us) {
                 moment.shown = self.replica.session().cursor().moment;
                 return;
             }
         }
-        self.replica.retell_as_ordered(moment);
-    }
-}
-
-impl OpenRun {
-    /// All actions up to the cursor. The event of a restart or of a triggered item does not name its action.
-    fn taken_actions(&self) -> Vec<TakenAction> {
-        let branch = self.session().cursor().branch;
-        let mut script = self.interventions().iter().filter(|done| !self.session().is_missed_on(branch, done.n));
-        let mut own = self.session().marks().into_iter().filter(|mark| mark.shape == MarkShape::Intervention).peekable();
-        let faults: Vec<&(u64, Event)> = self.session().faults_backward().collect();
-        let mut taken = Vec::new();
-        for &(index, event) in faults.into_iter().rev() {
-            if own.next_if(|mark| mark.position == index).is_some() {
-                let Some(done) = script.next() else { break };
-                taken.push(TakenAction { index, event, action: done.action.clone(), is_planned: false });
-            } else if let Some(action) = self.action_of(&event).or_else(|| restart_of(&event)) {
-                taken.push(TakenAction { index, event, action, is_planned: true });
-            }
-        }
-        taken
-    }
-
-    /// The position after an action. The second run of a pair executes it in an event of its own.
-    fn position_after(&self, TakenAction { index, event, .. }: &TakenAction) -> u64 {
-        match self.session().event(index + 1) {
-            Some(next) if next.id.which() != event.id.which() && (next.at_us, next.kind) == (event.at_us, event.kind) => {
-                index + 2
-            }
-            _ => index + 1,
-        }
-    }
-
-    /// The actions from the event with the index `first` up to the cursor.
-    fn action_places(&self, first: u64) -> Vec<Place> {
-        let mut places: Vec<Place> = Vec::new();
-        for taken in self.taken_actions().into_iter().filter(|taken| taken.index >= first) {
-            let point = Point { position: self.position_after(&taken), at_us: taken.event.at_us };
-            if let Some(Place { point: end, found: Found::Actions(earlier) }) = places.last_mut()
-                && end.at_us == point.at_us
-                && earlier[0].is_planned == taken.is_planned
-            {
-                earlier.push(taken);
-                *end = point;
-            } else {
-                places.push(Place { point, found: Found::Actions(vec![taken]) });
-            }
-        }
-        places
+        MomentWriter::of(&self.replica).retell_as_ordered(moment);
     }
 
     /// Seeks to a time, and returns whether all these faults have begun or ended by then.
     fn shows_flipped(&mut self, flipped: &[&OwnFault], at_us: u64) -> bool {
-        self.session_mut().seek_time(at_us);
-        let Some(spec) = BoardSpec::of(self.session().part(RunSide::First), self.lang()) else { return false };
+        self.replica.session_mut().seek_time(at_us);
+        let Some(spec) = BoardSpec::of(self.replica.session().part(RunSide::First), self.replica.lang()) else { return false };
         flipped.iter().all(|before| {
             let now = spec.own_faults.iter().find(|now| (now.node, now.label) == (before.node, before.label));
             now.is_some_and(|now| now.is_in_effect == before.active.is_none())
         })
     }
-
-    /// Adds what a node does at once about a request or a command.
-    fn add_first_effect(&self, moment: &mut KeyMoment, taken: &TakenAction) {
-        if self.hides_answers() || !matches!(taken.action, Action::Request { .. } | Action::System { .. } | Action::Choose(_)) {
-            return;
-        }
-        if let Some(note) = self.event(taken.index).and_then(|row| row.notes.into_iter().min_by_key(|note| note.level)) {
-            moment.parts[0].meaning = note.text;
-        }
-    }
-
-    fn add_violations(&self, places: &mut Vec<Place>, first: u64) {
-        let marks = self.session().marks();
-        let mut next = first;
-        for &(property, index) in self.session().violated() {
-            let Some(mark) = marks.iter().find(|mark| mark.position == index) else { continue };
-            if index < next {
-                continue;
-            }
-            next = index + 1;
-            // The violation's words include the sentence of its event.
-            places.retain(|known| known.point.position != next || !matches!(known.found, Found::KeyEvent(_)));
-            places.push(Place { point: Point { position: next, at_us: mark.at_us }, found: Found::Violation(property) });
-        }
-    }
-
-    fn add_service_changes(&self, places: &mut Vec<Place>, from_us: u64, to_us: u64) {
-        for &which in self.sides() {
-            for ServiceChange { at_us, .. } in lasting(self.session().service_changes(which)) {
-                if from_us < at_us && at_us <= to_us && places.iter().all(|known| known.point.at_us != at_us) {
-                    let point = Point { position: self.session().position_at(at_us), at_us };
-                    places.push(Place { point, found: Found::Service(which) });
-                }
-            }
-        }
-    }
-}
-
-fn restart_of(event: &Event) -> Option<Action> {
-    if !event.is_restart() || event.id.which() != RunSide::First {
-        return None;
-    }
-    Some(Action::Restart { node: event.node()?, empty: matches!(event.boot(), Some(Boot::EmptyDisk)) })
 }

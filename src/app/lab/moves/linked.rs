@@ -1,6 +1,7 @@
 //! Moves in links. A link has only one branch, so it notes where the actions were, and Undo makes that branch again.
 
 use super::{Mover, Moves};
+use crate::run::NodesBefore;
 use crate::run::replica::all_of;
 use netsplit_base::sorted;
 use netsplit_share::link::{Link, LinkedMove};
@@ -86,7 +87,7 @@ impl Mover<'_> {
             let Some(trial) = self.playback.run.session_mut().trial(cursor.branch, earlier.before, name) else { return false };
             self.leave_preview(trial.shared());
             self.playback.run.session_mut().visit_trial(trial);
-            self.playback.run.replace_before(Vec::new());
+            self.playback.run.replace_before(NodesBefore::default());
             self.playback.run.branch_changed();
             // The time bar keeps its length, and so the flags after the cursor.
             self.playback.run.session_mut().seek_time(cursor.end_us);

@@ -12,13 +12,12 @@ pub use movable::MovableRow;
 pub use reading::Moves;
 pub use sweep::{StretchRow, Sweep, SweepOptions, SweepRow, Sweeper};
 
+use crate::branches::presses::Presses;
+use crate::lesson::what_if::{SampleRow, WhatIf, is_on_time};
 use crate::playback::Playback;
-use crate::run::moved_ending::{SampleRow, is_on_time};
 use crate::run::replica::all_of;
-use crate::run::{SLICE, Spent};
+use crate::run::{NodesBefore, SLICE, Spent};
 use linked::EarlierMove;
-use netsplit_base::EventId;
-use netsplit_contract::inspect::NodeBefore;
 use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::{Intervention, Moment};
 use netsplit_timeline::moving::Press;
@@ -107,7 +106,7 @@ struct Preview {
     /// The branch and the cursor from before the preview.
     origin: Place,
     /// The run's snapshots from before its actions, which meet other states in the preview.
-    before: Vec<(EventId, NodeBefore)>,
+    before: NodesBefore,
 }
 
 /// Previews, keeps and undoes moves.
@@ -121,13 +120,13 @@ impl Mover<'_> {
     pub fn begin(&mut self, ids: &[u32], at_us: u64, options: MoveOptions) -> Result<PendingMove, Problem> {
         let MoveOptions { is_kept, until_us, limit_us } = options;
         let source = self.playback.moves().source();
-        let press = self.playback.run.movable_press(source, ids)?;
+        let press = Presses::of(&self.playback.run).movable(source, ids)?;
         self.playback.settle();
         self.playback.drop_job();
         self.playback.transport.playing = false;
         self.playback.moves.ticket = Arc::default();
         self.load_scripted_run();
-        let range = self.playback.run.move_range(
+        let range = Presses::of(&self.playback.run).move_range(
             &press.script,
             press.indexes.clone(),
             self.playback.moves().horizon_us(),
@@ -203,7 +202,7 @@ impl Mover<'_> {
             self.leave_preview(0);
         }
         let sample = if is_moved && until_us.is_some() {
-            Some(self.playback.run.sample(n, self.playback.run.row_context().lang))
+            Some(WhatIf::of(&self.playback.run).sample(n, self.playback.run.row_context().lang))
         } else {
             None
         };
@@ -219,7 +218,8 @@ impl Mover<'_> {
         self.leave_preview(trial.shared());
         self.playback.drop_job();
         let origin = self.playback.run.session_mut().visit_trial(trial);
-        self.playback.moves.preview = Some(Preview { record, origin, before: self.playback.run.replace_before(Vec::new()) });
+        self.playback.moves.preview =
+            Some(Preview { record, origin, before: self.playback.run.replace_before(NodesBefore::default()) });
         self.playback.run.branch_changed();
     }
 
@@ -275,7 +275,7 @@ impl Mover<'_> {
             if self.playback.run.session().is_missed_on(branch, done.n)
                 && !self.playback.run.session().is_missed_on(source, done.n)
             {
-                let action = self.playback.run.action_title(&done.action);
+                let action = self.playback.run.labels().action_title(&done.action);
                 let at = words::duration(lang, done.at.at_us);
                 sentences.push(words::format(lang, "move.missed", &[("action", &action), ("at", &at)]));
             }

@@ -1,7 +1,8 @@
 //! The reader's actions that can move to another time, and how far.
 
 use super::Moves;
-use crate::run::presses::movable_together;
+use crate::branches::presses::{Presses, movable_together};
+use crate::lesson::what_if::WhatIf;
 use netsplit_sim::plan::{Action, Intervention};
 use serde::Serialize;
 use std::ops::Range;
@@ -36,10 +37,10 @@ impl Moves<'_> {
     pub fn movable(&self) -> Vec<MovableRow> {
         let mut rows = Vec::new();
         let script = self.run.session().script_on(self.run.session().cursor().branch);
-        if script.is_empty() || self.run.check_can_move().is_err() {
+        if script.is_empty() || Presses::of(self.run).check_can_move().is_err() {
             return rows;
         }
-        let switched = self.run.switched_keys(script);
+        let switched = Presses::of(self.run).switched_keys(script);
         let mut start = 0;
         while start < script.len() {
             let count = Self::press_length(&script[start..]);
@@ -64,18 +65,18 @@ impl Moves<'_> {
         let press = &script[indexes.clone()];
         let first = &press[0];
         let branch = self.run.session().cursor().branch;
-        let range = self.run.move_range(script, indexes, self.horizon_us(), switched);
+        let range = Presses::of(self.run).move_range(script, indexes, self.horizon_us(), switched);
         let was_us = self.to_undo().filter(|(n, _)| *n == first.n).map(|(_, was_us)| was_us);
         MovableRow {
             ids: press.iter().map(|done| done.n).collect(),
-            name: self.run.press_name(press),
+            name: Presses::of(self.run).name(press),
             actions: press.iter().map(|done| done.action.clone()).collect(),
             at_us: first.at.at_us,
             from_us: *range.start(),
             to_us: *range.end(),
             was_us,
             missed: press.iter().any(|done| self.run.session().is_missed_on(branch, done.n)),
-            invitation: self.run.invitation(first),
+            invitation: WhatIf::of(self.run).invitation(first),
         }
     }
 }

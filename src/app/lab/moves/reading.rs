@@ -1,8 +1,9 @@
 //! Reads the previewed move, and the moves that made the branches.
 
 use super::{Move, MoveState};
+use crate::branches::presses::Presses;
+use crate::lesson::what_if::is_on_time;
 use crate::run::OpenRun;
-use crate::run::moved_ending::is_on_time;
 use netsplit_timeline::BranchId;
 use netsplit_timeline::moving::Press;
 
@@ -50,7 +51,7 @@ impl Moves<'_> {
         {
             branch = record.source;
         }
-        let original = self.run.movable_press(branch, &ids).ok()?;
+        let original = Presses::of(self.run).movable(branch, &ids).ok()?;
         let moved = original.moved(press.at_us(), self.run.plans().len());
         let is_same_run = moved.len() == press.script.len() && moved.iter().all(|done| is_on_time(done, &press.script));
         is_same_run.then_some(original)

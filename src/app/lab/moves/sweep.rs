@@ -2,9 +2,10 @@
 //!
 //! A quantity has no borders, and neither have outcomes that keep alternating. Then only the samples say anything.
 
+use crate::branches::presses::Presses;
+use crate::lesson::what_if::{SampleRow, WhatIf, is_on_time};
 use crate::playback::Playback;
 use crate::run::Spent;
-use crate::run::moved_ending::{SampleRow, is_on_time};
 use netsplit_shared_views::problem::Problem;
 use netsplit_timeline::BranchId;
 use netsplit_timeline::moving::Press;
@@ -120,14 +121,15 @@ impl Sweeper<'_> {
     /// cut off would show as false stretches. A challenge is judged at its time limit.
     pub fn begin(&mut self, ids: &[u32], options: SweepOptions) -> Result<Sweep, Problem> {
         let source = self.playback.moves().source();
-        let press = self.playback.run.movable_press(source, ids)?;
+        let press = Presses::of(&self.playback.run).movable(source, ids)?;
         let limit_us = options.to_us.unwrap_or(self.playback.moves().horizon_us());
-        let (first_us, last_us) =
-            self.playback.run.move_range(&press.script, press.indexes.clone(), limit_us, &press.switched).into_inner();
+        let (first_us, last_us) = Presses::of(&self.playback.run)
+            .move_range(&press.script, press.indexes.clone(), limit_us, &press.switched)
+            .into_inner();
         let to_us = options.to_us.unwrap_or(last_us).clamp(first_us, last_us);
         let from_us = options.from_us.unwrap_or(first_us).clamp(first_us, to_us);
         let until_us = options.until_us.unwrap_or(self.default_judging_us(&press, to_us));
-        let is_invited = self.has_scripted_actions(&press) && self.playback.run.is_invited(&press.actions()[0]);
+        let is_invited = self.has_scripted_actions(&press) && WhatIf::of(&self.playback.run).is_invited(&press.actions()[0]);
         Ok(Sweep {
             playback: Arc::clone(&self.playback.moves.identity),
             has_border_words: is_invited && self.is_scripted_apart_from(&press),
@@ -203,7 +205,7 @@ impl Sweeper<'_> {
         let place = self.playback.run.session_mut().visit_trial(trial);
         let has_ended = self.playback.mover().play_to_ending(sweep.until_us, sweep.limit_us, spent);
         if has_ended {
-            let sample = self.playback.run.sample(sweep.press.actions()[0].n, sweep.lang);
+            let sample = WhatIf::of(&self.playback.run).sample(sweep.press.actions()[0].n, sweep.lang);
             let index = sweep.samples.partition_point(|known| known.at_us < at_us);
             sweep.samples.insert(index, sample);
         }

@@ -1,6 +1,7 @@
 //! Chooses the caption, one sentence at a time.
 
 use super::Narrator;
+use crate::board::controls::SystemControls;
 use crate::press::{Pressed, sentence};
 use netsplit_base::{Level, RunSide};
 use netsplit_shared_views::rows::{EventRow, VerdictRow};
@@ -113,7 +114,7 @@ impl Narrator<'_> {
         if newest.is_major || self.playback.run.is_live() {
             return newest;
         }
-        let recent = self.playback.run.recent(Level::Story, FRAME_EVENTS_MAX);
+        let recent = self.playback.run.event_log().recent(Level::Story, FRAME_EVENTS_MAX);
         recent.into_iter().rfind(|event| event.is_major && event.n > self.playback.narrator.captions.played).unwrap_or(newest)
     }
 
@@ -130,7 +131,7 @@ impl Narrator<'_> {
     pub(super) fn tell_newest(&mut self) {
         if self.playback.narrator.captions.is_behind
             && self.playback.narrator.captions.unread_event().is_none()
-            && let Some(event) = self.playback.run.recent(Level::Story, 1).pop()
+            && let Some(event) = self.playback.run.event_log().recent(Level::Story, 1).pop()
         {
             self.tell(event);
         }
@@ -160,13 +161,13 @@ impl Narrator<'_> {
             self.say(pressed.caption.clone());
         }
         // No playback follows that would report a violation.
-        if self.playback.run.by_hand() == Some(true) {
+        if SystemControls::of(&self.playback.run).by_hand() == Some(true) {
             self.tell_new_violation();
         }
     }
 
     pub(crate) fn tell_latest(&mut self, level: Level) {
-        match self.playback.run.recent(level, 1).pop() {
+        match self.playback.run.event_log().recent(level, 1).pop() {
             Some(event) => self.tell(event),
             None => self.say(String::new()),
         }
@@ -174,7 +175,7 @@ impl Narrator<'_> {
     }
 
     pub(super) fn tell_step(&mut self) {
-        if let Some(event) = self.playback.run.latest() {
+        if let Some(event) = self.playback.run.event_log().latest() {
             self.tell(event);
         }
         self.tell_new_violation();
@@ -198,7 +199,9 @@ impl Narrator<'_> {
     fn quiet_text(&self) -> &'static str {
         let key = if self.playback.run.is_recording() {
             "playback.recording-ends"
-        } else if self.playback.run.by_hand() == Some(true) && !self.playback.run.session().run().brief_messages().is_empty() {
+        } else if SystemControls::of(&self.playback.run).by_hand() == Some(true)
+            && !self.playback.run.session().run().brief_messages().is_empty()
+        {
             "playback.needs-delivery"
         } else if self.playback.run.introduction().is_some() {
             "playback.needs-action"
@@ -288,7 +291,7 @@ impl Narrator<'_> {
             return violations;
         }
         for &which in self.playback.run.sides() {
-            for verdict in self.playback.run.with_focus(which, || self.playback.run.verdicts()) {
+            for verdict in self.playback.run.with_focus(which, || self.playback.run.checks().verdicts()) {
                 if verdict.status == "violated" && property.is_none_or(|property| property == verdict.property) {
                     violations.push((which, verdict));
                 }
@@ -334,7 +337,7 @@ impl Narrator<'_> {
         let mut titles = Vec::new();
         for done in self.playback.run.interventions() {
             if done.at.at_us == at_us && !self.playback.run.session().is_missed_on(branch, done.n) {
-                titles.push(sentence(self.playback.run.action_title(&done.action)));
+                titles.push(sentence(self.playback.run.labels().action_title(&done.action)));
             }
         }
         if titles.len() > 1 {

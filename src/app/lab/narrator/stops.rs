@@ -1,6 +1,7 @@
 //! Where playback stops for the reader: at the end of a watched step, where a step is due, and before a prediction.
 
 use super::Narrator;
+use crate::lesson::walkthrough::Walkthrough;
 use crate::playback::{PausedBy, Spent, TickRow};
 use crate::press::Context;
 use netsplit_base::Level;
@@ -106,7 +107,7 @@ impl Narrator<'_> {
     /// A reader who has left a walkthrough's route is not stopped at its steps.
     fn stop_when_due(&mut self, is_wanted: bool) {
         self.playback.narrator.stops.when_due =
-            is_wanted && !self.playback.run.walkthrough().is_some_and(|place| place.off_route);
+            is_wanted && !Walkthrough::of(&self.playback.run).place().is_some_and(|place| place.off_route);
         self.playback.run.session_mut().stop_when_due(self.playback.narrator.stops.when_due);
     }
 
@@ -179,8 +180,13 @@ impl Narrator<'_> {
     fn tell_pause(&mut self, reason: PausedBy, is_on_compared: bool) {
         self.tell_newest();
         if is_on_compared {
-            let branch =
-                self.playback.run.session().compared().map(|branch| self.playback.run.name_of(branch)).unwrap_or_default();
+            let branch = self
+                .playback
+                .run
+                .session()
+                .compared()
+                .map(|branch| self.playback.run.branch_list().name(branch))
+                .unwrap_or_default();
             self.say(words::format(self.playback.run.lang(), "playback.fails-there", &[("branch", &branch)]));
         } else if reason == PausedBy::Violation {
             self.tell_violation(None, None);
@@ -252,8 +258,8 @@ impl Narrator<'_> {
     /// A step is ended by the event at the cursor, which may not be a story event. But rates change with the first event of a second,
     /// whatever that is. Then the cause is the story event just before.
     fn level_of_cause(&self) -> Level {
-        let [before, last] = &self.playback.run.recent(Level::Everything, 2)[..] else { return Level::Everything };
-        let Some(story) = self.playback.run.recent(Level::Story, 1).pop() else { return Level::Everything };
+        let [before, last] = &self.playback.run.event_log().recent(Level::Everything, 2)[..] else { return Level::Everything };
+        let Some(story) = self.playback.run.event_log().recent(Level::Story, 1).pop() else { return Level::Everything };
         let [before_s, last_s, story_s] = [before, last, &story].map(|event| event.at_us / 1_000_000);
         if before_s < last_s && last_s <= story_s + RATE_DELAY_S { Level::Story } else { Level::Everything }
     }

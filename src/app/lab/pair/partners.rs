@@ -1,6 +1,6 @@
 //! The other systems that can run beside a single run.
 
-use crate::run::OpenRun;
+use super::RunPair;
 use netsplit_base::RunSide;
 use netsplit_base::sorted::sort_few;
 use netsplit_contract::inspect::SystemInfo;
@@ -23,12 +23,12 @@ pub struct Partner {
     pub second: SecondRun,
 }
 
-impl OpenRun {
+impl RunPair<'_> {
     /// The other systems that take the first run's plan and requests. A system is listed once for each name that
     /// one of its settings can give it. Those with the most verbs in common come first.
     pub fn partners(&self) -> Vec<Partner> {
-        let plan = self.session().plan().alone(RunSide::First);
-        let own = self.session().part(RunSide::First);
+        let plan = self.run.session().plan().alone(RunSide::First);
+        let own = self.run.session().part(RunSide::First);
         let shared_verbs = |info: &SystemInfo| info.verbs.iter().filter(|verb| own.info().verbs.contains(verb)).count();
         let mut others = toolkit::systems();
         others.retain(|info| info.id != plan.system && !toolkit::runs_programs(info.id) && shared_verbs(info) > 0);
@@ -42,7 +42,7 @@ impl OpenRun {
                 let second = SecondRun { system: Some(info.id.to_owned()), settings, ..SecondRun::default() };
                 let Ok(pair) = toolkit::open(&Plan { second: Some(second.clone()), ..plan.clone() }) else { continue };
                 let other = part(&*pair, RunSide::Second);
-                let title = self.title_of(other, self.own_name(other));
+                let title = self.run.labels().title_of(other, self.run.labels().own_name(other));
                 if takes_the_same_requests(own, other, &plan) && partners.iter().all(|known| known.title != title) {
                     partners.push(Partner { title, second });
                 }

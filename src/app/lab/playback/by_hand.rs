@@ -3,6 +3,7 @@
 //! The state is nothing but a `Hold` of all links, so links, undo and seeking need no support for it.
 
 use super::Playback;
+use crate::board::controls::SystemControls;
 use crate::run::OpenRun;
 use netsplit_contract::inspect::Enabled;
 use netsplit_sim::plan::Action;
@@ -19,11 +20,11 @@ impl Playback {
     /// waiting too. Time stops short of the next timer.
     pub fn act_and_complete(&mut self, actions: Vec<Action>) -> Result<Vec<Acted>, Error> {
         // An undo returns to the cursor's time, so that must also lie before a timer that the action cancels.
-        let limit_us = if self.run.by_hand().is_some() { Some(next_scheduled_us(&self.run)) } else { None };
+        let limit_us = if SystemControls::of(&self.run).by_hand().is_some() { Some(next_scheduled_us(&self.run)) } else { None };
         let done = self.act_all(actions)?;
         if let Some(limit_us) = limit_us
             && !self.transport.playing
-            && self.run.by_hand() == Some(true)
+            && SystemControls::of(&self.run).by_hand() == Some(true)
         {
             let mut group: Vec<u32> = done.iter().map(|acted| acted.n).collect();
             group.extend(self.complete_before(limit_us));

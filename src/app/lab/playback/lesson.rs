@@ -1,7 +1,8 @@
 //! The calls that read a lesson's progress or move along its script, and so need the cursor's controls.
 
 use super::Playback;
-use crate::run::story::StoryRow;
+use crate::lesson::story::StoryRow;
+use crate::lesson::walkthrough::Walkthrough;
 use netsplit_scenario::walkthrough::Route;
 use netsplit_sim::plan::Moment;
 use netsplit_timeline::Error;
@@ -10,7 +11,7 @@ impl Playback {
     /// Pauses at the stop with this index, and takes the steps' actions on the way. A run with other actions stays on its own
     /// branch. Returns false if there is no such stop, or the plan is not the walkthrough's.
     pub fn go_to_stop(&mut self, stop: usize) -> Result<bool, Error> {
-        let Some((scenario, route)) = self.run.scripted_route() else { return Ok(false) };
+        let Some((scenario, route)) = Walkthrough::of(&self.run).scripted_route() else { return Ok(false) };
         let Some(&target) = route.stops.get(stop) else { return Ok(false) };
         if !scenario.has_plan_of(self.run.session()) {
             return Ok(false);
@@ -59,12 +60,12 @@ impl Playback {
         self.run.run_kind_mut().story_mut()?;
         self.mover().recognize_retiming();
         let replaced_branch = if self.moves().is_previewing() { Some(self.moves().source()) } else { None };
-        self.run.story(replaced_branch)
+        StoryRow::of(&mut self.run, replaced_branch)
     }
 
     /// Whether the run is paused until the reader sends a traitor's message.
     pub(crate) fn waits_for_turn(&self) -> bool {
-        !self.transport.playing && self.run.turn().is_some_and(|turn| turn.waits)
+        !self.transport.playing && self.run.inspector().turn().is_some_and(|turn| turn.waits)
     }
 
     /// Moves the cursor back to where the open step's action was due.

@@ -22,6 +22,7 @@ use crate::diagram::LiveDiagram;
 use crate::experiment::LastExperiment;
 use crate::moves::MoveState;
 use crate::narrator::NarratorState;
+use crate::requests::progress::RequestProgress;
 use crate::run::SLICE;
 use netsplit_base::Level;
 use netsplit_scenario::Compiled;
@@ -154,9 +155,9 @@ impl Playback {
         }
         let mut update = None;
         if row.events > 0 {
-            update = self.run.request_update(position, from_us);
+            update = RequestProgress::of(&self.run).update_since(position, from_us);
             if update.is_none() && newest.is_some() {
-                update = self.run.outcome_since(position);
+                update = RequestProgress::of(&self.run).outcome_since(position);
             }
         }
         row.story = row.story.or(update).or(newest);
@@ -171,7 +172,7 @@ impl Playback {
             return None;
         }
         self.transport.last_reported = now;
-        self.run.event(n)
+        self.run.event_log().row(n)
     }
 
     /// Executes one event and returns its row; `None` if no more events are pending.
@@ -180,7 +181,7 @@ impl Playback {
         if !self.run.session_mut().wait_until_due(u64::MAX) && self.run.session_mut().step() != Stop::Reached {
             return None;
         }
-        self.run.latest()
+        self.run.event_log().latest()
     }
 
     /// Starts a job that runs to just after the next story event, or to the last event at or before `limit_us` if there is none.

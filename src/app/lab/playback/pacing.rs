@@ -7,7 +7,7 @@
 use super::Playback;
 use super::rows::TickRow;
 use super::transport::{PausedBy, Stride};
-use crate::moments::{KeyEvent, Lookahead, press_length};
+use crate::moments::{KeyEvent, Lookahead, MomentWriter, press_length};
 use crate::run::kind::RunKind;
 use crate::run::{OpenRun, Spent};
 use crate::stage::MomentCallout;
@@ -89,7 +89,11 @@ impl Playback {
         let ending = famous_failure.map(|famous_failure| famous_failure.callout(self.run.lang()).0.to_owned());
         let Some(pacer) = self.pacer() else { return PacingRow { factor: 1.0, callout: None, ending } };
         let told = if self.run.hides_answers() { None } else { pacer.callout.as_ref() };
-        PacingRow { factor: pacer.factor, callout: told.and_then(|callout| self.run.meaning_of(&callout.key_event)), ending }
+        PacingRow {
+            factor: pacer.factor,
+            callout: told.and_then(|callout| MomentWriter::of(&self.run).meaning_of(&callout.key_event)),
+            ending,
+        }
     }
 
     /// The pacer, unless something else has moved the cursor since its latest frame.
@@ -128,8 +132,8 @@ impl Playback {
         };
         pacer.place = Place::of(self.run.session());
         if let Some(key_event) = pacer.lookahead.take_at(pacer.place.position) {
-            row.story = self.run.caption_of(&key_event);
-            pacer.dwell(self.run.meaning_of(&key_event), key_event);
+            row.story = MomentWriter::of(&self.run).caption_of(&key_event);
+            pacer.dwell(MomentWriter::of(&self.run).meaning_of(&key_event), key_event);
         } else if self.run.session().player().next_intervention() != actions_before {
             row.story = finish_press(&mut self.run, pacer.lookahead.player().clone(), actions_before);
             row.events += self.run.session().cursor().position - pacer.place.position;
@@ -165,10 +169,10 @@ fn finish_press(run: &mut OpenRun, mut before: Player, first: usize) -> Option<E
     let branch = run.session().cursor().branch;
     let taken = press.iter().filter(|done| !run.session().is_missed_on(branch, done.n));
     let actions = Vec::from_iter(taken.map(|done| done.action.clone()));
-    let mut row = EventRow { is_major: true, ..run.latest().filter(|_| !actions.is_empty())? };
+    let mut row = EventRow { is_major: true, ..run.event_log().latest().filter(|_| !actions.is_empty())? };
     if press.len() > 1 {
-        let mut moment = run.press_moment(&actions, [&before, run.session().player()], &mut Vec::new())?;
-        run.retell_as_ordered(&mut moment);
+        let mut moment = MomentWriter::of(run).press_moment(&actions, [&before, run.session().player()], &mut Vec::new())?;
+        MomentWriter::of(run).retell_as_ordered(&mut moment);
         row.text = moment.sentence();
     }
     Some(row)

@@ -11,7 +11,7 @@ use crate::moves::{Mover, Moves, Sweeper};
 use crate::narrator::Narrator;
 use crate::playback::Playback;
 use crate::press::Presser;
-use crate::run::program_output::ProgramMessage;
+use crate::program::output::ProgramMessage;
 use crate::run::{OpenRun, Spent};
 use crate::slides::{Deck, DeckOptions, PendingDeck};
 use crate::stage::Stage;
@@ -119,7 +119,7 @@ impl Playback {
 
     /// A played message, by its own id or by that of a shape: `message:ID`, `edge:N`, or `event:N` for its delivery or loss.
     pub fn program_message(&self, id: &str) -> Option<ProgramMessage> {
-        self.run.program_message(id, self.space_time.as_ref().map(|live| live.graph()))
+        self.run.user_program().message(id, self.space_time.as_ref().map(|live| live.graph()))
     }
 
     /// The key moments from the start up to the cursor's time; `None` if the time budget ran out first.

@@ -45,7 +45,7 @@ impl StoryStepRow {
             Stop::Limit => "limit",
             _ => "reached",
         };
-        StoryStepRow { ended, event: if ended == "reached" { playback.run_mut().latest() } else { None } }
+        StoryStepRow { ended, event: if ended == "reached" { playback.run_mut().event_log().latest() } else { None } }
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::pacing::Pacer;
 use super::rows::TickRow;
+use crate::playground::OpenPlayground;
 use crate::run::{OpenRun, SLICE, Spent};
 use netsplit_timeline::{BranchId, Progress, Stop};
 use serde::Serialize;
@@ -159,7 +160,9 @@ impl Transport {
                     row.paused_by = Some(PausedBy::Violation);
                     run.focus_on_latest();
                 }
-                Some(Stop::Quiet) if self.by_event || !run.is_endless() => row.paused_by = Some(PausedBy::Quiet),
+                Some(Stop::Quiet) if self.by_event || !OpenPlayground::of(run).is_endless() => {
+                    row.paused_by = Some(PausedBy::Quiet)
+                }
                 Some(Stop::Reached | Stop::Quiet) => run.session_mut().set_fraction((advance_us.fract() * 1e6) as u32),
                 Some(Stop::Limit) => row.paused_by = Some(PausedBy::Turn),
                 Some(Stop::Dropped) => {}

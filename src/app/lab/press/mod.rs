@@ -15,6 +15,7 @@ pub use intent::{Chosen, Intent, NodeVerb, named_node};
 pub use limits::Limits;
 pub use step::DueStep;
 
+use crate::board::controls::SystemControls;
 use crate::call_rows::{Acted, ActedThere, RunWithLesson};
 use crate::compare::ActedInBoth;
 use crate::narrator::Cued;
@@ -160,7 +161,7 @@ impl Presser<'_> {
             }
         }
         if acted.branched {
-            pressed.add(&words::format(lang, "press.branched", &[("branch", &self.playback.run.name_of(parent))]));
+            pressed.add(&words::format(lang, "press.branched", &[("branch", &self.playback.run.branch_list().name(parent))]));
         }
         pressed.add(&self.refusals_in_comparison(&acted));
         if acted.done == count {
@@ -193,7 +194,7 @@ impl Presser<'_> {
             done: done.len(),
             branched: done.iter().any(|acted| acted.branched),
             branch: self.playback.run.session().cursor().branch.0,
-            event: done.last().and_then(|acted| self.playback.run.event(acted.position)),
+            event: done.last().and_then(|acted| self.playback.run.event_log().row(acted.position)),
             refused,
             there,
         })
@@ -207,8 +208,10 @@ impl Presser<'_> {
             (None, Some(why)) => ("press.only-here", why),
             (None, None) => return String::new(),
         };
-        let (here, there) =
-            (self.playback.run.name_of(self.playback.run.session().cursor().branch), self.playback.run.name_of(compared));
+        let (here, there) = (
+            self.playback.run.branch_list().name(self.playback.run.session().cursor().branch),
+            self.playback.run.branch_list().name(compared),
+        );
         words::format(self.playback.run.lang(), key, &[("here", &here), ("there", &there), ("why", &sentence(why.clone()))])
     }
 
@@ -226,7 +229,7 @@ impl Presser<'_> {
 
     /// Whether the reader delivers the messages, or must take a traitor's turn.
     fn waits_for_reader(&self) -> bool {
-        self.playback.run.by_hand() == Some(true) || self.playback.waits_for_turn()
+        SystemControls::of(&self.playback.run).by_hand() == Some(true) || self.playback.waits_for_turn()
     }
 
     fn answer_needs_play(&mut self) -> bool {

@@ -1,8 +1,9 @@
 //! Decides what a press will do, or why it is refused. It changes nothing, so a check is a press that stops here.
 
 use super::{Chosen, Context, Intent, Presser};
+use crate::playground::OpenPlayground;
 use crate::run::OpenRun;
-use crate::run::branches::aimed;
+use crate::run::aimed;
 use netsplit_shared_views::problem::Problem;
 use netsplit_sim::links::Links;
 use netsplit_sim::plan::{Action, Cut};
@@ -126,7 +127,8 @@ impl Presser<'_> {
         if !context.limits.are_none() {
             return Err(self.refusal("embed-forbids"));
         }
-        let famous_failures = self.playback.run.playground().ok_or_else(|| self.refusal("no-playground"))?.famous_failures;
+        let famous_failures =
+            OpenPlayground::of(&self.playback.run).row().ok_or_else(|| self.refusal("no-playground"))?.famous_failures;
         let is_listed = famous_failures
             .iter()
             .any(|famous_failure| famous_failure.id == id && (famous_failure.remedy.is_some() || !with_remedy));

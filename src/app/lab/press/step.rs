@@ -33,7 +33,7 @@ impl Presser<'_> {
     /// Takes a step's actions at their moment. A step is the author's, so an embed's choice of actions does not apply to it.
     pub(super) fn press_step(&mut self, step: usize, context: &Context) -> Result<Pressed, Problem> {
         // The nodes start at time 0, and a step cannot act on them before that.
-        if self.playback.cursor().at_us == 0 && self.playback.run.node_counts().not_started > 0 {
+        if self.playback.cursor().at_us == 0 && self.playback.run.inspector().node_counts().not_started > 0 {
             self.playback.transport.playing = false;
             self.playback.seek_time(0);
             self.playback.work(&mut |_| false);
@@ -60,7 +60,8 @@ impl Presser<'_> {
         let is_whole = pressed.actions.len() == count;
         // An action on messages would not explain the step by itself.
         if is_whole && is_compound {
-            let earlier = pressed.actions[..count - 1].iter().map(|action| sentence(self.playback.run.action_title(action)));
+            let earlier =
+                pressed.actions[..count - 1].iter().map(|action| sentence(self.playback.run.labels().action_title(action)));
             pressed.caption = format!("{} {}", Vec::from_iter(earlier).join(" "), pressed.caption);
         }
         self.show_actions(&pressed, context);

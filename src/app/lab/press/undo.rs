@@ -1,8 +1,8 @@
 //! Undo as a press.
 
 use super::{Limits, Pressed, Presser, sentence};
+use crate::branches::presses::own_actions;
 use crate::moves::MovableRow;
-use crate::run::presses::own_actions;
 use netsplit_base::Level;
 use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::Intervention;
@@ -54,7 +54,10 @@ impl Presser<'_> {
 
     /// The current branch's name and actions.
     fn before_undo(&self) -> (String, Vec<Intervention>) {
-        (self.playback.run.name_of(self.playback.run.session().cursor().branch), self.playback.run.interventions().to_vec())
+        (
+            self.playback.run.branch_list().name(self.playback.run.session().cursor().branch),
+            self.playback.run.interventions().to_vec(),
+        )
     }
 
     fn undone_caption(&self, (branch, before): (String, Vec<Intervention>)) -> String {
@@ -63,7 +66,7 @@ impl Presser<'_> {
         let Some(first) = gone.first() else { return String::new() };
         let (press, later) = gone.split_at(gone.iter().take_while(|done| done.shares_press(first)).count());
         let cut = new_cut(press, left);
-        let title = sentence(self.playback.run.action_title(cut.unwrap_or(&first.action)));
+        let title = sentence(self.playback.run.labels().action_title(cut.unwrap_or(&first.action)));
         let count = own_actions(press, left).len();
         // A playground's buttons take many actions, for which no single one stands.
         let what = if self.playback.run.is_live() && count > 1 && cut.is_none() {

@@ -6,10 +6,10 @@
 //! or by the setting `from_stop`, which *Break it here* adds to a walkthrough's plan.
 
 use super::OpenRun;
-use super::challenge::ChallengeCache;
-use super::code::ProgramRow;
-use super::playground::PlaygroundRow;
-use super::story::LastEnding;
+use crate::lesson::challenge::ChallengeJudge;
+use crate::lesson::ending::LastEnding;
+use crate::playground::{OpenPlayground, PlaygroundRow};
+use crate::program::ProgramRow;
 use netsplit_contract::run::Run;
 use netsplit_scenario::famous_failure::PlayedFamousFailure;
 use netsplit_scenario::walkthrough::Route;
@@ -31,7 +31,7 @@ pub(crate) enum RunKind {
     /// A lesson, one of its variants, or a scenario with only a plan.
     Lesson(Box<Script>),
     Walkthrough(Box<Script>, OnceCell<Route>),
-    Challenge(Box<Script>, Box<ChallengeCache>),
+    Challenge(Box<Script>, Box<ChallengeJudge>),
     Exercise(Box<Script>),
 }
 
@@ -46,7 +46,7 @@ pub(crate) struct PlaygroundRun {
     /// Whether playback slows down at key events.
     pub(crate) is_paced: bool,
     /// The famous failure with which the run opened. The reader may have left it since.
-    pub(super) famous_failure: Option<PlayedFamousFailure>,
+    pub(crate) famous_failure: Option<PlayedFamousFailure>,
 }
 
 /// A scenario with its own plan, and the results that take a replay to find.
@@ -226,11 +226,11 @@ impl OpenRun {
     pub fn kind(&self) -> Option<KindRow> {
         Some(match &self.kind {
             RunKind::Custom(_) => KindRow::Custom { introduction: self.introduction() },
-            RunKind::Recording => KindRow::Recording { program: self.program()? },
+            RunKind::Recording => KindRow::Recording { program: self.user_program().row()? },
             RunKind::Playground(run) => KindRow::Playground {
-                playground: self.playground()?,
+                playground: OpenPlayground::of(self).row()?,
                 introduction: self.introduction(),
-                omitted: self.omitted(),
+                omitted: OpenPlayground::of(self).omitted(),
                 is_tall: run.setup.is_tall,
             },
             RunKind::Lesson(_) => KindRow::Lesson { is_made: self.kind.is_made_lesson() },
@@ -251,7 +251,7 @@ impl OpenRun {
         }
         let lang = self.row_context().lang;
         let prefix = format!("{}.free-play", plan.system);
-        let playground = self.playground();
+        let playground = OpenPlayground::of(self).row();
         let about = match &playground {
             Some(playground) if plan.is_playground() || self.kind.is_taken_over() => playground.about.clone(),
             _ => words::format(lang, &format!("{prefix}.about"), &[]),

@@ -1,39 +1,24 @@
-//! The open run: a session with its kind, its plans, the reader's actions and a language. Its methods read it at the cursor, and
-//! each file has those of one subject.
+//! The open run: a session with its kind, its plans, the reader's actions and a language.
+//!
+//! [`OpenRun`] only keeps this state and changes it. Each subject has a reader that borrows it: see `readers.rs`.
 
-pub(crate) mod branch_list;
-pub(crate) mod branches;
-mod challenge;
-pub(crate) mod code;
-pub(crate) mod controls;
-pub(crate) mod given;
-pub(crate) mod kind;
-pub(crate) mod lesson;
+mod actions;
+mod focus;
+pub mod kind;
+pub mod labels;
 mod links;
-pub(crate) mod moved_ending;
-pub(crate) mod origin;
-pub(crate) mod pair;
-pub(crate) mod playground;
-pub(crate) mod presses;
-pub(crate) mod program_output;
-pub(crate) mod reading;
+pub mod origin;
+pub mod provenance;
+mod readers;
 pub(crate) mod replica;
-pub(crate) mod requests;
-pub(crate) mod rows;
-mod second_run;
-pub(crate) mod service;
-pub(crate) mod story;
-mod tally;
-pub(crate) mod time_bar;
-mod traitors;
-pub(crate) mod walkthrough;
 
-use branch_list::WordedNames;
+pub(crate) use actions::{NodesBefore, aimed};
+
+use crate::branches::WordedNames;
+use crate::branches::presses::guess_repartitions;
+use crate::program::VERSION_MAX;
 use kind::RunKind;
-use links::OpenedLink;
-use netsplit_base::{EventId, NodeId, RunSide};
-use netsplit_contract::inspect::NodeBefore;
-use netsplit_contract::run::Run;
+use netsplit_base::{NodeId, RunSide};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_scenario::{Compiled, Lesson};
 use netsplit_share::Origin;
@@ -46,6 +31,7 @@ use netsplit_toolkit::fault_log::FaultLog;
 use netsplit_toolkit::given::Answers;
 use netsplit_toolkit::past::Past;
 use netsplit_words::{self as words, Names};
+use provenance::OpenedLink;
 use std::cell::RefCell;
 
 /// Number of events between checks of the time budget.
@@ -62,8 +48,7 @@ pub struct OpenRun {
     plans: Vec<Plan>,
     /// The user's actions on the current branch, needed for their sentences.
     interventions: Vec<Intervention>,
-    /// Snapshots of nodes just before a user action affected them.
-    before: Vec<(EventId, NodeBefore)>,
+    before: NodesBefore,
     /// Hiding them turns a picture into a problem for the reader. It never changes the run.
     answers: Answers,
     fault_log: RefCell<Option<FaultLog>>,
@@ -88,16 +73,6 @@ pub struct Goals {
     pub plays_on: Vec<String>,
 }
 
-impl From<&Lesson> for Goals {
-    fn from(lesson: &Lesson) -> Goals {
-        Goals {
-            steps: lesson.steps.iter().map(|step| step.until.clone()).collect(),
-            goal: Some(lesson.goal.clone()),
-            plays_on: lesson.plays_on.clone(),
-        }
-    }
-}
-
 impl OpenRun {
     pub(crate) fn new(session: Session, lang: words::Lang, goals: Goals) -> OpenRun {
         let kind = RunKind::of(&session.plan(), session.run(), None);
@@ -120,7 +95,7 @@ impl OpenRun {
         session.set_steps(Steps::watching(goals.steps, goals.goal));
         session.play_on(goals.plays_on);
         session.record_service(kind.has_status_card());
-        presses::guess_repartitions(&mut session);
+        guess_repartitions(&mut session);
         let plan = session.plan();
         OpenRun {
             row_contexts: RunSide::BOTH.map(|which| RowContext { lang, names: Names::of(session.part(which)) }),
@@ -128,7 +103,7 @@ impl OpenRun {
             interventions: plan.interventions,
             session,
             kind,
-            before: Vec::new(),
+            before: NodesBefore::default(),
             answers: Answers::Shown,
             fault_log: RefCell::default(),
             branch_names: RefCell::default(),
@@ -165,6 +140,11 @@ impl OpenRun {
         &self.kind
     }
 
+    /// The kind and the session, for a result that takes a replay to find and is then kept in the kind.
+    pub(crate) fn kind_and_session(&mut self) -> (&mut RunKind, &mut Session) {
+        (&mut self.kind, &mut self.session)
+    }
+
     pub(crate) fn run_kind_mut(&mut self) -> &mut RunKind {
         &mut self.kind
     }
@@ -188,7 +168,7 @@ impl OpenRun {
     }
 
     /// Replaces the snapshots from before the reader's actions, and returns the old ones.
-    pub(crate) fn replace_before(&mut self, before: Vec<(EventId, NodeBefore)>) -> Vec<(EventId, NodeBefore)> {
+    pub(crate) fn replace_before(&mut self, before: NodesBefore) -> NodesBefore {
         std::mem::replace(&mut self.before, before)
     }
 
@@ -218,18 +198,14 @@ impl OpenRun {
     }
 
     /// A node's name in the focused run, in the reader's language.
+
     pub(crate) fn display_name(&self, node: NodeId) -> String {
-        words::node_name(self.row_context().lang, node, self.row_context().names.nodes)
+        words::node_name(self.lang(), node, self.row_context().names.nodes)
     }
 
     /// The lesson that is played, if any.
     pub(crate) fn lesson(&self) -> Option<&Lesson> {
         self.kind.scenario().map(|scenario| &scenario.lesson)
-    }
-
-    /// The run of a pair that does not have the focus, or the only run.
-    pub(crate) fn other_run(&self) -> &dyn Run {
-        self.session.part(self.focus().other())
     }
 
     /// The cursor's time in microseconds, including the fraction used for smooth animation.
@@ -245,6 +221,35 @@ impl OpenRun {
             now_us: self.now_us(),
             options,
             past: Past::default(),
+        }
+    }
+
+    /// Records the version of the engine that the run's link or file names.
+    pub fn set_original_engine(&mut self, version: Option<&str>) {
+        self.original_engine = version.map(|version| version.chars().take(VERSION_MAX).collect());
+    }
+
+    /// Whether the run replays external programs.
+    pub fn is_recording(&self) -> bool {
+        self.session.run().program().is_some_and(|program| program.recorded_until_us.is_some())
+    }
+
+    pub(crate) fn code_waits(&self) -> bool {
+        self.session.run().program().is_some_and(|program| program.waits)
+    }
+
+    /// The scenario, if it is an exercise and this run has a program.
+    pub fn exercise(&self) -> Option<&Compiled> {
+        if let RunKind::Exercise(script) = &self.kind { Some(&script.scenario) } else { None }
+    }
+}
+
+impl From<&Lesson> for Goals {
+    fn from(lesson: &Lesson) -> Goals {
+        Goals {
+            steps: lesson.steps.iter().map(|step| step.until.clone()).collect(),
+            goal: Some(lesson.goal.clone()),
+            plays_on: lesson.plays_on.clone(),
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use super::OpenRun;
 use super::kind::RunKind;
+use crate::playground::OpenPlayground;
 use netsplit_json::to_json;
 use netsplit_scenario::famous_failure::{FamousFailureRun, famous_failures, run_famous_failure};
 use netsplit_scenario::{free_play, library};
@@ -50,7 +51,7 @@ impl OpenRun {
 
     /// The playground's plan without the reader's actions, and without a famous failure's settings and broken rules.
     pub fn own_plan(&self) -> Option<Plan> {
-        let present = self.playground_plan()?;
+        let present = OpenPlayground::of(self).plan()?;
         let Some(Origin { famous_failure: Some(_), before, .. }) = self.origin() else { return Some(present) };
         let stored = before.and_then(|json| read_plan(&json));
         stored.or_else(|| Some(free_play::playground(&present.system)?.plan))

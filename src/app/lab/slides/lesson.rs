@@ -5,6 +5,9 @@
 use super::Storyboard;
 use super::recap::recap;
 use super::scripted::{Performance, ScriptedDeck, Shot, fits_title};
+use crate::inspect::availability::Availability;
+use crate::inspect::settings::RunSettings;
+use crate::lesson::story::StoryRow;
 use crate::moments::KeyMomentSearch;
 use crate::run::OpenRun;
 use crate::run::kind::RunKind;
@@ -71,7 +74,7 @@ pub(super) fn storyboard(open: &OpenRun) -> Result<Option<Box<dyn Storyboard>>, 
 
 /// A sentence on the settings that the reader has changed; empty if there are none.
 fn changes(open: &OpenRun) -> String {
-    let changes = Vec::from_iter(open.changes().into_iter().map(|change| change.text));
+    let changes = Vec::from_iter(RunSettings::of(open).changes().into_iter().map(|change| change.text));
     if changes.is_empty() {
         return String::new();
     }
@@ -79,8 +82,8 @@ fn changes(open: &OpenRun) -> String {
 }
 
 fn service_text(open: &OpenRun) -> String {
-    let Some(service) = open.service_in(open.session().player(), RunSide::First) else { return String::new() };
-    open.with_run_name(RunSide::First, service.text())
+    let Some(service) = Availability::of(open).service_in(open.session().player(), RunSide::First) else { return String::new() };
+    open.labels().with_run_name(RunSide::First, service.text())
 }
 
 /// Adds the second run and the takeaways of both; `None` if the first run leads to no second one.
@@ -116,7 +119,7 @@ fn name_made_stops(finished: &mut OpenRun, lesson: &Lesson, stops: &mut [Stop]) 
         if is_default_label(&step.text, stop.shot.at.at_us) {
             finished.approach(stop.shot.at, &mut |_| false);
             let title = moments.iter().find(|moment| moment.shown == stop.shot.at).map(|moment| moment.title().to_owned());
-            stop.title = title.or_else(|| finished.service(RunSide::First).map(|service| service.headline));
+            stop.title = title.or_else(|| Availability::of(finished).service(RunSide::First).map(|service| service.headline));
         }
     }
     Some(())
@@ -146,7 +149,7 @@ impl<'a> PlayedLesson<'a> {
             let at = performed.player_at(findings.turn(over)?)?.moment();
             let from = run.open.session().cursor().position;
             run.play_to(at, &mut |_| false);
-            let mut text = match run.open.story(None)?.caption {
+            let mut text = match StoryRow::of(&mut run.open, None)?.caption {
                 Some(caption) => caption,
                 None if over == 0 => String::new(),
                 None => recap(&run.open, from, &lesson.steps[over - 1].until),
@@ -158,7 +161,7 @@ impl<'a> PlayedLesson<'a> {
         }
         let end = Shot { at: performed.player_at(end)?.moment(), view: lesson.view_at(lesson.steps.len()).to_owned() };
         run.play_to(end.at, &mut |_| false);
-        let ending = run.open.story(None)?.ending?;
+        let ending = StoryRow::of(&mut run.open, None)?.ending?;
         if run.open.run_kind().is_made_lesson() {
             name_made_stops(&mut run.open, lesson, &mut stops)?;
         }

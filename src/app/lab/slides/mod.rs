@@ -10,6 +10,9 @@ mod recap;
 mod scripted;
 mod walkthrough;
 
+use crate::inspect::system::SystemGuide;
+use crate::lesson::ending::Ending;
+use crate::moments::MomentWriter;
 use crate::run::{OpenRun, Spent};
 use crate::stage::{MomentCallout, Stage, StillFrame};
 use netsplit_drawing::layout::ViewOptions;
@@ -134,7 +137,7 @@ impl PendingDeck {
         if range_us.is_empty() {
             return Err(no_slides(open));
         }
-        if options.view.as_deref().is_some_and(|view| !open.views().contains(&view)) {
+        if options.view.as_deref().is_some_and(|view| !SystemGuide::of(open).views().contains(&view)) {
             return Err(no_such_view(open));
         }
         let storyboard = if let Some(stops) = walkthrough::storyboard(open)? {
@@ -195,7 +198,7 @@ impl PendingDeck {
     }
 
     fn slide_of(&mut self, Draft { title, mut text, choices, view, options, callout }: Draft) -> Result<Slide, Problem> {
-        let ending = self.storyboard.run().ending();
+        let ending = Ending::of(self.storyboard.run()).row();
         let open = &*self.storyboard.run();
         let stage = Stage { callout: callout.as_ref(), ..Stage::paused(open).for_still() };
         let view = view_without_spoilers(&stage, view);
@@ -206,8 +209,9 @@ impl PendingDeck {
             stage.whole_scene(&view, &options)
         };
         let picture = Still::in_series(scene.ok_or_else(|| no_such_view(open))?, &cards);
-        if let Some(meaning) =
-            callout.filter(|callout| !callout.is_drawn()).and_then(|callout| open.meaning_of(&callout.key_event))
+        if let Some(meaning) = callout
+            .filter(|callout| !callout.is_drawn())
+            .and_then(|callout| MomentWriter::of(open).meaning_of(&callout.key_event))
         {
             text = format!("{text}\n{meaning}");
         }
@@ -215,7 +219,8 @@ impl PendingDeck {
             Some(lesson) if self.own_lesson.is_none() && !lesson.id.is_empty() => Some(lesson.id.as_str()),
             _ => None,
         };
-        let attached = Attachments { lesson: self.own_lesson.clone(), engine: open.engine_version(), origin: open.origin() };
+        let attached =
+            Attachments { lesson: self.own_lesson.clone(), engine: open.user_program().engine_version(), origin: open.origin() };
         let link = open.link_without_marks(scenario).pack_all(attached).ok();
         Ok(Slide { title, text, choices, picture, view, at_us: open.session().cursor().moment.at_us, link })
     }
@@ -235,5 +240,5 @@ fn no_slides(open: &OpenRun) -> Problem {
 }
 
 fn no_such_view(open: &OpenRun) -> Problem {
-    Problem::new(open.lang(), "bad-choice", "options.view", &[("choices", &open.views().join(", "))])
+    Problem::new(open.lang(), "bad-choice", "options.view", &[("choices", &SystemGuide::of(open).views().join(", "))])
 }

@@ -1,7 +1,12 @@
 //! The slides of a played run: the state before, each key moment, and what happened in all.
 
 use super::{DeckOptions, Draft, Outline, Storyboard, no_slides};
+use crate::given::StartingPoint;
+use crate::inspect::availability::Availability;
+use crate::inspect::settings::RunSettings;
+use crate::inspect::system::SystemGuide;
 use crate::moments::{KeyEvent, KeyMoment, KeyMomentSearch, MomentKind};
+use crate::playground::OpenPlayground;
 use crate::run::kind::RunKind;
 use crate::run::replica::all_of;
 use crate::run::{OpenRun, Spent};
@@ -64,11 +69,11 @@ pub(super) fn storyboard(open: &OpenRun, options: &DeckOptions) -> Result<Box<dy
 
 /// The furthest time played. A run that still waits at its opening is told up to its result, or the effects of its last action.
 fn default_end_us(open: &OpenRun, opening: Moment, famous_failure: Option<&FamousFailureRun>) -> u64 {
-    if let Some(end_us) = open.program().and_then(|program| program.recorded_until_us) {
+    if let Some(end_us) = open.user_program().row().and_then(|program| program.recorded_until_us) {
         return end_us;
     }
     let cursor = open.session().cursor();
-    if open.hides_answers() && open.given_answer(None).is_some() {
+    if open.hides_answers() && StartingPoint::of(open).answer(None).is_some() {
         // What happens next would answer the question.
         return cursor.moment.at_us.max(opening.at_us);
     }
@@ -93,7 +98,7 @@ fn first_view(open: &OpenRun, famous_failure: Option<&FamousFailureRun>) -> Stri
     }
     let lesson = open.opened_lesson().or(open.run_kind().origin().map(|origin| &origin.lesson));
     match lesson {
-        Some(lesson) if open.views().contains(&lesson.view.as_str()) => lesson.view.clone(),
+        Some(lesson) if SystemGuide::of(open).views().contains(&lesson.view.as_str()) => lesson.view.clone(),
         _ => "cluster".to_owned(),
     }
 }
@@ -153,7 +158,7 @@ impl Played {
     }
 
     fn about(&self) -> String {
-        match self.replica.playground() {
+        match OpenPlayground::of(&self.replica).row() {
             Some(playground) if playground.from_stop.is_none() => playground.about,
             _ => String::new(),
         }
@@ -161,7 +166,7 @@ impl Played {
 
     /// The answer to a given question, or else what clients get.
     fn opening(&self) -> String {
-        let mut paragraphs = match self.replica.given_answer(None) {
+        let mut paragraphs = match StartingPoint::of(&self.replica).answer(None) {
             Some(asked) if self.replica.hides_answers() => vec![asked.headline, asked.reason],
             Some(answer) => vec![format!("{}.", answer.headline), answer.reason],
             None => self.services(),
@@ -176,8 +181,8 @@ impl Played {
     /// How the run differs from its scenario. A playground names its controls instead of the several settings behind each.
     fn changes(&self) -> Vec<String> {
         let mut texts = Vec::new();
-        let mut changes = self.replica.changes();
-        if let (RunKind::Playground(run), Some(playground)) = (self.replica.run_kind(), self.replica.playground()) {
+        let mut changes = RunSettings::of(&self.replica).changes();
+        if let (RunKind::Playground(run), Some(playground)) = (self.replica.run_kind(), OpenPlayground::of(&self.replica).row()) {
             changes.retain(|change| change.rule);
             let plan = self.replica.session().plan();
             for (control, row) in run.setup.controls.iter().zip(playground.controls) {
@@ -193,7 +198,7 @@ impl Played {
     /// What the clients of each run get.
     fn services(&self) -> Vec<String> {
         let shown = self.replica.sides().iter().filter(|_| !self.replica.hides_answers());
-        shown.filter_map(|which| self.replica.service(*which)).map(|service| service.text()).collect()
+        shown.filter_map(|which| Availability::of(&self.replica).service(*which)).map(|service| service.text()).collect()
     }
 
     /// A famous failure's author has written a sentence for each press.
@@ -222,7 +227,7 @@ impl Played {
         }
         for &which in self.replica.sides() {
             let mut told = self.outages(which);
-            told.push(self.replica.with_run_name(which, self.checks(which)));
+            told.push(self.replica.labels().with_run_name(which, self.checks(which)));
             paragraphs.push(told.join(" "));
         }
         paragraphs.join("\n")
@@ -231,13 +236,15 @@ impl Played {
     /// A run from a given state answers a question about that state, and may have no clients at all.
     fn outages(&self, which: RunSide) -> Vec<String> {
         let run = &self.replica;
-        let Some(service) = run.service(which).filter(|_| Question::of(&run.plans()[0]).is_none()) else { return Vec::new() };
-        let mut sentences = run.outage_sentences(which, self.from.at_us, self.to_us);
+        let Some(service) = Availability::of(run).service(which).filter(|_| Question::of(&run.plans()[0]).is_none()) else {
+            return Vec::new();
+        };
+        let mut sentences = Availability::of(run).outage_sentences(which, self.from.at_us, self.to_us);
         if sentences.is_empty() && service.state.is_outage() {
             // The outage begins at this very moment.
             sentences.push(format!("{}.", service.headline));
         } else if sentences.is_empty() && self.famous_failure.is_none() && run.session().part(which).violation_count() == 0 {
-            sentences.push(run.with_run_name(which, self.say("slides.no-outage", &[])));
+            sentences.push(run.labels().with_run_name(which, self.say("slides.no-outage", &[])));
         }
         sentences
     }

@@ -40,7 +40,7 @@ pub(super) fn recap(open: &OpenRun, from: u64, until: &Predicate) -> String {
     events.retain(|event| *event >= from);
     events.dedup();
     let mut sentences = Vec::new();
-    for row in events.into_iter().rev().filter_map(|event| open.event(event)) {
+    for row in events.into_iter().rev().filter_map(|event| open.event_log().row(event)) {
         sentences.extend(sentence_of(open, row, until));
     }
     if sentences.iter().all(|sentence| sentence.rank > Rank::Key) {
@@ -63,7 +63,7 @@ fn sentence_of(open: &OpenRun, row: EventRow, until: &Predicate) -> Option<Sente
         if let Some(note) = row.notes.iter().rfind(|note| note.level == Level::Story) {
             return Some(Sentence { event: row.n, key: note.key, rank: Rank::Routine, text: note.text.clone() });
         }
-        let (context, action) = open.wording(&event, open.action_of(&event));
+        let (context, action) = open.labels().wording(&event, open.event_log().action_of(&event));
         let text = action_sentence(context.lang, &action?, false, None, &context.names);
         return Some(Sentence { event: row.n, key: row.key, rank: Rank::Action, text });
     }
@@ -87,20 +87,20 @@ fn last_result(open: &OpenRun, from: u64) -> Option<Sentence> {
     let operations = run.latest_operations(event.node()?);
     let ended = operations.iter().find(|operation| operation.returned_us == Some(event.at_us))?;
     let text = request_results::result(open.lang(), run, ended)?;
-    Some(Sentence { event: last, key: "result", rank: Rank::Key, text: open.with_run_name(event.id.which(), text) })
+    Some(Sentence { event: last, key: "result", rank: Rank::Key, text: open.labels().with_run_name(event.id.which(), text) })
 }
 
 /// A violation during the step, preferably of the property that the lesson is about. It is told last.
 fn new_violation(open: &OpenRun, from: u64) -> Option<Sentence> {
     let lesson = open.lesson()?;
     let mut found = None;
-    for verdict in open.verdicts() {
+    for verdict in open.checks().verdicts() {
         let is_new = verdict.evidence.as_ref().is_some_and(|evidence| evidence.event_n >= Some(from));
         if !is_new || lesson.incidental().contains(&verdict.property) {
             continue;
         }
         if found.is_none() || lesson.violates() == Some(verdict.property) {
-            found = Some(open.with_run_name(open.focus(), verdict.text));
+            found = Some(open.labels().with_run_name(open.focus(), verdict.text));
         }
     }
     Some(Sentence { event: open.session().cursor().position, key: "violation", rank: Rank::Key, text: found? })
@@ -112,7 +112,7 @@ fn most_important(open: &OpenRun, ranked: Vec<Sentence>) -> Vec<Sentence> {
     let mut kinds = Vec::new();
     let mut length = 0;
     for sentence in ranked {
-        let kind = (sentence.key, open.run_of(sentence.event));
+        let kind = (sentence.key, open.event_log().run_of(sentence.event));
         if kinds.contains(&kind) {
             continue;
         }

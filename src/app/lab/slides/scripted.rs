@@ -3,6 +3,7 @@
 use super::{Draft, Outline, Storyboard};
 use crate::run::{OpenRun, Spent};
 use crate::stage::Stage;
+use crate::stage::callouts::Callouts;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_scenario::{Compiled, Lesson};
 use netsplit_shared_views::problem::Problem;
@@ -156,7 +157,7 @@ impl Storyboard for ScriptedDeck {
         let run = &mut self.runs[page.run];
         run.play_to(page.shot.at, spent)?;
         // A caption is the slide's text, so the picture only marks its subject.
-        let callout_elsewhere = Stage::paused(&run.open).caption_on_picture().is_some();
+        let callout_elsewhere = Callouts::of(&Stage::paused(&run.open)).caption_on_picture().is_some();
         Some(Draft {
             title: page.title.clone(),
             text: page.text.clone(),

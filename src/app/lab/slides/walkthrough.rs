@@ -2,6 +2,7 @@
 
 use super::Storyboard;
 use super::scripted::{Performance, ScriptedDeck, Shot};
+use crate::lesson::walkthrough::Walkthrough;
 use crate::run::OpenRun;
 use netsplit_shared_views::problem::Problem;
 use netsplit_shared_views::rows::{ScenarioText, lesson_text};
@@ -9,7 +10,7 @@ use netsplit_sim::plan::Plan;
 
 /// `None` if the run is no walkthrough, has another plan or other actions, or hides its answers. It is then told as a played run.
 pub(super) fn storyboard(open: &OpenRun) -> Result<Option<Box<dyn Storyboard>>, Problem> {
-    let Some((scenario, route)) = open.scripted_route() else { return Ok(None) };
+    let Some((scenario, route)) = Walkthrough::of(open).scripted_route() else { return Ok(None) };
     let has_other_actions = route.shared(open.interventions()) < open.interventions().len();
     if has_other_actions || !scenario.has_plan_of(open.session()) || open.hides_answers() || route.stops.is_empty() {
         return Ok(None);
@@ -23,7 +24,7 @@ pub(super) fn storyboard(open: &OpenRun) -> Result<Option<Box<dyn Storyboard>>, 
     for (stop, &at) in route.stops.iter().enumerate() {
         first_pass.play_to(at, &mut |_| false);
         let shot = Shot { at, view: lesson.view_at(stop).to_owned() };
-        let text = first_pass.open.stop_text(scenario, stop).unwrap_or_default();
+        let text = Walkthrough::of(&first_pass.open).stop_text(scenario, stop).unwrap_or_default();
         if stop == 0 {
             deck.add_setting(&shot, &texts.question, &[&text]);
         } else {

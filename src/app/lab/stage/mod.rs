@@ -1,18 +1,26 @@
 //! The pictures at the cursor.
 
-mod callouts;
-mod chips;
+pub mod axis;
+pub(crate) mod callouts;
+pub mod chips;
 mod cluster_view;
 mod pair;
 mod past;
-mod scale;
+
 mod still;
+pub mod summary;
 
 pub(crate) use callouts::MomentCallout;
 pub(crate) use still::StillFrame;
 
+use crate::given::StartingPoint;
+use crate::inspect::system::SystemGuide;
+use crate::lesson::walkthrough::Walkthrough;
 use crate::run::OpenRun;
-use crate::run::rows::LogPartRow;
+use crate::stage::axis::LessonAxis;
+use crate::stage::callouts::Callouts;
+use crate::stage::chips::Chips;
+use crate::stage::cluster_view::ClusterView;
 use netsplit_base::RunSide;
 use netsplit_drawing::annotation;
 use netsplit_drawing::annotation::annotate;
@@ -28,9 +36,28 @@ use netsplit_toolkit::past::Past;
 use netsplit_toolkit::replicated::log_grid::{log_rows, log_window};
 use netsplit_toolkit::{self as toolkit, ViewInput, entry, pictures_of, views_of};
 use netsplit_words as words;
+use serde::Serialize;
 
 /// The font size of the sentence that stands in for a missing view.
 const PLACEHOLDER_SIZE: f64 = 14.0;
+
+/// The visible part of the log grid.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "LogPart"))]
+pub struct LogPartRow {
+    /// The first visible log index.
+    pub first: u64,
+    /// The last visible log index.
+    pub last: u64,
+    /// The value of `first` when the view shows the newest entries.
+    pub newest: u64,
+    /// The number of rows scrolled out at the top.
+    pub row: usize,
+    /// The number of visible rows.
+    pub rows: usize,
+    /// The total number of rows.
+    pub of: usize,
+}
 
 /// A run, and all else on which its pictures depend. Its methods are called through a [`Playback`](crate::playback::Playback).
 #[derive(Clone, Copy)]
@@ -61,13 +88,19 @@ impl<'a> Stage<'a> {
         if self.run.hides_answers() {
             return self.bare_scene(view, options);
         }
-        if let Some(place) = self.run.walkthrough() {
-            return if place.off_route { self.bare_scene(view, options) } else { self.route_scene(&place, view, options) };
+        if let Some(place) = Walkthrough::of(self.run).place() {
+            return if place.off_route {
+                self.bare_scene(view, options)
+            } else {
+                Callouts::of(self).route_scene(&place, view, options)
+            };
         }
-        if let Some(scene) = self.famous_failure_ending(view, options).or_else(|| self.callout_scene(view, options)) {
+        if let Some(scene) =
+            Callouts::of(self).famous_failure_ending(view, options).or_else(|| Callouts::of(self).callout_scene(view, options))
+        {
             return Some(scene);
         }
-        let caption = match self.caption_on_picture() {
+        let caption = match Callouts::of(self).caption_on_picture() {
             Some(caption) if options.draft.is_none() => caption,
             _ => return self.bare_scene(view, options),
         };
@@ -84,13 +117,13 @@ impl<'a> Stage<'a> {
 
     /// The picture without the lesson's caption.
     pub fn bare_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
-        let span = options.span.or_else(|| self.default_span(view));
+        let span = options.span.or_else(|| LessonAxis::of(self).default_span(view));
         let options = &ViewOptions { span, ..options.clone() };
         let mut scene = self.view_scene(view, options)?;
         if options.naming == Naming::Full
-            && let Some(fault) = self.shared_fault_text()
+            && let Some(fault) = Chips::of(self).shared_fault_text()
         {
-            scene.label += &format!(" {}.", self.on_all_links(&fault));
+            scene.label += &format!(" {}.", Chips::of(self).on_all_links(&fault));
         }
         Some(scene)
     }
@@ -98,11 +131,11 @@ impl<'a> Stage<'a> {
     /// Draws the view with this id: one that all systems share, one of the focused run's system, or one of the other run's.
     /// `None` if neither run has such a view.
     fn view_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
-        if self.run.lacks_view(view) {
+        if SystemGuide::of(self.run).lacks_view(view) {
             return Some(self.borrowed_view(view, options).unwrap_or_else(|| self.missing_view(view, options)));
         }
         match view {
-            "cluster" => Some(self.cluster_scene(options)),
+            "cluster" => Some(ClusterView::of(self).scene(options)),
             "space-time" => Some(self.space_time_scene(&space_time::DiagramOptions::plain(options))),
             _ if !views_of(self.run.session().run()).contains(&view) => None,
             "history" => Some(self.history_scene(Model::Linearizable, Position::Evidence, options)),
@@ -118,7 +151,7 @@ impl<'a> Stage<'a> {
     /// Draws one of the system's own views.
     fn system_view(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
         let declared = pictures_of(self.run.session().run()).views.iter().find(|known| known.id == view)?;
-        Some(self.beneath_chips(options, &|options| match self.question_scene(view, options) {
+        Some(Chips::of(self).draw_above(options, &|options| match self.question_scene(view, options) {
             Some(scene) => scene,
             None => (declared.draw)(&self.view_input(options)),
         }))
@@ -129,14 +162,14 @@ impl<'a> Stage<'a> {
         let system = self.run.row_context().names.system;
         let mut lent = pictures_of(self.run.other_run()).lent_views.iter();
         let (_, declared) = lent.find(|(borrower, known)| *borrower == system && known.id == view)?;
-        Some(self.beneath_chips(options, &|options| (declared.draw)(&self.view_input(options))))
+        Some(Chips::of(self).draw_above(options, &|options| (declared.draw)(&self.view_input(options))))
     }
 
     fn missing_view(&self, view: &str, options: &ViewOptions) -> Scene {
-        let lang = self.run.row_context().lang;
+        let lang = self.run.lang();
         let name = words::name(lang, &format!("view.{view}.name"), view);
-        let text = words::format(lang, "pair.no-view", &[("run", &self.run.run_name(self.run.focus())), ("view", name)]);
-        self.beneath_chips(options, &|options| {
+        let text = words::format(lang, "pair.no-view", &[("run", &self.run.labels().run_name(self.run.focus())), ("view", name)]);
+        Chips::of(self).draw_above(options, &|options| {
             let mut scene = Scene::new(options.width, options.height, text.clone());
             let middle = Point::new(options.width / 2.0, options.height / 2.0);
             scene.push(
@@ -149,8 +182,9 @@ impl<'a> Stage<'a> {
     /// The history up to the cursor, judged by one model.
     /// In a pair, the other run's history is placed beside it.
     pub fn history(&self, model: Model) -> HistoryView<'a> {
-        let lang = self.run.row_context().lang;
-        let focused = HistoryView::of_run(self.run.judged_run(), model, self.playing, lang).with_answers(self.run.answers());
+        let lang = self.run.lang();
+        let focused =
+            HistoryView::of_run(self.run.checks().judged_run(), model, self.playing, lang).with_answers(self.run.answers());
         if !self.run.is_pair() {
             return focused;
         }
@@ -160,12 +194,12 @@ impl<'a> Stage<'a> {
 
     /// The History view for any model and position.
     pub fn history_scene(&self, model: Model, position: Position, options: &ViewOptions) -> Scene {
-        self.beneath_chips(options, &|options| self.history(model).scene(position, options))
+        Chips::of(self).draw_above(options, &|options| self.history(model).scene(position, options))
     }
 
     /// The same, or a note that only the other run of a pair has a history.
     pub(crate) fn history_or_note(&self, model: Model, position: Position, options: &ViewOptions) -> Option<Scene> {
-        if self.run.lacks_view("history") {
+        if SystemGuide::of(self.run).lacks_view("history") {
             self.scene("history", options)
         } else {
             Some(self.history_scene(model, position, options))
@@ -174,7 +208,7 @@ impl<'a> Stage<'a> {
 
     /// The views of this run that can hide their answers. The system's own comes first.
     pub fn question_views(&self) -> Vec<&'static str> {
-        let known = self.run.views();
+        let known = SystemGuide::of(self.run).views();
         [self.own_question_view(), Some("history")].into_iter().flatten().filter(|view| known.contains(view)).collect()
     }
 
@@ -192,7 +226,7 @@ impl<'a> Stage<'a> {
     /// The visible part of the log view. If the system has a scrolling table instead, the table's visible rows.
     pub fn log_part(&self, options: &ViewOptions) -> LogPartRow {
         let nodes = self.run.session().run().brief_nodes();
-        let options = &ViewOptions { height: options.height - self.strip_above(options), ..options.clone() };
+        let options = &ViewOptions { height: options.height - Chips::of(self).height(options), ..options.clone() };
         if let Some(system) = entry(self.run.row_context().names.system)
             && let Some((rows, of)) = (system.pictures.table_rows)(&self.run.view_input(options))
         {
@@ -213,14 +247,7 @@ impl<'a> Stage<'a> {
 
     /// The picture that replaces a view's usual one.
     pub(crate) fn question_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
-        let question = self.run.question().filter(|question| question.view == view)?;
+        let question = StartingPoint::of(self.run).question().filter(|question| question.view == view)?;
         (question.draw)(&self.view_input(options), self.run.answers())
-    }
-}
-
-impl OpenRun {
-    /// Whether only the other run of a pair has this view.
-    pub fn lacks_view(&self, view: &str) -> bool {
-        !views_of(self.session().run()).contains(&view) && self.views().contains(&view)
     }
 }

@@ -1,8 +1,8 @@
 //! Both runs in one picture, for files, printouts and the catalog.
 
 use super::Stage;
-use crate::pair::RunSummary;
-use crate::run::pair::FigureRow;
+use crate::pair::tally::FigureRow;
+use crate::stage::summary::RunSummary;
 use netsplit_base::RunSide;
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::layout::{NARROW, ViewOptions};

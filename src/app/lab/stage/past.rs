@@ -1,7 +1,7 @@
 //! The focused run's trace, as the views of systems read it.
 
 use super::Stage;
-use super::scale::LANES_LEAD_PERCENT;
+use crate::stage::axis::{LANES_LEAD_PERCENT, LessonAxis};
 use netsplit_base::{EventId, NodeId, Note, RunSide};
 use netsplit_contract::verdict::Verdict;
 use netsplit_scenario::schema;
@@ -28,7 +28,7 @@ impl Stage<'_> {
 
 impl Trace for Stage<'_> {
     fn backdated(&self) -> Option<Verdict> {
-        self.run.backdated()
+        self.run.checks().backdated()
     }
 
     fn attention(&self) -> Attention {
@@ -60,7 +60,7 @@ impl Trace for Stage<'_> {
     }
 
     fn time_of(&self, id: EventId) -> Option<u64> {
-        let n = self.run.index_of(id.some()?)?;
+        let n = self.run.event_log().index_of(id.some()?)?;
         Some(self.run.session().event(n)?.at_us)
     }
 
@@ -87,7 +87,7 @@ impl Trace for Stage<'_> {
     }
 
     fn action(&self, event: &Event) -> Option<Action> {
-        self.run.action_of(event)
+        self.run.event_log().action_of(event)
     }
 
     fn cluster(&self) -> Cluster {
@@ -119,7 +119,7 @@ impl Trace for Stage<'_> {
     }
 
     fn lesson_span(&self) -> Option<(u64, u64)> {
-        self.scripted_span(0, LANES_LEAD_PERCENT)
+        LessonAxis::of(self).scripted_span(0, LANES_LEAD_PERCENT)
     }
 
     fn is_moved(&self) -> bool {
@@ -127,7 +127,7 @@ impl Trace for Stage<'_> {
     }
 
     fn lesson_idle_us(&self, find: FindIdle) -> Option<(u64, u64)> {
-        *self.run.run_kind().script()?.idle_us.get_or_init(|| self.find_idle_us(find))
+        *self.run.run_kind().script()?.idle_us.get_or_init(|| LessonAxis::of(self).find_idle_us(find))
     }
 }
 

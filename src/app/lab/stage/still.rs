@@ -1,6 +1,9 @@
 //! Frames a view as a still, with what the page shows around that view: the card and the failed checks.
 
 use super::Stage;
+use crate::given::StartingPoint;
+use crate::inspect::availability::Availability;
+use crate::lesson::walkthrough::Walkthrough;
 use netsplit_drawing::layout::{Naming, ViewOptions};
 use netsplit_drawing::still::{StatusCard, stage_size};
 use netsplit_shared_views::rows::{EndingRow, VerdictRow};
@@ -56,7 +59,7 @@ impl<'a> Stage<'a> {
 
     /// The viewer's arrangement and selection, without the pointer, the focus and unfinished gestures.
     fn still_options(&self, options: &ViewOptions) -> ViewOptions {
-        let is_on_route = self.run.walkthrough().is_some_and(|place| !place.off_route);
+        let is_on_route = Walkthrough::of(self.run).place().is_some_and(|place| !place.off_route);
         ViewOptions {
             hover: None,
             focus: None,
@@ -77,10 +80,10 @@ impl<'a> Stage<'a> {
         if self.run.hides_answers() || !self.run.run_kind().has_status_card() {
             return cards;
         }
-        if let Some(answer) = self.run.given_answer(selected) {
+        if let Some(answer) = StartingPoint::of(self.run).answer(selected) {
             return vec![StatusCard { headline: answer.headline, reason: answer.reason, is_red: false }];
         }
-        for service in self.run.sides().iter().filter_map(|run| self.run.service(*run)) {
+        for service in self.run.sides().iter().filter_map(|run| Availability::of(self.run).service(*run)) {
             cards.push(StatusCard { headline: service.headline, reason: service.reason, is_red: service.harm });
         }
         cards
@@ -89,7 +92,7 @@ impl<'a> Stage<'a> {
     pub(crate) fn failed_verdicts(&self) -> Vec<VerdictRow> {
         let mut verdicts = Vec::new();
         for run in self.run.sides() {
-            verdicts.extend(self.run.with_focus(*run, || self.run.verdicts()));
+            verdicts.extend(self.run.with_focus(*run, || self.run.checks().verdicts()));
         }
         verdicts.retain(|verdict| verdict.status == "violated");
         verdicts
@@ -97,7 +100,7 @@ impl<'a> Stage<'a> {
 
     /// At a lesson's ending, the page shows the outcome in place of the checks, unless it leaves a violation unexplained.
     fn outcome_card(&self, ending: &EndingRow) -> Option<StatusCard> {
-        if ending.verdict.is_empty() || !self.run.is_at_ending() || self.run.hides_answers() {
+        if ending.verdict.is_empty() || !self.run.story().is_at_ending() || self.run.hides_answers() {
             return None;
         }
         let is_written = ending.as_written || ending.result.is_some();

@@ -97,7 +97,7 @@ impl Driver<'_> {
     /// Goes to the moment at which the page opens the scenario or the link.
     pub fn start(&mut self) -> Tested<()> {
         self.case.begin_seed(self.playback.run.session().plan().seed);
-        if self.playback.run.program().is_some_and(|program| program.waits && program.file.is_some()) {
+        if self.playback.run.user_program().row().is_some_and(|program| program.waits && program.file.is_some()) {
             return Err(Failure::mistake("This scenario runs a compiled program", "Name yours in the option `program`"));
         }
         if self.playback.run.code_waits() {
@@ -280,7 +280,7 @@ impl Driver<'_> {
                 let sentence = words::verdict_sentence(context.lang, &verdict, &context.names);
                 let message = match program_facts(session.part(which)).and_then(ProgramFacts::broken_invariant) {
                     Some(own) if property == INVARIANTS => own.to_owned(),
-                    _ => format!("The check `{property}` failed. {}", self.playback.run.with_run_name(which, sentence)),
+                    _ => format!("The check `{property}` failed. {}", self.playback.run.labels().with_run_name(which, sentence)),
                 };
                 violations.push(Violation { which, property, position, message });
             }
@@ -320,7 +320,7 @@ impl Driver<'_> {
                 let context = self.playback.run().row_context();
                 let why = Failure::from(Problem::of_session(context.lang, &error, &context.names)).message;
                 let is_mistake = matches!(error, Error::Refused(Refusal::BadOperation(_) | Refusal::BadValue(..)));
-                let message = format!("The action \"{}\" was refused. {why}", self.playback.run.action_title(&action));
+                let message = format!("The action \"{}\" was refused. {why}", self.playback.run.labels().action_title(&action));
                 Err(Failure { message, is_mistake })
             }
         }

@@ -95,7 +95,8 @@ impl Driver<'_> {
         }
         let Some(Undecided { which, verdict }) = undecided.first() else { return Ok(()) };
         let context = self.playback.run.context_of(*which);
-        let why = self.playback.run.with_run_name(*which, words::verdict_sentence(context.lang, verdict, &context.names));
+        let why =
+            self.playback.run.labels().with_run_name(*which, words::verdict_sentence(context.lang, verdict, &context.names));
         let property = verdict.property;
         Err(Failure::unmet(format!("The check `{property}` is undecided. {why} To accept that, name the check in `allow`.")))
     }

@@ -1,6 +1,7 @@
 //! The calls of a test that only read the run at the cursor.
 
 use super::{Conditions, Failure, Tested};
+use crate::inspect::availability::Availability;
 use crate::playback::Playback;
 use crate::rows::ServiceRow;
 use netsplit_base::NodeId;
@@ -96,8 +97,7 @@ fn shown_field(run: &dyn Run, node: NodeId, field: &str) -> Option<Tested<Value>
 }
 
 pub fn service(playback: &Playback) -> Tested<ServiceRow> {
-    playback
-        .run()
+    Availability::of(playback.run())
         .service(playback.run().focus())
         .ok_or_else(|| Failure::mistake("This system does not say whether its service works", ""))
 }

@@ -7,6 +7,7 @@ mod text;
 
 use super::replay::quietly;
 use super::{Case, Failure, Tested};
+use crate::inspect::availability::Availability;
 use crate::playback::Playback;
 use netsplit_base::{Level, RunSide};
 use netsplit_contract::inspect::Status;
@@ -37,13 +38,13 @@ impl Case {
         for which in plan.runs() {
             lines.extend(error_lines(playback.run.session().part(*which)));
         }
-        for service in plan.runs().iter().filter_map(|which| playback.run().service(*which)) {
+        for service in plan.runs().iter().filter_map(|which| Availability::of(playback.run()).service(*which)) {
             lines.push(format!("Status: {}", service.text()));
         }
         lines.extend(self.shrinking.borrow().sentence());
         lines.extend(action_lines(playback));
         lines.push("Last events:".to_owned());
-        for event in playback.run().recent(Level::Story, SENTENCES) {
+        for event in playback.run().event_log().recent(Level::Story, SENTENCES) {
             lines.push(format!("  {}  {}", words::time(Lang::En, event.at_us), event.text));
         }
         lines.extend(self.detail_lines(playback));
@@ -105,7 +106,8 @@ impl Case {
     }
 
     fn address(&self, playback: &Playback, link: &Link) -> Tested<String> {
-        let attached = Attachments { lesson: self.own_text(), engine: playback.run.engine_version(), origin: None };
+        let attached =
+            Attachments { lesson: self.own_text(), engine: playback.run.user_program().engine_version(), origin: None };
         let packed = link.pack_all(attached).map_err(|error| Failure::unmet(error.diagnostic.message))?;
         let text = link_text::text_of(&packed);
         let base = self.options.base.as_deref().unwrap_or(LOCAL_LAB);
@@ -137,7 +139,7 @@ fn action_lines(playback: &Playback) -> Vec<String> {
         _ => vec![format!("The last {ACTIONS_MAX} of {} actions:", done.len())],
     };
     for Intervention { at, action, .. } in &done[omitted..] {
-        lines.push(format!("  {}  {}", words::time(Lang::En, at.at_us), playback.run.action_title(action)));
+        lines.push(format!("  {}  {}", words::time(Lang::En, at.at_us), playback.run.labels().action_title(action)));
     }
     lines
 }

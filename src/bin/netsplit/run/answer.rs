@@ -2,6 +2,7 @@ use super::{Arguments, finish_seek, write_labeled};
 use crate::selection::shape_id;
 use crate::{Done, json_line};
 use netsplit_json::json;
+use netsplit_lab::given::StartingPoint;
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::Diagnostic;
 use netsplit_sim::plan::Plan;
@@ -13,20 +14,20 @@ pub(super) fn write(plan: &Plan, arguments: &Arguments, out: &mut impl Write) ->
         return Ok(());
     }
     let mut playback = arguments.open(plan.clone())?;
-    let Some(given) = playback.run().given().filter(|given| given.text.is_some()) else {
+    let Some(given) = StartingPoint::of(playback.run()).form().filter(|given| given.text.is_some()) else {
         if arguments.select.is_none() {
             return Ok(());
         }
         return Err(Diagnostic::at("--select", "this run has no given logs and no given diagram", "remove --select").into());
     };
     seek(&mut playback, given.start_us)?;
-    if playback.run().given_answer(None).is_none() {
+    if StartingPoint::of(playback.run()).answer(None).is_none() {
         // An action at the very start has left the question behind.
         playback = arguments.open(without_actions(plan.clone()))?;
         seek(&mut playback, given.start_us)?;
     }
     let selected = arguments.select.as_ref().map(|name| shape_id(&playback, given.view, name)).transpose()?;
-    let Some(answer) = playback.run().given_answer(selected.as_deref()) else { return Ok(()) };
+    let Some(answer) = StartingPoint::of(playback.run()).answer(selected.as_deref()) else { return Ok(()) };
     let caption = if selected.is_some() { answer.caption.as_str() } else { "" };
     if arguments.json {
         json_line(out, "answer", &json!({ "headline": answer.headline, "reason": answer.reason, "caption": caption }))?;

@@ -22,6 +22,7 @@ use netsplit_contract::program::is_recording;
 use netsplit_contract::run::Run;
 use netsplit_judge::Model;
 use netsplit_lab::narration;
+use netsplit_lab::pair::RunPair;
 use netsplit_lab::playback::{Goals, Playback};
 use netsplit_lab::recorder::Recorder;
 use netsplit_lab::rows::DifferenceRow;
@@ -415,7 +416,7 @@ fn follow(link: &Link, lesson: Option<&Scenario>, arguments: &Arguments, out: &m
         warn(keeps);
     }
     match provenance {
-        Some(found) if playback.run().differs_by_correction() => warn(found.text.unwrap_or_default()),
+        Some(found) if found.differs_by_correction => warn(found.text.unwrap_or_default()),
         Some(found) if found.matches == Some(false) => {
             warn(format_args!("{}\n  expected fingerprint {}", found.text.unwrap_or_default(), found.expected));
             return Err(Failure::Failed);
@@ -438,14 +439,14 @@ fn report(
     let (plan, cursor, lang) = (playback.run().session().plan(), playback.cursor(), arguments.lang.lang);
     let mut narrator = arguments.begin(&plan, lesson, out)?;
     if let Some(narrator) = narrator.as_mut().filter(|_| plan.second.is_some()) {
-        narrator.prefixes = RunSide::BOTH.map(|which| playback.run().run_name(which) + ": ");
+        narrator.prefixes = RunSide::BOTH.map(|which| playback.run().labels().run_name(which) + ": ");
     }
     if let Some(narrator) = narrator.as_mut().filter(|_| arguments.folds() && !plan.interventions.is_empty()) {
         let mut gauge = Gauge::new();
         narrator.heed(playback.key_moments(&mut |_| gauge.is_low()).unwrap_or_default());
     }
     write_events(playback, &plan, arguments.level(), narrator.as_mut(), out)?;
-    let both = playback.run().pair();
+    let both = RunPair::of(playback.run()).row();
     let statuses = statuses(playback, &plan, lang)?;
     let summary = Summary {
         scenario,
@@ -461,7 +462,7 @@ fn report(
     let Some(narrator) = narrator else {
         match &both {
             Some(both) => pair::write_json(playback, both, &statuses, out)?,
-            None => write_json(&playback.run().verdicts(), statuses[0].as_ref(), out)?,
+            None => write_json(&playback.run().checks().verdicts(), statuses[0].as_ref(), out)?,
         }
         return Ok(json_line(out, "summary", &summary)?);
     };
@@ -469,7 +470,7 @@ fn report(
     match &both {
         Some(both) => pair::write_text(playback, both, &statuses, arguments, &mut ending)?,
         None => write_results(
-            &playback.run().verdicts(),
+            &playback.run().checks().verdicts(),
             statuses[0].as_ref(),
             playback.run().session().run(),
             arguments,
@@ -514,7 +515,7 @@ fn write_events(
                 continue;
             };
             let sentences = match level {
-                Level::Everything => playback.run().sentences(row.n),
+                Level::Everything => playback.run().event_log().sentences(row.n),
                 _ => row.lines(level).into_iter().map(str::to_owned).collect(),
             };
             let after = follower.as_mut().map(|follower| {

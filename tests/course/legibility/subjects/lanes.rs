@@ -103,7 +103,7 @@ fn assert_bands_name_their_events(lab: &Playback, scene: &Scene) -> usize {
     });
     let lanes = Vec::from_iter(scene.targets().into_iter().filter(|lane| lane.id.starts_with("node:")));
     let check = |(from_us, id, y): (u64, EventId, f64)| {
-        let event = lab.run().event_by_id(id).expect("the event is in the past");
+        let event = lab.run().event_log().row_by_id(id).expect("the event is in the past");
         assert_eq!(event.at_us, from_us, "{}", event.text);
         let lane = lanes.iter().find(|lane| (lane.y..lane.y + lane.height).contains(&y));
         assert!(lane.is_none_or(|lane| lane.id == format!("node:{}", id.place().node().0)), "{}", event.text);

@@ -11,6 +11,7 @@ use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::{FieldValue, NodeStatus, field};
 use netsplit_drawing::layout::{Camera, LayoutKind, ViewOptions};
 use netsplit_drawing::scene::{Form, Scene, Shape};
+use netsplit_lab::inspect::time_bar::TimeBar;
 use netsplit_lab::playback::{Goals, Playback};
 use netsplit_sim::plan::{Action, Cut};
 use netsplit_words::Lang;
@@ -178,7 +179,7 @@ fn the_openings_step_leaves_no_fault_behind() {
     let mut lab = crashed_opening(2_760_000, true);
     seek(&mut lab, 2_760_001);
     assert!(lab.run().session().run().messages().iter().all(|it| it.from != NodeId(0) || ![2, 3].contains(&it.to.0)));
-    assert!(lab.run().session().run().cut_links().is_empty() && lab.run().time_bar().partitions.is_empty());
+    assert!(lab.run().session().run().cut_links().is_empty() && TimeBar::of(lab.run()).row().partitions.is_empty());
     lab.act(Action::Restart { node: NodeId(0), empty: false }).expect("it is down");
     assert!(!shows(&laptop(&lab), "lost", false));
     lab.act(Action::Crash(NodeId(0))).expect("it runs");

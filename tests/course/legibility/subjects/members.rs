@@ -8,6 +8,7 @@ use crate::support::scenarios::{built_in, plan_of};
 use netsplit_base::NodeId;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
+use netsplit_lab::inspect::system::SystemGuide;
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::verify::{ends_us, with_steps};
 use netsplit_sim::plan::{Action, Plan, Setting};
@@ -66,7 +67,7 @@ fn assert_says(lab: &Playback, name: &str, status: &str) {
 
 #[test]
 fn only_the_runs_that_use_a_feature_have_its_tab() {
-    let tabs = |id| lab_of(plan_of(id)).run().system().views.join(" ");
+    let tabs = |id| SystemGuide::of(lab_of(plan_of(id)).run()).description().views.join(" ");
     assert_eq!(tabs("raft/leader-crash"), "cluster log lanes space-time history");
     assert_eq!(tabs("raft/replace-a-server"), "cluster members log lanes space-time history");
     assert_eq!(tabs("raft/far-behind"), "cluster snapshot log lanes space-time history");

@@ -8,6 +8,7 @@ use crate::support::scenes::text_of;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
 use netsplit_lab::playback::Playback;
+use netsplit_lab::stage::axis::LessonAxis;
 use netsplit_scenario::Compiled;
 use netsplit_words::Lang;
 use std::collections::BTreeMap;
@@ -22,21 +23,24 @@ fn at_start(scenario: &Compiled) -> Playback {
 fn a_lesson_keeps_one_axis_in_both_runs_and_it_grows_with_a_longer_run() {
     let scenario = built_in("lock/pause-unfenced");
     let mut lab = at_start(&scenario);
-    let (from_us, to_us) = lab.stage().lesson_span("leases").expect("a span");
-    assert_eq!(lab.stage().lesson_span("cluster"), None);
+    let (from_us, to_us) = LessonAxis::of(&lab.stage()).span("leases").expect("a span");
+    assert_eq!(LessonAxis::of(&lab.stage()).span("cluster"), None);
     let scene = |span| lab.scene("leases", &ViewOptions { span, ..ViewOptions::sized(800.0, 400.0) });
     assert_eq!(scene(None), scene(Some((from_us as f64, to_us as f64))));
     assert_ne!(scene(None), scene(Some((0.0, 1e6))));
     for steps in 1..=scenario.lesson.steps.len() {
         follow(&mut lab, steps);
-        assert_eq!(lab.stage().lesson_span("leases"), Some((from_us, to_us)));
+        assert_eq!(LessonAxis::of(&lab.stage()).span("leases"), Some((from_us, to_us)));
     }
     assert!((to_us / 10 * 8..to_us).contains(&lab.cursor().at_us), "the ending is near the right edge");
-    assert_eq!(at_start(&scenario.lesson.fix.expect("a fix").scenario).stage().lesson_span("leases"), Some((from_us, to_us)));
+    assert_eq!(
+        LessonAxis::of(&at_start(&scenario.lesson.fix.expect("a fix").scenario).stage()).span("leases"),
+        Some((from_us, to_us))
+    );
     seek(&mut lab, 2 * to_us);
-    assert!(lab.stage().lesson_span("leases").is_some_and(|span| span.0 == from_us && span.1 > lab.cursor().at_us));
+    assert!(LessonAxis::of(&lab.stage()).span("leases").is_some_and(|span| span.0 == from_us && span.1 > lab.cursor().at_us));
     seek(&mut lab, 4 * to_us);
-    assert_eq!(lab.stage().lesson_span("leases"), None);
+    assert_eq!(LessonAxis::of(&lab.stage()).span("leases"), None);
 }
 
 #[test]
@@ -44,28 +48,32 @@ fn the_shorter_run_has_the_axis_of_the_longer_one() {
     let scenario = built_in("lock/first-lock");
     let mut first = at_start(&scenario);
     follow(&mut first, scenario.lesson.steps.len());
-    let (_, to_us) = first.stage().lesson_span("leases").expect("a span");
+    let (_, to_us) = LessonAxis::of(&first.stage()).span("leases").expect("a span");
     assert!(first.cursor().at_us < to_us / 100 * 85);
-    assert_eq!(at_start(&scenario.lesson.fix.expect("a fix").scenario).stage().lesson_span("leases"), Some((0, to_us)));
+    assert_eq!(LessonAxis::of(&at_start(&scenario.lesson.fix.expect("a fix").scenario).stage()).span("leases"), Some((0, to_us)));
 }
 
 #[test]
 fn a_late_lesson_begins_with_its_requests_or_shortly_before_its_start() {
     let mut scenario = built_in("lock/raft-leader-crash");
     assert_eq!(
-        at_start(&scenario).stage().lesson_span("leases").map(|span| span.0),
+        LessonAxis::of(&at_start(&scenario).stage()).span("leases").map(|span| span.0),
         Some(1_000_000),
         "client 1 asks for the lock"
     );
     scenario.plan.workload.operations[0].at_us = 500_000;
     let start_us = scenario.lesson.start_us;
     let mut lab = at_start(&scenario);
-    let (from_us, to_us) = lab.stage().lesson_span("leases").expect("a span");
+    let (from_us, to_us) = LessonAxis::of(&lab.stage()).span("leases").expect("a span");
     assert!((1..=(to_us - from_us) / 8).contains(&(start_us - from_us)) && from_us > 0);
     seek(&mut lab, from_us - 1);
-    assert_eq!(lab.stage().lesson_span("leases"), None);
+    assert_eq!(LessonAxis::of(&lab.stage()).span("leases"), None);
     scenario = built_in("lock/challenge-two-holders");
-    assert_eq!(at_start(&scenario).stage().lesson_span("leases"), None, "an axis would give the solution's length away");
+    assert_eq!(
+        LessonAxis::of(&at_start(&scenario).stage()).span("leases"),
+        None,
+        "an axis would give the solution's length away"
+    );
 }
 
 /// The labels on a picture's time axis, with their places.
@@ -110,7 +118,7 @@ fn the_events_of_logical_clocks_keep_their_places() {
 
 #[test]
 fn the_axis_reaches_a_timestamp_in_the_near_future() {
-    let end_us = |id| at_start(&built_in(id)).stage().lesson_span("lanes").expect("a span").1;
+    let end_us = |id| LessonAxis::of(&at_start(&built_in(id)).stage()).span("lanes").expect("a span").1;
     assert!(
         (7_000_000..7_500_000).contains(&end_us("region/fast-clock")),
         "Bob writes at 1.2 s, 5 s ahead, and a move may pass that"

@@ -11,6 +11,7 @@ use netsplit_base::NodeId;
 use netsplit_contract::inspect::FieldValue;
 use netsplit_drawing::layout::{Camera, ViewOptions};
 use netsplit_drawing::scene::{Role, Scene};
+use netsplit_lab::inspect::system::SystemGuide;
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::library;
 use netsplit_scenario::verify::with_steps;
@@ -157,7 +158,7 @@ fn every_variant_and_odd_run_is_legible() {
 
 #[test]
 fn a_lesson_offers_quorums_and_order_only_if_it_opens_one_of_them() {
-    let tabs = |id| opened(&built_in(id), built_in(id).plan).run().system().views.join(" ");
+    let tabs = |id| SystemGuide::of(opened(&built_in(id), built_in(id).plan).run()).description().views.join(" ");
     assert_eq!(tabs("store/one-partition"), "cluster lanes replicas space-time history");
     for id in ["store/step-by-step", "store/new-then-old", "store/not-linearizable"] {
         assert!(tabs(id).ends_with("quorums sequence"), "{id}");

@@ -12,6 +12,7 @@ use netsplit_drawing::scene::Scene;
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::verify::ends_us;
 use netsplit_sim::plan::{Action, Cut};
+use netsplit_toolkit::topology_of;
 use netsplit_words::Lang;
 
 const LAPTOP: (f64, f64) = (1066.0, 434.0);
@@ -79,7 +80,8 @@ fn cards_are_legible_under_faults_in_every_window() {
                     text_faults_except(known, scene).into_iter().map(|fault| format!("{id}, {n}, {}: {fault}", scene.width)),
                 );
                 for node in nodes.clone() {
-                    let plays_a_part = nodes.clone().any(|other| other != node && lab.run().talk(node, other));
+                    let plays_a_part =
+                        nodes.clone().any(|other| other != node && topology_of(lab.run().session().run()).talks(node, other));
                     assert_eq!(scene.find(&format!("node:{}", node.0)).is_some(), plays_a_part, "{id}: {node:?}");
                 }
             }

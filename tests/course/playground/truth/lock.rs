@@ -6,6 +6,7 @@ use netsplit_base::random::Sequence;
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::FieldValue;
 use netsplit_contract::system::CheckedWorld;
+use netsplit_lab::inspect::availability::Availability;
 use netsplit_lab::rows::{ServiceRow, ServiceState};
 use netsplit_lock::Locks;
 use netsplit_lock::core::role::Role;
@@ -129,7 +130,7 @@ fn has_expiry_freed_the_lock(run: &Observer<'_>) -> bool {
             |node| run.reaches(client, node) && run.role(node) != "away" && owner(run, node).is_none_or(|it| it == client);
         run.count_members(is_free) >= run.majority()
     };
-    let is_down = run.lab.run().service(RunSide::First).is_some_and(|card| card.state == ServiceState::Down);
+    let is_down = Availability::of(run.lab.run()).service(RunSide::First).is_some_and(|card| card.state == ServiceState::Down);
     is_old && !has_released(run, hold) && run.nodes.iter().any(|node| node.client && is_free_for(node.id)) && !is_down
 }
 

@@ -29,8 +29,11 @@ use netsplit_base::random::{Purpose, Sequence};
 use netsplit_base::time::SECOND;
 use netsplit_base::{NodeId, RunSide};
 use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::inspect::availability::Availability;
+use netsplit_lab::inspect::time_bar::TimeBar;
 use netsplit_lab::moments::{KeyMoment, MomentKind};
 use netsplit_lab::playback::{PauseOn, Playback};
+use netsplit_lab::playground::OpenPlayground;
 use netsplit_lab::press::{Context, Intent};
 use netsplit_lab::rows::ServiceRow;
 use netsplit_scenario::famous_failure::{famous_failures, run_famous_failure};
@@ -131,7 +134,7 @@ impl Reader {
 
     fn look_at_focus(&mut self, lab: &Playback, reads_picture: bool) {
         let observer = Observer::of(lab);
-        let card = lab.run().service(lab.run().focus()).expect("the system is built in");
+        let card = Availability::of(lab.run()).service(lab.run().focus()).expect("the system is built in");
         self.read(&observer, &card.text(), true);
         if !(self.core.is_complete)(&observer, &card) {
             self.faults.entry("incomplete card".to_owned()).or_insert_with(|| format!("{card:?} {}", observer.whereabouts()));
@@ -167,7 +170,7 @@ impl Reader {
         if self.core.system != "router" || observer.lab.cursor().event < observer.lab.run().session().event_count() {
             return;
         }
-        for phase in observer.lab.run().time_bar().overlay.into_iter().flat_map(|overlay| overlay.phases) {
+        for phase in TimeBar::of(observer.lab.run()).row().overlay.into_iter().flat_map(|overlay| overlay.phases) {
             if phase.to_us.is_none() {
                 self.read(observer, &phase.labels[0], true);
             }
@@ -261,9 +264,9 @@ fn random_setup(core: &Core, seed: u64, draws: &mut Sequence) -> Plan {
     for (name, value) in core.variants[seed as usize % core.variants.len()] {
         plan = with(plan, name, *value);
     }
-    for control in lab_of(plan.clone()).run().playground().expect("it is a playground").controls {
+    for control in OpenPlayground::of(lab_of(plan.clone()).run()).row().expect("it is a playground").controls {
         let option = draws.range(0, control.options.len() as u64 - 1) as usize;
-        let changed = lab_of(plan.clone()).run().playground_plan_with(control.id, option).expect("the option exists");
+        let changed = OpenPlayground::of(lab_of(plan.clone()).run()).plan_with(control.id, option).expect("the option exists");
         if draws.chance(500_000) && netsplit_toolkit::open(&changed).is_ok() {
             plan = changed;
         }

@@ -240,7 +240,7 @@ impl<'a> Observer<'a> {
     /// Whether one of the latest events, up to this many, has this note at this node.
     pub(super) fn has_noted(&self, node: NodeId, key: &str, events: u64) -> bool {
         let position = self.lab.cursor().event;
-        let mut rows = (position.saturating_sub(events)..position).rev().filter_map(|n| self.lab.run().event(n));
+        let mut rows = (position.saturating_sub(events)..position).rev().filter_map(|n| self.lab.run().event_log().row(n));
         rows.any(|row| row.node == Some(node) && (row.key == key || row.notes.iter().any(|note| note.key == key)))
     }
 
@@ -283,7 +283,7 @@ impl<'a> Observer<'a> {
 
     /// The events that have a note with one of these keys, latest first.
     pub(super) fn noted(&self, keys: &'static [&'static str]) -> impl Iterator<Item = EventRow> {
-        let rows = (0..self.lab.cursor().event).rev().filter_map(|n| self.lab.run().event(n));
+        let rows = (0..self.lab.cursor().event).rev().filter_map(|n| self.lab.run().event_log().row(n));
         rows.filter(|row| row.notes.iter().any(|note| keys.contains(&note.key)))
     }
 

@@ -119,7 +119,8 @@ pub(super) fn is_unserved(run: &Observer<'_>, client: NodeId) -> bool {
 
 /// Whether a node has started an election since its clock became fast.
 fn stands_with_fast_clock(run: &Observer<'_>, node: NodeId) -> bool {
-    let mut rows = (0..run.lab.cursor().event).rev().filter_map(|n| run.lab.run().event(n)).filter(|row| row.node == Some(node));
+    let mut rows =
+        (0..run.lab.cursor().event).rev().filter_map(|n| run.lab.run().event_log().row(n)).filter(|row| row.node == Some(node));
     let latest = rows.find(|row| row.key.starts_with("world.clock") || row.notes.iter().any(|note| is_election(note.key)));
     run.view(node).rate_ppm > 0 && latest.is_some_and(|row| !row.key.starts_with("world.clock"))
 }

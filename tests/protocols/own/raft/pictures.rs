@@ -60,11 +60,11 @@ fn an_overwritten_entry_is_described_with_the_lines_of_the_vote_and_of_the_handl
     for (id, line) in [("step:0", VOTE_SENT), ("step:1", APPEND_HANDLER)] {
         assert!(spoken(&plan, ms, id).contains(&format!("Go to line {line}, at ")), "{}", spoken(&plan, ms, id));
     }
-    let failure = played(&plan, Lang::En, ms).run().program_failure().unwrap();
+    let failure = played(&plan, Lang::En, ms).run().user_program().failure().unwrap();
     let (took, sent) = (&failure.steps[1], failure.steps[1].sent.as_ref().unwrap());
     assert_eq!((took.line, took.event_n, sent.line), (Some(APPEND_HANDLER), failure.event_n, APPEND_SENT));
     assert!(sent.event_n.is_some() && sent.event_n < took.event_n && sent.text.ends_with(" sent append"), "{failure:?}");
-    assert_eq!(played(&plan, Lang::En, 100).run().program_failure(), None);
+    assert_eq!(played(&plan, Lang::En, 100).run().user_program().failure(), None);
     let (plan, ms) = failing(Variant::VotesForAnyLog, "leader-completeness", |seed| busy(seed, isolations()));
     assert_log("lacking", &plan, ms, &["leads without the committed", "missing"]);
     assert_steps("lacking", &plan, ms, &["had that entry, but voted for"]);
@@ -89,7 +89,7 @@ fn a_stale_read_is_sent_by_its_server() {
         plan.cluster.clients = 3;
         plan.workload.generator.as_mut().unwrap().keys = 1;
         (plan.network.default.loss_ppm, plan.network.default.duplicate_ppm) = (50_000, 300_000);
-        let Some(failure) = played(&plan, Lang::En, 6_000).run().program_failure() else { continue };
+        let Some(failure) = played(&plan, Lang::En, 6_000).run().user_program().failure() else { continue };
         for step in failure.steps.iter().filter(|step| step.text.contains("the wrong result")) {
             assert!(step.text.starts_with('n') && step.text.contains(" sent client "), "seed {seed}: {}", step.text);
             assert_eq!(step.line, Some(70), "seed {seed}");
@@ -103,7 +103,7 @@ fn a_stale_read_is_sent_by_its_server() {
 fn a_state_that_is_malformed_from_the_start_has_no_step() {
     engine(|_| |_: &Value| json!({"show": {"role": "follower", "term": 0, "commit": 0}, "line": 3}));
     assert_log("no-log", &raft_plan("lin-kv", 3), 1, &["shows no log.", "node.show"]);
-    assert_eq!(played(&raft_plan("lin-kv", 3), Lang::En, 1).run().program_failure().unwrap().steps, []);
+    assert_eq!(played(&raft_plan("lin-kv", 3), Lang::En, 1).run().user_program().failure().unwrap().steps, []);
 }
 
 #[test]
@@ -218,11 +218,11 @@ fn the_log_view_is_empty_until_the_code_shows_or_saves_a_log() {
         });
         let plan = plan("lin-kv", 2, 1);
         let mut lab = played(&plan, Lang::En, 50);
-        assert_eq!(lab.run().empty_views(), ["log"]);
+        assert_eq!(lab.run().user_program().empty_views(), ["log"]);
         seek(&mut lab, 200 * MS);
-        assert!(lab.run().empty_views().is_empty());
+        assert!(lab.run().user_program().empty_views().is_empty());
         seek(&mut lab, 50 * MS);
-        assert_eq!(lab.run().empty_views(), ["log"]);
+        assert_eq!(lab.run().user_program().empty_views(), ["log"]);
         assert_log("placeholder", &plan, 50, &["No log entries yet"]);
     }
 }
@@ -233,7 +233,7 @@ fn words_in_the_source_and_other_kinds_of_log_leave_the_log_view_empty() {
     let plan = Plan { design: Some(design), ..plan("lin-kv", 2, 1) };
     for state in [json!({"term": 1}), json!({"log": []}), json!({"term": 1, "log": ["started"]})] {
         perform(vec![(0, 0, json!({"show": state})), (0, 1, json!({}))]);
-        assert_eq!(played(&plan, Lang::En, 50).run().empty_views(), ["log"], "{state}");
+        assert_eq!(played(&plan, Lang::En, 50).run().user_program().empty_views(), ["log"], "{state}");
     }
 }
 
@@ -245,13 +245,13 @@ fn a_restart_that_loses_the_log_keeps_the_log_view() {
         move |_: &Value| json!({"show": state})
     });
     let plan = Plan { faults: Vec::from_iter(reboot(100, 0)), ..plan("lin-kv", 1, 1) };
-    assert!(played(&plan, Lang::En, 1_000).run().empty_views().is_empty());
+    assert!(played(&plan, Lang::En, 1_000).run().user_program().empty_views().is_empty());
 }
 
 #[test]
 fn a_raft_has_the_log_view_before_it_shows_anything() {
     engine(|_| |_: &Value| json!({}));
     let lab = played(&raft_plan("lin-kv", 3), Lang::En, 0);
-    assert!(lab.run().empty_views().is_empty());
+    assert!(lab.run().user_program().empty_views().is_empty());
     assert!(lab.scene("log", &ViewOptions::sized(680.0, 440.0)).unwrap().find("node:0").is_some());
 }

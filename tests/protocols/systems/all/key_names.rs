@@ -8,6 +8,7 @@ use netsplit_base::NodeId;
 use netsplit_base::time::SECOND;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_lab::playback::Playback;
+use netsplit_lab::requests::form::RequestForms;
 use netsplit_scenario::verify::verify;
 use netsplit_scenario::{file, write};
 use netsplit_share::link_text;
@@ -125,10 +126,10 @@ fn a_narrow_cell_shortens_the_name_and_keeps_the_value() {
 #[test]
 fn an_action_may_bring_a_new_name_which_the_form_then_offers() {
     let mut lab = played(RAFT, "balance");
-    assert_eq!(lab.run().form_for("get").expect("a form").key, "balance");
+    assert_eq!(RequestForms::of(lab.run()).form_for("get").expect("a form").key, "balance");
     let operation = Operation { verb: "put".into(), key: "k1".into(), args: vec![5], target: None };
     lab.act(Action::Request { client: NodeId(3), operation }).expect("it is sent");
-    assert_eq!(lab.run().form_for("get").expect("a form").key, "k1");
+    assert_eq!(RequestForms::of(lab.run()).form_for("get").expect("a form").key, "k1");
 }
 
 #[test]

@@ -5,7 +5,10 @@ use crate::support::scenarios::{from_toml, plan_of};
 use netsplit_base::RunSide;
 use netsplit_base::time::SECOND;
 use netsplit_lab::file_notices::Origin;
+use netsplit_lab::inspect::availability::Availability;
+use netsplit_lab::inspect::settings::RunSettings;
 use netsplit_lab::playback::Playback;
+use netsplit_lab::requests::form::RequestForms;
 use netsplit_scenario::file;
 use netsplit_scenario::verify::verify;
 use netsplit_share::{SavedRun, link_text};
@@ -69,10 +72,10 @@ fn a_redrive_without_a_dead_letter_queue_gets_a_notice() {
 fn an_ignored_quorum_is_not_told_and_the_form_warns_of_it() {
     let text = asks("store", 3, "put x 7 3");
     assert_eq!(last_request(&text), "put x 7");
-    let form = played(&text).run().form_for("put").expect("a form");
+    let form = RequestForms::of(played(&text).run()).form_for("put").expect("a form");
     assert!(form.verb_notice.is_none() && form.number_notice.is_some() && form.target_notice.is_some());
     assert_eq!(last_request(&(text + "choices = { mode = 'ap' }")), "put x 7 (W=3)");
-    assert!(lab_at(plan_of("router/play"), 0).run().form_for("weigh").expect("a form").verb_notice.is_some());
+    assert!(RequestForms::of(lab_at(plan_of("router/play"), 0).run()).form_for("weigh").expect("a form").verb_notice.is_some());
 }
 
 #[test]
@@ -166,14 +169,18 @@ fn an_old_run_keeps_the_key_that_its_release_read() {
 #[test]
 fn the_range_of_servers_is_that_of_the_system() {
     for (system, servers, range) in [("clock", 3, [1, 64]), ("commit", 3, [2, 13]), ("lock", 4, [2, 64]), ("raft", 3, [1, 999])] {
-        assert_eq!(lab_at(from_toml(&plan(system, servers, "")).plan, 0).run().server_range(), range, "{system}");
+        assert_eq!(
+            RunSettings::of(lab_at(from_toml(&plan(system, servers, "")).plan, 0).run()).server_range(),
+            range,
+            "{system}"
+        );
     }
 }
 
 #[test]
 fn a_status_card_says_that_its_quorum_rule_is_broken() {
     let crashes = ["S1", "S2", "S3"].map(|node| format!("{{ at = '1 s', do = {{ crash = '{node}' }} }}")).join(", ");
-    let reason = |text: &str| played(text).run().service(RunSide::First).expect("a card").reason;
+    let reason = |text: &str| Availability::of(played(text).run()).service(RunSide::First).expect("a card").reason;
     let rules = [("pbft", "small_quorum"), ("hotstuff", "short_quorum"), ("paxos", "even_majority"), ("store", "half_quorum")];
     for (system, rule) in rules {
         let text = plan(system, 4, &format!("faults = [{crashes}]"));

@@ -23,8 +23,8 @@ fn performed(id: &str) -> (Playback, u64) {
 fn told(id: &str) -> Vec<String> {
     let (mut lab, end_us) = performed(id);
     seek(&mut lab, end_us);
-    let events = lab.run().recent(Level::Story, 1_000).into_iter().map(|event| event.text);
-    events.chain(lab.run().verdicts().into_iter().map(|verdict| verdict.text)).collect()
+    let events = lab.run().event_log().recent(Level::Story, 1_000).into_iter().map(|event| event.text);
+    events.chain(lab.run().checks().verdicts().into_iter().map(|verdict| verdict.text)).collect()
 }
 
 fn assert_told(cases: &[(&str, &str)]) {
@@ -94,7 +94,7 @@ fn no_timer_says_what_the_next_line_denies() {
         lab.work(&mut |_| false);
         let rows = lab.run_mut().events(0..EVENTS);
         for timer in rows.iter().filter(|row| row.kind == "timer-fired") {
-            let lines = lab.run().sentences(timer.n);
+            let lines = lab.run().event_log().sentences(timer.n);
             if !timer.notes.is_empty() {
                 assert!(lines[0].ends_with(" timer fires."), "{}: {lines:?}", scenario.id);
                 decisions.extend(timer.notes.iter().map(|note| note.key));
@@ -118,7 +118,7 @@ fn a_server_that_was_down_restarts_without_a_role() {
         for action in servers().map(Action::Crash).chain(servers().map(|node| Action::Restart { node, empty: false })) {
             lab.act(action).expect("the action is possible");
         }
-        let events = lab.run().recent(Level::Story, 100);
+        let events = lab.run().event_log().recent(Level::Story, 100);
         let leaders = |kind| events.iter().filter(|event| event.kind == kind && event.text.contains("the leader of")).count();
         assert_eq!((leaders("crashed"), leaders("started")), (1, 0), "{system}");
     }

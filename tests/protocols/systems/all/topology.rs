@@ -13,6 +13,7 @@ use netsplit_scenario::library;
 use netsplit_sim::plan::Plan;
 use netsplit_sim::trace::{Event, EventKind, Sink};
 use netsplit_toolkit as toolkit;
+use netsplit_toolkit::topology_of;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A run is followed for this many events after its last action.
@@ -80,16 +81,17 @@ fn unplayed(plan: &Plan) -> Playback {
 
 /// The declared pairs among the first 30 nodes of each group.
 fn declared(lab: &Playback) -> Pairs {
-    let nodes: Vec<NodeId> = lab.run().groups().into_iter().flat_map(|group| group.nodes.into_iter().take(30)).collect();
+    let nodes: Vec<NodeId> =
+        lab.run().inspector().groups().into_iter().flat_map(|group| group.nodes.into_iter().take(30)).collect();
     let mut pairs = Pairs::new();
     for &a in &nodes {
-        pairs.extend(nodes.iter().filter(|b| a < **b && lab.run().talk(a, **b)).map(|b| (a, *b)));
+        pairs.extend(nodes.iter().filter(|b| a < **b && topology_of(lab.run().session().run()).talks(a, **b)).map(|b| (a, *b)));
     }
     pairs
 }
 
 fn between_groups(lab: &Playback, pairs: &Pairs) -> GroupPairs {
-    let groups = lab.run().groups();
+    let groups = lab.run().inspector().groups();
     let name = |node| groups.iter().find(|group| group.nodes.contains(node)).expect("every node is in a group").name;
     pairs.iter().map(|(a, b)| (name(a), name(b))).collect()
 }
@@ -101,12 +103,17 @@ fn declarations_agree_with_the_messages_of_every_built_in_run() {
     let mut modes: BTreeMap<(String, GroupPairs), GroupPairs> = BTreeMap::new();
     for (id, plan) in built_in_systems().flat_map(|system| plans(system, plan_to_follow)) {
         let lab = unplayed(&plan);
-        let mut members: Vec<usize> = lab.run().groups().iter().flat_map(|group| &group.nodes).map(|node| node.index()).collect();
+        let mut members: Vec<usize> =
+            lab.run().inspector().groups().iter().flat_map(|group| &group.nodes).map(|node| node.index()).collect();
         members.sort_unstable();
         assert_eq!(members, Vec::from_iter(0..plan.cluster.nodes()), "{id}: every node is in one group");
         let traffic = traffic(&plan);
-        problems
-            .extend(traffic.iter().find(|(a, b)| !lab.run().talk(*a, *b)).map(|pair| format!("{id}: {pair:?} is not declared")));
+        problems.extend(
+            traffic
+                .iter()
+                .find(|(a, b)| !topology_of(lab.run().session().run()).talks(*a, *b))
+                .map(|pair| format!("{id}: {pair:?} is not declared")),
+        );
         modes.entry((plan.system, between_groups(&lab, &declared(&lab)))).or_default().extend(between_groups(&lab, &traffic));
     }
     for ((system, declared), used) in &modes {
@@ -129,7 +136,11 @@ fn lines_join_only_nodes_that_talk() {
         let lab = unplayed(&plan);
         for layout in [LayoutKind::Ring, LayoutKind::TwoSites] {
             let scene = lab.scene("cluster", &ViewOptions { layout, ..ViewOptions::sized(1066.0, 434.0) }).expect("a view");
-            assert_eq!(lines(&scene).into_iter().find(|(a, b)| !lab.run().talk(*a, *b)), None, "{id}, {layout:?}");
+            assert_eq!(
+                lines(&scene).into_iter().find(|(a, b)| !topology_of(lab.run().session().run()).talks(*a, *b)),
+                None,
+                "{id}, {layout:?}"
+            );
         }
     }
 }

@@ -9,6 +9,7 @@ use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
+use netsplit_lab::given::StartingPoint;
 use netsplit_lab::playback::Playback;
 use netsplit_lab::verification::{VerifyOptions, verify_file};
 use netsplit_sim::plan::{Action, Cut, NodePlan, Plan};
@@ -18,12 +19,14 @@ const EXAMPLE: &str = "P: a b f\nQ: c d e\nR: g h\nb -> d\ne -> h";
 const END_US: u64 = 5_000_000;
 
 fn plan(text: &str) -> Plan {
-    lab_of(Plan::new("clock", 3, 1)).run().given_plan(text).unwrap_or_else(|problem| panic!("{text}: {}", problem.message))
+    StartingPoint::of(lab_of(Plan::new("clock", 3, 1)).run())
+        .plan_from(text)
+        .unwrap_or_else(|problem| panic!("{text}: {}", problem.message))
 }
 
 fn opened(text: &str) -> Playback {
     let mut lab = lab_of(plan(text));
-    let start_us = lab.run().given().unwrap().start_us;
+    let start_us = StartingPoint::of(lab.run()).form().unwrap().start_us;
     seek(&mut lab, start_us);
     lab
 }
@@ -126,7 +129,7 @@ fn timestamps_and_concurrent_events_agree_with_the_transitive_closure() {
                 "" => format!("No event is concurrent with e{event}"),
                 others => format!("e{event} is concurrent with {others}"),
             };
-            assert_eq!(lab.run().given_answer(Some(&id)).unwrap().headline, expected, "{text}");
+            assert_eq!(StartingPoint::of(lab.run()).answer(Some(&id)).unwrap().headline, expected, "{text}");
         }
         assert!(violated(&*run(&plan(&text), END_US)).is_empty(), "{text}");
     }
@@ -156,12 +159,12 @@ fn a_diagram_fits_legibly_or_a_small_stage_says_what_it_omits() {
 #[test]
 fn the_answer_and_the_story_use_the_names() {
     let mut lab = opened(EXAMPLE);
-    let answer = lab.run().given_answer(Some("item:d")).unwrap();
+    let answer = StartingPoint::of(lab.run()).answer(Some("item:d")).unwrap();
     assert_eq!(answer.headline, "d is concurrent with f, g");
     assert_eq!(answer.reason, "The selected event follows a, b and c, and it precedes e and h.");
     assert_eq!(answer.caption, "Q receives at d: max(1, 2) + 1 = 3.");
     assert!(lab.run_mut().events(0..14).iter().any(|row| row.text == answer.caption));
-    assert_eq!(lab.run().given_answer(None).unwrap().headline, "12 pairs of events are concurrent");
+    assert_eq!(StartingPoint::of(lab.run()).answer(None).unwrap().headline, "12 pairs of events are concurrent");
 }
 
 #[test]
@@ -206,7 +209,7 @@ fn a_mistake_is_refused_with_its_line() {
         ("P: a <b>", "text:1", "not a name"),
         ("A:\nB:\nC:\nD:\nE:\nF:\nG: a", "text:7", "at most 6"),
     ] {
-        let problem = lab_of(Plan::new("clock", 3, 1)).run().given_plan(text).unwrap_err();
+        let problem = StartingPoint::of(lab_of(Plan::new("clock", 3, 1)).run()).plan_from(text).unwrap_err();
         assert!(problem.place == place && problem.message.contains(cause), "{text}: {}", problem.message);
     }
 }
@@ -214,7 +217,7 @@ fn a_mistake_is_refused_with_its_line() {
 #[test]
 fn names_pair_sends_with_receipts() {
     let homework = opened("p0 : s1 a r2\np1 : b r1 s2 s3\np2 : c r3 d");
-    assert_eq!(homework.run().given_answer(None).unwrap().headline, "17 pairs of events are concurrent");
+    assert_eq!(StartingPoint::of(homework.run()).answer(None).unwrap().headline, "17 pairs of events are concurrent");
     for (rows, arrows) in [
         ("P: S1 S2\nQ: R2 R1", "\nS2 -> R2\nS1 -> R1"),
         ("P: send1 recv2\nQ: Receive1 send2 send3", "\nsend2 -> recv2\nsend1 -> Receive1"),
@@ -224,18 +227,18 @@ fn names_pair_sends_with_receipts() {
         ("R: r1 r2\nS: s1 s2", ""),
         ("P1: p1 p2\nP2: r1 r2\nP3: s1\np1 -> r2", ""),
     ] {
-        let text = opened(rows).run().given().unwrap().text.unwrap();
+        let text = StartingPoint::of(opened(rows).run()).form().unwrap().text.unwrap();
         assert_eq!(text, format!("{rows}{arrows}"));
         assert_eq!(plan(&text), plan(rows));
         let stored = lab_at(from_toml(&file_of(rows)).plan, END_US);
-        assert_eq!(stored.run().given_answer(None), opened(rows).run().given_answer(None), "{rows}");
+        assert_eq!(StartingPoint::of(stored.run()).answer(None), StartingPoint::of(opened(rows).run()).answer(None), "{rows}");
         assert_eq!(events(&picture(&stored)), events(&picture(&opened(rows))), "{rows}");
     }
 }
 
 #[test]
 fn the_answer_says_that_a_diagram_has_no_messages() {
-    let reason = opened("P: a b\nQ: c").run().given_answer(None).unwrap().reason;
+    let reason = StartingPoint::of(opened("P: a b\nQ: c").run()).answer(None).unwrap().reason;
     assert!(reason.starts_with("The diagram has no messages. Write one as \"b -> d\"."), "{reason}");
 }
 
@@ -271,9 +274,9 @@ fn a_piece_that_is_no_row_or_message_is_quoted_by_the_form_and_in_place_of_a_fil
         ("P: s1 a s2\nQ: r1 r2\ns1 -> r1", 2, "s2 -> r2"),
     ] {
         let quoted = format!("\"{piece}\"");
-        let problem = lab_of(Plan::new("clock", 3, 1)).run().given_plan(text).expect_err(text);
+        let problem = StartingPoint::of(lab_of(Plan::new("clock", 3, 1)).run()).plan_from(text).expect_err(text);
         assert!(problem.place == format!("text:{line}") && problem.message.contains(&quoted), "{text}: {problem:?}");
-        let answer = lab_at(from_toml(&file_of(text)).plan, END_US).run().given_answer(None).expect(text);
+        let answer = StartingPoint::of(lab_at(from_toml(&file_of(text)).plan, END_US).run()).answer(None).expect(text);
         assert!(answer.headline.ends_with("unclear") && answer.reason.contains(&quoted), "{text}: {answer:?}");
         let verified = verify_file("a.toml", &file_of(text), VerifyOptions::default()).expect(text);
         assert!(matches!(&verified.failures[..], [one] if one.place.line == line + 3), "{text}: {verified:?}");
@@ -299,7 +302,7 @@ fn a_foreign_word_anywhere_below_the_title_is_quoted_or_read() {
         for (at, _) in text.match_indices([' ', '\n']).chain([(text.len(), "")]) {
             for piece in [" zebra", " (zebra)", "\nzebra:\n", "\nExample zebra\n"] {
                 let text = format!("Exercise 1\n{}{piece}{}", &text[..at], &text[at..]);
-                let told = match lab_of(Plan::new("clock", 3, 1)).run().given_plan(&text) {
+                let told = match StartingPoint::of(lab_of(Plan::new("clock", 3, 1)).run()).plan_from(&text) {
                     Ok(_) => texts(&picture(&opened(&text))).join(" "),
                     Err(problem) => problem.message,
                 };
@@ -323,14 +326,16 @@ fn a_fault_in_the_past_changes_the_answer() {
     let mut cut = plan(EXAMPLE);
     cut.faults = vec![at(50, Action::Cut(Cut::Isolate(NodeId(0))))];
     let lab = lab_at(cut, END_US);
-    let answer = lab.run().given_answer(Some("item:h")).unwrap();
+    let answer = StartingPoint::of(lab.run()).answer(Some("item:h")).unwrap();
     assert_eq!(answer.headline, "h is concurrent with a, b, f");
     assert!(answer.reason.starts_with("In this run, d has not happened."));
     assert!(label_of(&picture(&lab), "item:h").ends_with("(0, 2, 2)"));
 
     let mut crash = plan(EXAMPLE);
     crash.faults = vec![at(150, Action::Crash(NodeId(0))), at(250, restart(NodeId(0)))];
-    assert!(lab_at(crash, END_US).run().given_answer(None).unwrap().reason.starts_with("In this run, b and d have not"));
+    assert!(
+        StartingPoint::of(lab_at(crash, END_US).run()).answer(None).unwrap().reason.starts_with("In this run, b and d have not")
+    );
 }
 
 #[test]
@@ -339,7 +344,7 @@ fn the_reader_adds_messages_with_or_without_names() {
     lab.act(send(2, 0, "i -> j")).unwrap();
     lab.act(send(2, 1, "")).unwrap();
     seek(&mut lab, END_US);
-    assert_eq!(lab.run().given_answer(Some("item:j")).unwrap().headline, "j is concurrent with #10, #12");
+    assert_eq!(StartingPoint::of(lab.run()).answer(Some("item:j")).unwrap().headline, "j is concurrent with #10, #12");
 }
 
 #[test]
@@ -363,7 +368,7 @@ fn hidden_answers_leave_no_timestamp_and_no_order() {
     lab.hide_answers(true);
     let scene =
         lab.scene("clocks", &ViewOptions { selected: Some("item:d".into()), ..ViewOptions::sized(1066.0, 430.0) }).unwrap();
-    let answer = lab.run().given_answer(Some("item:d")).unwrap();
+    let answer = StartingPoint::of(lab.run()).answer(Some("item:d")).unwrap();
     let spoken: String = scene.shapes.iter().filter_map(|shape| shape.label.clone()).collect();
     let all = [texts(&scene).concat(), spoken, scene.label.clone(), answer.reason, answer.caption].concat();
     assert!(!all.contains(char::is_numeric), "{all}");

@@ -9,8 +9,10 @@ use netsplit_contract::inspect::FieldValue;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_import::traces::write::jsonl;
 use netsplit_import::traces::{Format, Importer, Options};
+use netsplit_lab::board::controls::SystemControls;
 use netsplit_lab::playback::Playback;
 use netsplit_lab::recorder::Recorder;
+use netsplit_lab::requests::form::RequestForms;
 use netsplit_region as region;
 use netsplit_scenario::write;
 use netsplit_sim::pair::SecondRun;
@@ -44,7 +46,12 @@ fn seek_seconds(playback: &mut Playback, seconds: u64) {
 }
 
 fn switches(playback: &Playback) -> Vec<Switch> {
-    playback.run().boards().iter().flat_map(|board| playback.run().switches(board.id)).flat_map(|group| group.switches).collect()
+    SystemControls::of(playback.run())
+        .boards()
+        .iter()
+        .flat_map(|board| SystemControls::of(playback.run()).switches(board.id))
+        .flat_map(|group| group.switches)
+        .collect()
 }
 
 /// The change of the first switch with this command.
@@ -74,7 +81,7 @@ fn every_fault_switch_turns_on_and_off_while_the_run_is_paused() {
             let Some(Change::Action(action)) = switches(&playback).remove(at).change else { panic!("switch {at} is no fault") };
             playback.act(action).expect("it is accepted");
             let switch = switches(&playback).remove(at);
-            assert_eq!((switch.on, playback.run().faults().len()), (on, usize::from(on)), "{}", switch.command);
+            assert_eq!((switch.on, playback.run().inspector().faults().len()), (on, usize::from(on)), "{}", switch.command);
         }
     }
 }
@@ -113,9 +120,11 @@ fn the_replicas_view_marks_lone_and_lost_writes() {
 
 #[test]
 fn the_request_form_offers_the_regions_that_serve_and_the_latest_seat() {
-    let form = |playback: &Playback, verb| playback.run().form_for(verb).map(|form| (form.key, form.targets)).expect(verb);
+    let form = |playback: &Playback, verb| {
+        RequestForms::of(playback.run()).form_for(verb).map(|form| (form.key, form.targets)).expect(verb)
+    };
     let mut playback = opened(plan(&[STRONG, ("witness", 1)], &[]));
-    assert!(playback.run().asks().iter().all(|ask| ask.target && ask.least == ask.numbers.len()));
+    assert!(RequestForms::of(playback.run()).asks().iter().all(|ask| ask.target && ask.least == ask.numbers.len()));
     assert_eq!([form(&playback, "get"), form(&playback, "book")], ["x", "14A"].map(|key| (key.into(), vec![VIRGINIA, IRELAND])));
     book(&mut playback, 0);
     assert_eq!(form(&playback, "get").0, "15C");
@@ -128,8 +137,11 @@ fn users_keep_their_places_when_a_region_is_added_or_removed() {
         let Some(Change::Plan(plan)) = change(&playback, command) else { panic!("no plan is called {command}") };
         playback = opened(*plan);
     }
-    let rows: Vec<String> =
-        playback.run().switches("region.board.outages").iter().map(|row| format!("{}: {}", row.name, row.status)).collect();
+    let rows: Vec<String> = SystemControls::of(playback.run())
+        .switches("region.board.outages")
+        .iter()
+        .map(|row| format!("{}: {}", row.name, row.status))
+        .collect();
     assert_eq!(rows, ["Ireland: user in Ireland", "Tokyo: user in Tokyo", "Paris: no users"]);
     assert_eq!(change(&opened(plan(&[STRONG], &[])), "Add a region in Paris"), None);
 }

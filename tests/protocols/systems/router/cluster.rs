@@ -10,6 +10,8 @@ use netsplit_base::time::SECOND;
 use netsplit_base::{NodeId, RunSide};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::{Role, Scene};
+use netsplit_lab::board::controls::SystemControls;
+use netsplit_lab::inspect::availability::Availability;
 use netsplit_lab::playback::Playback;
 use netsplit_router::traffic::{PLACES, Traffic, traffic_of};
 use netsplit_scenario::library;
@@ -101,11 +103,11 @@ fn a_failover_travels_from_the_checks_through_dns_to_the_caches() {
 #[test]
 fn checkers_that_are_cut_off_from_ireland_move_its_users() {
     let mut lab = lab_at(plan(4, 0), 40 * SECOND);
-    let switch = lab.run().switches("router.board.probes").remove(1).switches.remove(0);
+    let switch = SystemControls::of(lab.run()).switches("router.board.probes").remove(1).switches.remove(0);
     let Some(Change::Action(action)) = switch.change else { panic!("the switch is enabled") };
     lab.act(action).expect("it is possible");
     assert_eq!(
-        Vec::from_iter(lab.run().faults().into_iter().map(|fault| fault.spoken)),
+        Vec::from_iter(lab.run().inspector().faults().into_iter().map(|fault| fault.spoken)),
         ["The checkers are cut off from Ireland."]
     );
     assert_shows(&picture(&lab), &["16 cannot reach it"]);
@@ -161,7 +163,7 @@ fn the_failures_are_those_of_the_playgrounds_card() {
         let mut lab = lab_at(plan, 0);
         for _ in 0..30 {
             wait(&mut lab, 5);
-            let service = lab.run().service(RunSide::First).expect("a card");
+            let service = Availability::of(lab.run()).service(RunSide::First).expect("a card");
             assert_eq!(shows_harm(&picture(&lab)), service.harm, "seed {seed} at {}: {service:?}", lab.cursor().at_us);
             harmful += usize::from(service.harm);
         }
@@ -171,7 +173,7 @@ fn the_failures_are_those_of_the_playgrounds_card() {
     // No request has timed out yet.
     let lab = after(Action::Cut(Cut::Isolate(IRELAND)));
     assert!(card(&picture(&lab), IRELAND).contains(&"600 /s fail"));
-    assert!(lab.run().service(RunSide::First).expect("a card").headline.starts_with("50"));
+    assert!(Availability::of(lab.run()).service(RunSide::First).expect("a card").headline.starts_with("50"));
 }
 
 #[test]

@@ -9,7 +9,10 @@ use netsplit_base::time::SECOND;
 use netsplit_contract::run::Run;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
+use netsplit_lab::board::controls::SystemControls;
+use netsplit_lab::inspect::time_bar::TimeBar;
 use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::requests::form::RequestForms;
 use netsplit_router::ENTRY;
 use netsplit_router::traffic::traffic_of;
 use netsplit_scenario::Compiled;
@@ -172,7 +175,7 @@ fn every_fault_is_named_on_its_card_and_in_the_list() {
     let mut plan = switched(world(&[("capacity", 160)]), &commands);
     plan.faults.extend([at(1_000, order("fail", "Ireland", &[100])), at(1_000, order("slow", "Tokyo", &[500]))]);
     plan.faults.push(at(1_000, Action::Cut(Cut::Links(vec![(NodeId(0), NodeId(1))]))));
-    let listed: Vec<String> = playback(&plan, 5, Lang::En).run().faults().into_iter().map(|row| row.spoken).collect();
+    let listed: Vec<String> = playback(&plan, 5, Lang::En).run().inspector().faults().into_iter().map(|row| row.spoken).collect();
     assert_eq!(
         listed,
         [
@@ -194,7 +197,11 @@ fn every_fault_is_named_on_its_card_and_in_the_list() {
     }
     let mut split = world(&[]);
     split.faults = vec![at(1_000, Action::Cut(Cut::Isolate(NodeId(6))))];
-    assert_eq!(playback(&split, 2, Lang::En).run().faults().len(), 1, "an isolated checker is not also listed as blind");
+    assert_eq!(
+        playback(&split, 2, Lang::En).run().inspector().faults().len(),
+        1,
+        "an isolated checker is not also listed as blind"
+    );
 }
 
 #[test]
@@ -239,13 +246,15 @@ fn german_has_no_english_names_and_declines_the_users() {
     assert!(
         said.iter().any(|text| text == "Alle Anfragen von Nutzern in São Paulo gehen jetzt an Irland, keine mehr an Virginia.")
     );
-    said.extend(playback.run().faults().into_iter().map(|row| row.spoken));
+    said.extend(playback.run().inspector().faults().into_iter().map(|row| row.spoken));
     for scene in ["map", "load", "health", "regions"].map(|id| view(id, &*run, Lang::De)) {
         said.extend(
             texts(&scene).into_iter().map(str::to_owned).chain(scene.shapes.iter().filter_map(|shape| shape.label.clone())),
         );
     }
-    for group in playback.run().boards().iter().flat_map(|board| playback.run().switches(board.id)) {
+    for group in
+        SystemControls::of(playback.run()).boards().iter().flat_map(|board| SystemControls::of(playback.run()).switches(board.id))
+    {
         said.extend(
             group.switches.into_iter().flat_map(|switch| [switch.label, switch.command]).chain([group.name, group.status]),
         );
@@ -256,7 +265,7 @@ fn german_has_no_english_names_and_declines_the_users() {
         assert!(english.iter().all(|word| !text.contains(word)), "{text}");
     }
     assert_eq!(
-        playback.run().servers_for("drain"),
+        RequestForms::of(playback.run()).servers_for("drain"),
         ["Virginia", "Ireland", "Tokyo", "Oregon"],
         "requests take the untranslated names"
     );
@@ -299,7 +308,8 @@ fn the_time_bar_shows_an_outage_as_the_map_measures_it_also_after_seeking_back()
     for second in [400, 100, 10] {
         session.seek_time(second * SECOND);
     }
-    let overlay = Playback::new(session, Lang::En, Goals::default(), 1.0).run().time_bar().overlay.expect("the router has one");
+    let overlay =
+        TimeBar::of(Playback::new(session, Lang::En, Goals::default(), 1.0).run()).row().overlay.expect("the router has one");
     let [unnoticed, cached, left, distrusted] = &overlay.phases[..] else { panic!("{:?}", overlay.phases) };
     assert_eq!(unnoticed.labels[0], format!("DNS has not noticed: {} s", wait.checks_s));
     assert_eq!(cached.labels[0], format!("users still try Virginia: {} s", wait.caches_s));

@@ -65,7 +65,7 @@ pub(super) fn message_lines(playback: &Playback, which: RunSide, messages: &[Mes
         return Vec::new();
     }
     let names = playback.run.session().part(which).naming();
-    let mut lines = vec![playback.run.with_run_name(which, "Last messages:".to_owned())];
+    let mut lines = vec![playback.run.labels().with_run_name(which, "Last messages:".to_owned())];
     lines.extend(columns(messages.iter().map(|message| message.cells(&names)).collect()));
     lines
 }

@@ -24,7 +24,7 @@ pub(super) fn node_lines(playback: &Playback, which: RunSide, involved: &[NodeId
     let count = run.cluster().nodes();
     let ids = chosen_nodes(run, involved);
     let heading = if ids.len() < count { format!("Nodes ({} of {count}):", ids.len()) } else { "Nodes:".to_owned() };
-    let mut lines = vec![playback.run.with_run_name(which, heading)];
+    let mut lines = vec![playback.run.labels().with_run_name(which, heading)];
     let names = run.naming();
     let nodes = ids.into_iter().filter_map(|id| run.node(id));
     lines.extend(columns(nodes.map(|node| cells(run, &node, &names)).collect()));
