@@ -1,9 +1,9 @@
 //! The sentences that `netsplit run` prints in place of a picture: results, clocks, the outcome and a lesson's conclusion.
 
 use super::playback::Playback;
-use super::request_results::field_name;
 pub use super::request_results::{result, traffic};
 use netsplit_base::NodeId;
+use netsplit_contract::fields::FieldMeaning;
 use netsplit_contract::inspect::{FieldValue, NodeStatus};
 use netsplit_contract::run::Run;
 use netsplit_contract::stored::Item;
@@ -13,9 +13,6 @@ use netsplit_sim::history::PENDING;
 use netsplit_timeline::Session;
 use netsplit_toolkit as toolkit;
 use netsplit_words::{self as words, Lang, Names};
-
-/// The names of the fields that hold clocks.
-const CLOCKS: [&str; 7] = ["lamport", "vector", "hybrid", "tree", "delivered-of", "versions", "interval"];
 
 /// The most keys whose last values are told.
 const KEYS_MAX: usize = 4;
@@ -27,13 +24,14 @@ pub type Labeled = (&'static str, String);
 
 /// Whether the nodes of a system have logical clocks.
 pub fn has_clocks(run: &dyn Run) -> bool {
-    run.info().fields.iter().any(|(key, _)| field_name(key) == CLOCKS[0])
+    run.info().has_field_meaning(FieldMeaning::Clock)
 }
 
 /// The values of a node's clocks: `[Lamport clock: 2; vector: (1, 1, 0)]`.
 pub fn clock(lang: Lang, run: &dyn Run, node: NodeId) -> Option<String> {
     let fields = RowContext { lang, names: Names::of(run) }.node(&run.node(node)?).fields;
-    let clocks = fields.iter().filter(|field| CLOCKS.contains(&field_name(field.key)) && !field.value.is_empty());
+    let is_clock = |key| run.info().field_specs.iter().any(|spec| spec.key == key && spec.means(FieldMeaning::Clock));
+    let clocks = fields.iter().filter(|field| is_clock(field.key) && !field.value.is_empty());
     let values = Vec::from_iter(clocks.map(|field| format!("{}: {}", field.label, field.value)));
     (!values.is_empty()).then(|| format!("[{}]", values.join("; ")))
 }

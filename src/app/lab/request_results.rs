@@ -1,6 +1,7 @@
 //! The results of the clients' requests, as the command line and the slides tell them.
 
 use netsplit_base::NodeId;
+use netsplit_contract::fields::FieldMeaning;
 use netsplit_contract::inspect::{FieldValue, OperationView};
 use netsplit_contract::run::Run;
 use netsplit_words::{self as words, Lang};
@@ -15,17 +16,15 @@ pub fn result(lang: Lang, run: &dyn Run, operation: &OperationView) -> Option<St
     Some(words::format_sentence(lang, "narration.result", &[("client", &client), ("result", &result)]))
 }
 
-pub(super) fn field_name(key: &str) -> &str {
-    key.split_once(".field.").map_or(key, |(_, name)| name)
-}
-
 /// The requests and errors of a client that stands for many users. Its own operations only steer the run.
 pub fn traffic(run: &dyn Run, client: NodeId) -> Option<[u64; 2]> {
-    run.info().fields.iter().find(|(key, _)| field_name(key) == "errors")?;
-    let fields = run.node(client)?.fields;
-    let count = |name| match fields.iter().find(|field| field_name(field.key) == name)?.value {
-        FieldValue::Int(n) => Some(n as u64),
+    if !run.info().has_field_meaning(FieldMeaning::UserErrors) {
+        return None;
+    }
+    let node = run.node(client)?;
+    let count = |meaning| match node.value_meaning(meaning, run.info().field_specs)? {
+        FieldValue::Int(n) => Some(*n as u64),
         _ => None,
     };
-    Some([count("requests")?, count("errors")?])
+    Some([count(FieldMeaning::UserRequests)?, count(FieldMeaning::UserErrors)?])
 }

@@ -9,6 +9,7 @@ use netsplit_contract::inspect::{
     SystemInfo, Verdict, ViolationEvidence,
 };
 use netsplit_contract::promises::Promises;
+use netsplit_contract::roles::RoleSpec;
 use netsplit_contract::run::Run;
 use netsplit_sim::fault_counts::FaultCounts;
 use netsplit_sim::plan::{Action, Cluster, Cut, MessageAct, Operation, Plan, Refusal};
@@ -19,6 +20,8 @@ static TENTH: NoteKind =
     NoteKind { mark: Some(Milestone::Epoch), ..NoteKind::new("fake.becomes-leader", Level::Story, None, &[]) };
 static SUM: NoteKind = NoteKind::new("fake.sum", Level::Protocol, None, &[]);
 static VIOLATED: NoteKind = NoteKind::new("fake.fell", Level::Story, None, &[]);
+const PASSER: RoleSpec = RoleSpec { view: RoleView { key: "fake.role.passer", letter: 'P', fill: Fill::Outline }, facts: &[] };
+
 static INFO: SystemInfo = SystemInfo {
     promises: Promises { survives_damaged_disks: false, premises: &[], recovery: None },
     id: "fake",
@@ -35,6 +38,8 @@ static INFO: SystemInfo = SystemInfo {
     notes: &[&TENTH, &SUM, &VIOLATED],
     roles: &[],
     fields: &[],
+    role_specs: &[PASSER],
+    field_specs: &[],
 };
 
 #[derive(Clone)]
@@ -232,7 +237,9 @@ impl Run for Fake {
         Some(NodeView {
             id,
             client: false,
-            role: RoleView { key: "fake.role.passer", letter: 'P', fill: Fill::Outline },
+            role: PASSER.view,
+            emblem: None,
+            leads: false,
             epoch: None,
             status: if self.down[id.index()] { NodeStatus::Crashed } else { NodeStatus::Running },
             queue: None,

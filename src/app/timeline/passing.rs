@@ -4,8 +4,8 @@
 use super::predicate::Test;
 use super::watch::passes;
 use netsplit_base::NodeId;
+use netsplit_contract::byzantine;
 use netsplit_contract::run::Run;
-use netsplit_toolkit as toolkit;
 
 /// The nodes at which something has happened.
 #[derive(Clone, Debug)]
@@ -66,7 +66,5 @@ impl Scope {
 }
 
 fn is_unprompted(run: &dyn Run, field: &str) -> bool {
-    // Events at other nodes convict a traitor, and its turn changes what its receivers were told.
-    let is_about_traitors = matches!(field, "convicted" | "told-proposal" | "told-commit");
-    is_about_traitors || toolkit::node_kinds(run.info().id).is_unprompted(field, run.info())
+    byzantine::is_conviction(field) || run.info().is_unprompted(field)
 }

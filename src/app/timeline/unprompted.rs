@@ -58,8 +58,7 @@ impl Unprompted {
     }
 
     fn add_nodes(&mut self, which: RunSide, mut of: Vec<NodeId>, mut tests: Vec<Test>, run: &dyn Run) {
-        let kinds = toolkit::node_kinds(run.info().id);
-        tests.retain(|test| kinds.is_timed(&test.field, run.info()));
+        tests.retain(|test| run.info().is_timed(&test.field));
         if tests.is_empty() {
             return;
         }

@@ -14,6 +14,11 @@ pub fn is_field(name: &str) -> bool {
     FIELDS.iter().any(|key| key.strip_prefix("traitor.field.") == Some(name))
 }
 
+/// Whether a predicate's name for a field is that of the conviction, which events at other nodes bring about.
+pub fn is_conviction(name: &str) -> bool {
+    name == "convicted"
+}
+
 /// What a message asserts, in short.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Claim {

@@ -1,6 +1,8 @@
 //! How a system shows its state: generic view data, so that painters and panels never match on a protocol.
 
+use super::fields::FieldSpec;
 use super::promises::Promises;
+use super::roles::{RoleEmblem, RoleSpec};
 pub use crate::verdict::{Status, Verdict, ViolationEvidence};
 pub use netsplit_base::Fill;
 use netsplit_base::{EventId, Level, NodeId, NoteKind};
@@ -200,6 +202,10 @@ pub struct NodeView {
     pub client: bool,
     /// The node's current role.
     pub role: RoleView,
+    /// The emblem of that role.
+    pub emblem: Option<RoleEmblem>,
+    /// Whether that role makes it a leader of the cluster.
+    pub leads: bool,
     /// Term, ballot, view, if the system has one.
     pub epoch: Option<u64>,
     /// Whether it runs.
@@ -383,6 +389,10 @@ pub struct SystemInfo {
     pub roles: &'static [RoleView],
     /// Fields that its nodes can have, by their keys; and `epoch`, `last`, `committed`, `applied` if they have epochs or logs.
     pub fields: &'static [(&'static str, FieldKind)],
+    /// The declarations of those roles, from [`SystemInfo::of_nodes`]. Without them, any node can take any role and gain any field.
+    pub role_specs: &'static [RoleSpec],
+    /// The declarations of those fields.
+    pub field_specs: &'static [&'static FieldSpec],
     /// The system's guarantees under faults.
     pub promises: Promises,
 }

@@ -5,6 +5,7 @@ use super::label::Label;
 use super::scene::{Anchor, Role, Shape};
 use super::sheet::Sheet;
 use netsplit_contract::inspect::{NodeStatus, NodeView};
+use netsplit_contract::roles::RoleEmblem;
 
 /// The room that an emblem takes before a name, pixels.
 pub const NAME_INDENT: f64 = 16.0;
@@ -39,13 +40,13 @@ pub enum Emblem {
 }
 
 impl Emblem {
-    /// A person for a client, and a crown for a leader that is up.
+    /// A person for a client, and a crown for a node that is up and whose role wears one.
     pub fn of(node: &NodeView) -> Option<Emblem> {
         if node.client {
             return Some(Emblem::Person);
         }
         let is_up = matches!(node.status, NodeStatus::Running | NodeStatus::Paused);
-        (is_up && matches!(node.role.name(), "leader" | "primary" | "writer")).then_some(Emblem::Crown)
+        (is_up && node.emblem == Some(RoleEmblem::Crown)).then_some(Emblem::Crown)
     }
 
     /// The emblem in one color, about twice `radius` wide and high.

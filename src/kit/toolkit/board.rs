@@ -2,6 +2,7 @@
 
 use crate::playground_of;
 use netsplit_base::NodeId;
+use netsplit_contract::inspect::RoleView;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::{CheckedWorld, System};
 use netsplit_sim::kernel::Kernel;
@@ -82,7 +83,7 @@ pub struct MainFault {
 /// What a main fault does at the cursor.
 pub enum FaultEffect {
     /// It crashes a node with one of these roles, best first. Any server will do if the list is empty.
-    Crash(&'static [&'static str]),
+    Crash(&'static [RoleView]),
     /// Its moment has come, and it takes these actions on a node. The key of their caption adds `.done`.
     Due { node: NodeId, actions: Vec<Action> },
     /// Its moment is yet to come. The key of that reason adds `.early`, and that of a press that waits for it adds `.waits`.
@@ -121,9 +122,7 @@ impl OwnFault {
 }
 
 impl MainFault {
-    pub const LEADER: MainFault = MainFault::crash("quick.crash-leader", &["leader"]);
-
-    pub const fn crash(label: &'static str, roles: &'static [&'static str]) -> MainFault {
+    pub const fn crash(label: &'static str, roles: &'static [RoleView]) -> MainFault {
         MainFault { label, needs: &["crash"], effect: FaultEffect::Crash(roles) }
     }
 }

@@ -6,7 +6,6 @@ use crate::diagram::DrawCluster;
 use crate::event_kinds::EventKinds;
 use crate::given::Question;
 use crate::key_events::KeyEventKind;
-use crate::node_kinds::NodeKinds;
 use crate::past::Past;
 use crate::playground::Setup;
 use crate::programs::ProgramFacts;
@@ -66,8 +65,6 @@ pub struct Entry {
     pub design_notices: fn(&Plan, Lang) -> Vec<(String, String)>,
     /// The mode of a run, if the system's settings change its views or the page's words.
     pub mode: fn(&dyn Run) -> Option<&'static Mode>,
-    /// The roles and fields that its nodes gain later, and those that change without an event at them.
-    pub node_kinds: &'static NodeKinds,
     /// When and where its events can occur, and which of them each check judges.
     pub event_kinds: &'static EventKinds,
     /// What the clients get at a time between the run's last event and its next one.
@@ -121,7 +118,6 @@ impl Entry {
             listed_choice: |_| None,
             design_notices: |_, _| Vec::new(),
             mode: |_| None,
-            node_kinds: &NodeKinds::NONE,
             event_kinds: &EventKinds::ANY,
             service: |_, _| None,
             shelf: Category { id, broken_rules: true },

@@ -1,7 +1,6 @@
 //! A system from a user's own crate, which a test adds to those of the registry.
 
 use super::board::BoardSpec;
-use super::node_kinds::NodeKinds;
 use super::registry::Package;
 use super::{Entry, Playground, entry, known_ids};
 use netsplit_base::linked;
@@ -27,7 +26,7 @@ pub fn add<S: System>(texts: &'static [(&'static str, &'static str)]) -> Result<
         return Err(id);
     }
     let playground = Playground { board: |run, _| BoardSpec::usual::<S>(run), ..Playground::NONE };
-    let entry = Entry { node_kinds: &NodeKinds::ANY, playground, ..Entry::new(id, S::info, open::<S>) };
+    let entry = Entry { playground, ..Entry::new(id, S::info, open::<S>) };
     linked::add(Package { entry: Box::leak(Box::new(entry)), scenarios: &[], free_play: &[] });
     linked::add(Texts(texts));
     guests.push((id, type_name::<S>()));

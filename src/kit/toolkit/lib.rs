@@ -18,7 +18,6 @@ pub mod guest;
 pub mod key_events;
 pub mod lanes;
 pub mod no_effect;
-pub mod node_kinds;
 pub mod partitions;
 pub mod past;
 pub mod playground;
@@ -35,8 +34,7 @@ mod view;
 pub use entry::{Category, DefaultValue, Entry, Narration, Number, Pictures, Playground, Summary, VALUE};
 pub use registry::{
     caption_facts, design_notices, entries, entry, event_kinds, is_always_told, is_close_up, is_failure, is_left_out, is_refusal,
-    known_ids, linked, listed_choice, narration_of, node_kinds, pictures_of, playground_of, program_facts, question, service_at,
-    topology_of,
+    known_ids, linked, listed_choice, narration_of, pictures_of, playground_of, program_facts, question, service_at, topology_of,
 };
 pub use size::{sized, sized_by_name};
 pub use view::{Axis, View, ViewInput};

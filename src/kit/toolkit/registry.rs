@@ -2,7 +2,6 @@
 
 use super::event_kinds::EventKinds;
 use super::given::Question;
-use super::node_kinds::NodeKinds;
 use super::programs::ProgramFacts;
 use super::service::Service;
 use super::topology::Topology;
@@ -104,10 +103,6 @@ pub fn narration_of(run: &dyn Run) -> &'static Narration {
 
 pub fn question(system: &str) -> Option<&'static Question> {
     (playground_of(system).question)()
-}
-
-pub fn node_kinds(system: &str) -> &'static NodeKinds {
-    entry(system).map_or(&NodeKinds::NONE, |entry| entry.node_kinds)
 }
 
 pub fn event_kinds(system: &str) -> &'static EventKinds {

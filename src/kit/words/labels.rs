@@ -3,6 +3,7 @@
 use super::render::{self, Arg, capital, fill, fill_counts};
 use super::{Lang, Names, format, operations, own_key, text, word};
 use netsplit_base::{EventId, NodeId};
+use netsplit_contract::fields::FieldMeaning;
 use netsplit_contract::inspect::{EntryState, EntryView, Field, FieldValue, Fill, LinkView, MessageView, NodeStatus, NodeView};
 use netsplit_sim::trace::{Event, EventKind};
 
@@ -69,7 +70,7 @@ pub fn cluster_label(lang: Lang, nodes: &[NodeView], messages: usize, now_us: u6
     let mut members = members_of(lang, nodes, names);
     let leaders: Vec<String> = nodes
         .iter()
-        .filter(|node| matches!(node.role.name(), "leader" | "primary") && node.status == NodeStatus::Running)
+        .filter(|node| node.leads && node.status == NodeStatus::Running)
         .map(|node| match node.epoch {
             Some(n) => format!("{} ({})", render::node(lang, names.nodes, node.id), epoch(lang, names.system, n)),
             None => render::node(lang, names.nodes, node.id),
@@ -185,15 +186,15 @@ pub fn node_remarks(lang: Lang, node: &NodeView, names: &Names) -> Vec<String> {
     remarks
 }
 
-/// The number of servers that a node counts as voters: those in its fields `voters` and `old-voters`, or else all.
+/// The number of servers that a node counts as voters: its voters and old voters, or else all.
 pub fn voter_count(node: &NodeView, names: &Names) -> u64 {
-    let set = |name: &str| match node.fields.iter().find(|field| field.key.rsplit('.').next() == Some(name)) {
-        Some(Field { value: FieldValue::Nodes(nodes), .. }) => &nodes[..],
+    let set = |meaning| match node.value_meaning(meaning, names.fields) {
+        Some(FieldValue::Nodes(nodes)) => &nodes[..],
         _ => &[],
     };
-    match set("voters") {
+    match set(FieldMeaning::Voters) {
         [] => names.cluster.servers.into(),
-        voters => (voters.len() + set("old-voters").iter().filter(|old| !voters.contains(old)).count()) as u64,
+        voters => (voters.len() + set(FieldMeaning::OldVoters).iter().filter(|old| !voters.contains(old)).count()) as u64,
     }
 }
 
@@ -210,21 +211,20 @@ fn client_remarks(lang: Lang, node: &NodeView, names: &Names) -> Vec<String> {
     if !node.client || node.status != NodeStatus::Running {
         return Vec::new();
     }
-    let field =
-        |name: &str| node.fields.iter().find(|field| field.key.rsplit('.').next() == Some(name)).map(|field| &field.value);
-    let server = |name: &str| if let Some(FieldValue::Node(server)) = field(name) { *server } else { None };
-    let number = |name: &str| if let Some(FieldValue::Int(n @ 1..)) = field(name) { Some(n.to_string()) } else { None };
-    let backs_off = field("backs-off") == Some(&FieldValue::Bool(true));
-    let delay = match server("silent").zip(server("asked")).filter(|_| !backs_off) {
+    let field = |meaning| node.value_meaning(meaning, names.fields);
+    let server = |meaning| if let Some(FieldValue::Node(server)) = field(meaning) { *server } else { None };
+    let number = |meaning| if let Some(FieldValue::Int(n @ 1..)) = field(meaning) { Some(n.to_string()) } else { None };
+    let backs_off = field(FieldMeaning::BacksOff) == Some(&FieldValue::Bool(true));
+    let delay = match server(FieldMeaning::SilentServer).zip(server(FieldMeaning::AskedServer)).filter(|_| !backs_off) {
         Some((silent, asked)) => {
             let key = if silent == asked { "node.unanswered.again" } else { "node.unanswered" };
             let [silent, asked] = [silent, asked].map(|server| render::node(lang, names.nodes, server));
             Some(format(lang, key, &[("silent", &silent), ("server", &asked)]))
         }
-        None => (backs_off || number("retries").is_some()).then(|| word(lang, "node.no-leader").to_owned()),
+        None => (backs_off || number(FieldMeaning::Retries).is_some()).then(|| word(lang, "node.no-leader").to_owned()),
     };
     let key = if delay.is_some() { "node.unanswered-queue" } else { "node.requests-wait" };
-    delay.into_iter().chain(number("queue").map(|n| format(lang, key, &[("n", &n)]))).collect()
+    delay.into_iter().chain(number(FieldMeaning::QueuedRequests).map(|n| format(lang, key, &[("n", &n)]))).collect()
 }
 
 fn status_key(status: NodeStatus) -> &'static str {

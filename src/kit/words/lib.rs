@@ -18,6 +18,7 @@ mod rules;
 pub mod stage;
 
 use netsplit_base::NodeId;
+use netsplit_contract::fields::FieldSpec;
 use netsplit_contract::inspect::SystemInfo;
 use netsplit_contract::keys;
 use netsplit_contract::run::Run;
@@ -44,6 +45,8 @@ pub struct Names {
     pub messages: &'static [MessageKind],
     /// The system's timers by number.
     pub timers: &'static [&'static str],
+    /// The declarations of the fields of the system's nodes.
+    pub fields: &'static [&'static FieldSpec],
     /// The node names.
     pub nodes: NodeNames,
 }
@@ -51,7 +54,14 @@ pub struct Names {
 impl Names {
     /// The names of a system's run.
     pub fn new(info: &SystemInfo, cluster: Cluster) -> Names {
-        Names { cluster, system: info.id, messages: info.messages, timers: info.timers, nodes: cluster.into() }
+        Names {
+            cluster,
+            system: info.id,
+            messages: info.messages,
+            timers: info.timers,
+            fields: info.field_specs,
+            nodes: cluster.into(),
+        }
     }
 
     /// The names of a run, with those that its nodes were given.

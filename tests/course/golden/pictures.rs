@@ -5,9 +5,9 @@ use crate::support::lab::{lab_at, session_of};
 use netsplit_base::ids::PlaceKind;
 use netsplit_base::{EventId, NodeId, Place};
 use netsplit_contract::inspect::{
-    EntryState, EntryView, Fill, LinkView, LogSummary, MessageView, NodeStatus, NodeView, PeerView, RoleView, TimerView,
-    ViolationEvidence,
+    EntryState, EntryView, LinkView, LogSummary, MessageView, NodeStatus, NodeView, PeerView, TimerView, ViolationEvidence,
 };
+use netsplit_contract::roles::RoleSpec;
 use netsplit_drawing::layout::{Camera, LayoutKind, LogPart, Naming, ViewOptions};
 use netsplit_drawing::palette::Theme;
 use netsplit_drawing::scene::Scene;
@@ -15,6 +15,7 @@ use netsplit_drawing::scene::{Form, Role, Shape};
 use netsplit_drawing::svg::{to_inline_svg, to_svg};
 use netsplit_lab::playback::Playback;
 use netsplit_node::{Class, MessageKind, Shape as Glyph};
+use netsplit_raft::roles::{CANDIDATE, CLIENT, FOLLOWER, LEADER};
 use netsplit_rpc::requests::LoadSecond;
 use netsplit_rpc::views::plot::{PlotInput, plot_scene};
 use netsplit_scenario::{Compiled, compile, library};
@@ -37,11 +38,6 @@ const APPEND: u8 = 2;
 const HEARTBEAT: u8 = 3;
 const APPEND_RESPONSE: u8 = 4;
 const CLIENT_REQUEST: u8 = 5;
-
-const FOLLOWER: RoleView = RoleView { key: "raft.role.follower", letter: 'F', fill: Fill::Outline };
-const CANDIDATE: RoleView = RoleView { key: "raft.role.candidate", letter: 'C', fill: Fill::Half };
-const LEADER: RoleView = RoleView { key: "raft.role.leader", letter: 'L', fill: Fill::Solid };
-const CLIENT: RoleView = RoleView { key: "raft.role.client", letter: ' ', fill: Fill::Outline };
 
 /// The moment of every picture.
 const NOW_US: u64 = 1_204_000;
@@ -80,14 +76,16 @@ impl Moment {
     fn lead(&mut self, leader: u16, term: u64) {
         let servers = self.cluster.servers;
         for node in self.nodes.iter_mut().filter(|node| !node.client) {
-            (node.role, node.epoch, node.peers) = (FOLLOWER, Some(term), vec![]);
+            set_role(node, FOLLOWER);
+            (node.epoch, node.peers) = (Some(term), vec![]);
         }
         let peers = (0..servers).filter(|&peer| peer != leader).map(NodeId);
         let log = |node: NodeId, moment: &Moment| moment.nodes[node.index()].log.map_or(0, |log| log.last);
         let peers =
             peers.map(|node| PeerView { node, next: log(node, self) + 1, matched: log(node, self), inflight: 0 }).collect();
         let leader = &mut self.nodes[leader as usize];
-        (leader.role, leader.peers) = (LEADER, peers);
+        set_role(leader, LEADER);
+        leader.peers = peers;
     }
 
     fn log(&mut self, node: u16, last: u64, committed: u64) {
@@ -152,6 +150,7 @@ impl Moment {
             system: "raft",
             messages: KINDS,
             timers: &["election", "heartbeat"],
+            fields: netsplit_raft::info().field_specs,
             nodes: self.cluster.into(),
         }
     }
@@ -173,6 +172,10 @@ impl Moment {
     }
 }
 
+fn set_role(node: &mut NodeView, role: RoleSpec) {
+    (node.role, node.emblem, node.leads) = (role.view, role.emblem(), role.leads());
+}
+
 fn node(id: NodeId, client: bool) -> NodeView {
     let timer = TimerView {
         name: "election",
@@ -184,7 +187,9 @@ fn node(id: NodeId, client: bool) -> NodeView {
     NodeView {
         id,
         client,
-        role: if client { CLIENT } else { FOLLOWER },
+        role: if client { CLIENT.view } else { FOLLOWER.view },
+        emblem: None,
+        leads: false,
         epoch: (!client).then_some(1),
         status: NodeStatus::Running,
         queue: None,
@@ -220,7 +225,8 @@ fn cut() -> Moment {
     moment.log(1, 6, 4);
     moment.cut(&[0, 1, 6]);
     let candidate = &mut moment.nodes[3];
-    (candidate.role, candidate.epoch, candidate.votes) = (CANDIDATE, Some(2), vec![NodeId(3), NodeId(4)]);
+    set_role(candidate, CANDIDATE);
+    (candidate.epoch, candidate.votes) = (Some(2), vec![NodeId(3), NodeId(4)]);
     moment.nodes[4].epoch = Some(2);
     moment.send(VOTE, 3, 2, 55, Some(2));
     moment.send(VOTE_RESPONSE, 4, 3, 80, Some(2)).answer = Some(true);
@@ -529,7 +535,8 @@ fn crowd(servers: u16) -> Moment {
     moment.nodes[20].status = NodeStatus::Paused;
     moment.nodes[31].status = NodeStatus::NotStarted;
     let candidate = &mut moment.nodes[40];
-    (candidate.role, candidate.epoch, candidate.votes) = (CANDIDATE, Some(3), vec![NodeId(40)]);
+    set_role(candidate, CANDIDATE);
+    (candidate.epoch, candidate.votes) = (Some(3), vec![NodeId(40)]);
     moment
 }
 
@@ -578,8 +585,8 @@ fn names_and_the_camera_change_nothing_but_names_and_what_is_seen() {
 fn a_cluster_that_has_not_started() {
     let mut moment = Moment::new(5, 1);
     for node in &mut moment.nodes {
-        (node.status, node.role, node.epoch, node.log) =
-            (NodeStatus::NotStarted, if node.client { CLIENT } else { FOLLOWER }, Some(0), None);
+        set_role(node, if node.client { CLIENT } else { FOLLOWER });
+        (node.status, node.epoch, node.log) = (NodeStatus::NotStarted, Some(0), None);
         node.timers.clear();
     }
     let scene = moment.picture(&ViewOptions::sized(720.0, 460.0));

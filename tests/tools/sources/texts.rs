@@ -23,7 +23,14 @@ static KINDS: &[MessageKind] = &[MessageKind { name: "AppendEntriesResponse", cl
 
 fn names() -> Names {
     let cluster = Cluster { servers: 5, clients: 2 };
-    Names { cluster, system: "raft", messages: KINDS, timers: &["check quorum"], nodes: cluster.into() }
+    Names {
+        cluster,
+        system: "raft",
+        messages: KINDS,
+        timers: &["check quorum"],
+        fields: netsplit_raft::info().field_specs,
+        nodes: cluster.into(),
+    }
 }
 
 /// All English texts.

@@ -7,14 +7,16 @@ use super::rows::{ActiveFault, Press};
 use crate::board::controls::SystemControls;
 use crate::inspect::faults::is_cut_individually;
 use netsplit_base::{NodeId, sorted};
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::run::Run;
 use netsplit_drawing::quorum;
 use netsplit_drawing::sides::sides_of;
 use netsplit_json::to_json;
-use netsplit_scenario::lesson::node_named;
 use netsplit_sim::links::{Link, Links};
 use netsplit_sim::plan::{Action, Cut};
 use netsplit_toolkit::board::LinkSwitch;
 use netsplit_words as words;
+use std::ops::Range;
 
 /// The cut links, divided into those between sides and all others.
 pub(crate) struct Partition<'a> {
@@ -155,10 +157,10 @@ impl<'a> Partition<'a> {
         if servers.len() < 2 {
             servers = spec.nodes.iter().copied().filter(|node| !cluster.is_client(*node)).collect();
         }
-        let leader = node_named("leader", spec.run);
+        let leader = node_to_split_off(spec.run, 0..cluster.servers);
         let size = (servers.len().saturating_sub(1) / 2).max(1);
         let first_client = NodeId(cluster.servers);
-        let client = node_named("holder", spec.run).filter(|node| cluster.is_client(*node)).unwrap_or(first_client);
+        let client = node_to_split_off(spec.run, cluster.servers..u16::MAX).unwrap_or(first_client);
         // Clients and servers stand in the same order, so the last servers are next to the later clients.
         let beside_client = if 2 * (client.0 - first_client.0) >= cluster.clients.max(1) { servers.len() } else { 0 };
         let first = servers.iter().position(|node| Some(*node) == leader).unwrap_or(beside_client);
@@ -369,4 +371,13 @@ fn without(cuts: &[Cut], removed: &Cut) -> Vec<Cut> {
         (cut, _) => *cut != *removed,
     });
     rest
+}
+
+/// The running node whose role the usual partition splits off. Of two leaders, it is the one with the later epoch.
+fn node_to_split_off(run: &dyn Run, among: Range<u16>) -> Option<NodeId> {
+    let mut nodes = run.brief_nodes();
+    nodes.retain(|node| {
+        node.status == NodeStatus::Running && among.contains(&node.id.0) && run.info().role_spec(node.role).is_split_off()
+    });
+    nodes.iter().rev().max_by_key(|node| node.epoch).map(|node| node.id)
 }

@@ -4,7 +4,7 @@ use super::rows::{Press, QuickAction};
 use super::{Board, Switchboard};
 use crate::requests::form::RequestForms;
 use netsplit_base::NodeId;
-use netsplit_contract::inspect::{NodeStatus, NodeView};
+use netsplit_contract::inspect::{NodeStatus, NodeView, RoleView};
 use netsplit_sim::plan::{Action, Operation};
 use netsplit_toolkit::DefaultValue;
 use netsplit_toolkit::board::{FaultEffect, MainFault, QuickRequest};
@@ -210,12 +210,12 @@ impl Board<'_> {
 }
 
 /// The first node with the best role. Of two leaders, it is the one with the later epoch.
-fn target(nodes: &[NodeView], roles: &[&str]) -> Option<NodeId> {
+fn target(nodes: &[NodeView], roles: &[RoleView]) -> Option<NodeId> {
     if roles.is_empty() {
         return nodes.iter().find(|node| !node.client).map(|node| node.id);
     }
     for role in roles {
-        if let Some(node) = nodes.iter().rev().filter(|node| node.role.name() == *role).max_by_key(|node| node.epoch) {
+        if let Some(node) = nodes.iter().rev().filter(|node| node.role == *role).max_by_key(|node| node.epoch) {
             return Some(node.id);
         }
     }

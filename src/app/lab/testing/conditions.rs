@@ -14,7 +14,6 @@ use netsplit_sim::plan::Plan;
 use netsplit_timeline::Session;
 use netsplit_timeline::predicate::{Compare, Count, Operand, Predicate, Test};
 use netsplit_timeline::watch::field_of;
-use netsplit_toolkit as toolkit;
 
 /// What the conditions of one seed's test need to know besides the run at the cursor.
 #[derive(Debug, Default)]
@@ -209,8 +208,7 @@ impl RunFacts {
                 None => test.is_of_presence() && test.compare == Compare::Equal,
             };
             // Among the nodes that can be a coordinator, all are one.
-            let would_be_trivial =
-                is_all && role_in(test).is_some_and(|role| !toolkit::node_kinds(run.info().id).is_passing(role));
+            let would_be_trivial = is_all && role_in(test).is_some_and(|role| !run.info().is_passing(role));
             if !passes_without && !would_be_trivial {
                 able = having;
             }
@@ -228,22 +226,22 @@ impl RunFacts {
 
     /// Whether a node has or can get the role or field that a test is about.
     fn can_have(&self, run: &dyn Run, id: NodeId, test: &Test) -> bool {
-        let (info, kinds) = (run.info(), toolkit::node_kinds(run.info().id));
+        let info = run.info();
         let Some(first) = self.first_nodes.get(id.index()) else { return false };
         let first_role = first.role.name();
         match (role_in(test), test.field.as_str()) {
-            (Some(role), _) => first_role.eq_ignore_ascii_case(role) || kinds.can_become(first_role, role, &self.plan, info),
+            (Some(role), _) => first_role.eq_ignore_ascii_case(role) || info.can_become(first_role, role, &self.plan),
             (None, "status") => true,
             (None, field) if byzantine::is_field(field) => run.lies().is_some(),
-            (None, field) => field_of(first, field).is_some() || kinds.can_gain(first_role, field, &self.plan, info),
+            (None, field) => field_of(first, field).is_some() || info.can_gain(first_role, field, &self.plan),
         }
     }
 
     /// The keys of the roles that a node has or can get.
     pub(super) fn roles_of(&self, run: &dyn Run, id: NodeId) -> Vec<&'static str> {
-        let (info, kinds) = (run.info(), toolkit::node_kinds(run.info().id));
+        let info = run.info();
         let Some(first) = self.first_nodes.get(id.index()) else { return Vec::new() };
-        let later = info.roles.iter().filter(|role| kinds.can_become(first.role.name(), role.name(), &self.plan, info));
+        let later = info.roles.iter().filter(|role| info.can_become(first.role.name(), role.name(), &self.plan));
         std::iter::once(first.role.key).chain(later.map(|role| role.key)).collect()
     }
 
@@ -253,8 +251,7 @@ impl RunFacts {
         if matches!(field, "role" | "status") {
             return false;
         }
-        let kinds = toolkit::node_kinds(run.info().id);
-        field_of(first, field).is_none() || kinds.can_gain(first.role.name(), field, &self.plan, run.info())
+        field_of(first, field).is_none() || run.info().can_gain(first.role.name(), field, &self.plan)
     }
 
     fn never(&self, run: &dyn Run, lacking: &[NodeId], test: &Test) -> Diagnostic {

@@ -11,7 +11,6 @@ use netsplit_contract::{byzantine, pair};
 use netsplit_scenario::predicate::STATUSES;
 use netsplit_timeline::predicate::{Compare, Count, Operand, Predicate, SERVICE, Test};
 use netsplit_timeline::watch::satisfies;
-use netsplit_toolkit::node_kinds;
 use netsplit_toolkit::service::ServiceState;
 
 /// A condition with more parts is not examined.
@@ -201,7 +200,7 @@ impl Search<'_> {
     /// The values of a test's field that are worth trying; `None` if no few values stand for all.
     fn values_for(&self, which: RunSide, node: NodeId, test: &Test) -> Option<Vec<Option<FieldValue>>> {
         let (run, field) = (self.run(which), test.field.as_str());
-        let is_bounded = !node_kinds(run.info().id).is_unbounded(field);
+        let is_bounded = !run.info().is_unbounded(field);
         let values: Vec<FieldValue> = match (field, kind_of(run, field)) {
             ("status", _) => NodeStatus::ALL.map(|status| FieldValue::Word(status.name())).into(),
             ("role", _) => self.runs[which.index()].roles_of(run, node).into_iter().map(FieldValue::Word).collect(),

@@ -5,6 +5,7 @@ use super::faults;
 use super::{Test, Untestable};
 use crate::Compiled;
 use netsplit_base::{NodeId, sorted};
+use netsplit_contract::fields::FieldMeaning;
 use netsplit_contract::inspect::{FieldValue, Status, Verdict};
 use netsplit_contract::program::{EVENTS_MAX, TestTerms, with_code};
 use netsplit_contract::run::Run;
@@ -119,8 +120,9 @@ impl Playing {
 
     /// The number of messages between servers, which the first node has as a field.
     pub(super) fn server_messages(&self) -> Option<u64> {
-        let field = self.run.node(NodeId(0))?.fields.into_iter().find(|field| field.key.ends_with(".server_messages"))?;
-        if let FieldValue::Int(count) = field.value { count.try_into().ok() } else { None }
+        let node = self.run.node(NodeId(0))?;
+        let value = node.value_meaning(FieldMeaning::ServerMessages, self.run.info().field_specs)?;
+        if let FieldValue::Int(count) = *value { count.try_into().ok() } else { None }
     }
 
     /// Whether a finished run has failed only at the end of its test, or by its length.

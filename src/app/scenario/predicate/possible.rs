@@ -2,6 +2,7 @@
 
 use crate::diagnostic::Diagnostic;
 use netsplit_base::NodeId;
+use netsplit_contract::fields::TextPart;
 use netsplit_contract::pair::{part, systems_of};
 use netsplit_contract::requirements::Condition;
 use netsplit_contract::run::Run;
@@ -74,34 +75,34 @@ fn remedy(lack: Lack) -> String {
 
 /// Checks a comparison with a field that holds a text, such as a vector.
 fn check_text(test: &Test, run: &dyn Run) -> Possible {
-    let (field, kinds) = (&test.field, toolkit::node_kinds(run.info().id));
+    let (field, info) = (&test.field, run.info());
     let text = match &test.with {
         Operand::Name(text) if !test.is_of_presence() => text.clone(),
-        Operand::Int(number) if kinds.is_vector(field) => number.to_string(),
+        Operand::Int(number) if info.is_vector(field) => number.to_string(),
         _ => return Ok(()),
     };
     let written = parts(&text);
-    if kinds.is_vector(field) && !is_vector(&written, run) {
+    if info.is_vector(field) && !is_vector(&written, run) {
         let message = format!("`{field}` has {} entries in this run, and is never `{text}`", run.cluster().servers);
         return refusal(message, "write a number for each process, in parentheses and with commas");
     }
-    if kinds.sorts_in(field).is_some_and(|sorts| !written.iter().all(|part| can_have(sorts, part, run))) {
+    if info.text_parts(field).is_some_and(|sorts| !written.iter().all(|part| can_have(sorts, part, run))) {
         return refusal(format!("`{field}` never has the form of `{text}`"), "write the value as the lab shows it");
     }
     Ok(())
 }
 
 /// Whether a text with these sorts of parts can have this one. A text with words may name a node, whose name is the user's choice.
-fn can_have(sorts: &str, part: &Part, run: &dyn Run) -> bool {
+fn can_have(sorts: &[TextPart], part: &Part, run: &dyn Run) -> bool {
     let sort = match part {
-        Part::Number(_) => '0',
-        Part::Word(word) if word.starts_with(char::is_alphabetic) => 'a',
-        Part::Word(_) => 'x',
-        Part::Sign(sign) => *sign,
+        Part::Number(_) => TextPart::Number,
+        Part::Word(word) if word.starts_with(char::is_alphabetic) => TextPart::Word,
+        Part::Word(_) => TextPart::OtherWord,
+        Part::Sign(sign) => TextPart::Sign(*sign),
     };
     let names = run.naming();
     let mut nodes = (0..names.nodes() as u16).map(NodeId);
-    sorts.contains(sort) || sorts.contains('a') && nodes.any(|node| parts(&names.name(node)).contains(part))
+    sorts.contains(&sort) || sorts.contains(&TextPart::Word) && nodes.any(|node| parts(&names.name(node)).contains(part))
 }
 
 /// Whether a text has a number for each server, or entries with names such as `S1: 2`. A prime marks a restarted process.

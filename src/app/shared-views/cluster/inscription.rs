@@ -3,6 +3,7 @@
 use super::frame::Frame;
 use super::node::{hue, is_down, is_filled, role_ink};
 use netsplit_contract::inspect::{Fill, NodeStatus, NodeView};
+use netsplit_contract::roles::RoleEmblem;
 use netsplit_drawing::arrangement::Subject;
 use netsplit_drawing::emblem::Emblem;
 use netsplit_drawing::frame::ViewFrame;
@@ -129,7 +130,8 @@ impl Inscription<'_> {
         } else if placement.radius >= Placement::LETTERED {
             shapes.extend(number_tag(placement, client_number(frame, node).into()));
         }
-        if node.role.name() == "holder" && node.status == NodeStatus::Running && placement.radius >= Placement::LETTERED {
+        let has_padlock = node.emblem == Some(RoleEmblem::Padlock);
+        if has_padlock && node.status == NodeStatus::Running && placement.radius >= Placement::LETTERED {
             shapes.extend(padlock_badge(placement, Role::Ink));
         }
     }

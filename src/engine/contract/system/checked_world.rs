@@ -155,10 +155,13 @@ impl<S: System> CheckedWorld<S> {
         let host = self.world.hosts().get(id.index())?;
         let now_us = self.now_us();
         let local = state.clock.read(now_us);
+        let role = S::info().role_spec(display.role);
         Some(NodeView {
             id,
             client: self.cluster().is_client(id),
-            role: display.role,
+            role: role.view,
+            emblem: role.emblem(),
+            leads: role.leads(),
             epoch: display.epoch,
             status: self.status(id)?,
             queue: state.slow.map(|slow| (slow.waiting, slow.capacity)),

@@ -1,6 +1,7 @@
 //! This system's part of the board of faults and of the playground's buttons.
 
 use super::EventBus;
+use crate::roles;
 use netsplit_contract::run::Run;
 use netsplit_toolkit::board::{BoardSpec, MainFault, QuickRequest};
 use netsplit_words::Lang;
@@ -10,7 +11,7 @@ pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {
     spec.nodes.truncate(run.cluster().servers.into());
     // The last server is a consumer, whose queue then grows.
     spec.split_off.extend(spec.nodes.last());
-    spec.main_fault = Some(MainFault::crash("quick.crash-consumer", &["consumer"]));
+    spec.main_fault = Some(MainFault::crash("quick.crash-consumer", &[roles::CONSUMER.view]));
     spec.request = QuickRequest::Operation("order");
     Some(spec)
 }

@@ -7,10 +7,12 @@ pub(crate) mod controls;
 pub(crate) mod design;
 pub(crate) mod event_kinds;
 pub(crate) mod explain;
+pub(crate) mod fields;
 pub(crate) mod journal;
 pub(crate) mod key_events;
 pub(crate) mod playground;
 pub(crate) mod requests;
+pub(crate) mod roles;
 pub(crate) mod service;
 pub(crate) mod setup;
 pub(crate) mod show;
@@ -39,7 +41,6 @@ use netsplit_contract::validate::{OpenError, check_operations};
 use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::node_kinds::NodeKinds;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, live};
 use std::sync::{Arc, OnceLock};
@@ -49,13 +50,6 @@ netsplit_toolkit::rows!();
 netsplit_base::link![rows::ENGLISH];
 
 const TOTAL: Number = Number { key: "bus.ask.total", usual: DefaultValue::Is(80) };
-
-const NODE_KINDS: NodeKinds = NodeKinds {
-    kinds: &[("service", "half-done")],
-    unprompted: "sagas",
-    unbounded: "reserved charged shipped",
-    ..NodeKinds::NONE
-};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
@@ -69,7 +63,6 @@ pub static ENTRY: Entry = Entry {
     uses_setting,
     design_notices: explain::design_notices,
     mode: controls::mode,
-    node_kinds: &NODE_KINDS,
     event_kinds: &event_kinds::EVENT_KINDS,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     teaching_order: 8,
@@ -243,7 +236,6 @@ fn info() -> &'static SystemInfo {
         views: &["flow", "lanes", "saga", "ledger", "cluster", "space-time"],
         promises: tolerance::PROMISES,
         notes: core::notes::ALL,
-        roles: show::ROLES,
-        fields: show::FIELDS,
+        ..SystemInfo::of_nodes(roles::ALL, &[fields::ALL])
     })
 }

@@ -9,11 +9,13 @@
 pub(crate) mod board;
 pub mod checks;
 pub(crate) mod event_kinds;
+pub(crate) mod fields;
 pub(crate) mod given;
 pub(crate) mod journal;
 pub(crate) mod key_events;
 pub(crate) mod playground;
 pub(crate) mod requirements;
+pub(crate) mod roles;
 pub(crate) mod service;
 pub(crate) mod show;
 pub(crate) mod summary;
@@ -31,13 +33,12 @@ use crate::core::notes;
 use crate::core::rules::{MUTANTS, Rules};
 use crate::core::script::Script;
 use crate::core::stamp::Carried;
-use crate::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
+use crate::show::{describe, describe_node, request_text, response_text};
 use netsplit_base::NodeId;
 use netsplit_base::random::Sequence;
 use netsplit_contract::corrections::Correction;
 use netsplit_contract::inspect::{Field, Mutant, SystemInfo};
 use netsplit_contract::keys;
-use netsplit_contract::requirements::Condition::Is;
 use netsplit_contract::requirements::{Condition, Fact, Requirement};
 use netsplit_contract::settings::{self, HOUR_US, SettingOf, setting, special_setting};
 use netsplit_contract::stored::Stored;
@@ -48,7 +49,6 @@ use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::naming::NodeNames;
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::node_kinds::NodeKinds;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, VALUE, live};
 use std::sync::{Arc, OnceLock};
@@ -64,33 +64,6 @@ const DEFAULT_CLOCKS: Condition = Condition::Own(&Fact {
     is_true: |plan| mode(plan).is_ok_and(|mode| mode == Mode::Processes(Carried::DEFAULT)),
 });
 
-const NODE_KINDS: NodeKinds = NodeKinds {
-    kinds: &[
-        ("process newcomer", "lamport vector entries hybrid ahead counter identity tree after concurrent above"),
-        ("replica", "stored.*"),
-        ("server waiting", "last-timestamp wait-left"),
-        ("asker", "correction round-trip bound off stamp"),
-        ("client", "open asked answer has-read"),
-    ],
-    needs: &[
-        ("lamport", &[Is("lamport", 1), DEFAULT_CLOCKS]),
-        ("vector entries", &[Is("vector", 1), DEFAULT_CLOCKS]),
-        ("hybrid ahead counter", &[Is("hybrid", 1)]),
-        ("newcomer identity tree", &[Is("itc", 1)]),
-        ("after concurrent", &[Is("vector", 1), Is("itc", 1), DEFAULT_CLOCKS]),
-        ("above", &[Is("lamport", 1), Is("hybrid", 1), DEFAULT_CLOCKS]),
-    ],
-    timed: "interval wall correction stamp",
-    unprompted: "after concurrent above",
-    vectors: "vector delivered-of collected",
-    texts: &[
-        ("hybrid interval last-timestamp wall correction", "0"),
-        ("identity tree matrix", "0()"),
-        ("newest open answer values versions has-read stamp stored.*", "0a:|(){}'±"),
-    ],
-    ..NodeKinds::NONE
-};
-
 /// The system's registry entry.
 pub static ENTRY: Entry = Entry {
     corrections: CORRECTIONS,
@@ -101,7 +74,6 @@ pub static ENTRY: Entry = Entry {
     servers: given::servers,
     design_notices: given::notices,
     mode: views::mode,
-    node_kinds: &NODE_KINDS,
     event_kinds: &event_kinds::EVENT_KINDS,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "order", broken_rules: false },
@@ -389,8 +361,7 @@ pub fn info() -> &'static SystemInfo {
         views: &["cluster", "clocks", "intervals", "space-time", "wall", "lamport", "vector"],
         promises: tolerance::PROMISES,
         notes: notes::ALL,
-        roles: ROLES,
-        fields: FIELDS,
+        ..SystemInfo::of_nodes(roles::ALL, &[fields::ALL])
     })
 }
 

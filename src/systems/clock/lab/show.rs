@@ -12,69 +12,15 @@ use crate::core::time_node::{TIME_SERVER, TimeNode};
 use crate::core::truetime_server::TrueTimeServer;
 use crate::core::{Order, Vector};
 use crate::journal::event_log::EventLog;
+use crate::{fields, roles};
 use netsplit_base::{LocalTime, NodeId};
-use netsplit_contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
+use netsplit_contract::inspect::{Field, FieldValue, field, int};
 use netsplit_contract::keys;
 use netsplit_contract::stored::{Item, Stored};
 use netsplit_contract::system::{Description, NodeDisplay};
 use netsplit_sim::World;
 use netsplit_sim::plan::{Cluster, Operation};
 use netsplit_words::{self as words, Lang};
-
-const PROCESS: RoleView = RoleView { key: "clock.role.process", letter: ' ', fill: Fill::Outline };
-const NEWCOMER: RoleView = RoleView { key: "clock.role.newcomer", letter: 'N', fill: Fill::Outline };
-const REPLICA: RoleView = RoleView { key: "clock.role.replica", letter: 'R', fill: Fill::Outline };
-const SERVER: RoleView = RoleView { key: "clock.role.server", letter: 'S', fill: Fill::Outline };
-const WAITING: RoleView = RoleView { key: "clock.role.waiting", letter: 'W', fill: Fill::Half };
-const TIME: RoleView = RoleView { key: "clock.role.time-server", letter: 'T', fill: Fill::Half };
-const ASKER: RoleView = RoleView { key: "clock.role.asker", letter: 'A', fill: Fill::Outline };
-const CLIENT: RoleView = RoleView { key: "clock.role.client", letter: ' ', fill: Fill::Outline };
-
-/// All roles.
-pub(super) const ROLES: &[RoleView] = &[PROCESS, NEWCOMER, REPLICA, SERVER, WAITING, TIME, ASKER, CLIENT];
-
-/// Fields of nodes, see [`SystemInfo::fields`](netsplit_contract::inspect::SystemInfo::fields).
-pub(super) const FIELDS: &[(&str, FieldKind)] = &[
-    ("clock.field.events", FieldKind::Int),
-    ("clock.field.lamport", FieldKind::Int),
-    ("clock.field.vector", FieldKind::Data),
-    ("clock.field.entries", FieldKind::Int),
-    ("clock.field.hybrid", FieldKind::Data),
-    ("clock.field.ahead", FieldKind::Duration),
-    ("clock.field.counter", FieldKind::Int),
-    ("clock.field.identity", FieldKind::Data),
-    ("clock.field.tree", FieldKind::Data),
-    ("clock.field.after", FieldKind::Nodes),
-    ("clock.field.concurrent", FieldKind::Nodes),
-    ("clock.field.above", FieldKind::Nodes),
-    ("clock.field.stamp", FieldKind::Data),
-    ("clock.field.delivered", FieldKind::Int),
-    ("clock.field.delivered-of", FieldKind::Data),
-    ("clock.field.newest", FieldKind::Data),
-    ("clock.field.waiting", FieldKind::Int),
-    ("clock.field.kept", FieldKind::Int),
-    ("clock.field.collected", FieldKind::Data),
-    ("clock.field.matrix", FieldKind::Data),
-    ("clock.field.siblings", FieldKind::Int),
-    ("clock.field.values", FieldKind::Data),
-    ("clock.field.versions", FieldKind::Data),
-    ("clock.field.interval", FieldKind::Data),
-    ("clock.field.width", FieldKind::Duration),
-    ("clock.field.last-timestamp", FieldKind::Data),
-    ("clock.field.wait-left", FieldKind::Duration),
-    ("clock.field.wall", FieldKind::Data),
-    ("clock.field.exchanges", FieldKind::Int),
-    ("clock.field.correction", FieldKind::Data),
-    ("clock.field.round-trip", FieldKind::Duration),
-    ("clock.field.bound", FieldKind::Duration),
-    ("clock.field.off", FieldKind::Duration),
-    ("clock.field.queue", FieldKind::Int),
-    ("clock.field.open", FieldKind::Data),
-    ("clock.field.asked", FieldKind::Node),
-    ("clock.field.answer", FieldKind::Data),
-    ("clock.field.has-read", FieldKind::Data),
-    ("clock.field.reversed", FieldKind::Int),
-];
 
 /// How a node is shown.
 pub(super) fn describe_node(world: &World<Clocks>, node: NodeId) -> NodeDisplay {
@@ -91,44 +37,48 @@ pub(super) fn describe_node(world: &World<Clocks>, node: NodeId) -> NodeDisplay 
 
 fn describe_process(world: &World<Clocks>, process: &Process, now: LocalTime) -> NodeDisplay {
     let stamp = process.stamp();
-    let mut fields = vec![field("clock.field.events", int(process.events()))];
+    let mut fields = vec![field(fields::EVENTS.key, int(process.events()))];
     let mut add = |key, value| fields.push(field(key, value));
     if let Some(lamport) = stamp.lamport {
-        add("clock.field.lamport", int(lamport.0));
+        add(fields::LAMPORT.key, int(lamport.0));
     }
     if let Some(vector) = &stamp.vector {
-        add("clock.field.vector", FieldValue::Data(vector_text(vector, world.plan().cluster)));
-        add("clock.field.entries", int(vector.len() as u64));
+        add(fields::VECTOR.key, FieldValue::Data(vector_text(vector, world.plan().cluster)));
+        add(fields::ENTRIES.key, int(vector.len() as u64));
     }
     if let Some(hybrid) = stamp.hybrid {
         let physical = u64::try_from(now.wall_us).unwrap_or(0);
-        add("clock.field.hybrid", FieldValue::Data(hybrid.to_string()));
-        add("clock.field.ahead", FieldValue::DurationUs(hybrid.l.saturating_sub(physical)));
-        add("clock.field.counter", int(hybrid.c));
+        add(fields::HYBRID.key, FieldValue::Data(hybrid.to_string()));
+        add(fields::AHEAD.key, FieldValue::DurationUs(hybrid.l.saturating_sub(physical)));
+        add(fields::COUNTER.key, int(hybrid.c));
     }
     if let Some(itc) = &stamp.itc {
-        add("clock.field.identity", FieldValue::Data(itc.id.to_string()));
-        add("clock.field.tree", FieldValue::Data(itc.event.to_string()));
+        add(fields::IDENTITY.key, FieldValue::Data(itc.id.to_string()));
+        add(fields::TREE.key, FieldValue::Data(itc.event.to_string()));
     }
     let relations = relations(world, process);
     if stamp.vector.is_some() || stamp.itc.is_some() {
-        add("clock.field.after", FieldValue::Nodes(relations.after));
-        add("clock.field.concurrent", FieldValue::Nodes(relations.concurrent));
+        add(fields::AFTER.key, FieldValue::Nodes(relations.after));
+        add(fields::CONCURRENT.key, FieldValue::Nodes(relations.concurrent));
     }
     if stamp.lamport.is_some() || stamp.hybrid.is_some() {
-        add("clock.field.above", FieldValue::Nodes(relations.above));
+        add(fields::ABOVE.key, FieldValue::Nodes(relations.above));
     }
-    add("clock.field.stamp", FieldValue::Data(stamp_text(stamp, world.plan().cluster)));
+    add(fields::STAMP.key, FieldValue::Data(stamp_text(stamp, world.plan().cluster)));
     let newcomer = process.carried().itc && stamp.itc.is_none();
     let spontaneous = process.config().every_us_max > 0;
-    NodeDisplay::plain(if newcomer { NEWCOMER } else { PROCESS }, fields, spontaneous.then_some(Timer::Act))
+    NodeDisplay::plain(
+        if newcomer { roles::NEWCOMER.view } else { roles::PROCESS.view },
+        fields,
+        spontaneous.then_some(Timer::Act),
+    )
 }
 
 /// The number of a process's receipts with a timestamp before that of their send, if its timestamps are times.
 pub(super) fn reversed_receipts(world: &World<Clocks>, log: &EventLog, node: NodeId) -> Option<Field> {
     let Node::Process(process) = world.core(node) else { return None };
     let has_times = process.carried().hybrid || world.deployment().uses_wall_clocks();
-    has_times.then(|| field("clock.field.reversed", int(log.reversed_receipts(node))))
+    has_times.then(|| field(fields::REVERSED.key, int(log.reversed_receipts(node))))
 }
 
 /// Compares a process's last timestamp with those of the other processes.
@@ -193,16 +143,16 @@ fn describe_broadcaster(process: &Broadcaster) -> NodeDisplay {
     let newest = log.iter_from(log.len().saturating_sub(8)).map(|known| format!("S{}.{}", known.origin.0 + 1, known.n));
     let rows = (0..servers).map(|by| list(process.matrix().row(by))).collect::<Vec<_>>().join(" ");
     let fields = vec![
-        field("clock.field.delivered", int(log.len() as u64)),
-        field("clock.field.delivered-of", FieldValue::Data(list(process.delivered()))),
-        field("clock.field.newest", FieldValue::Data(newest.collect::<Vec<_>>().join(" "))),
-        field("clock.field.waiting", int(process.waiting().len() as u64)),
-        field("clock.field.kept", int(process.kept().len() as u64)),
-        field("clock.field.collected", FieldValue::Data(list(process.collected()))),
-        field("clock.field.matrix", FieldValue::Data(rows)),
-        field("clock.field.stamp", FieldValue::Data(list(process.delivered()))),
+        field(fields::DELIVERED.key, int(log.len() as u64)),
+        field(fields::DELIVERED_OF.key, FieldValue::Data(list(process.delivered()))),
+        field(fields::NEWEST.key, FieldValue::Data(newest.collect::<Vec<_>>().join(" "))),
+        field(fields::WAITING.key, int(process.waiting().len() as u64)),
+        field(fields::KEPT.key, int(process.kept().len() as u64)),
+        field(fields::COLLECTED.key, FieldValue::Data(list(process.collected()))),
+        field(fields::MATRIX.key, FieldValue::Data(rows)),
+        field(fields::STAMP.key, FieldValue::Data(list(process.delivered()))),
     ];
-    NodeDisplay::plain(PROCESS, fields, None::<Timer>)
+    NodeDisplay::plain(roles::PROCESS.view, fields, None::<Timer>)
 }
 
 fn values_text(values: impl Iterator<Item = u64>) -> String {
@@ -227,12 +177,12 @@ fn describe_replica(replica: &Replica) -> NodeDisplay {
     let most = replica.objects().map(|(_, object)| object.len()).max().unwrap_or(0);
     let all = replica.objects().map(values).collect::<Vec<_>>().join(", ");
     let fields = vec![
-        field("clock.field.siblings", int(most as u64)),
-        field("clock.field.values", FieldValue::Data(all.clone())),
-        field("clock.field.versions", FieldValue::Data(replica.objects().map(versions).collect::<Vec<_>>().join(", "))),
-        field("clock.field.stamp", FieldValue::Data(all)),
+        field(fields::SIBLINGS.key, int(most as u64)),
+        field(fields::VALUES.key, FieldValue::Data(all.clone())),
+        field(fields::VERSIONS.key, FieldValue::Data(replica.objects().map(versions).collect::<Vec<_>>().join(", "))),
+        field(fields::STAMP.key, FieldValue::Data(all)),
     ];
-    NodeDisplay::plain(REPLICA, fields, None::<Timer>)
+    NodeDisplay::plain(roles::REPLICA.view, fields, None::<Timer>)
 }
 
 fn describe_truetime(server: &TrueTimeServer, now: LocalTime) -> NodeDisplay {
@@ -241,18 +191,22 @@ fn describe_truetime(server: &TrueTimeServer, now: LocalTime) -> NodeDisplay {
     let left = first.map_or(0, |waiting| interval.until_after_us(waiting.at_us));
     let width = interval.latest_us.abs_diff(interval.earliest_us);
     let mut fields = vec![
-        field("clock.field.interval", FieldValue::Data(interval.to_string())),
-        field("clock.field.width", FieldValue::DurationUs(width)),
-        field("clock.field.waiting", int(server.waiting().len() as u64)),
+        field(fields::INTERVAL.key, FieldValue::Data(interval.to_string())),
+        field(fields::WIDTH.key, FieldValue::DurationUs(width)),
+        field(fields::WAITING.key, int(server.waiting().len() as u64)),
     ];
     if let Some(last) = server.last() {
-        fields.push(field("clock.field.last-timestamp", FieldValue::Data(ms_text(last))));
+        fields.push(field(fields::LAST_TIMESTAMP.key, FieldValue::Data(ms_text(last))));
     }
     if first.is_some() {
-        fields.push(field("clock.field.wait-left", FieldValue::DurationUs(left)));
+        fields.push(field(fields::WAIT_LEFT.key, FieldValue::DurationUs(left)));
     }
-    fields.push(field("clock.field.stamp", FieldValue::Data(interval.to_string())));
-    NodeDisplay::plain(if first.is_some() { WAITING } else { SERVER }, fields, first.map(|_| Timer::CommitWait))
+    fields.push(field(fields::STAMP.key, FieldValue::Data(interval.to_string())));
+    NodeDisplay::plain(
+        if first.is_some() { roles::WAITING.view } else { roles::SERVER.view },
+        fields,
+        first.map(|_| Timer::CommitWait),
+    )
 }
 
 /// `1204.050`, milliseconds.
@@ -263,41 +217,39 @@ fn ms_text(us: i64) -> String {
 fn describe_time(world: &World<Clocks>, asker: &TimeNode, now: LocalTime) -> NodeDisplay {
     let wall = format!("{} ms", ms_text(now.wall_us));
     if asker.is_server() {
-        return NodeDisplay::plain(TIME, vec![field("clock.field.wall", FieldValue::Data(wall))], None::<Timer>);
+        return NodeDisplay::plain(roles::TIME_SERVER.view, vec![field(fields::WALL.key, FieldValue::Data(wall))], None::<Timer>);
     }
-    let mut fields = vec![
-        field("clock.field.wall", FieldValue::Data(wall)),
-        field("clock.field.exchanges", int(asker.samples().len() as u64)),
-    ];
+    let mut fields =
+        vec![field(fields::WALL.key, FieldValue::Data(wall)), field(fields::EXCHANGES.key, int(asker.samples().len() as u64))];
     if let (Some((estimate, error)), Some(best)) = (asker.estimate(now), asker.best()) {
         let server = world.kernel().node(TIME_SERVER).map(|state| state.clock.read(world.kernel().now_us()).wall_us);
         let off = server.map_or(0, |server| estimate.abs_diff(server));
         let correction = estimate.saturating_sub(now.wall_us);
         let sign = if correction > 0 { "+" } else { "" };
-        fields.push(field("clock.field.correction", FieldValue::Data(format!("{sign}{} ms", ms_text(correction)))));
-        fields.push(field("clock.field.round-trip", FieldValue::DurationUs(best.round_trip_us)));
-        fields.push(field("clock.field.bound", FieldValue::DurationUs(error)));
-        fields.push(field("clock.field.off", FieldValue::DurationUs(off)));
+        fields.push(field(fields::CORRECTION.key, FieldValue::Data(format!("{sign}{} ms", ms_text(correction)))));
+        fields.push(field(fields::ROUND_TRIP.key, FieldValue::DurationUs(best.round_trip_us)));
+        fields.push(field(fields::BOUND.key, FieldValue::DurationUs(error)));
+        fields.push(field(fields::OFF.key, FieldValue::DurationUs(off)));
         let short = format!("{sign}{} ± {} ms", ms_text(correction), error.div_ceil(1_000));
-        fields.push(field("clock.field.stamp", FieldValue::Data(short)));
+        fields.push(field(fields::STAMP.key, FieldValue::Data(short)));
     }
-    NodeDisplay::plain(ASKER, fields, Some(Timer::Poll))
+    NodeDisplay::plain(roles::ASKER.view, fields, Some(Timer::Poll))
 }
 
 fn describe_client(client: &Client) -> NodeDisplay {
-    let mut fields = vec![field("clock.field.queue", int(client.queue_len() as u64))];
+    let mut fields = vec![field(fields::QUEUE.key, int(client.queue_len() as u64))];
     if let Some((_, request, server)) = client.open() {
-        fields.push(field("clock.field.open", FieldValue::Data(request_text(request))));
-        fields.push(field("clock.field.asked", FieldValue::Node(Some(*server))));
+        fields.push(field(fields::OPEN.key, FieldValue::Data(request_text(request))));
+        fields.push(field(fields::ASKED.key, FieldValue::Node(Some(*server))));
     }
     if let Some((_, answer)) = client.done() {
-        fields.push(field("clock.field.answer", FieldValue::Data(response_text(answer))));
+        fields.push(field(fields::ANSWER.key, FieldValue::Data(response_text(answer))));
     }
     for (key, read) in client.reads().take(keys::LETTERS as usize) {
         let text = format!("{}: {}", keys::name(key), context_text(&read.context));
-        fields.push(field("clock.field.has-read", FieldValue::Data(text)));
+        fields.push(field(fields::HAS_READ.key, FieldValue::Data(text)));
     }
-    NodeDisplay::plain(CLIENT, fields, client.open().map(|_| Timer::Deadline))
+    NodeDisplay::plain(roles::CLIENT.view, fields, client.open().map(|_| Timer::Deadline))
 }
 
 /// A replica's keys with their siblings.
@@ -312,7 +264,7 @@ pub(super) fn describe(message: &Message) -> Description {
     let mut add = |key, value| described.fields.push(field(key, value));
     let data = FieldValue::Data;
     match message {
-        Message::Command(act) => add("clock.field.stamp", data(act_text(act))),
+        Message::Command(act) => add(fields::STAMP.key, data(act_text(act))),
         Message::Event { n, stamp, .. } => {
             add("clock.field.event", int(*n));
             add_stamp(stamp, &mut add);
@@ -330,30 +282,30 @@ pub(super) fn describe(message: &Message) -> Description {
             add("clock.field.value", int(message.value));
             let after: Vec<String> = message.after.iter().map(u64::to_string).collect();
             add("clock.field.needs", data(format!("({})", after.join(", "))));
-            add("clock.field.stamp", data(format!("S{}.{}", message.origin + 1, message.n)));
+            add(fields::STAMP.key, data(format!("S{}.{}", message.origin + 1, message.n)));
         }
         Message::Gossip(matrix) => {
             let row = |by: usize| format!("({})", matrix.row(by).iter().map(u64::to_string).collect::<Vec<_>>().join(", "));
-            add("clock.field.matrix", data((0..matrix.processes()).map(row).collect::<Vec<_>>().join(" ")));
+            add(fields::MATRIX.key, data((0..matrix.processes()).map(row).collect::<Vec<_>>().join(" ")));
             described.faint = true;
         }
-        Message::Get { key, .. } => add("clock.field.stamp", data(keys::name(*key))),
+        Message::Get { key, .. } => add(fields::STAMP.key, data(keys::name(*key))),
         Message::Put { key, context, value, .. } => {
             add("clock.field.context", data(context_text(context)));
-            add("clock.field.stamp", data(format!("{} = {value}", keys::name(*key))));
+            add(fields::STAMP.key, data(format!("{} = {value}", keys::name(*key))));
         }
         Message::Values { values, context, .. } => {
             add("clock.field.context", data(context_text(context)));
-            add("clock.field.stamp", data(values_text(values.iter().copied())));
+            add(fields::STAMP.key, data(values_text(values.iter().copied())));
         }
         Message::Stored { .. } => described.answer = Some(true),
         Message::Sync { key, object } => {
             let values = values_text(object.iter().map(|(_, value)| *value));
-            add("clock.field.stamp", data(format!("{} = {values}", keys::name(*key))));
+            add(fields::STAMP.key, data(format!("{} = {values}", keys::name(*key))));
         }
         Message::Commit { seq } => add("clock.field.seq", int(u64::from(*seq))),
         Message::Committed { at_us, .. } => {
-            add("clock.field.stamp", data(ms_text(*at_us)));
+            add(fields::STAMP.key, data(ms_text(*at_us)));
             described.answer = Some(true);
         }
         Message::TimeRequest { t1_us } => add("clock.field.t1", data(ms_text(*t1_us))),
@@ -373,7 +325,7 @@ fn add_stamp(stamp: &Stamp, add: &mut impl FnMut(&'static str, FieldValue)) {
     let hybrid = stamp.hybrid.map(|clock| clock.to_string());
     let itc = stamp.itc.as_ref().map(|stamp| stamp.to_string());
     let all = [lamport, vector, hybrid, itc].into_iter().flatten().collect::<Vec<_>>().join("  ");
-    add("clock.field.stamp", FieldValue::Data(all));
+    add(fields::STAMP.key, FieldValue::Data(all));
 }
 
 fn act_text(act: &Act) -> String {

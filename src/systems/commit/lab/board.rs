@@ -3,6 +3,7 @@
 use super::TwoPhaseCommit;
 use super::core::config::COORDINATOR;
 use super::core::message::Message;
+use crate::roles;
 use netsplit_base::NodeId;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
@@ -15,7 +16,7 @@ use netsplit_words::Lang;
 pub(super) fn spec(run: &dyn Run, _: Lang) -> Option<BoardSpec<'_>> {
     let mut spec = BoardSpec::usual::<TwoPhaseCommit>(run)?;
     let world = CheckedWorld::<TwoPhaseCommit>::of(run)?.world();
-    let mut fault = MainFault::crash("quick.crash-coordinator", &["coordinator"]);
+    let mut fault = MainFault::crash("quick.crash-coordinator", &[roles::COORDINATOR.view]);
     // A stopped coordinator asks for no votes, so there is nothing to wait for.
     if world.process(COORDINATOR) == Process::Running {
         fault.effect = if is_vote_in_flight(world) {

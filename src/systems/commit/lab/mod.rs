@@ -4,9 +4,11 @@ pub(crate) mod board;
 #[allow(unreachable_pub)]
 pub(crate) mod checks;
 pub(crate) mod event_kinds;
+pub(crate) mod fields;
 pub(crate) mod key_events;
 pub(crate) mod playground;
 pub(crate) mod requests;
+pub(crate) mod roles;
 pub(crate) mod service;
 pub(crate) mod show;
 pub(crate) mod views;
@@ -31,7 +33,6 @@ use netsplit_contract::validate::{OpenError, check_operations};
 use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::plan::{Cluster, Generator, Operation, Plan};
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::node_kinds::NodeKinds;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::{Category, DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live};
 use std::sync::OnceLock;
@@ -40,13 +41,6 @@ netsplit_toolkit::rows!();
 #[cfg(test)]
 netsplit_base::link![rows::ENGLISH];
 
-const NODE_KINDS: NodeKinds = NodeKinds {
-    kinds: &[("coordinator", "open"), ("participant in-doubt", "stored.* locks")],
-    unprompted: "decision",
-    texts: &[("stored.*", "0")],
-    ..NodeKinds::NONE
-};
-
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
     records: Record::KINDS,
@@ -54,7 +48,6 @@ pub static ENTRY: Entry = Entry {
     says: checks::notes::ALL,
     words: words::TEXTS,
     uses_setting: |run, node, _| node != COORDINATOR && !run.cluster().is_client(node),
-    node_kinds: &NODE_KINDS,
     event_kinds: &event_kinds::EVENT_KINDS,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "paxos", broken_rules: true },
@@ -204,8 +197,6 @@ fn info() -> &'static SystemInfo {
             ..Promises::default()
         },
         notes: core::notes::ALL,
-        roles: show::ROLES,
-        fields: show::FIELDS,
-        ..SystemInfo::default()
+        ..SystemInfo::of_nodes(roles::ALL, &[fields::ALL])
     })
 }

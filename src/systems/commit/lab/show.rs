@@ -6,8 +6,9 @@ use super::core::config::COORDINATOR;
 use super::core::message::{Decision, Message, Timer};
 use super::core::node::{Node, Role};
 use super::requests;
+use crate::{fields, roles};
 use netsplit_base::NodeId;
-use netsplit_contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
+use netsplit_contract::inspect::{Field, FieldValue, field, int};
 use netsplit_contract::keys;
 use netsplit_contract::run::Run;
 use netsplit_contract::stored::{Item, Stored};
@@ -17,24 +18,6 @@ use netsplit_sim::World;
 use netsplit_toolkit::controls::{Fault, Overlay, Phase};
 use netsplit_words::{self as words, Lang};
 
-const COORDINATING: RoleView = RoleView { key: "commit.role.coordinator", letter: 'C', fill: Fill::Outline };
-const PARTICIPANT: RoleView = RoleView { key: "commit.role.participant", letter: 'P', fill: Fill::Outline };
-const IN_DOUBT: RoleView = RoleView { key: "commit.role.in-doubt", letter: '?', fill: Fill::Half };
-const CLIENT: RoleView = RoleView { key: "commit.role.client", letter: ' ', fill: Fill::Outline };
-
-pub(super) const ROLES: &[RoleView] = &[COORDINATING, PARTICIPANT, IN_DOUBT, CLIENT];
-
-pub(super) const FIELDS: &[(&str, FieldKind)] = &[
-    ("commit.field.open", FieldKind::Int),
-    ("commit.field.locks", FieldKind::Int),
-    ("commit.field.decision", FieldKind::Word(&[NONE, COMMIT, ABORT])),
-    ("commit.field.doubt", FieldKind::Duration),
-];
-
-const NONE: &str = "commit.decision.none";
-const COMMIT: &str = "commit.decision.commit";
-const ABORT: &str = "commit.decision.abort";
-
 /// The most keys that are drawn beside a node.
 const ITEMS_MAX: usize = 16;
 /// The number of latest transactions on the time bar.
@@ -42,24 +25,26 @@ const PHASES_MAX: usize = 200;
 
 /// The key of a decision's name.
 pub(super) fn decision_word(decision: Decision) -> &'static str {
-    if decision == Decision::Commit { COMMIT } else { ABORT }
+    if decision == Decision::Commit { fields::COMMIT } else { fields::ABORT }
 }
 
 pub(super) fn describe_node(world: &World<TwoPhaseCommit>, node: NodeId) -> NodeDisplay {
     let count = |key, count: usize| vec![field(key, int(count as u64))];
     match &world.core(node).0 {
         Role::Coordinator(coordinator) => {
-            NodeDisplay::plain(COORDINATING, count("commit.field.open", coordinator.open_count()), Some(Timer::Votes))
+            NodeDisplay::plain(roles::COORDINATOR.view, count(fields::OPEN.key, coordinator.open_count()), Some(Timer::Votes))
         }
         Role::Participant(participant) => {
             let locks = participant.in_doubt().len();
-            let role = if locks > 0 { IN_DOUBT } else { PARTICIPANT };
-            NodeDisplay::plain(role, count("commit.field.locks", locks), Some(Timer::Doubt))
+            let role = if locks > 0 { roles::IN_DOUBT.view } else { roles::PARTICIPANT.view };
+            NodeDisplay::plain(role, count(fields::LOCKS.key, locks), Some(Timer::Doubt))
         }
-        Role::Client(_) => NodeDisplay::plain(CLIENT, Vec::new(), None::<Timer>),
-        Role::LogLost => {
-            NodeDisplay::plain(if node == COORDINATOR { COORDINATING } else { PARTICIPANT }, Vec::new(), None::<Timer>)
-        }
+        Role::Client(_) => NodeDisplay::plain(roles::CLIENT.view, Vec::new(), None::<Timer>),
+        Role::LogLost => NodeDisplay::plain(
+            if node == COORDINATOR { roles::COORDINATOR.view } else { roles::PARTICIPANT.view },
+            Vec::new(),
+            None::<Timer>,
+        ),
     }
 }
 
@@ -71,12 +56,13 @@ pub(super) fn measured(world: &World<TwoPhaseCommit>, checks: &Checks, node: Nod
     }
     let ledger = &checks.ledger;
     let latest = ledger.entries.last();
-    let decision = latest.and_then(|entry| entry.parts[node.index()].decision).map_or(NONE, |saved| decision_word(saved.value));
+    let decision =
+        latest.and_then(|entry| entry.parts[node.index()].decision).map_or(fields::NONE, |saved| decision_word(saved.value));
     let open = ledger.doubts.iter().find(|(_, participant)| *participant == node).and_then(|(number, _)| ledger.entry(*number));
     let doubt = open.or(latest).and_then(|entry| entry.parts[node.index()].doubt_us());
     let doubt_us = doubt.map_or(0, |(from_us, to_us)| to_us.unwrap_or(world.kernel().now_us()) - from_us);
-    let doubt = (node != COORDINATOR).then(|| field("commit.field.doubt", FieldValue::DurationUs(doubt_us)));
-    [field("commit.field.decision", FieldValue::Word(decision))].into_iter().chain(doubt).collect()
+    let doubt = (node != COORDINATOR).then(|| field(fields::DOUBT.key, FieldValue::DurationUs(doubt_us)));
+    [field(fields::DECISION.key, FieldValue::Word(decision))].into_iter().chain(doubt).collect()
 }
 
 /// A participant's committed values, and its prepared writes as pending ones.

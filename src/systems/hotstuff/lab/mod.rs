@@ -2,8 +2,10 @@
 
 pub(crate) mod board;
 pub(crate) mod event_kinds;
+pub(crate) mod fields;
 pub(crate) mod key_events;
 pub(crate) mod playground;
+pub(crate) mod roles;
 pub(crate) mod service;
 pub(crate) mod views;
 pub(crate) mod words;
@@ -15,7 +17,7 @@ use self::core::rules::{MUTANTS, Rules};
 use crate::core;
 use netsplit_base::NodeId;
 use netsplit_contract::corrections::Correction;
-use netsplit_contract::inspect::{Detail, FieldKind, FieldValue, Fill, Mutant, RoleView, SystemInfo, field, int};
+use netsplit_contract::inspect::{Detail, FieldValue, Mutant, RoleView, SystemInfo, field, int};
 use netsplit_contract::promises::{Premise, Promises};
 use netsplit_contract::settings::{self, HOUR_US, SettingOf, setting};
 use netsplit_contract::system::NodeDisplay;
@@ -27,10 +29,8 @@ use netsplit_pbft::byzantine::core::notes as shared_notes;
 use netsplit_pbft::byzantine::core::signature::Statement;
 use netsplit_pbft::byzantine::deployment::{self, ProtocolAdapter, Replicas};
 use netsplit_pbft::byzantine::{checks, show};
-use netsplit_raft as raft;
 use netsplit_sim::plan::{KEPT_BEHAVIOUR, Plan};
 use netsplit_sim::traitor::{Lie, LieKind};
-use netsplit_toolkit::node_kinds::NodeKinds;
 use netsplit_toolkit::replicated::requests;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, live};
@@ -40,18 +40,6 @@ netsplit_toolkit::rows!();
 #[cfg(test)]
 netsplit_base::link![rows::ENGLISH];
 
-const NODE_KINDS: NodeKinds = NodeKinds {
-    kinds: &[
-        (
-            "leader follower timed-out retired",
-            "stored.* last-request order epoch executed pending store leader last-voted certified locked committed-view",
-        ),
-        ("client", "outstanding replies"),
-    ],
-    texts: &[("store outstanding last-request order stored.*", "0a:")],
-    ..NodeKinds::NONE
-};
-
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
     corrections: &[Correction { since: 2, mutant: None, settings: &[(KEPT_BEHAVIOUR, 1)], concerns: Correction::all }],
@@ -60,7 +48,6 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("../core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
-    node_kinds: &NODE_KINDS,
     event_kinds: &event_kinds::EVENT_KINDS,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "byzantine", broken_rules: true },
@@ -90,23 +77,11 @@ const SETTINGS: &[SettingOf<Settings>] = &[
     setting("client_deadline_us", 1..=HOUR_US, |all| &mut all.shared.client_deadline_us),
 ];
 
-const LEADER: RoleView = RoleView { key: "hotstuff.role.leader", letter: 'L', fill: Fill::Solid };
-const FOLLOWER: RoleView = RoleView { key: "hotstuff.role.follower", letter: 'F', fill: Fill::Outline };
-const TIMED_OUT: RoleView = RoleView { key: "hotstuff.role.timed-out", letter: 'C', fill: Fill::Half };
-
-const FIELDS: &[(&str, FieldKind)] = &[
-    ("hotstuff.field.leader", FieldKind::Node),
-    ("hotstuff.field.last-voted", FieldKind::Int),
-    ("hotstuff.field.certified", FieldKind::Int),
-    ("hotstuff.field.locked", FieldKind::Int),
-    ("hotstuff.field.committed-view", FieldKind::Int),
-];
-
 fn role(replica: &Replica) -> RoleView {
     match (replica.has_timed_out(), replica.leader() == replica.id()) {
-        (true, _) => TIMED_OUT,
-        (_, true) => LEADER,
-        _ => FOLLOWER,
+        (true, _) => roles::TIMED_OUT.view,
+        (_, true) => roles::LEADER.view,
+        _ => roles::FOLLOWER.view,
     }
 }
 
@@ -141,8 +116,7 @@ impl ProtocolAdapter for Replica {
                 ..Promises::default()
             },
             notes: Vec::leak([core::notes::ALL, shared_notes::ALL].concat()),
-            roles: &[LEADER, FOLLOWER, TIMED_OUT, show::RETIRED, raft::show::CLIENT],
-            fields: Vec::leak([FIELDS, show::FIELDS].concat()),
+            ..SystemInfo::of_nodes(roles::ALL, &[fields::ALL, &netsplit_pbft::byzantine::fields::all()])
         })
     }
 
@@ -158,11 +132,11 @@ impl ProtocolAdapter for Replica {
     fn display(&self, detail: Detail) -> NodeDisplay {
         let mut fields = Vec::new();
         if detail == Detail::Whole {
-            fields.push(field("hotstuff.field.leader", FieldValue::Node(Some(self.leader()))));
-            fields.push(field("hotstuff.field.last-voted", int(self.last_voted)));
-            fields.push(field("hotstuff.field.certified", int(self.position.highest.statement().view)));
-            fields.push(field("hotstuff.field.locked", int(self.lock.view)));
-            fields.push(field("hotstuff.field.committed-view", int(self.tree.root().view)));
+            fields.push(field(fields::LEADER.key, FieldValue::Node(Some(self.leader()))));
+            fields.push(field(fields::LAST_VOTED.key, int(self.last_voted)));
+            fields.push(field(fields::CERTIFIED.key, int(self.position.highest.statement().view)));
+            fields.push(field(fields::LOCKED.key, int(self.lock.view)));
+            fields.push(field(fields::COMMITTED_VIEW.key, int(self.tree.root().view)));
             fields.extend(show::service_fields(&self.service));
         }
         NodeDisplay { epoch: Some(self.view()), ..NodeDisplay::plain(role(self), fields, Some(Timer::View)) }

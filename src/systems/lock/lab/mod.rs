@@ -6,10 +6,12 @@ pub(crate) mod board;
 pub mod checks;
 pub(crate) mod event_kinds;
 pub(crate) mod expiry;
+pub(crate) mod fields;
 pub mod journal;
 pub(crate) mod key_events;
 pub(crate) mod playground;
 pub(crate) mod requirements;
+pub(crate) mod roles;
 pub(crate) mod service;
 pub(crate) mod show;
 pub(crate) mod tolerance;
@@ -24,14 +26,15 @@ use crate::core::message::{Ask, LockResponse, Message, Request, Timer};
 use crate::core::notes;
 use crate::core::role::Role;
 use crate::core::rules::{MUTANTS, Rules};
-use crate::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
+use crate::show::{describe, describe_node, request_text, response_text};
 use netsplit_base::random::{Purpose, Sequence, mix};
 use netsplit_base::{NodeId, Note};
 use netsplit_contract::consistency::Meaning;
 use netsplit_contract::corrections::Correction;
+use netsplit_contract::fields::EPOCH_AND_LOG;
 use netsplit_contract::inspect::{EntryView, Field, Mutant, SystemInfo};
 use netsplit_contract::keys;
-use netsplit_contract::requirements::{Condition, Requirement};
+use netsplit_contract::requirements::Requirement;
 use netsplit_contract::run::Run;
 use netsplit_contract::settings::{self, HOUR_US, OneOf, SettingOf, setting, special_setting};
 use netsplit_contract::stored::Stored;
@@ -41,13 +44,11 @@ use netsplit_contract::validate::{OpenError, check_operations};
 use netsplit_judge::{Call, Model};
 use netsplit_node::{Message as _, TimerName};
 use netsplit_raft::core as raft;
-use netsplit_raft::show::{SERVER_FIELDS, SERVER_ROLES};
 use netsplit_replicated::locks::command::Mode;
 use netsplit_sim::naming::NodeNames;
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::trace::Event;
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::node_kinds::NodeKinds;
 use netsplit_toolkit::replicated::log_grid;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live};
@@ -61,31 +62,6 @@ netsplit_base::link![rows::PACKAGE, rows::ENGLISH];
 const STORAGE: &str = "Storage";
 const WORK_MS: Number = Number { key: "lock.ask.work", usual: DefaultValue::Is(100) };
 
-const NODE_KINDS: NodeKinds = NodeKinds {
-    kinds: &[
-        ("node locked away", "stored.* stored holder left stamp"),
-        ("resource", "stored.* asks-about sequencer greatest-fence value writer stamp"),
-        (
-            "follower pre-candidate candidate leader",
-            "stored.* votes has-committed held queue delayed queued leases lease-of left watches stamp",
-        ),
-        (
-            "client asking holder",
-            "asks-for votes raises attempts-left holds valid-for own-fence extensions releases queues-for waits-for \
-             created behind stamp held-for blocked-for",
-        ),
-    ],
-    needs: &[
-        ("queues-for waits-for created behind", &[Condition::Is("raft", 1)]),
-        ("asks-about sequencer", &[Condition::Is("sequencers", 1)]),
-        ("asks-for raises", &[Condition::Is("raft", 0)]),
-    ],
-    texts: &[("stored stamp held queue delayed asks-for holds releases queues-for waits-for stored.*", "0a:#()")],
-    timed: "role stored.* keys stored holder stamp believes locks",
-    unprompted: "has-committed",
-    ..NodeKinds::NONE
-};
-
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
     corrections: CORRECTIONS,
@@ -94,7 +70,6 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("../core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
-    node_kinds: &NODE_KINDS,
     event_kinds: &event_kinds::EVENT_KINDS,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     teaching_order: 2,
@@ -346,8 +321,7 @@ pub fn info() -> &'static SystemInfo {
         views: &["cluster", "leases", "space-time", "history"],
         promises: tolerance::PROMISES,
         notes: Vec::leak([notes::ALL, netsplit_raft::core::notes::basic()].concat()),
-        roles: Vec::leak([ROLES, SERVER_ROLES].concat()),
-        fields: Vec::leak([FIELDS, SERVER_FIELDS].concat()),
+        ..SystemInfo::of_nodes(roles::ALL, &[fields::ALL, EPOCH_AND_LOG, netsplit_raft::fields::OF_SERVERS])
     })
 }
 

@@ -177,5 +177,5 @@ fn server(world: &World<Own>, node: NodeId) -> Option<&Server> {
 fn is_on_node(server: &Server, field: &str, has_logs: bool) -> bool {
     (field == "log" && has_logs && server.raft().is_log_shown)
         || (field == "term" && server.term().is_some())
-        || (field == "role" && show::role(server) != show::SERVER)
+        || (field == "role" && show::role(server) != crate::roles::SERVER.view)
 }

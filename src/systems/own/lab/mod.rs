@@ -24,6 +24,7 @@ pub mod driver;
 pub(crate) mod event_kinds;
 pub(crate) mod excerpt;
 pub(crate) mod facts;
+pub(crate) mod fields;
 pub(crate) mod journal;
 pub(crate) mod listing;
 pub(crate) mod logs;
@@ -34,6 +35,7 @@ pub(crate) mod options;
 pub(crate) mod playground;
 pub(crate) mod recording;
 pub(crate) mod requests;
+pub(crate) mod roles;
 pub(crate) mod service;
 pub(crate) mod setup;
 pub(crate) mod show;
@@ -61,6 +63,7 @@ use netsplit_base::random::Sequence;
 use netsplit_base::{NodeId, Note};
 use netsplit_contract::consistency::Meaning;
 use netsplit_contract::corrections::Correction;
+use netsplit_contract::fields::EPOCH;
 use netsplit_contract::inspect::{EntryView, Field, SystemInfo};
 use netsplit_contract::program::{self, ProgramInfo, TestTerms};
 use netsplit_contract::program_file::{self, ProgramFile};
@@ -73,7 +76,6 @@ use netsplit_judge::{Isolation, Model};
 use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::node_kinds::NodeKinds;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::{Category, Entry, Pictures, Playground, live};
 use std::cell::RefCell;
@@ -85,12 +87,6 @@ netsplit_toolkit::rows!();
 netsplit_base::link![rows::ENGLISH];
 
 const ID: &str = "own";
-
-const NODE_KINDS: NodeKinds = NodeKinds {
-    kinds: &[("server follower candidate leader", "epoch")],
-    unprompted: "server_messages messages_per_operation succeeded",
-    ..NodeKinds::NONE
-};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
@@ -106,7 +102,6 @@ pub static ENTRY: Entry = Entry {
     runs_programs: true,
     program_facts: facts::of,
     mode: requests::mode,
-    node_kinds: &NODE_KINDS,
     event_kinds: &event_kinds::EVENT_KINDS,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "code", broken_rules: false },
@@ -315,7 +310,7 @@ impl System for Own {
     }
 
     fn checked_fields(world: &World<Own>, observer: &Observer, node: NodeId) -> Vec<Field> {
-        observer.checks.fields(world, node)
+        show::totals(world, &observer.checks, node)
     }
 
     fn program(&self) -> Option<ProgramInfo<'_>> {
@@ -363,8 +358,6 @@ fn info() -> &'static SystemInfo {
         verbs: requests::VERBS,
         views: &["cluster", "log", "space-time", "history"],
         notes: [core::server_notes::ALL, core::notes::ALL].concat().leak(),
-        roles: show::ROLES,
-        fields: [show::FIELDS, &checks::FIELDS].concat().leak(),
-        ..SystemInfo::default()
+        ..SystemInfo::of_nodes(roles::ALL, &[&[EPOCH], fields::TOTALS])
     })
 }

@@ -1,49 +1,49 @@
 //! How nodes and messages are shown, and the marks on the time bar.
 
 use super::Own;
+use super::checks::Checks;
 use super::core::answer::Role;
 use super::core::message::{Message, Timer};
 use super::core::node::Node;
 use super::core::server::Server;
 use super::excerpt::type_name;
+use super::fields::TOTALS;
 use super::logs;
+use crate::roles;
 use netsplit_base::NodeId;
-use netsplit_contract::inspect::{FieldKind, FieldValue, Fill, RoleView, field};
+use netsplit_contract::inspect::{Field, FieldValue, RoleView, field, int};
 use netsplit_contract::run::Run;
 use netsplit_contract::system::{CheckedWorld, Description, NodeDisplay};
 use netsplit_sim::World;
 use netsplit_toolkit::controls::{Overlay, Phase};
 use netsplit_words::{self as words, Lang, MESSAGE_TYPE};
 
-pub(super) const SERVER: RoleView = RoleView { key: "own.role.server", letter: ' ', fill: Fill::Outline };
-const FOLLOWER: RoleView = RoleView { key: "own.role.follower", letter: 'F', fill: Fill::Outline };
-const CANDIDATE: RoleView = RoleView { key: "own.role.candidate", letter: 'C', fill: Fill::Half };
-pub(super) const LEADER: RoleView = RoleView { key: "own.role.leader", letter: 'L', fill: Fill::Solid };
-const SERVICE: RoleView = RoleView { key: "own.role.service", letter: ' ', fill: Fill::Diamond };
-const CLIENT: RoleView = RoleView { key: "own.role.client", letter: ' ', fill: Fill::Outline };
-
-pub(super) const ROLES: &[RoleView] = &[SERVER, FOLLOWER, CANDIDATE, LEADER, SERVICE, CLIENT];
-
-pub(super) const FIELDS: &[(&str, FieldKind)] = &[("epoch", FieldKind::Int)];
-
 /// A server's role. Any other than Raft's three is an ordinary shown field.
 pub(super) fn role(server: &Server) -> RoleView {
-    let follows = |role: &str| role.eq_ignore_ascii_case(FOLLOWER.name());
+    let follows = |role: &str| role.eq_ignore_ascii_case(roles::FOLLOWER.view.name());
     match server.role() {
-        Role::Leader => LEADER,
-        Role::Candidate => CANDIDATE,
-        Role::Other if server.shown_field("role").is_some_and(|role| role.as_str().is_some_and(follows)) => FOLLOWER,
-        Role::Other => SERVER,
+        Role::Leader => roles::LEADER.view,
+        Role::Candidate => roles::CANDIDATE.view,
+        Role::Other if server.shown_field("role").is_some_and(|role| role.as_str().is_some_and(follows)) => roles::FOLLOWER.view,
+        Role::Other => roles::SERVER.view,
     }
 }
 
 pub(super) fn display(world: &World<Own>, node: NodeId) -> NodeDisplay {
     let (role, epoch) = match world.core(node) {
         Node::Server(server) => (role(server), server.term()),
-        Node::Service(_) => (SERVICE, None),
-        Node::Client(_) => (CLIENT, None),
+        Node::Service(_) => (roles::SERVICE.view, None),
+        Node::Client(_) => (roles::CLIENT.view, None),
     };
     NodeDisplay { epoch, log: logs::summary(world, node), ..NodeDisplay::plain(role, Vec::new(), None::<Timer>) }
+}
+
+/// The totals of the run, which only the first server has.
+pub(super) fn totals(world: &World<Own>, checks: &Checks, node: NodeId) -> Vec<Field> {
+    if node != NodeId(0) {
+        return Vec::new();
+    }
+    TOTALS.iter().zip(checks.totals(world)).map(|(spec, total)| field(spec.key, int(total))).collect()
 }
 
 pub(super) fn describe(message: &Message) -> Description {

@@ -6,6 +6,7 @@ use super::core::node::NodeKind;
 use super::core::server::{Role, Server};
 use super::core::value::{DECREE, SlotNumber, Value, Vote};
 use super::show::label;
+use crate::fields;
 use netsplit_base::{NodeId, OpId};
 use netsplit_contract::inspect::{EntryState, EntryView, FieldValue, LogSummary};
 use netsplit_contract::stored::{AcknowledgedWrite, Item, Stored};
@@ -62,14 +63,14 @@ pub(super) fn entries(world: &World<Paxos>, node: NodeId, first: SlotNumber, las
 pub(super) fn stored(world: &World<Paxos>, node: NodeId) -> Stored {
     let word =
         |key, value: Value, pending| Item::number(key, 0).with_values(vec![FieldValue::Data(label(value))]).with_pending(pending);
-    let learned = |value| word("paxos.field.learned", value, false);
+    let learned = |value| word(fields::LEARNED.key, value, false);
     match &world.core(node).kind {
         NodeKind::Acceptor(acceptor) => {
-            acceptor.votes.get(DECREE).map(|vote| word("paxos.field.voted-for", vote.value, false)).into_iter().collect()
+            acceptor.votes.get(DECREE).map(|vote| word(fields::VOTED_FOR.key, vote.value, false)).into_iter().collect()
         }
         NodeKind::Learner(value) => value.map(learned).into_iter().collect(),
         NodeKind::Proposer(proposer) => {
-            let proposes = proposer.proposal.map(|value| word("paxos.field.proposes", value, true));
+            let proposes = proposer.proposal.map(|value| word(fields::PROPOSES.key, value, true));
             proposer.learned.map(learned).or(proposes).into_iter().collect()
         }
         NodeKind::Server(server) => {

@@ -6,12 +6,14 @@ pub(crate) mod captions;
 pub(crate) mod checks;
 pub(crate) mod controls;
 pub(crate) mod event_kinds;
+pub(crate) mod fields;
 pub(crate) mod journal;
 pub(crate) mod key_events;
 pub(crate) mod log;
 pub(crate) mod playground;
 pub(crate) mod requests;
 pub(crate) mod requirements;
+pub(crate) mod roles;
 pub(crate) mod service;
 pub(crate) mod setup;
 pub(crate) mod show;
@@ -27,6 +29,7 @@ use crate::core;
 use netsplit_base::random::Sequence;
 use netsplit_base::{NodeId, Note, OpId};
 use netsplit_contract::consistency::Meaning;
+use netsplit_contract::fields::EPOCH_AND_LOG;
 use netsplit_contract::inspect::{Detail, EntryView, Field, Mutant, SystemInfo};
 use netsplit_contract::promises::{Premise, Promises};
 use netsplit_contract::requirements::Requirement;
@@ -38,7 +41,6 @@ use netsplit_node::{Message as _, TimerName};
 use netsplit_raft::{self as raft, Raft};
 use netsplit_sim::plan::{Cluster, Generator, Operation, Plan};
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::node_kinds::NodeKinds;
 use netsplit_toolkit::replicated::log_grid;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::timeouts::{self, Configs};
@@ -49,19 +51,6 @@ netsplit_toolkit::rows!();
 #[cfg(test)]
 netsplit_base::link![rows::ENGLISH];
 
-const NODE_KINDS: NodeKinds = NodeKinds {
-    kinds: &[
-        ("acceptor non-voter", "voted-for"),
-        ("learner", "learned"),
-        ("proposer", "epoch wants proposes learned"),
-        ("follower candidate leader non-voter", "stored.* promises open-slots"),
-        ("client", "outstanding asked retries silent backs-off"),
-    ],
-    unprompted: "is-chosen",
-    texts: &[("store outstanding stored.*", "0a:"), ("voted-for wants proposes learned", "0ax")],
-    ..NodeKinds::NONE
-};
-
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
     records: Record::KINDS,
@@ -71,7 +60,6 @@ pub static ENTRY: Entry = Entry {
     words: words::TEXTS,
     uses_setting: controls::uses_setting,
     mode: controls::mode,
-    node_kinds: &NODE_KINDS,
     event_kinds: &event_kinds::EVENT_KINDS,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "paxos", broken_rules: true },
@@ -273,7 +261,6 @@ fn info() -> &'static SystemInfo {
             ..Promises::default()
         },
         notes: Vec::leak([core::notes::ALL, core::client::NOTES, labels::ALL].concat()),
-        roles: show::ROLES,
-        fields: Vec::leak([show::FIELDS, raft::show::CLIENT_AND_STORE_FIELDS].concat()),
+        ..SystemInfo::of_nodes(roles::ALL, &[EPOCH_AND_LOG, fields::ALL, raft::fields::OF_CLIENTS_AND_STORES])
     })
 }

@@ -9,7 +9,11 @@ pub mod core;
 #[allow(unreachable_pub, private_interfaces)]
 pub mod deployment;
 #[cfg(feature = "lab")]
+pub mod fields;
+#[cfg(feature = "lab")]
 pub mod journal;
+#[cfg(feature = "lab")]
+pub mod roles;
 #[cfg(feature = "lab")]
 pub mod show;
 #[cfg(feature = "lab")]

@@ -5,13 +5,14 @@ use super::core::node::{Node, Protocol, Timer};
 use super::core::request::{Reply, RequestId};
 use super::core::service::Service;
 use super::core::signature::{Kind, Statement};
+use super::{fields, roles};
 use netsplit_base::{NodeId, Note, OpId};
 use netsplit_contract::byzantine::Claim;
-use netsplit_contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
+use netsplit_contract::inspect::{Field, FieldValue, field, int};
 use netsplit_contract::keys;
 use netsplit_contract::stored::{Item, Stored};
 use netsplit_contract::system::NodeDisplay;
-use netsplit_raft::show::CLIENT;
+use netsplit_raft::roles::CLIENT;
 use netsplit_raft::stored::{acknowledged_in, list_value};
 use netsplit_replicated::machine::ApplyResult;
 use netsplit_sim::{Deployment, World};
@@ -46,21 +47,6 @@ mod claims {
     }
 }
 
-pub const RETIRED: RoleView = RoleView { key: "pbft.role.retired", letter: 'N', fill: Fill::Outline };
-
-/// The fields of clients, and those that the replicas of both protocols have.
-pub const FIELDS: &[(&str, FieldKind)] = &[
-    ("epoch", FieldKind::Int),
-    ("pbft.field.executed", FieldKind::Int),
-    ("pbft.field.last-request", FieldKind::Data),
-    ("pbft.field.order", FieldKind::Data),
-    ("pbft.field.pending", FieldKind::Int),
-    ("raft.field.store", FieldKind::Data),
-    ("raft.field.queue", FieldKind::Int),
-    ("raft.field.outstanding", FieldKind::Data),
-    ("pbft.field.replies", FieldKind::Nodes),
-];
-
 /// A request's label: A, B, A2.
 pub fn label(id: RequestId) -> String {
     keys::name(id.word())
@@ -72,27 +58,27 @@ pub fn hue(id: RequestId) -> u8 {
 }
 
 pub(super) fn retired() -> NodeDisplay {
-    NodeDisplay::plain(RETIRED, Vec::new(), None::<Timer>)
+    NodeDisplay::plain(roles::RETIRED, Vec::new(), None::<Timer>)
 }
 
 pub(super) fn client(client: &Client) -> NodeDisplay {
-    let mut fields = vec![field("raft.field.queue", int(client.queue.len() as u64))];
+    let mut fields = vec![field(netsplit_raft::fields::QUEUE.key, int(client.queue.len() as u64))];
     if let Some(open) = client.open {
-        fields.push(field("raft.field.outstanding", FieldValue::Data(op_text(&open.op().into()))));
-        fields.push(field("pbft.field.replies", FieldValue::Nodes(client.replies.iter().map(|(from, _)| *from).collect())));
+        fields.push(field(netsplit_raft::fields::OUTSTANDING.key, FieldValue::Data(op_text(&open.op().into()))));
+        fields.push(field(fields::REPLIES.key, FieldValue::Nodes(client.replies.iter().map(|(from, _)| *from).collect())));
     }
-    NodeDisplay::plain(CLIENT, fields, client.open.map(|_| Timer::Retry))
+    NodeDisplay::plain(CLIENT.view, fields, client.open.map(|_| Timer::Retry))
 }
 
 pub fn service_fields(service: &Service) -> Vec<Field> {
     let order: Vec<String> = service.state.recent.iter().copied().map(label).collect();
-    let mut fields = vec![field("pbft.field.executed", int(service.state.executed))];
+    let mut fields = vec![field(fields::EXECUTED.key, int(service.state.executed))];
     if let Some(last) = order.last() {
-        fields.push(field("pbft.field.last-request", FieldValue::Data(last.clone())));
-        fields.push(field("pbft.field.order", FieldValue::Data(order.join(" "))));
+        fields.push(field(fields::LAST_REQUEST.key, FieldValue::Data(last.clone())));
+        fields.push(field(fields::ORDER.key, FieldValue::Data(order.join(" "))));
     }
-    fields.push(field("pbft.field.pending", int(service.pending.len() as u64)));
-    fields.push(field("raft.field.store", FieldValue::Data(store_text(&service.state.store))));
+    fields.push(field(fields::PENDING.key, int(service.pending.len() as u64)));
+    fields.push(field(netsplit_raft::fields::STORE.key, FieldValue::Data(store_text(&service.state.store))));
     fields
 }
 

@@ -2,8 +2,10 @@
 
 pub(crate) mod board;
 pub(crate) mod event_kinds;
+pub(crate) mod fields;
 pub(crate) mod key_events;
 pub(crate) mod playground;
+pub(crate) mod roles;
 pub(crate) mod service;
 pub(crate) mod views;
 pub(crate) mod words;
@@ -21,18 +23,16 @@ use crate::byzantine::{checks, show};
 use crate::core;
 use netsplit_base::NodeId;
 use netsplit_contract::corrections::Correction;
-use netsplit_contract::inspect::{Detail, Field, FieldKind, FieldValue, Fill, Mutant, RoleView, SystemInfo, field, int};
+use netsplit_contract::inspect::{Detail, Field, FieldValue, Mutant, SystemInfo, field, int};
 use netsplit_contract::promises::{Premise, Promises};
 use netsplit_contract::settings::{self, HOUR_US, SettingOf, setting};
 use netsplit_contract::system::NodeDisplay;
 use netsplit_contract::validate::OpenError;
 use netsplit_judge::Model;
 use netsplit_node::{Message as _, TimerName};
-use netsplit_raft as raft;
 use netsplit_sim::World;
 use netsplit_sim::plan::{Action, KEPT_BEHAVIOUR, Plan};
 use netsplit_sim::traitor::{Lie, LieKind, TraitorAct};
-use netsplit_toolkit::node_kinds::NodeKinds;
 use netsplit_toolkit::replicated::requests;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, live};
@@ -41,19 +41,6 @@ use std::sync::OnceLock;
 netsplit_toolkit::rows!();
 #[cfg(test)]
 netsplit_base::link![rows::ENGLISH];
-
-const NODE_KINDS: NodeKinds = NodeKinds {
-    kinds: &[
-        (
-            "primary backup changing retired",
-            "stored.* last-request order told-proposal told-commit epoch executed pending prepared primary stable store",
-        ),
-        ("client", "outstanding replies"),
-    ],
-    unprompted: "told-proposal told-commit",
-    texts: &[("store outstanding last-request order stored.*", "0a:")],
-    ..NodeKinds::NONE
-};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
@@ -65,7 +52,6 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("../core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
-    node_kinds: &NODE_KINDS,
     event_kinds: &event_kinds::EVENT_KINDS,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "byzantine", broken_rules: true },
@@ -105,13 +91,6 @@ const SETTINGS: &[SettingOf<Settings>] = &[
     setting("client_deadline_us", 1..=HOUR_US, |all| &mut all.shared.client_deadline_us),
 ];
 
-const PRIMARY: RoleView = RoleView { key: "pbft.role.primary", letter: 'P', fill: Fill::Solid };
-const BACKUP: RoleView = RoleView { key: "pbft.role.backup", letter: 'B', fill: Fill::Outline };
-const CHANGING: RoleView = RoleView { key: "pbft.role.changing", letter: 'C', fill: Fill::Half };
-
-const FIELDS: &[(&str, FieldKind)] =
-    &[("pbft.field.primary", FieldKind::Node), ("pbft.field.prepared", FieldKind::Int), ("pbft.field.stable", FieldKind::Int)];
-
 #[allow(private_interfaces)] // The trait cannot be named outside the crate.
 impl ProtocolAdapter for Replica {
     const LIES: &[Lie] = &[
@@ -145,8 +124,7 @@ impl ProtocolAdapter for Replica {
                 ..Promises::default()
             },
             notes: Vec::leak([core::notes::ALL, shared_notes::ALL].concat()),
-            roles: &[PRIMARY, BACKUP, CHANGING, show::RETIRED, raft::show::CLIENT],
-            fields: Vec::leak([FIELDS, show::FIELDS, written::FIELDS].concat()),
+            ..SystemInfo::of_nodes(roles::ALL, &[fields::OF_REPLICAS, &crate::byzantine::fields::all(), fields::OF_LIES])
         })
     }
 
@@ -162,16 +140,16 @@ impl ProtocolAdapter for Replica {
 
     fn display(&self, detail: Detail) -> NodeDisplay {
         let role = match (self.is_changing, self.is_primary()) {
-            (true, _) => CHANGING,
-            (_, true) => PRIMARY,
-            _ => BACKUP,
+            (true, _) => roles::CHANGING.view,
+            (_, true) => roles::PRIMARY.view,
+            _ => roles::BACKUP.view,
         };
         let mut fields = Vec::new();
         if detail == Detail::Whole {
             let prepared = self.log.iter().rev().find(|(_, slot)| slot.prepared.is_some());
-            fields.push(field("pbft.field.primary", FieldValue::Node(Some(self.primary()))));
-            fields.push(field("pbft.field.prepared", int(prepared.map_or(self.low_watermark(), |(number, _)| *number))));
-            fields.push(field("pbft.field.stable", int(self.low_watermark())));
+            fields.push(field(fields::PRIMARY.key, FieldValue::Node(Some(self.primary()))));
+            fields.push(field(fields::PREPARED.key, int(prepared.map_or(self.low_watermark(), |(number, _)| *number))));
+            fields.push(field(fields::STABLE.key, int(self.low_watermark())));
             fields.extend(show::service_fields(&self.service));
         }
         NodeDisplay { epoch: Some(self.view), ..NodeDisplay::plain(role, fields, Some(Timer::View)) }

@@ -2,23 +2,12 @@
 
 use super::Pbft;
 use super::core::message::Message;
+use super::fields::{FORGERY, NOTHING, TOLD_COMMIT, TOLD_PROPOSAL, WRONG_NUMBER};
 use netsplit_base::NodeId;
-use netsplit_contract::inspect::{Field, FieldKind, FieldValue, field};
+use netsplit_contract::inspect::{Field, FieldValue, field};
 use netsplit_contract::keys;
 use netsplit_sim::World;
 use netsplit_sim::traitor::Behavior;
-
-const PROPOSAL: &str = "pbft.field.told-proposal";
-const COMMIT: &str = "pbft.field.told-commit";
-
-const NOTHING: &str = "traitor.nothing";
-const WRONG_NUMBER: &str = "pbft.told.wrong-number";
-const FORGERY: &str = "pbft.told.forgery";
-const WORDS: FieldKind = FieldKind::Word(&[NOTHING, WRONG_NUMBER, FORGERY]);
-
-/// Each field is a request's label or a word.
-pub(super) const FIELDS: &[(&str, FieldKind)] =
-    &[(PROPOSAL, FieldKind::Data), (PROPOSAL, WORDS), (COMMIT, FieldKind::Data), (COMMIT, WORDS)];
 
 /// The latest PRE-PREPARE and COMMIT for an honest replica from the first traitor that writes, or wrote, by hand.
 pub(super) fn fields(world: &World<Pbft>, node: NodeId) -> Vec<Field> {
@@ -36,7 +25,9 @@ pub(super) fn fields(world: &World<Pbft>, node: NodeId) -> Vec<Field> {
             _ => FieldValue::Data(keys::name(version.message.as_ref()?.statement()?.digest.word())),
         })
     };
-    let phases =
-        [(PROPOSAL, told(|it| matches!(it, Message::PrePrepare(_)))), (COMMIT, told(|it| matches!(it, Message::Commit(_))))];
+    let phases = [
+        (TOLD_PROPOSAL.key, told(|it| matches!(it, Message::PrePrepare(_)))),
+        (TOLD_COMMIT.key, told(|it| matches!(it, Message::Commit(_)))),
+    ];
     phases.map(|(key, value)| field(key, value.unwrap_or(FieldValue::Word(NOTHING)))).into()
 }

@@ -7,6 +7,7 @@ pub mod checks;
 pub(crate) mod controls;
 pub(crate) mod event_kinds;
 pub(crate) mod features;
+pub mod fields;
 pub mod given;
 pub(crate) mod journal;
 pub(crate) mod key_events;
@@ -15,6 +16,7 @@ pub(crate) mod members;
 pub(crate) mod playground;
 pub(crate) mod remarks;
 pub(crate) mod requirements;
+pub mod roles;
 pub mod service;
 pub mod show;
 pub(crate) mod split_vote;
@@ -24,7 +26,6 @@ pub(crate) mod views;
 pub(crate) mod words;
 
 use self::given::logs::GivenLogs;
-use self::show::{CLIENT, CLIENT_AND_STORE_FIELDS, SERVER_FIELDS, SERVER_ROLES};
 use crate::checks::{PROPERTIES, RaftChecks};
 use crate::core;
 use crate::core::{
@@ -34,9 +35,10 @@ use netsplit_base::random::Sequence;
 use netsplit_base::{NodeId, OpId};
 use netsplit_contract::consistency::Meaning;
 use netsplit_contract::corrections::Correction;
+use netsplit_contract::fields::EPOCH_AND_LOG;
 use netsplit_contract::inspect::{Detail, EntryView, Field, Mutant, SystemInfo};
 use netsplit_contract::members::Members;
-use netsplit_contract::requirements::{Condition, Requirement};
+use netsplit_contract::requirements::Requirement;
 use netsplit_contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
 use netsplit_contract::stored::Stored;
 use netsplit_contract::system::{Description, NodeDisplay, System};
@@ -49,7 +51,6 @@ use netsplit_replicated::quorum::NodeSet;
 use netsplit_sim::plan::{Action, Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::traitor::Lie;
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::node_kinds::NodeKinds;
 use netsplit_toolkit::replicated::calls;
 use netsplit_toolkit::replicated::requests::{self, VERBS};
 use netsplit_toolkit::replicated::text::{answer_text, op_text};
@@ -62,26 +63,6 @@ netsplit_toolkit::rows!();
 #[cfg(test)]
 netsplit_base::link![rows::ENGLISH, given::ENGLISH];
 
-const NODE_KINDS: NodeKinds = NodeKinds {
-    kinds: &[
-        (
-            "follower pre-candidate candidate leader learner spare removed",
-            "stored.* votes has-committed write-pause voters old-voters learners configuration-index changing \
-             snapshot-index first-index snapshot-received read-index lease-left transfer-target in-flight",
-        ),
-        ("client", "outstanding asked retries silent backs-off"),
-    ],
-    needs: &[
-        ("pre-candidate", &[Condition::Is("pre_vote", 1)]),
-        ("read-index", &[Condition::Above("reads", 0)]),
-        ("lease-left", &[Condition::Is("reads", 2)]),
-        ("old-voters", &[Condition::Is("joint_consensus", 1)]),
-    ],
-    unprompted: "has-committed",
-    texts: &[("store outstanding stored.*", "0a:")],
-    ..NodeKinds::NONE
-};
-
 /// Raft's entry in the list of systems.
 pub static ENTRY: Entry = Entry {
     corrections: CORRECTIONS,
@@ -91,7 +72,6 @@ pub static ENTRY: Entry = Entry {
     words: words::TEXTS,
     uses_setting: |run, node, _| !run.cluster().is_client(node),
     mode: views::offer::mode,
-    node_kinds: &NODE_KINDS,
     event_kinds: &event_kinds::EVENT_KINDS,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "agree", broken_rules: false },
@@ -340,8 +320,10 @@ pub fn info() -> &'static SystemInfo {
         views: views::offer::ALL,
         promises: tolerance::PROMISES,
         notes: notes::ALL,
-        roles: Vec::leak([SERVER_ROLES, features::ROLES, &[CLIENT]].concat()),
-        fields: Vec::leak([SERVER_FIELDS, features::FIELDS, CLIENT_AND_STORE_FIELDS].concat()),
+        ..SystemInfo::of_nodes(
+            roles::ALL,
+            &[EPOCH_AND_LOG, fields::OF_SERVERS, fields::OF_FEATURES, fields::OF_CLIENTS_AND_STORES],
+        )
     })
 }
 

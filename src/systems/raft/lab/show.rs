@@ -3,10 +3,9 @@
 use super::checks::RaftChecks;
 use super::core::{Client, Command, Log, Membership, Message, Node, Role, Server, Timer};
 use super::{Raft, features, remarks};
+use crate::{fields, roles};
 use netsplit_base::NodeId;
-use netsplit_contract::inspect::{
-    Detail, EntryState, EntryView, Field, FieldKind, FieldValue, Fill, LogSummary, PeerView, RoleView, field,
-};
+use netsplit_contract::inspect::{Detail, EntryState, EntryView, Field, FieldValue, LogSummary, PeerView, field};
 use netsplit_contract::stored::Stored;
 use netsplit_contract::system::{Description, NodeDisplay};
 use netsplit_node::TimerName;
@@ -22,54 +21,13 @@ fn server(node: &Node) -> Option<&Server> {
     }
 }
 
-const FOLLOWER: RoleView = RoleView { key: "raft.role.follower", letter: 'F', fill: Fill::Outline };
-const PRE_CANDIDATE: RoleView = RoleView { key: "raft.role.pre-candidate", letter: 'P', fill: Fill::Half };
-const CANDIDATE: RoleView = RoleView { key: "raft.role.candidate", letter: 'C', fill: Fill::Half };
-pub(super) const LEADER: RoleView = RoleView { key: "raft.role.leader", letter: 'L', fill: Fill::Solid };
-pub const CLIENT: RoleView = RoleView { key: "raft.role.client", letter: ' ', fill: Fill::Outline };
-
-/// Roles of servers.
-pub const SERVER_ROLES: &[RoleView] = &[FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER];
-
-/// Fields of servers, see `SystemInfo::fields`.
-pub const SERVER_FIELDS: &[(&str, FieldKind)] = &[
-    ("epoch", FieldKind::Int),
-    ("last", FieldKind::Int),
-    ("committed", FieldKind::Int),
-    ("applied", FieldKind::Int),
-    ("raft.field.term", FieldKind::Int),
-    ("raft.field.voted-for", FieldKind::Node),
-    ("raft.field.leader", FieldKind::Node),
-    ("raft.field.last-index", FieldKind::Int),
-    ("raft.field.last-term", FieldKind::Int),
-    ("raft.field.commit-index", FieldKind::Int),
-    // Of the last entry that the server knows to be committed.
-    ("raft.field.committed-term", FieldKind::Int),
-    // Whether its log has every entry that was ever committed, and so every acknowledged write.
-    ("raft.field.has-committed", FieldKind::Bool),
-    ("raft.field.last-applied", FieldKind::Int),
-    ("raft.field.persisted-index", FieldKind::Int),
-    ("raft.field.votes", FieldKind::Nodes),
-];
-/// Fields of clients, and of servers that keep a store.
-pub const CLIENT_AND_STORE_FIELDS: &[(&str, FieldKind)] = &[
-    ("raft.field.store", FieldKind::Data),
-    ("raft.field.leader-guess", FieldKind::Node),
-    ("raft.field.queue", FieldKind::Int),
-    ("raft.field.outstanding", FieldKind::Data),
-    ("raft.field.asked", FieldKind::Node),
-    ("raft.field.retries", FieldKind::Int),
-    ("raft.field.silent", FieldKind::Node),
-    ("raft.field.backs-off", FieldKind::Bool),
-];
-
 /// What painters draw of a server, whose log is first contradicted at `conflict`.
 fn brief_server(server: &Server, conflict: Option<u64>) -> NodeDisplay {
     let (role, main_timer) = match server.role() {
-        Role::Follower { .. } => (features::voteless_role(server).unwrap_or(FOLLOWER), Timer::Election),
-        Role::PreCandidate { .. } => (PRE_CANDIDATE, Timer::Election),
-        Role::Candidate { .. } => (CANDIDATE, Timer::Election),
-        Role::Leader(_) => (LEADER, Timer::Heartbeat),
+        Role::Follower { .. } => (features::voteless_role(server).unwrap_or(roles::FOLLOWER.view), Timer::Election),
+        Role::PreCandidate { .. } => (roles::PRE_CANDIDATE.view, Timer::Election),
+        Role::Candidate { .. } => (roles::CANDIDATE.view, Timer::Election),
+        Role::Leader(_) => (roles::LEADER.view, Timer::Heartbeat),
     };
     // Without a vote, the election timer starts nothing.
     let is_idle = matches!(server.role(), Role::Follower { .. }) && !server.may_campaign();
@@ -94,21 +52,21 @@ pub fn describe_server(server: &Server, conflict: Option<u64>) -> NodeDisplay {
     let int = |value: u64| FieldValue::Int(value as i64);
     let log = server.log();
     let mut fields = vec![
-        field("raft.field.term", int(server.term())),
-        field("raft.field.voted-for", FieldValue::Node(server.voted_for())),
-        field("raft.field.leader", FieldValue::Node(server.leader())),
-        field("raft.field.last-index", int(log.last_index())),
-        field("raft.field.last-term", int(log.last_term())),
-        field("raft.field.commit-index", int(server.commit_index())),
-        field("raft.field.committed-term", int(log.term(server.commit_index()).unwrap_or(0))),
-        field("raft.field.last-applied", int(server.last_applied())),
-        field("raft.field.persisted-index", int(server.persisted_index())),
+        field(fields::TERM.key, int(server.term())),
+        field(fields::VOTED_FOR.key, FieldValue::Node(server.voted_for())),
+        field(fields::LEADER.key, FieldValue::Node(server.leader())),
+        field(fields::LAST_INDEX.key, int(log.last_index())),
+        field(fields::LAST_TERM.key, int(log.last_term())),
+        field(fields::COMMIT_INDEX.key, int(server.commit_index())),
+        field(fields::COMMITTED_TERM.key, int(log.term(server.commit_index()).unwrap_or(0))),
+        field(fields::LAST_APPLIED.key, int(server.last_applied())),
+        field(fields::PERSISTED_INDEX.key, int(server.persisted_index())),
     ];
     if !server.votes().is_empty() {
-        fields.push(field("raft.field.votes", FieldValue::Nodes(server.votes().iter().collect())));
+        fields.push(field(fields::VOTES.key, FieldValue::Nodes(server.votes().iter().collect())));
     }
     if let Some(store) = server.store() {
-        fields.push(field("raft.field.store", FieldValue::Data(store_text(store))));
+        fields.push(field(fields::STORE.key, FieldValue::Data(store_text(store))));
     }
     let peers = server.followers().map(|(node, progress)| PeerView {
         node,
@@ -123,18 +81,18 @@ pub fn describe_server(server: &Server, conflict: Option<u64>) -> NodeDisplay {
 pub fn describe_client(client: &Client) -> NodeDisplay {
     let outstanding = client.outstanding();
     let mut fields = vec![
-        field("raft.field.leader-guess", FieldValue::Node(Some(client.leader_guess()))),
-        field("raft.field.queue", FieldValue::Int(client.queue_len() as i64)),
+        field(fields::LEADER_GUESS.key, FieldValue::Node(Some(client.leader_guess()))),
+        field(fields::QUEUE.key, FieldValue::Int(client.queue_len() as i64)),
     ];
     if let Some(outstanding) = outstanding {
-        fields.push(field("raft.field.outstanding", FieldValue::Data(op_text(&outstanding.request.op))));
-        fields.push(field("raft.field.asked", FieldValue::Node(Some(outstanding.server))));
-        fields.push(field("raft.field.retries", FieldValue::Int(outstanding.retries as i64)));
-        fields.push(field("raft.field.silent", FieldValue::Node(outstanding.silent)));
-        fields.push(field("raft.field.backs-off", FieldValue::Bool(outstanding.backs_off)));
+        fields.push(field(fields::OUTSTANDING.key, FieldValue::Data(op_text(&outstanding.request.op))));
+        fields.push(field(fields::ASKED.key, FieldValue::Node(Some(outstanding.server))));
+        fields.push(field(fields::RETRIES.key, FieldValue::Int(outstanding.retries as i64)));
+        fields.push(field(fields::SILENT.key, FieldValue::Node(outstanding.silent)));
+        fields.push(field(fields::BACKS_OFF.key, FieldValue::Bool(outstanding.backs_off)));
     }
     NodeDisplay {
-        role: CLIENT,
+        role: roles::CLIENT.view,
         epoch: None,
         fields,
         log: None,
@@ -148,7 +106,7 @@ pub fn describe_client(client: &Client) -> NodeDisplay {
 /// tell.
 pub fn has_committed<D: Deployment>(world: &World<D>, checks: &RaftChecks, server: &Server) -> Option<Field> {
     let has = checks.has_committed(world.kernel().executed(), server.log())?;
-    Some(field("raft.field.has-committed", FieldValue::Bool(has)))
+    Some(field(fields::HAS_COMMITTED.key, FieldValue::Bool(has)))
 }
 
 /// Where another running server's log first contradicts this one's.
@@ -360,12 +318,12 @@ pub fn describe(message: &Message) -> Description {
     let mut described = describe_briefly(message);
     let mut add = |key, value| described.fields.push(field(key, value));
     if let Some(term) = message.term() {
-        add("raft.field.term", int(term));
+        add(fields::TERM.key, int(term));
     }
     match message {
         Message::RequestVote { last_index, last_term, .. } | Message::TransferVote { last_index, last_term, .. } => {
-            add("raft.field.last-index", int(*last_index));
-            add("raft.field.last-term", int(*last_term));
+            add(fields::LAST_INDEX.key, int(*last_index));
+            add(fields::LAST_TERM.key, int(*last_term));
         }
         Message::RequestVoteResponse { granted, .. } => {
             add("raft.field.granted", FieldValue::Bool(*granted));
@@ -373,11 +331,11 @@ pub fn describe(message: &Message) -> Description {
         Message::AppendEntries { prev_index, prev_term, commit, entries, .. } => {
             add("raft.field.prev-index", int(*prev_index));
             add("raft.field.prev-term", int(*prev_term));
-            add("raft.field.commit-index", int(*commit));
+            add(fields::COMMIT_INDEX.key, int(*commit));
             if entries.len() > 1 {
                 add("raft.field.batch", int(entries.len() as u64));
             } else if entries.iter().any(|entry| matches!(entry.command, Command::Configuration { .. })) {
-                add("raft.field.configuration-index", int(prev_index + 1));
+                add(fields::CONFIGURATION_INDEX.key, int(prev_index + 1));
             }
             let labels: Vec<String> = entries.iter().map(|entry| command_label(&entry.command)).collect();
             add("raft.field.entries", FieldValue::Data(labels.join(", ")));
@@ -399,20 +357,20 @@ pub fn describe(message: &Message) -> Description {
             add("raft.field.seq", int(*seq as u64));
         }
         Message::ClientRedirect { seq, leader } => {
-            add("raft.field.leader", FieldValue::Node(*leader));
+            add(fields::LEADER.key, FieldValue::Node(*leader));
             add("raft.field.seq", int(*seq as u64));
         }
         Message::InstallSnapshot { chunk, .. } => {
             let (first, last, items) = (chunk.end().min(chunk.offset + 1), chunk.end(), chunk.header.item_count);
             let part = if first == last { format!("{last}/{items}") } else { format!("{first}–{last}/{items}") };
-            add("raft.field.snapshot-index", int(chunk.header.index));
-            add("raft.field.last-term", int(chunk.header.term));
+            add(fields::SNAPSHOT_INDEX.key, int(chunk.header.index));
+            add(fields::LAST_TERM.key, int(chunk.header.term));
             add("raft.field.configuration", FieldValue::Data(configuration_label(&chunk.header.configuration.membership)));
             add("raft.field.chunk", FieldValue::Data(part));
         }
         Message::InstallSnapshotResponse { index, received, .. } => {
-            add("raft.field.snapshot-index", int(*index));
-            add("raft.field.snapshot-received", int((*received).into()));
+            add(fields::SNAPSHOT_INDEX.key, int(*index));
+            add(fields::SNAPSHOT_RECEIVED.key, int((*received).into()));
         }
         Message::ReadHeartbeat { round, .. } | Message::ReadHeartbeatResponse { round, .. } => {
             add("raft.field.round", int(*round))
@@ -424,7 +382,7 @@ pub fn describe(message: &Message) -> Description {
         Message::ReadIndexResponse { client, seq, index } => {
             add("raft.field.client", FieldValue::Node(Some(*client)));
             add("raft.field.seq", int((*seq).into()));
-            add("raft.field.read-index", int(*index));
+            add(fields::READ_INDEX.key, int(*index));
         }
         Message::TimeoutNow { .. } => {}
     }

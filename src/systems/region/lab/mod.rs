@@ -4,11 +4,13 @@
 pub(crate) mod checks;
 pub(crate) mod controls;
 pub(crate) mod event_kinds;
+pub(crate) mod fields;
 pub(crate) mod journal;
 pub(crate) mod key_events;
 pub(crate) mod playground;
 pub(crate) mod requests;
 pub(crate) mod requirements;
+pub(crate) mod roles;
 pub(crate) mod service;
 pub(crate) mod setup;
 pub(crate) mod show;
@@ -27,9 +29,10 @@ use netsplit_base::random::Sequence;
 use netsplit_base::time::SECOND;
 use netsplit_base::{NodeId, Note, OpId};
 use netsplit_contract::consistency::Meaning;
+use netsplit_contract::fields::EPOCH;
 use netsplit_contract::inspect::{Field, Mutant, SystemInfo};
 use netsplit_contract::promises::{Promises, Recovery};
-use netsplit_contract::requirements::{Condition, Requirement};
+use netsplit_contract::requirements::Requirement;
 use netsplit_contract::run::Run;
 use netsplit_contract::stored::Stored;
 use netsplit_contract::system::{CheckedWorld, Description, NodeDisplay, System};
@@ -46,7 +49,6 @@ use netsplit_sim::links::Distances;
 use netsplit_sim::plan::{Cluster, Generator, Operation, Plan};
 use netsplit_sim::trace::Event;
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::node_kinds::NodeKinds;
 use netsplit_toolkit::replicated::text::answer_text;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live};
@@ -57,13 +59,6 @@ netsplit_toolkit::rows!();
 netsplit_base::link![rows::ENGLISH];
 
 // Its settings name the router's places.
-const NODE_KINDS: NodeKinds = NodeKinds {
-    kinds: &[("replica writer", "stored.* backlog"), ("controller", "write-latency rto")],
-    needs: &[("writer", &[Condition::Is("mode", Mode::Strong as i64), Condition::Is("mode", Mode::OneWriter as i64)])],
-    unprompted: "only-here acknowledged lost never-readable lost-to-older stale-reads missed-own-writes",
-    texts: &[("stored.*", "0a:|(){}")],
-    ..NodeKinds::NONE
-};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
@@ -75,7 +70,6 @@ pub static ENTRY: Entry = Entry {
     words: words::TEXTS,
     uses_setting: controls::uses_setting,
     listed_choice: netsplit_router::listed_choice,
-    node_kinds: &NODE_KINDS,
     event_kinds: &event_kinds::EVENT_KINDS,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     teaching_order: 7,
@@ -265,7 +259,9 @@ fn info() -> &'static SystemInfo {
         views: &["lanes", "world", "copies", "history", "space-time", "cluster"],
         promises: Promises { recovery: Some(Recovery { verb: "put", args: &[1], after_us: 3 * SECOND }), ..Promises::default() },
         notes: Vec::leak([core::notes::ALL, show::labels::ALL, core::ROUTER_NOTES, raft::core::notes::basic()].concat()),
-        roles: show::ROLES,
-        fields: show::FIELDS,
+        ..SystemInfo::of_nodes(
+            roles::ALL,
+            &[&[EPOCH], fields::ALL, &[netsplit_router::fields::HEALTHY, netsplit_router::fields::CHECKS]],
+        )
     })
 }

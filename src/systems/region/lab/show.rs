@@ -7,8 +7,9 @@ use super::core::message::{Message, Timer};
 use super::core::node::Node;
 use super::core::region::Region;
 use super::requests::op_text;
+use crate::{fields, roles};
 use netsplit_base::{NodeId, Note};
-use netsplit_contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
+use netsplit_contract::inspect::{Field, FieldValue, field, int};
 use netsplit_contract::stored::{Item, Stored};
 use netsplit_contract::system::{Description, NodeDisplay, System};
 use netsplit_raft::Raft;
@@ -17,36 +18,6 @@ use netsplit_router::show as router;
 use netsplit_sim::World;
 use netsplit_store::core::ap::{Conflicts, Object};
 use std::sync::Arc;
-
-const REPLICA: RoleView = RoleView { key: "region.role.replica", letter: 'R', fill: Fill::Outline };
-const WRITER: RoleView = RoleView { key: "region.role.writer", letter: 'L', fill: Fill::Solid };
-const CONTROLLER: RoleView = RoleView { key: "region.role.controller", letter: 'O', fill: Fill::Diamond };
-const USER: RoleView = RoleView { key: "region.role.user", letter: ' ', fill: Fill::Outline };
-
-pub(super) const ROLES: &[RoleView] = &[REPLICA, WRITER, CONTROLLER, USER, router::DNS, router::CHECKER];
-
-/// The fields of nodes. The controller also shows the figures of the whole run.
-pub(super) const FIELDS: &[(&str, FieldKind)] = &[
-    ("epoch", FieldKind::Int),
-    ("region.field.value", FieldKind::Int),
-    ("region.field.siblings", FieldKind::Int),
-    ("region.field.backlog", FieldKind::Int),
-    ("region.field.only-here", FieldKind::Int),
-    ("region.field.lag", FieldKind::Duration),
-    ("region.field.writer", FieldKind::Node),
-    ("region.field.region", FieldKind::Node),
-    ("region.field.acknowledged", FieldKind::Int),
-    ("region.field.lost", FieldKind::Int),
-    ("region.field.never-readable", FieldKind::Int),
-    ("region.field.lost-to-older", FieldKind::Int),
-    ("region.field.stale-reads", FieldKind::Int),
-    ("region.field.missed-own-writes", FieldKind::Int),
-    ("region.field.write-latency", FieldKind::Duration),
-    ("region.field.rpo", FieldKind::Duration),
-    ("region.field.rto", FieldKind::Duration),
-    ("router.field.healthy", FieldKind::Nodes),
-    ("router.field.checks", FieldKind::Int),
-];
 
 /// The headings of runs.
 #[allow(unreachable_pub)]
@@ -88,21 +59,25 @@ pub(super) fn describe_node(world: &World<GlobalTable>, node: NodeId) -> NodeDis
     let config = &world.deployment().config;
     let plain = |role, fields| NodeDisplay::plain(role, fields, None::<Timer>);
     let healthy = |regions: netsplit_router::core::config::Regions| {
-        field("router.field.healthy", FieldValue::Nodes(regions.iter().map(|region| config.node(region)).collect()))
+        field(netsplit_router::fields::HEALTHY.key, FieldValue::Nodes(regions.iter().map(|region| config.node(region)).collect()))
     };
     match world.core(node) {
         Node::Region(region) => describe_region(config, region),
-        Node::User(user) => plain(USER, vec![field("region.field.region", FieldValue::Node(user.region()))]),
+        Node::User(user) => plain(roles::USER.view, vec![field(fields::REGION.key, FieldValue::Node(user.region()))]),
         Node::Controller(controller) => {
             let writer = (config.settings.mode == Mode::OneWriter).then(|| config.node(controller.assignment().writer));
-            plain(CONTROLLER, Vec::from_iter(writer.map(|writer| field("region.field.writer", FieldValue::Node(Some(writer))))))
+            plain(
+                roles::CONTROLLER.view,
+                Vec::from_iter(writer.map(|writer| field(fields::WRITER.key, FieldValue::Node(Some(writer))))),
+            )
         }
         Node::Routing(Role::Checker(checker), _) => {
-            let fields = vec![healthy(checker.healthy()), field("router.field.checks", int(checker.checks().into()))];
-            NodeDisplay::plain(router::CHECKER, fields, Some(Timer::Check))
+            let fields =
+                vec![healthy(checker.healthy()), field(netsplit_router::fields::CHECKS.key, int(checker.checks().into()))];
+            NodeDisplay::plain(roles::CHECKER.view, fields, Some(Timer::Check))
         }
-        Node::Routing(Role::Dns(dns), _) => plain(router::DNS, vec![healthy(dns.healthy())]),
-        Node::Routing(..) => plain(router::DNS, Vec::new()),
+        Node::Routing(Role::Dns(dns), _) => plain(roles::DNS.view, vec![healthy(dns.healthy())]),
+        Node::Routing(..) => plain(roles::DNS.view, Vec::new()),
     }
 }
 
@@ -110,17 +85,16 @@ pub(super) fn describe_node(world: &World<GlobalTable>, node: NodeId) -> NodeDis
 fn describe_region(config: &Config, region: &Region) -> NodeDisplay {
     let first = region.table().database().items().values().next().cloned().unwrap_or_default();
     let value = first.values().last().copied().unwrap_or(first.sum().cast_unsigned());
-    let mut fields =
-        vec![field("region.field.value", int(value)), field("region.field.siblings", int(first.values().len() as u64))];
+    let mut fields = vec![field(fields::VALUE.key, int(value)), field(fields::SIBLINGS.key, int(first.values().len() as u64))];
     let backlog = config.regions().iter().filter_map(|peer| region.backlog(peer)).max();
-    fields.extend(backlog.map(|entries| field("region.field.backlog", int(entries))));
+    fields.extend(backlog.map(|entries| field(fields::BACKLOG.key, int(entries))));
     let (epoch, writer) = match (config.settings.mode, region.raft()) {
         (_, Some(raft)) => (Some(raft.term()), raft.leader()),
         (Mode::OneWriter, _) => (Some(region.assignment().epoch), Some(config.node(region.assignment().writer))),
         _ => (None, None),
     };
-    fields.extend(epoch.map(|_| field("region.field.writer", FieldValue::Node(writer))));
-    let role = if epoch.is_some() && region.accepts_writes() { WRITER } else { REPLICA };
+    fields.extend(epoch.map(|_| field(fields::WRITER.key, FieldValue::Node(writer))));
+    let role = if epoch.is_some() && region.accepts_writes() { roles::WRITER.view } else { roles::REPLICA.view };
     NodeDisplay { epoch, ..NodeDisplay::plain(role, fields, None::<Timer>) }
 }
 
@@ -130,24 +104,24 @@ pub(super) fn measured(world: &World<GlobalTable>, checks: &Checks, node: NodeId
     let duration = |key, us| field(key, FieldValue::DurationUs(us));
     if let Some(region) = config.routing.region_at(node) {
         let lag_us = config.regions().set(region, false).iter().map(|from| ledger.lag(from, region, now_us).us).max();
-        let only_here = field("region.field.only-here", int(ledger.only_in(region, now_us).waiting));
-        return vec![only_here, duration("region.field.lag", lag_us.unwrap_or(0))];
+        let only_here = field(fields::ONLY_HERE.key, int(ledger.only_in(region, now_us).waiting));
+        return vec![only_here, duration(fields::LAG.key, lag_us.unwrap_or(0))];
     }
     if node != Config::CONTROLLER {
         return Vec::new();
     }
     let losses = ledger.losses;
     let mut fields = vec![
-        field("region.field.acknowledged", int(ledger.acknowledged)),
-        field("region.field.lost", int(ledger.lost.len() as u64)),
-        field("region.field.never-readable", int(losses.discarded)),
-        field("region.field.lost-to-older", int(losses.to_older)),
-        field("region.field.stale-reads", int(checks.users.stale_reads)),
-        field("region.field.missed-own-writes", int(checks.users.missed_own_writes)),
+        field(fields::ACKNOWLEDGED.key, int(ledger.acknowledged)),
+        field(fields::LOST.key, int(ledger.lost.len() as u64)),
+        field(fields::NEVER_READABLE.key, int(losses.discarded)),
+        field(fields::LOST_TO_OLDER.key, int(losses.to_older)),
+        field(fields::STALE_READS.key, int(checks.users.stale_reads)),
+        field(fields::MISSED_OWN_WRITES.key, int(checks.users.missed_own_writes)),
     ];
-    fields.extend(checks.latencies.median_us().map(|us| duration("region.field.write-latency", us)));
-    fields.push(duration("region.field.rpo", checks.rpo(now_us).map_or(0, |rpo| rpo.writes.us)));
-    fields.extend(checks.outages.current().map(|outage| duration("region.field.rto", outage.rto_us(now_us))));
+    fields.extend(checks.latencies.median_us().map(|us| duration(fields::WRITE_LATENCY.key, us)));
+    fields.push(duration(fields::RPO.key, checks.rpo(now_us).map_or(0, |rpo| rpo.writes.us)));
+    fields.extend(checks.outages.current().map(|outage| duration(fields::RTO.key, outage.rto_us(now_us))));
     fields
 }
 

@@ -5,10 +5,12 @@ pub(crate) mod conditions;
 pub mod controls;
 pub(crate) mod event_kinds;
 pub mod failover;
+pub mod fields;
 pub mod journal;
 pub(crate) mod key_events;
 pub(crate) mod playground;
 pub(crate) mod requirements;
+pub mod roles;
 pub(crate) mod service;
 pub mod setup;
 pub mod show;
@@ -28,7 +30,7 @@ use crate::core::notes;
 use crate::core::places::{self, PLACES};
 use crate::core::role::Role;
 use crate::core::rules::MUTANTS;
-use crate::show::{FIELDS, ROLES, checked, describe, describe_node, request_text, response_text};
+use crate::show::{checked, describe, describe_node, request_text, response_text};
 use netsplit_base::NodeId;
 use netsplit_base::random::Sequence;
 use netsplit_contract::corrections::Correction;
@@ -45,7 +47,6 @@ use netsplit_sim::links::Distances;
 use netsplit_sim::naming::NodeNames;
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::node_kinds::NodeKinds;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, live};
 use std::sync::{Arc, OnceLock};
@@ -53,12 +54,6 @@ use std::sync::{Arc, OnceLock};
 netsplit_toolkit::rows!();
 #[cfg(test)]
 netsplit_base::link![rows::ENGLISH];
-
-const NODE_KINDS: NodeKinds = NodeKinds {
-    kinds: &[("serving full", "noticed-after left-after detection failover"), ("payments", "value"), ("users", "latency")],
-    timed: "role waiting load",
-    ..NodeKinds::NONE
-};
 
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
@@ -69,7 +64,6 @@ pub static ENTRY: Entry = Entry {
     words: words::TEXTS,
     uses_setting: controls::uses_setting,
     listed_choice,
-    node_kinds: &NODE_KINDS,
     event_kinds: &event_kinds::EVENT_KINDS,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     teaching_order: 4,
@@ -293,7 +287,6 @@ pub fn info() -> &'static SystemInfo {
         views: &["map", "load", "health", "regions", "cluster", "space-time"],
         promises: Promises::default(),
         notes: notes::ALL,
-        roles: ROLES,
-        fields: FIELDS,
+        ..SystemInfo::of_nodes(roles::ALL, &[fields::ALL])
     })
 }

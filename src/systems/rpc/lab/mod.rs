@@ -3,12 +3,14 @@
 pub(crate) mod board;
 pub mod checks;
 pub(crate) mod event_kinds;
+pub(crate) mod fields;
 pub mod journal;
 pub(crate) mod key_events;
 pub(crate) mod playground;
 pub(crate) mod readings;
 pub mod requests;
 pub(crate) mod requirements;
+pub(crate) mod roles;
 pub(crate) mod service;
 pub(crate) mod show;
 pub(crate) mod tolerance;
@@ -25,13 +27,13 @@ use crate::core::notes;
 use crate::core::queue::Order;
 use crate::core::role::Role;
 use crate::core::rules::{MUTANTS, Rules};
-use crate::show::{FIELDS, ROLES, describe, describe_node, request_text, response_text};
+use crate::show::{describe, describe_node, request_text, response_text};
 use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence, mix};
 use netsplit_contract::corrections::Correction;
 use netsplit_contract::inspect::{Field, Mutant, SystemInfo};
 use netsplit_contract::keys;
-use netsplit_contract::requirements::{Condition, Requirement};
+use netsplit_contract::requirements::Requirement;
 use netsplit_contract::settings::{self, HOUR_US, OneOf, SettingOf, setting};
 use netsplit_contract::stored::Stored;
 use netsplit_contract::system::{Description, NodeDisplay, System};
@@ -40,7 +42,6 @@ use netsplit_contract::validate::{OpenError, check_operations};
 use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::node_kinds::NodeKinds;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, live};
 use std::sync::{Arc, OnceLock};
@@ -52,21 +53,6 @@ netsplit_base::link![rows::PACKAGE, rows::ENGLISH];
 const AMOUNT: Number = Number { key: "rpc.ask.amount", usual: DefaultValue::Is(5) };
 const CALL: Number = Number { key: "rpc.ask.call", usual: DefaultValue::Is(1) };
 
-const NODE_KINDS: NodeKinds = NodeKinds {
-    kinds: &[
-        (
-            "idle working full",
-            "stored.* oldest-waits works-for waited-for failed updates changed set-aside dead-letter value stamp recovered-after",
-        ),
-        ("relay passing-on", OF_CALLERS),
-        ("client waiting backing-off", OF_CALLERS),
-    ],
-    needs: &[("tries-again-in", &[Condition::Above("breaker_percent", 0)]), ("waits-with", &[Condition::Is("collapse", 1)])],
-    texts: &[("call dead-letter stamp stored.*", "0a:#")],
-    ..NodeKinds::NONE
-};
-const OF_CALLERS: &str = "call attempt waits-for retries-in held waits-with deadline-in stamp tries-again-in rate median p95 p99";
-
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
     corrections: CORRECTIONS,
@@ -74,7 +60,6 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("../core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
-    node_kinds: &NODE_KINDS,
     event_kinds: &event_kinds::EVENT_KINDS,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     teaching_order: 6,
@@ -297,8 +282,7 @@ pub fn info() -> &'static SystemInfo {
         views: &["cluster", "requests", "plot", "space-time"],
         promises: tolerance::PROMISES,
         notes: notes::ALL,
-        roles: ROLES,
-        fields: FIELDS,
+        ..SystemInfo::of_nodes(roles::ALL, &[fields::ALL])
     })
 }
 

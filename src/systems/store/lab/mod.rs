@@ -6,12 +6,14 @@ pub(crate) mod board;
 pub mod checks;
 pub(crate) mod continents;
 pub(crate) mod event_kinds;
+pub(crate) mod fields;
 pub mod journal;
 pub(crate) mod key_events;
 pub mod label;
 pub(crate) mod playground;
 pub(crate) mod requests;
 pub(crate) mod requirements;
+pub(crate) mod roles;
 pub(crate) mod service;
 pub(crate) mod setup;
 pub(crate) mod show;
@@ -32,7 +34,7 @@ use netsplit_contract::conflict::Conflict;
 use netsplit_contract::consistency::{Consistency, Meaning};
 use netsplit_contract::corrections::Correction;
 use netsplit_contract::inspect::{Field, Mutant, SystemInfo};
-use netsplit_contract::requirements::{Condition, Requirement};
+use netsplit_contract::requirements::Requirement;
 use netsplit_contract::settings;
 use netsplit_contract::stored::Stored;
 use netsplit_contract::system::{Description, NodeDisplay, System};
@@ -45,7 +47,6 @@ use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::links::Distances;
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::node_kinds::NodeKinds;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::{Category, DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live};
 use std::sync::{Arc, OnceLock};
@@ -61,7 +62,6 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("../core/rules.rs"),
     says: join!(label::ALL, checks::cp::notes::ALL, checks::ap::notes::ALL),
     words: words::TEXTS,
-    node_kinds: &NODE_KINDS,
     event_kinds: &event_kinds::EVENT_KINDS,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "stores", broken_rules: true },
@@ -103,15 +103,6 @@ pub static ENTRY: Entry = Entry {
         ..Narration::NONE
     },
     ..Entry::new("store", info, live::<Store>)
-};
-
-const NODE_KINDS: NodeKinds = NodeKinds {
-    kinds: &[("replica", "stored.*"), ("client", "phase replied read stale waited lost")],
-    needs: &[("phase replied", &[Condition::Is("mode", Mode::Cp as i64)])],
-    unprompted: "lost",
-    unbounded: "value read",
-    texts: &[("stored.*", "0a:|(){}")],
-    ..NodeKinds::NONE
 };
 
 const QUORUM: Number = Number { key: "store.ask.quorum", usual: DefaultValue::Is(0) };
@@ -306,7 +297,6 @@ pub fn info() -> &'static SystemInfo {
         views: &["cluster", "lanes", "replicas", "space-time", "history", "quorums", "sequence"],
         promises: tolerance::PROMISES,
         notes: NOTES,
-        roles: show::ROLES,
-        fields: show::FIELDS,
+        ..SystemInfo::of_nodes(roles::ALL, &[fields::ALL])
     })
 }

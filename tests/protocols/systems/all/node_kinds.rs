@@ -5,15 +5,16 @@ use netsplit_base::NodeId;
 use netsplit_base::sample_or_all;
 use netsplit_base::time::SECOND;
 use netsplit_contract::byzantine;
+use netsplit_contract::fields::STORED_KEY;
 use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::roles::RoleFact;
 use netsplit_contract::run::Run;
 use netsplit_scenario::library;
 use netsplit_scenario::predicate::parse_in;
 use netsplit_sim::plan::Plan;
 use netsplit_sim::trace::{EventKind, NoTrace};
 use netsplit_timeline::watch::{Watch, field_of};
-use netsplit_toolkit::node_kinds::STORED;
-use netsplit_toolkit::{self as toolkit, node_kinds};
+use netsplit_toolkit as toolkit;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// All that conditions can read of a node, by name.
@@ -31,7 +32,7 @@ fn fields_of(run: &dyn Run, id: NodeId) -> Fields {
     let mut items = run.stored(id).items;
     items.retain(|item| matches!(item.key, FieldValue::Data(_)) && !item.pending && !item.deleted);
     if !items.is_empty() {
-        fields.insert(STORED, format!("{items:?}"));
+        fields.insert(STORED_KEY, format!("{items:?}"));
     }
     fields
 }
@@ -51,7 +52,7 @@ fn is_out_of_bounds(run: &dyn Run, id: NodeId, name: &str) -> bool {
 /// Adds all that the plan's run does although its system's declaration rules it out.
 fn add_surprises(plan: &Plan, events: u64, surprises: &mut BTreeSet<String>) {
     let mut run = toolkit::open(plan).expect("the plan opens");
-    let (info, kinds) = (run.info(), node_kinds(&plan.system));
+    let info = run.info();
     let first = all_fields(&*run);
     let mut before = first.clone();
     while run.executed() < events
@@ -66,10 +67,10 @@ fn add_surprises(plan: &Plan, events: u64, surprises: &mut BTreeSet<String>) {
         let now = all_fields(&*run);
         for (index, fields) in now.iter().enumerate().filter(|(index, fields)| **fields != before[*index]) {
             let (first_role, role) = (&first[index]["role"], &fields["role"]);
-            if role != first_role && !kinds.can_become(first_role, role, plan, info) {
+            if role != first_role && !info.can_become(first_role, role, plan) {
                 surprises.insert(format!("{}: {first_role} becomes {role}", info.id));
             }
-            for name in fields.keys().filter(|name| !kinds.is_unbounded(name)) {
+            for name in fields.keys().filter(|name| !info.is_unbounded(name)) {
                 if is_out_of_bounds(&*run, NodeId(index as u16), name) {
                     surprises.insert(format!("{}: {name} is out of bounds", info.id));
                 }
@@ -79,17 +80,16 @@ fn add_surprises(plan: &Plan, events: u64, surprises: &mut BTreeSet<String>) {
                 None => event.kind == EventKind::Acted,
             });
             for name in fields.keys().chain(before[index].keys()) {
-                if !first[index].contains_key(name) && !kinds.can_gain(first_role, name, plan, info) {
+                if !first[index].contains_key(name) && !info.can_gain(first_role, name, plan) {
                     surprises.insert(format!("{}: {first_role} gains {name}", info.id));
                 }
-                if !fields.contains_key(name) && first[index].contains_key(name) && !kinds.can_gain(first_role, name, plan, info)
-                {
+                if !fields.contains_key(name) && first[index].contains_key(name) && !info.can_gain(first_role, name, plan) {
                     surprises.insert(format!("{}: {first_role} loses {name}", info.id));
                 }
-                if !is_prompted && fields.get(name) != before[index].get(name) && !kinds.is_unprompted(name, info) {
+                if !is_prompted && fields.get(name) != before[index].get(name) && !info.is_unprompted(name) {
                     surprises.insert(format!("{}: {name} changes unprompted", info.id));
                 }
-                if event.is_none() && fields.get(name) != before[index].get(name) && !kinds.is_timed(name, info) {
+                if event.is_none() && fields.get(name) != before[index].get(name) && !info.is_timed(name) {
                     surprises.insert(format!("{}: {name} changes as time passes", info.id));
                 }
             }
@@ -125,17 +125,15 @@ fn nodes_do_only_what_their_system_declares() {
 }
 
 #[test]
-fn declarations_name_only_roles_and_fields_that_exist() {
-    for entry in toolkit::entries() {
-        let (info, kinds) = ((entry.info)(), node_kinds(entry.id));
-        let fields = info.fields.iter().filter_map(|(key, _)| key.rsplit('.').next());
-        let known: Vec<&str> = info.roles.iter().map(|role| role.name()).chain(fields).chain(["", "role", STORED]).collect();
-        let mut lists = vec![kinds.timed, kinds.unprompted, kinds.vectors, kinds.unbounded];
-        lists.extend(kinds.kinds.iter().flat_map(|(roles, fields)| [*roles, *fields]));
-        lists.extend(kinds.needs.iter().map(|(names, _)| *names));
-        lists.extend(kinds.texts.iter().map(|(fields, _)| *fields));
-        let unknown: Vec<&str> = lists.iter().flat_map(|list| list.split(' ')).filter(|name| !known.contains(name)).collect();
-        assert!(unknown.is_empty(), "{}: {unknown:?}", entry.id);
+fn nodes_gain_only_fields_that_their_system_lists() {
+    for info in toolkit::systems() {
+        assert!(!info.role_specs.is_empty(), "{} declares no roles", info.id);
+        for fact in info.role_specs.iter().flat_map(|role| role.facts) {
+            let RoleFact::Of(kind) = fact else { continue };
+            for gained in kind.gains {
+                assert!(info.field_specs.iter().any(|listed| listed.key == gained.key), "{}: {}", info.id, gained.key);
+            }
+        }
     }
 }
 

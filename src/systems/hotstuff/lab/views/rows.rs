@@ -4,7 +4,8 @@ use super::frame::{Frame, hue};
 use super::layout::{LETTERED, Layout, index_of};
 use crate::core::block::BlockId;
 use crate::core::replica::Replica;
-use crate::lab::{FOLLOWER, role};
+use crate::lab::role;
+use crate::roles::FOLLOWER;
 use netsplit_base::{NodeId, sorted};
 use netsplit_contract::inspect::{NodeStatus, RoleView};
 use netsplit_drawing::chip::Fill;
@@ -14,7 +15,7 @@ use netsplit_drawing::label::{Label, fitting};
 use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::{Sheet, rounded};
-use netsplit_pbft::byzantine::show::RETIRED;
+use netsplit_pbft::byzantine::roles::RETIRED;
 use netsplit_sim::fault_counts::FaultKind;
 use netsplit_words as words;
 
@@ -203,7 +204,7 @@ impl Row {
             (_, Some(view)) => (frame.say("asks", &[("n", &view.to_string())]), role.letter.to_string()),
             _ => (words::word(lang, role.key).to_owned(), role.letter.to_string()),
         };
-        let is_notable = *role != FOLLOWER || *status != NodeStatus::Running;
+        let is_notable = *role != FOLLOWER.view || *status != NodeStatus::Running;
         let muted = |text: &str| Label::new(text, 12.0, Role::Muted);
         let traitor_label = face.map(|n| frame.say("face", &[("n", &n.to_string())]));
         let traitor_label = traitor_label.or(is_traitor.then(|| words::word(lang, "traitor.pill").to_owned()));

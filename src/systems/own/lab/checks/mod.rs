@@ -31,7 +31,7 @@ use netsplit_base::ids::PlaceKind;
 use netsplit_base::note::NodesArg;
 use netsplit_base::{Encoder, EventId, NodeId, Note};
 use netsplit_contract::checker::{Checker, EventsSeen};
-use netsplit_contract::inspect::{Field, FieldKind, Verdict, field, int};
+use netsplit_contract::inspect::Verdict;
 use netsplit_contract::program::TestTerms;
 use netsplit_contract::verdict::Status;
 use netsplit_contract::violation::properties;
@@ -105,13 +105,6 @@ pub(super) fn needs_raft(id: &str) -> bool {
 pub(super) fn has_numbered_rules(world: &World<Own>) -> bool {
     properties_of(world).any(|property| property == PropertyId::RaftRules)
 }
-
-/// The totals of a run, which conditions read as fields of the first server.
-pub(super) const FIELDS: [(&str, FieldKind); 3] = [
-    ("own.field.server_messages", FieldKind::Int),
-    ("own.field.messages_per_operation", FieldKind::Int),
-    ("own.field.succeeded", FieldKind::Int),
-];
 
 pub(super) type Operation = sim::history::Operation<Request, Response>;
 
@@ -270,11 +263,10 @@ impl Checks {
         }
     }
 
-    /// The values of [`FIELDS`].
-    pub(super) fn fields(&self, world: &World<Own>, node: NodeId) -> Vec<Field> {
+    /// The messages between servers, their number per operation, and the operations that succeeded.
+    pub(super) fn totals(&self, world: &World<Own>) -> [u64; 3] {
         let operations = world.history().operations().len().max(1) as u64;
-        let totals = [self.server_messages, self.server_messages / operations, world.history().count("ok") as u64];
-        FIELDS.iter().zip(totals).filter(|_| node == NodeId(0)).map(|((key, _), total)| field(key, int(total))).collect()
+        [self.server_messages, self.server_messages / operations, world.history().count("ok") as u64]
     }
 
     /// The reason why a property's violation proves nothing: the test fell behind, and a late message can cause it.

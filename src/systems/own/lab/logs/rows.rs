@@ -7,7 +7,7 @@ use super::story::{self, Story};
 use super::{is_committed, label, state_of, states};
 use crate::Own;
 use crate::core::raft_state::ShownEntry;
-use crate::show::LEADER;
+use crate::roles::LEADER;
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{self, NodeStatus, NodeView};
 use netsplit_contract::system::CheckedWorld;
@@ -216,7 +216,7 @@ impl Frame<'_> {
             node.epoch.map(|term| words::epoch(self.lang(), self.input.names.system, term)).unwrap_or_default(),
         );
         let name = |size| Label::new(&role, size, if is_subject { Role::Violated } else { Role::Ink });
-        let names = [14.0, 12.0].map(|size| if node.role == LEADER { name(size).bold() } else { name(size) });
+        let names = [14.0, 12.0].map(|size| if node.role == LEADER.view { name(size).bold() } else { name(size) });
         let wordings = names.into_iter().map(|name| name.line(&term, 12.0, hue)).chain([Label::new(&term, 12.0, hue)]);
         let label = fitting(wordings, self.role, area.height).unwrap_or_default();
         sheet.write(&label, place.center.by(place.radius + 6.0, 0.0), Anchor::Start);
@@ -258,7 +258,7 @@ impl Frame<'_> {
 
     /// Draws an arrow from each voter to the leader of the highest term.
     fn draw_votes(&self, sheet: &mut Sheet) {
-        let leaders = self.rows.iter().filter(|row| self.story.has_election && row.node.role == LEADER);
+        let leaders = self.rows.iter().filter(|row| self.story.has_election && row.node.role == LEADER.view);
         let Some(leader) = leaders.max_by_key(|row| (row.node.epoch, row.node.id == self.story.node)) else { return };
         let has_voted = |row: &&Row| {
             (self.vote(row), row.node.epoch) == (Some(leader.node.id), leader.node.epoch) && row.node.id != leader.node.id

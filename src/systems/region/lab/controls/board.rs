@@ -2,6 +2,7 @@
 
 use super::{outages, regions};
 use crate::GlobalTable;
+use crate::roles;
 use netsplit_contract::run::Run;
 use netsplit_toolkit::board::{BoardSpec, MainFault, OwnFault};
 use netsplit_words::Lang;
@@ -24,6 +25,6 @@ pub(crate) fn spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
         });
     }
     spec.clock_jump_us = Some(5_000_000);
-    spec.main_fault = Some(MainFault::crash("quick.crash-region", &["writer", "leader", "replica", "follower"]));
+    spec.main_fault = Some(MainFault::crash("quick.crash-region", &[roles::WRITER.view, roles::REPLICA.view]));
     Some(spec)
 }

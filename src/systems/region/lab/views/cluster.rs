@@ -3,6 +3,7 @@
 use crate::GlobalTable;
 use crate::core::config::{Config, Mode};
 use crate::core::node::Node;
+use crate::fields;
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{Fill, NodeView};
 use netsplit_contract::run::Run;
@@ -101,7 +102,7 @@ fn add_region(view_input: &ViewInput<'_>, config: &Config, node: &NodeView, card
         card.accent = (node.role.fill == Fill::Solid).then_some(hue);
         card.say(card.accent.unwrap_or(Role::Muted), format!("{role}, {}", words::epoch(lang, view_input.names.system, epoch)));
     }
-    card.say_count(view_input, "region.cluster.backlog", count(node, "region.field.backlog"));
+    card.say_count(view_input, "region.cluster.backlog", count(node, fields::BACKLOG.key));
 }
 
 fn add_health(view_input: &ViewInput<'_>, config: &Config, healthy: Regions, card: &mut NodeCard) {

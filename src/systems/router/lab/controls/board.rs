@@ -2,6 +2,7 @@
 
 use super::faults::{Order, orders, probes_of};
 use super::place_name;
+use crate::roles;
 use crate::traffic::{RegionTraffic, Traffic, traffic_of};
 use crate::views::cluster::eastward;
 use crate::{Router, conditions};
@@ -30,7 +31,7 @@ pub(crate) fn spec(run: &dyn Run, lang: Lang) -> Option<BoardSpec<'_>> {
     spec.lag_us = 2_200_000;
     spec.offers_pause = false;
     spec.offers_sliders = false;
-    spec.main_fault = Some(MainFault::crash("quick.crash-region", &["full", "serving"]));
+    spec.main_fault = Some(MainFault::crash("quick.crash-region", &[roles::FULL.view, roles::SERVING.view]));
     spec.request = QuickRequest::Operation("pay");
     Some(spec)
 }

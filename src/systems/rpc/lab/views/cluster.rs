@@ -6,6 +6,7 @@ use crate::core::call::Phase;
 use crate::core::client::Client;
 use crate::core::role::Role as Core;
 use crate::core::server::Server;
+use crate::roles;
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{FieldValue, NodeView};
 use netsplit_contract::run::Run;
@@ -96,7 +97,7 @@ fn add_calls(view_input: &ViewInput<'_>, client: &Client, card: &mut NodeCard) {
     if client.calls().len() > 1 {
         card.say_count(view_input, "rpc.cluster.open", client.calls().len() as i64);
     } else if matches!(call.phase, Phase::Backoff(_)) {
-        card.say(Role::Ink, words::word(lang, "rpc.role.backing-off").to_owned());
+        card.say(Role::Ink, words::word(lang, roles::BACKING_OFF.view.key).to_owned());
     } else if call.made > 1 {
         card.say_count(view_input, "rpc.cluster.attempt", call.made.into());
     }

@@ -1,18 +1,12 @@
 //! How the AP store's nodes and messages are shown.
 
-use super::{VALUE, request_text};
+use super::request_text;
 use crate::core::ap::{Body, Content, Message, Node, Object};
-use netsplit_contract::inspect::{Field, FieldKind, FieldValue, field, int};
+use crate::fields;
+use netsplit_contract::inspect::{Field, FieldValue, field, int};
 use netsplit_contract::keys;
 use netsplit_contract::stored::{Item, Stored};
 use netsplit_contract::system::Description;
-
-const SIBLINGS: &str = "store.field.siblings";
-const HINTS: &str = "store.field.hints";
-const TOMBSTONES: &str = "store.field.tombstones";
-
-pub(super) const FIELDS: &[(&str, FieldKind)] =
-    &[(SIBLINGS, FieldKind::Int), (HINTS, FieldKind::Int), (TOMBSTONES, FieldKind::Int)];
 
 /// A message's description names at most this many keys.
 const KEYS_NAMED: usize = 8;
@@ -22,10 +16,10 @@ pub(super) fn fields(node: &Node) -> Vec<Field> {
     let x = replica.object(0);
     let value = x.and_then(|object| object.contents().iter().map(number).max());
     vec![
-        field(VALUE, FieldValue::Int(value.unwrap_or(0))),
-        field(SIBLINGS, int(x.map_or(0, |object| object.versions.len() as u64))),
-        field(HINTS, int(replica.hints().count() as u64)),
-        field(TOMBSTONES, int(replica.objects().filter(|(_, object)| object.is_deleted()).count() as u64)),
+        field(fields::VALUE.key, FieldValue::Int(value.unwrap_or(0))),
+        field(fields::SIBLINGS.key, int(x.map_or(0, |object| object.versions.len() as u64))),
+        field(fields::HINTS.key, int(replica.hints().count() as u64)),
+        field(fields::TOMBSTONES.key, int(replica.objects().filter(|(_, object)| object.is_deleted()).count() as u64)),
     ]
 }
 

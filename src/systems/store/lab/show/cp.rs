@@ -1,27 +1,25 @@
 //! How the CP store's nodes and messages are shown.
 
-use super::VALUE;
 use crate::core::cp::{Message, Node, Tagged};
-use netsplit_contract::inspect::{Field, FieldKind, FieldValue, field, int};
+use crate::fields;
+use netsplit_contract::inspect::{Field, FieldValue, field, int};
 use netsplit_contract::keys;
 use netsplit_contract::stored::{Item, Stored};
 use netsplit_contract::system::Description;
 
-const SERVING: &str = "store.cp.field.serving";
-const PHASE: &str = "store.cp.field.phase";
-const REPLIED: &str = "store.cp.field.replied";
-const PHASES: &[&str] = &["store.cp.phase.query", "store.cp.phase.update"];
-
-pub(super) const FIELDS: &[(&str, FieldKind)] =
-    &[(SERVING, FieldKind::Bool), (PHASE, FieldKind::Word(PHASES)), (REPLIED, FieldKind::Nodes)];
-
 pub(super) fn fields(node: &Node) -> Vec<Field> {
     match node {
         Node::Replica(replica) => {
-            vec![field(VALUE, int(replica.saved(0).value.unwrap_or(0))), field(SERVING, FieldValue::Bool(replica.is_serving()))]
+            vec![
+                field(fields::VALUE.key, int(replica.saved(0).value.unwrap_or(0))),
+                field(fields::SERVING.key, FieldValue::Bool(replica.is_serving())),
+            ]
         }
         Node::Client(client) => client.waiting().map_or_else(Vec::new, |(phase, replied)| {
-            vec![field(PHASE, FieldValue::Word(PHASES[phase as usize])), field(REPLIED, FieldValue::Nodes(replied.to_vec()))]
+            vec![
+                field(fields::PHASE.key, FieldValue::Word(fields::PHASES[phase as usize])),
+                field(fields::REPLIED.key, FieldValue::Nodes(replied.to_vec())),
+            ]
         }),
     }
 }

@@ -3,56 +3,35 @@
 mod ap;
 mod cp;
 
-use super::core::join;
 use super::core::node::{Message, Node, Timer};
 use super::core::request::{Request, Response};
 use super::{Store, StoreChecks};
+use crate::{fields, roles};
 use netsplit_base::NodeId;
-use netsplit_contract::inspect::{Field, FieldKind, FieldValue, Fill, RoleView, field, int};
+use netsplit_contract::inspect::{Field, FieldValue, field, int};
 use netsplit_contract::keys;
 use netsplit_contract::stored::Stored;
 use netsplit_contract::system::{Description, NodeDisplay, System};
 use netsplit_sim::World;
-
-pub(super) const ROLES: &[RoleView] = &[
-    RoleView { key: "store.role.replica", letter: ' ', fill: Fill::Outline },
-    RoleView { key: "store.role.client", letter: ' ', fill: Fill::Outline },
-];
-
-/// A replica's value of key x; 0 if it has none.
-const VALUE: &str = "store.field.value";
-/// The result of a client's last read.
-const READ: &str = "store.field.read";
-const STALE: &str = "store.field.stale";
-const WAITED: &str = "store.field.waited";
-const LOST: &str = "store.field.lost";
-const SHARED_FIELDS: &[(&str, FieldKind)] = &[
-    (VALUE, FieldKind::Int),
-    (READ, FieldKind::Int),
-    (STALE, FieldKind::Int),
-    (WAITED, FieldKind::Duration),
-    (LOST, FieldKind::Bool),
-];
-
-pub(super) static FIELDS: &[(&str, FieldKind)] = join!(SHARED_FIELDS, cp::FIELDS, ap::FIELDS);
 
 pub(super) fn describe_node(world: &World<Store>, id: NodeId) -> NodeDisplay {
     let fields = match world.core(id) {
         Node::Ap(node) => ap::fields(node),
         Node::Cp(node) => cp::fields(node),
     };
-    NodeDisplay::plain(ROLES[usize::from(world.plan().cluster.is_client(id))], fields, None::<Timer>)
+    let role = if world.plan().cluster.is_client(id) { roles::CLIENT } else { roles::REPLICA };
+    NodeDisplay::plain(role.view, fields, None::<Timer>)
 }
 
 /// The fields about a client's finished requests; none before the first.
 pub(super) fn results(world: &World<Store>, checks: &StoreChecks, client: NodeId) -> Vec<Field> {
     let last = world.history().latest(client).find_map(|last| Some((last, last.returned.as_ref()?.0)));
     let Some((last, returned_us)) = last else { return Vec::new() };
-    let read = checks.reads().last(client).map(|read| field(READ, FieldValue::Int(read)));
+    let read = checks.reads().last(client).map(|read| field(fields::READ.key, FieldValue::Int(read)));
     let others = [
-        field(STALE, int(checks.reads().stale_count_of(client))),
-        field(WAITED, FieldValue::DurationUs(returned_us - last.invoked.0)),
-        field(LOST, FieldValue::Bool(Store::is_lost(checks, last.op))),
+        field(fields::STALE.key, int(checks.reads().stale_count_of(client))),
+        field(fields::WAITED.key, FieldValue::DurationUs(returned_us - last.invoked.0)),
+        field(fields::LOST.key, FieldValue::Bool(Store::is_lost(checks, last.op))),
     ];
     read.into_iter().chain(others).collect()
 }

@@ -5,6 +5,7 @@ use super::state::Frame;
 use super::table;
 use crate::core::config::COORDINATOR;
 use crate::core::message::Decision;
+use crate::roles;
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{MessageView, NodeStatus, NodeView};
 use netsplit_drawing::chip::Fill;
@@ -80,7 +81,7 @@ pub(super) fn draw_nodes(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) 
 
 fn draw_server(sheet: &mut Sheet, frame: &Frame<'_>, view: &NodeView, center: Point, radius: f64) {
     let (node, lang, status) = (view.id, frame.lang(), view.status);
-    let role = words::word(lang, if node == COORDINATOR { "commit.role.coordinator" } else { "commit.role.participant" });
+    let role = words::word(lang, if node == COORDINATOR { roles::COORDINATOR.view.key } else { roles::PARTICIPANT.view.key });
     let state = match status {
         NodeStatus::Running | NodeStatus::NotStarted => frame.has_lost_log(node).then(|| frame.text("log-lost", &[])),
         _ => Some(words::status(lang, status).to_owned()),

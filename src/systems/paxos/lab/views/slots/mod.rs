@@ -14,8 +14,8 @@ pub(crate) use self::raft::draw as draw_raft;
 use self::facts::{Facts, Reason};
 use self::layout::{Layout, Page};
 use crate::core::value::Value;
+use crate::roles::LEADER;
 use crate::show;
-use crate::show::LEADER;
 use netsplit_contract::inspect::NodeView;
 use netsplit_drawing::actors::Actors;
 use netsplit_drawing::chip::Fill;
@@ -134,5 +134,5 @@ impl Frame<'_> {
 
 /// The view also draws the servers of a Raft, whose leader's role has the same name under another key.
 fn is_leader(node: &NodeView) -> bool {
-    node.role.name() == LEADER.name()
+    node.role.name() == LEADER.view.name()
 }

@@ -3,6 +3,7 @@
 use super::layout::Layout;
 use super::story::Story;
 use super::votes;
+use crate::roles;
 use crate::views::frame::{Frame, hue_of};
 use crate::views::standing::{SlotStatus, Stage};
 use netsplit_base::NodeId;
@@ -81,13 +82,13 @@ pub(super) fn draw_disc(sheet: &mut Sheet, frame: &Frame<'_>, standing: &SlotSta
 /// The word below a replica's name: primary or backup. In a run with traitors, an honest backup is called honest instead.
 pub(super) fn role(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     if standing.replica.is_some_and(|replica| replica.is_primary()) {
-        return words::word(frame.options.lang, "pbft.role.primary").to_owned();
+        return words::word(frame.options.lang, roles::PRIMARY.view.key).to_owned();
     }
     let has_traitors = frame.config.group.ids().any(|node| frame.world.is_traitor(node));
     if has_traitors && !frame.world.is_traitor(standing.node) {
         return frame.word("honest");
     }
-    words::word(frame.options.lang, "pbft.role.backup").to_owned()
+    words::word(frame.options.lang, roles::BACKUP.view.key).to_owned()
 }
 
 /// The status label on a replica's disc; `None` if the replica only waits for a request. Being down or a traitor matters most,

@@ -2,7 +2,7 @@
 
 use super::{Band, Frame, NEW, Subject};
 use crate::journal::roles::{Activity, Period, Periods};
-use crate::show::LEADER;
+use crate::roles::LEADER;
 use netsplit_contract::inspect::{NodeStatus, NodeView};
 use netsplit_drawing::chip::Fill;
 use netsplit_drawing::frame::ViewFrame;
@@ -43,7 +43,7 @@ impl Frame<'_> {
     /// Draws a line from the cursor to a server's election timeout, if that is visible, and returns its end.
     fn draw_timer(&self, sheet: &mut Sheet, lane: Area, node: &NodeView) -> Option<Point> {
         let due_us = node.timers.iter().find(|timer| timer.main)?.due_us as f64;
-        let waits = node.status == NodeStatus::Running && node.role != LEADER;
+        let waits = node.status == NodeStatus::Running && node.role != LEADER.view;
         if !waits || self.subject != Subject::Terms || !self.axis.shows(due_us) {
             return None;
         }

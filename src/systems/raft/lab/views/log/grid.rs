@@ -2,6 +2,7 @@
 
 use super::takeover::Takeover;
 use crate::core::{Index, Log, Membership, Mutant, Server};
+use crate::fields::{LEARNERS, OLD_VOTERS, VOTERS};
 use crate::{Raft, features, members};
 use netsplit_base::NodeId;
 use netsplit_contract::system::CheckedWorld;
@@ -114,10 +115,10 @@ pub(super) fn configuration(input: &ViewInput<'_>, server: &Server, index: u64) 
         ("C".to_owned(), "raft.step.target")
     };
     let step = if now.is_joint() { "raft.step.joint" } else { step };
-    let sets = [("old-voters", now.outgoing()), ("voters", now.voters()), ("learners", now.learners())];
-    let list = |(name, set): &(&str, &NodeSet)| {
+    let sets = [(OLD_VOTERS.key, now.outgoing()), (VOTERS.key, now.voters()), (LEARNERS.key, now.learners())];
+    let list = |(key, set): &(&str, &NodeSet)| {
         let servers = render::nodes(lang, &Vec::from_iter(set.iter()), naming);
-        format!("{} {servers}", words::word(lang, &format!("raft.field.{name}")))
+        format!("{} {servers}", words::word(lang, key))
     };
     let sets: Vec<String> = sets.iter().filter(|(_, set)| !set.is_empty()).map(list).collect();
     let spoken = words::format(lang, "raft.step.label", &[("sets", &sets.join("; "))]);
