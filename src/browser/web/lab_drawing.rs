@@ -181,10 +181,9 @@ impl OpenLab {
 
     /// The option `span`, if this view has a time axis.
     pub(super) fn span_for(&self, read: Arguments, view: &str, options: &JsValue) -> Fallible<Option<(f64, f64)>> {
-        let timed = |own: &toolkit::View| own.id == view && matches!(own.axis, Axis::Time(_) | Axis::Ahead);
+        let timed = |own: &toolkit::View| own.id == view && matches!(own.axis, Axis::Time(_) | Axis::Ahead | Axis::CloseUp);
         let entries = self.playback.run().session().systems().0.map(|info| toolkit::entry(info.id));
-        let takes_span =
-            toolkit::is_close_up(view) || entries.iter().flatten().any(|entry| entry.pictures.views.iter().any(timed));
+        let takes_span = entries.iter().flatten().any(|entry| entry.pictures.views.iter().any(timed));
         if takes_span { span_of(read, options) } else { Ok(None) }
     }
 

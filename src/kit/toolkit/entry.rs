@@ -13,7 +13,7 @@ use crate::replicated::log_grid::live::{Columns, LiveLogs};
 use crate::replicated::majorities::{LogEnd, Majorities};
 use crate::service::Service;
 use crate::topology::Topology;
-use crate::view::{View, ViewInput};
+use crate::view::{Tab, View, ViewInput};
 use netsplit_base::{Level, NodeId, Note, NoteKind};
 use netsplit_contract::corrections::Correction;
 use netsplit_contract::inspect::{NodeView, SystemInfo};
@@ -200,11 +200,6 @@ pub struct Pictures {
     pub views: &'static [View],
     /// Its views that can also draw a pair's other run, each with the id of that run's system.
     pub lent_views: &'static [(&'static str, View)],
-    /// The ids of its last views. A lesson offers them only if it opens one of them.
-    pub advanced_views: &'static [&'static str],
-    /// The ids of the views that fit their time axis to the latest events. They take a requested span, but decide themselves
-    /// whether a lesson's span suits them.
-    pub close_ups: &'static [&'static str],
     /// The painter that replaces the shared cluster view on this stage.
     pub cluster: fn(&ViewInput<'_>) -> Option<DrawCluster>,
     /// The strip that a playground shows below the shared cluster view, if this stage has room.
@@ -230,8 +225,6 @@ impl Pictures {
     pub const NONE: Pictures = Pictures {
         views: &[],
         lent_views: &[],
-        advanced_views: &[],
-        close_ups: &[],
         cluster: |_| None,
         below_ring: |_| None,
         topology: |_| None,
@@ -241,6 +234,11 @@ impl Pictures {
         table_rows: |_| None,
         overlay: |_, _| None,
     };
+
+    /// Whether this is the id of one of its [advanced](Tab::Advanced) views.
+    pub fn is_advanced(&self, id: &str) -> bool {
+        self.views.iter().any(|view| view.id == id && view.tab == Tab::Advanced)
+    }
 }
 
 /// What a system tells beyond the sentences of its notes.

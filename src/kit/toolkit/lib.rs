@@ -29,7 +29,7 @@ mod setting_hints;
 pub mod size;
 pub mod timeouts;
 pub mod topology;
-mod view;
+pub mod view;
 
 pub use entry::{Category, DefaultValue, Entry, Narration, Number, Pictures, Playground, Summary, VALUE};
 pub use registry::{
@@ -37,7 +37,7 @@ pub use registry::{
     known_ids, linked, listed_choice, narration_of, pictures_of, playground_of, program_facts, question, service_at, topology_of,
 };
 pub use size::{sized, sized_by_name};
-pub use view::{Axis, View, ViewInput};
+pub use view::{Axis, Tab, View, ViewInput};
 
 use crate::setting_hints::with_values;
 use netsplit_base::RunSide;

@@ -5,7 +5,7 @@ use super::given::Question;
 use super::programs::ProgramFacts;
 use super::service::Service;
 use super::topology::Topology;
-use super::{Entry, Narration, Pictures, Playground};
+use super::{Axis, Entry, Narration, Pictures, Playground};
 use netsplit_base::linked::{self, Linked};
 use netsplit_base::{Note, RunSide};
 use netsplit_contract::run::Run;
@@ -147,7 +147,7 @@ pub fn is_refusal(key: &str) -> bool {
 }
 
 pub fn is_close_up(view: &str) -> bool {
-    entries().any(|entry| entry.pictures.close_ups.contains(&view))
+    entries().any(|entry| entry.pictures.views.iter().any(|own| own.axis == Axis::CloseUp && own.id == view))
 }
 
 /// A setting's value as its list of choices spells it. Any other word stays as it is.

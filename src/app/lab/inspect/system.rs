@@ -57,12 +57,14 @@ impl<'a> SystemGuide<'a> {
     /// The systems of both runs, each with only the views of its mode and lesson.
     fn systems_in_their_modes(&self) -> [SystemInfo; 2] {
         RunSide::BOTH.map(|which| self.run.session().part(which)).map(|run| {
-            let (all, advanced) = (views_of(run), pictures_of(run).advanced_views);
+            let all = views_of(run);
+            let pictures = pictures_of(run);
             let offers_all = self.run.lesson().is_none_or(|lesson| {
                 let mut opened = lesson.story.written.views.iter().chain([&lesson.view]);
-                opened.any(|view| advanced.contains(&view.as_str()))
+                opened.any(|view| pictures.is_advanced(view))
             });
-            let views = if offers_all { all } else { all.strip_suffix(advanced).unwrap_or(all) };
+            let basic = all.iter().take_while(|view| !pictures.is_advanced(view)).count();
+            let views = if offers_all { all } else { &all[..basic] };
             SystemInfo { views, ..*run.info() }
         })
     }

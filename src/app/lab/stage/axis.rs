@@ -56,8 +56,7 @@ impl<'a> LessonAxis<'a> {
         let axis = &views.find(|known| known.id == view)?.axis;
         match *axis {
             Axis::Time(least_us) => self.scripted_span(least_us, CHART_LEAD_PERCENT),
-            Axis::Ahead => self.scripted_span(0, LANES_LEAD_PERCENT),
-            Axis::None if is_close_up(view) => self.scripted_span(0, LANES_LEAD_PERCENT),
+            Axis::Ahead | Axis::CloseUp => self.scripted_span(0, LANES_LEAD_PERCENT),
             Axis::None | Axis::Network | Axis::Stage | Axis::Positions => None,
         }
     }

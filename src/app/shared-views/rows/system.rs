@@ -256,7 +256,7 @@ impl RowContext {
         let (axis, least_us) = match own.map_or(Axis::None, |view| view.axis) {
             Axis::None if id == "space-time" => (Some("time"), 0),
             Axis::None if id == "cluster" => (Some("stage"), 0),
-            Axis::None => (None, 0),
+            Axis::None | Axis::CloseUp => (None, 0),
             Axis::Network => (Some("network"), 0),
             Axis::Stage => (Some("stage"), 0),
             Axis::Positions => (Some("positions"), 0),

@@ -7,6 +7,7 @@ use super::core::design::Design;
 use super::core::event::{Basket, BusinessEvent, BusinessId, Envelope, Kind, Lineage};
 use super::core::node::Role;
 use super::show::rule_name;
+use crate::views::{flow, lanes, ledger, saga};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::keys;
@@ -15,13 +16,16 @@ use netsplit_contract::system::CheckedWorld;
 use netsplit_sim::World;
 use netsplit_sim::plan::{Action, Operation};
 use netsplit_toolkit::controls::{Command, CommandGroup, Mode, Prefill};
+use netsplit_toolkit::view::{CLUSTER, SPACE_TIME};
 use netsplit_words::{self as words, Lang};
 
 /// The item of a poison order and of the sample event.
 const ITEM: &str = "book";
 
-static WITHOUT_SAGA: Mode = Mode { id: "bus", views: &["flow", "lanes", "ledger", "cluster", "space-time"], client_keys: &[] };
-static WITH_SAGA: Mode = Mode { id: "bus", views: &["flow", "saga", "ledger", "cluster", "space-time"], client_keys: &[] };
+static WITHOUT_SAGA: Mode =
+    Mode { id: "bus", views: &[flow::VIEW.id, lanes::VIEW.id, ledger::VIEW.id, CLUSTER, SPACE_TIME], client_keys: &[] };
+static WITH_SAGA: Mode =
+    Mode { id: "bus", views: &[flow::VIEW.id, saga::VIEW.id, ledger::VIEW.id, CLUSTER, SPACE_TIME], client_keys: &[] };
 
 /// A design with a saga has the Saga view in place of the lanes.
 pub(super) fn mode(run: &dyn Run) -> Option<&'static Mode> {

@@ -42,7 +42,8 @@ use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, live};
+use netsplit_toolkit::view::{CLUSTER, SPACE_TIME};
+use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, live, tabs};
 use std::sync::{Arc, OnceLock};
 
 netsplit_toolkit::rows!();
@@ -83,7 +84,6 @@ pub static ENTRY: Entry = Entry {
     },
     pictures: Pictures {
         views: &[views::flow::VIEW, views::lanes::VIEW, views::saga::VIEW, views::ledger::VIEW],
-        close_ups: &["saga"],
         cluster: views::cluster::of,
         topology: views::cluster::topology,
         table_rows: views::ledger::rows,
@@ -233,7 +233,7 @@ fn info() -> &'static SystemInfo {
         scopes: setup::SCOPES,
         choices: setup::CHOICES,
         verbs: requests::VERBS,
-        views: &["flow", "lanes", "saga", "ledger", "cluster", "space-time"],
+        views: tabs!(ENTRY, [CLUSTER, SPACE_TIME]),
         promises: tolerance::PROMISES,
         notes: core::notes::ALL,
         ..SystemInfo::of_nodes(roles::ALL, &[fields::ALL])

@@ -50,7 +50,8 @@ use netsplit_sim::naming::NodeNames;
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, VALUE, live};
+use netsplit_toolkit::view::{CLUSTER, SPACE_TIME};
+use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, VALUE, live, tabs};
 use std::sync::{Arc, OnceLock};
 
 netsplit_toolkit::rows!();
@@ -90,7 +91,6 @@ pub static ENTRY: Entry = Entry {
     },
     pictures: Pictures {
         views: &[views::clocks::VIEW, views::intervals::VIEW, views::clocks::WALL, views::clocks::LAMPORT, views::clocks::VECTOR],
-        close_ups: &["clocks", "intervals", "wall", "lamport", "vector"],
         cluster: views::cluster::view,
         topology: views::cluster::topology,
         ..Pictures::NONE
@@ -358,7 +358,7 @@ pub fn info() -> &'static SystemInfo {
         scopes: &[],
         choices: &[],
         verbs: VERBS,
-        views: &["cluster", "clocks", "intervals", "space-time", "wall", "lamport", "vector"],
+        views: tabs!(ENTRY, [CLUSTER, SPACE_TIME]),
         promises: tolerance::PROMISES,
         notes: notes::ALL,
         ..SystemInfo::of_nodes(roles::ALL, &[fields::ALL])

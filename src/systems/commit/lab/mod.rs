@@ -34,7 +34,8 @@ use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::plan::{Cluster, Generator, Operation, Plan};
 use netsplit_sim::{Deployment, World};
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{Category, DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live};
+use netsplit_toolkit::view::{CLUSTER, SPACE_TIME};
+use netsplit_toolkit::{Category, DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live, tabs};
 use std::sync::OnceLock;
 
 netsplit_toolkit::rows!();
@@ -190,7 +191,7 @@ fn info() -> &'static SystemInfo {
         settings: settings::catalog(SETTINGS),
         scopes: &[("doubt_timeout_us", Scope::Node)],
         verbs: requests::VERBS,
-        views: &["votes", "cluster", "space-time"],
+        views: tabs!(ENTRY, [CLUSTER, SPACE_TIME]),
         promises: Promises {
             premises: &[("doubt-ends", Premise::Delivery)],
             recovery: Some(Recovery { verb: "put", args: &[1], after_us: 3 * SECOND }),

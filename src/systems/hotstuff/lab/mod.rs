@@ -33,7 +33,8 @@ use netsplit_sim::plan::{KEPT_BEHAVIOUR, Plan};
 use netsplit_sim::traitor::{Lie, LieKind};
 use netsplit_toolkit::replicated::requests;
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, live};
+use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
+use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, live, tabs};
 use std::sync::OnceLock;
 
 netsplit_toolkit::rows!();
@@ -109,7 +110,7 @@ impl ProtocolAdapter for Replica {
             scopes: &[],
             choices: &[],
             verbs: requests::VERBS,
-            views: &["blocks", "cluster", "space-time", "history"],
+            views: tabs!(ENTRY, [CLUSTER, SPACE_TIME, HISTORY]),
             promises: Promises {
                 premises: &[("bft-progress", Premise::Delivery)],
                 survives_damaged_disks: true,

@@ -49,9 +49,9 @@ use netsplit_sim::naming::NodeNames;
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::trace::Event;
 use netsplit_sim::{Deployment, World};
-use netsplit_toolkit::replicated::log_grid;
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live};
+use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
+use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live, tabs};
 use std::sync::{Arc, OnceLock};
 
 netsplit_toolkit::rows!();
@@ -78,7 +78,7 @@ pub static ENTRY: Entry = Entry {
     numbers: &[("write", &[VALUE]), ("use", &[WORK_MS, VALUE]), ("read", &[WORK_MS])],
     playground: Playground { setup: Some(&playground::SETUP), is_featured: true, board: board::spec, ..Playground::NONE },
     pictures: Pictures {
-        views: &[views::leases::VIEW, log_grid::VIEW],
+        views: &[views::leases::VIEW],
         cluster: views::cluster::view,
         topology: views::cluster::topology,
         ..Pictures::NONE
@@ -318,7 +318,7 @@ pub fn info() -> &'static SystemInfo {
         scopes: &[],
         choices: &[],
         verbs: VERBS,
-        views: &["cluster", "leases", "space-time", "history"],
+        views: tabs!(ENTRY, [CLUSTER, SPACE_TIME, HISTORY]),
         promises: tolerance::PROMISES,
         notes: Vec::leak([notes::ALL, netsplit_raft::core::notes::basic()].concat()),
         ..SystemInfo::of_nodes(roles::ALL, &[fields::ALL, EPOCH_AND_LOG, netsplit_raft::fields::OF_SERVERS])

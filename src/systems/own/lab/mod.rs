@@ -77,7 +77,8 @@ use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{Category, Entry, Pictures, Playground, live};
+use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
+use netsplit_toolkit::{Category, Entry, Pictures, Playground, live, tabs};
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::OnceLock;
@@ -356,7 +357,7 @@ fn info() -> &'static SystemInfo {
         settings: settings::catalog(requests::SETTINGS),
         promises: tolerance::PROMISES,
         verbs: requests::VERBS,
-        views: &["cluster", "log", "space-time", "history"],
+        views: tabs!(ENTRY, [CLUSTER, SPACE_TIME, HISTORY]),
         notes: [core::server_notes::ALL, core::notes::ALL].concat().leak(),
         ..SystemInfo::of_nodes(roles::ALL, &[&[EPOCH], fields::TOTALS])
     })

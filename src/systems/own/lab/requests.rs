@@ -15,6 +15,7 @@ use netsplit_contract::settings::{self, SettingOf, setting};
 use netsplit_contract::system::CheckedWorld;
 use netsplit_sim::plan::{Generator, Operation, Plan};
 use netsplit_toolkit::controls::{Mode, Prefill};
+use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
 use netsplit_toolkit::{DefaultValue, Number, VALUE};
 
 /// The verbs of all workloads.
@@ -81,8 +82,8 @@ pub(super) fn verbs(workload: Workload) -> &'static [&'static str] {
 
 /// An election has no requests and so no History view. Only a run that can have logs has all views.
 pub(super) fn mode(run: &dyn Run) -> Option<&'static Mode> {
-    static ELECTION: Mode = Mode { id: "own", views: &["cluster", "space-time"], client_keys: &[] };
-    static WITHOUT_LOGS: Mode = Mode { id: "own", views: &["cluster", "space-time", "history"], client_keys: &[] };
+    static ELECTION: Mode = Mode { id: "own", views: &[CLUSTER, SPACE_TIME], client_keys: &[] };
+    static WITHOUT_LOGS: Mode = Mode { id: "own", views: &[CLUSTER, SPACE_TIME, HISTORY], client_keys: &[] };
     match CheckedWorld::<Own>::of(run)?.world().deployment() {
         own if own.design.workload == Workload::Election => Some(&ELECTION),
         own => (!logs::are_possible(own)).then_some(&WITHOUT_LOGS),

@@ -44,7 +44,8 @@ use netsplit_sim::{Deployment, World};
 use netsplit_toolkit::replicated::log_grid;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::timeouts::{self, Configs};
-use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, View, live};
+use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
+use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, View, live, tabs};
 use std::sync::{Arc, OnceLock};
 
 netsplit_toolkit::rows!();
@@ -254,7 +255,7 @@ fn info() -> &'static SystemInfo {
         scopes: timeouts::ELECTION,
         choices: setup::CHOICES,
         verbs: Vec::leak(requests::all_verbs()),
-        views: &["ballots", "lanes", "cluster", "log", "slots", "space-time", "history"],
+        views: tabs!(ENTRY, [CLUSTER, SPACE_TIME, HISTORY]),
         promises: Promises {
             premises: &[("paxos-progress", Premise::Delivery)],
             survives_damaged_disks: true,

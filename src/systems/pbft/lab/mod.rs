@@ -35,7 +35,8 @@ use netsplit_sim::plan::{Action, KEPT_BEHAVIOUR, Plan};
 use netsplit_sim::traitor::{Lie, LieKind, TraitorAct};
 use netsplit_toolkit::replicated::requests;
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, live};
+use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
+use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, live, tabs};
 use std::sync::OnceLock;
 
 netsplit_toolkit::rows!();
@@ -117,7 +118,7 @@ impl ProtocolAdapter for Replica {
             scopes: &[],
             choices: &[],
             verbs: requests::VERBS,
-            views: &["replicas", "phases", "numbers", "cluster", "space-time", "history"],
+            views: tabs!(ENTRY, [CLUSTER, SPACE_TIME, HISTORY]),
             promises: Promises {
                 premises: &[("bft-progress", Premise::Delivery)],
                 survives_damaged_disks: true,

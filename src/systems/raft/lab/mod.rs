@@ -56,7 +56,8 @@ use netsplit_toolkit::replicated::requests::{self, VERBS};
 use netsplit_toolkit::replicated::text::{answer_text, op_text};
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::timeouts::{self, Configs};
-use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, live};
+use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
+use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, live, tabs};
 use std::sync::{Arc, OnceLock};
 
 netsplit_toolkit::rows!();
@@ -92,7 +93,7 @@ pub static ENTRY: Entry = Entry {
         ..Playground::NONE
     },
     pictures: Pictures {
-        views: &[views::log::VIEW, views::lanes::LANES, views::lanes::MEMBERS, views::snapshot::VIEW],
+        views: &[views::lanes::MEMBERS, views::snapshot::VIEW, views::log::VIEW, views::lanes::LANES],
         majorities: majorities::of,
         live_logs: views::log::live::of,
         log_ends: majorities::log_ends::of,
@@ -317,7 +318,7 @@ pub fn info() -> &'static SystemInfo {
         scopes: timeouts::ELECTION,
         choices: &[("reads", &["log", "read_index", "lease"])],
         verbs: VERBS,
-        views: views::offer::ALL,
+        views: tabs!(ENTRY, [CLUSTER, SPACE_TIME, HISTORY]),
         promises: tolerance::PROMISES,
         notes: notes::ALL,
         ..SystemInfo::of_nodes(

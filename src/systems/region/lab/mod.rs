@@ -51,7 +51,8 @@ use netsplit_sim::trace::Event;
 use netsplit_sim::{Deployment, World};
 use netsplit_toolkit::replicated::text::answer_text;
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live};
+use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
+use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live, tabs};
 use std::sync::{Arc, OnceLock};
 
 netsplit_toolkit::rows!();
@@ -85,7 +86,7 @@ pub static ENTRY: Entry = Entry {
         ..Playground::NONE
     },
     pictures: Pictures {
-        views: &[views::map::VIEW, views::replicas::VIEW, views::lanes::VIEW],
+        views: &[views::lanes::VIEW, views::map::VIEW, views::replicas::VIEW],
         cluster: views::cluster::of,
         topology: views::cluster::topology,
         table_rows: views::replicas::rows,
@@ -256,7 +257,7 @@ fn info() -> &'static SystemInfo {
         scopes: setup::SCOPES,
         choices: setup::CHOICES,
         verbs: requests::VERBS,
-        views: &["lanes", "world", "copies", "history", "space-time", "cluster"],
+        views: tabs!(ENTRY, [HISTORY, SPACE_TIME, CLUSTER]),
         promises: Promises { recovery: Some(Recovery { verb: "put", args: &[1], after_us: 3 * SECOND }), ..Promises::default() },
         notes: Vec::leak([core::notes::ALL, show::labels::ALL, core::ROUTER_NOTES, raft::core::notes::basic()].concat()),
         ..SystemInfo::of_nodes(

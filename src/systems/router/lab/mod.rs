@@ -48,7 +48,8 @@ use netsplit_sim::naming::NodeNames;
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, live};
+use netsplit_toolkit::view::{CLUSTER, SPACE_TIME};
+use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, live, tabs};
 use std::sync::{Arc, OnceLock};
 
 netsplit_toolkit::rows!();
@@ -284,7 +285,7 @@ pub fn info() -> &'static SystemInfo {
         scopes: setup::SCOPES,
         choices: setup::CHOICES,
         verbs: VERBS,
-        views: &["map", "load", "health", "regions", "cluster", "space-time"],
+        views: tabs!(ENTRY, [CLUSTER, SPACE_TIME]),
         promises: Promises::default(),
         notes: notes::ALL,
         ..SystemInfo::of_nodes(roles::ALL, &[fields::ALL])

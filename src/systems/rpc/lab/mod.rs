@@ -43,7 +43,8 @@ use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, live};
+use netsplit_toolkit::view::{CLUSTER, SPACE_TIME};
+use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, live, tabs};
 use std::sync::{Arc, OnceLock};
 
 netsplit_toolkit::rows!();
@@ -279,7 +280,7 @@ pub fn info() -> &'static SystemInfo {
             ("queue", &["oldest-first", "newest-first", "controlled-delay"]),
         ],
         verbs: VERBS,
-        views: &["cluster", "requests", "plot", "space-time"],
+        views: tabs!(ENTRY, [CLUSTER, SPACE_TIME]),
         promises: tolerance::PROMISES,
         notes: notes::ALL,
         ..SystemInfo::of_nodes(roles::ALL, &[fields::ALL])

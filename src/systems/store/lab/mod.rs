@@ -48,7 +48,8 @@ use netsplit_sim::links::Distances;
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{Category, DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live};
+use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
+use netsplit_toolkit::{Category, DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live, tabs};
 use std::sync::{Arc, OnceLock};
 
 netsplit_toolkit::rows!();
@@ -91,7 +92,6 @@ pub static ENTRY: Entry = Entry {
     },
     pictures: Pictures {
         views: &[views::lanes::VIEW, views::replicas::VIEW, views::quorums::VIEW, views::order::VIEW],
-        advanced_views: &[views::quorums::VIEW.id, views::order::VIEW.id],
         cluster: views::cluster::of,
         topology: views::cluster::topology,
         table_rows: views::replicas::rows,
@@ -294,7 +294,7 @@ pub fn info() -> &'static SystemInfo {
         scopes: &[],
         choices: setup::CHOICES,
         verbs: Op::VERBS,
-        views: &["cluster", "lanes", "replicas", "space-time", "history", "quorums", "sequence"],
+        views: tabs!(ENTRY, [CLUSTER, SPACE_TIME, HISTORY]),
         promises: tolerance::PROMISES,
         notes: NOTES,
         ..SystemInfo::of_nodes(roles::ALL, &[fields::ALL])

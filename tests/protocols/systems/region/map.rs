@@ -15,7 +15,7 @@ use netsplit_toolkit::{ViewInput, entry};
 use netsplit_words::{self as words, Lang, Names};
 
 fn draw(run: &dyn Run, options: &ViewOptions) -> Scene {
-    let view = &entry("region").expect("the system").pictures.views[0];
+    let view = entry("region").expect("the system").pictures.views.iter().find(|view| view.id == "world").expect("the view");
     (view.draw)(&ViewInput { run, names: Names::of(run), now_us: run.now_us() as f64, options, past: Past::default() })
 }
 

@@ -16,6 +16,7 @@ pub use extras::{Configuration, Extras, Installation, Repair};
 use self::entry::{EntryBox, settled_index};
 use self::extras::Row;
 use super::text::spaced;
+use crate::view::Tab;
 use crate::{Axis, View, ViewInput};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{EntryState, EntryView, Fill, NodeStatus, NodeView, PeerView};
@@ -30,8 +31,12 @@ use netsplit_words::Names;
 use std::ops::Range;
 
 /// The log grid's entry in the list of views.
-pub const VIEW: View =
-    View { id: "log", axis: Axis::Positions, draw: |view_input| draw_with(view_input, &|_, _| Extras::default()) };
+pub const VIEW: View = View {
+    id: "log",
+    tab: Tab::Second,
+    axis: Axis::Positions,
+    draw: |view_input| draw_with(view_input, &|_, _| Extras::default()),
+};
 
 /// The same for a log whose positions are decided one by one.
 pub const SLOTS_VIEW: View = View { draw: |view_input| draw(view_input, Kind::Slots, &|_, _| Extras::default()), ..VIEW };

@@ -9,11 +9,11 @@ use netsplit_drawing::geometry::Area;
 use netsplit_drawing::layout::{NARROW, ViewOptions};
 use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
 use netsplit_drawing::sheet::rounded;
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use std::ops::Range;
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "ledger", axis: Axis::Positions, draw };
+pub(crate) const VIEW: View = View { id: "ledger", tab: Tab::First, axis: Axis::Positions, draw };
 
 #[derive(Clone, Copy)]
 enum Column {

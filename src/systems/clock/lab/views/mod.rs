@@ -10,9 +10,11 @@ use super::core::stamp::Carried;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_toolkit::controls::Mode;
+use netsplit_toolkit::view::{CLUSTER, SPACE_TIME};
 
-static USUAL: Mode = Mode { id: "clock", views: &["cluster", "clocks", "intervals", "space-time"], client_keys: &[] };
-static PLAYGROUND: Mode = Mode { id: "clock", views: &["clocks", "cluster", "intervals", "space-time"], client_keys: &[] };
+static USUAL: Mode = Mode { id: "clock", views: &[CLUSTER, clocks::VIEW.id, intervals::VIEW.id, SPACE_TIME], client_keys: &[] };
+static PLAYGROUND: Mode =
+    Mode { id: "clock", views: &[clocks::VIEW.id, CLUSTER, intervals::VIEW.id, SPACE_TIME], client_keys: &[] };
 
 /// Only a run with wall clocks, Lamport clocks and vectors also has a view for each of the three.
 pub(super) fn mode(run: &dyn Run) -> Option<&'static Mode> {

@@ -17,10 +17,10 @@ use self::layout::Layout;
 use netsplit_drawing::layout::Naming;
 use netsplit_drawing::scene::Scene;
 use netsplit_drawing::sheet::Sheet;
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 
 /// The view.
-pub(super) const BLOCKS: View = View { id: "blocks", axis: Axis::None, draw };
+pub(super) const BLOCKS: View = View { id: "blocks", tab: Tab::First, axis: Axis::None, draw };
 
 fn draw(input: &ViewInput<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);

@@ -2,13 +2,18 @@
 
 use super::Paxos;
 use super::requests::CITIES;
+use crate::views::{BALLOTS, SLOTS, lanes};
 use netsplit_base::NodeId;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_toolkit::controls::Mode;
+use netsplit_toolkit::replicated::log_grid;
+use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
 
-static SINGLE: Mode = Mode { id: "paxos.single", views: &["ballots", "lanes", "cluster", "space-time"], client_keys: &CITIES };
-static MULTI: Mode = Mode { id: "paxos.multi", views: &["cluster", "log", "slots", "space-time", "history"], client_keys: &[] };
+static SINGLE: Mode =
+    Mode { id: "paxos.single", views: &[BALLOTS.id, lanes::VIEW.id, CLUSTER, SPACE_TIME], client_keys: &CITIES };
+static MULTI: Mode =
+    Mode { id: "paxos.multi", views: &[CLUSTER, log_grid::SLOTS_VIEW.id, SLOTS.id, SPACE_TIME, HISTORY], client_keys: &[] };
 
 /// Only the servers of the multi mode elect a leader.
 pub(super) fn uses_setting(run: &dyn Run, node: NodeId, _: &str) -> bool {

@@ -16,10 +16,10 @@ use netsplit_drawing::lanes::chart::{Arrow, ArrowEnd, Band, BandState, Bracket, 
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_toolkit::lanes::{self, Interest};
 use netsplit_toolkit::past::{Flight, Past};
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use netsplit_words as words;
 
-pub(crate) const VIEW: View = View { id: "lanes", axis: Axis::Ahead, draw };
+pub(crate) const VIEW: View = View { id: "lanes", tab: Tab::First, axis: Axis::Ahead, draw };
 
 const ACCEPTOR: NodeId = NodeId(0);
 const USUAL_SPAN_US: u64 = 1_000_000;

@@ -11,12 +11,12 @@ use netsplit_drawing::layout::Naming;
 use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::{Sheet, rounded};
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use netsplit_words as words;
 use std::ops::RangeInclusive;
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "numbers", axis: Axis::None, draw };
+pub(crate) const VIEW: View = View { id: "numbers", tab: Tab::First, axis: Axis::None, draw };
 
 /// The height of the line with the numbers.
 const HEAD: f64 = 22.0;

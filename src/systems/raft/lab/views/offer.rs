@@ -1,15 +1,20 @@
 //! The views that a run offers. They depend only on its settings and planned actions, so no tab comes or goes with the cursor.
 
+use super::lanes::{LANES, MEMBERS};
+use super::{log, snapshot};
 use crate::core::{Admin, MAX_CHANGING_SERVERS};
-use crate::{Raft, actions};
+use crate::{ENTRY, Raft, actions};
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_sim::plan::Action;
 use netsplit_toolkit::controls::Mode;
+use netsplit_toolkit::tabs;
+use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
 
-pub(crate) const ALL: &[&str] = &["cluster", "members", "snapshot", "log", "lanes", "space-time", "history"];
-
-const PLAIN: Mode = Mode { id: "raft", views: &["cluster", "log", "lanes", "space-time", "history"], client_keys: &[] };
+const PLAIN: Mode = Mode { id: "raft", views: &[CLUSTER, log::VIEW.id, LANES.id, SPACE_TIME, HISTORY], client_keys: &[] };
+const WITH_MEMBERS: Mode = Mode { views: &[CLUSTER, MEMBERS.id, log::VIEW.id, LANES.id, SPACE_TIME, HISTORY], ..PLAIN };
+const WITH_SNAPSHOT: Mode = Mode { views: &[CLUSTER, snapshot::VIEW.id, log::VIEW.id, LANES.id, SPACE_TIME, HISTORY], ..PLAIN };
+const WITH_BOTH: Mode = Mode { views: tabs!(ENTRY, [CLUSTER, SPACE_TIME, HISTORY]), ..PLAIN };
 
 /// A setting counts if the plan names it, even as 0: a lesson keeps its view when its switch turns the feature off.
 pub(crate) fn mode(run: &dyn Run) -> Option<&'static Mode> {
@@ -25,8 +30,8 @@ pub(crate) fn mode(run: &dyn Run) -> Option<&'static Mode> {
     let compacts = names("snapshot_entries") || requests().any(|it| it == Admin::Snapshot);
     Some(match (changes && plan.cluster.servers <= MAX_CHANGING_SERVERS, compacts) {
         (false, false) => &PLAIN,
-        (true, false) => &Mode { views: &["cluster", "members", "log", "lanes", "space-time", "history"], ..PLAIN },
-        (false, true) => &Mode { views: &["cluster", "snapshot", "log", "lanes", "space-time", "history"], ..PLAIN },
-        (true, true) => &Mode { views: ALL, ..PLAIN },
+        (true, false) => &WITH_MEMBERS,
+        (false, true) => &WITH_SNAPSHOT,
+        (true, true) => &WITH_BOTH,
     })
 }

@@ -9,12 +9,13 @@ use netsplit_router::core::config::Regions;
 use netsplit_store::core::ap::{Content, Object, Version};
 use netsplit_store::views::replicas;
 use netsplit_store::views::table::{Holder, Key, Value};
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use netsplit_words as words;
 use std::ops::Range;
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "copies", axis: Axis::Positions, draw: |input| replicas::draw(input, &keys(input)) };
+pub(crate) const VIEW: View =
+    View { id: "copies", tab: Tab::First, axis: Axis::Positions, draw: |input| replicas::draw(input, &keys(input)) };
 
 /// The mark of an acknowledged write that is lost.
 const LOST: &str = "lost";

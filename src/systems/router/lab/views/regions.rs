@@ -10,11 +10,11 @@ use netsplit_drawing::scale::{mark_text, nice_step};
 use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use netsplit_words::{self as words, Names};
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "regions", axis: Axis::Time(20_000_000), draw };
+pub(crate) const VIEW: View = View { id: "regions", tab: Tab::First, axis: Axis::Time(20_000_000), draw };
 
 const TRAFFIC: Role = Role::Epoch(0);
 const SIZE: f64 = 12.0;

@@ -12,9 +12,9 @@ use netsplit_drawing::marks::Head;
 use netsplit_drawing::scene::{Anchor, Role, Scene, Text};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_judge::{Budget, History, Judgment, Model, ModelStatus, judge};
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 
-pub(crate) const VIEW: View = View { id: "sequence", axis: Axis::None, draw };
+pub(crate) const VIEW: View = View { id: "sequence", tab: Tab::Advanced, axis: Axis::None, draw };
 
 /// Each frame searches for the order anew, so the history and the search are bounded.
 const HISTORY_MAX: usize = 200;

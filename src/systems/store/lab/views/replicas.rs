@@ -8,13 +8,17 @@ use netsplit_drawing::geometry::Point;
 use netsplit_drawing::scene::{Anchor, Dash, Role, Scene, Shape, Text};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::text::shortened;
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use netsplit_words as words;
 use std::ops::Range;
 
 /// The view.
-pub(crate) const VIEW: View =
-    View { id: "replicas", axis: Axis::Positions, draw: |input| draw(input, &table::keys(input).unwrap_or_default()) };
+pub(crate) const VIEW: View = View {
+    id: "replicas",
+    tab: Tab::Second,
+    axis: Axis::Positions,
+    draw: |input| draw(input, &table::keys(input).unwrap_or_default()),
+};
 
 const WIDTH_MAX: f64 = 720.0;
 const ROW_MIN: f64 = 26.0;

@@ -21,10 +21,10 @@ use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::labels::{Labels, remove_halos};
 use netsplit_drawing::scene::{Anchor, Scene};
 use netsplit_drawing::text::joined;
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "flow", axis: Axis::Network, draw };
+pub(crate) const VIEW: View = View { id: "flow", tab: Tab::First, axis: Axis::Network, draw };
 
 fn draw(input: &ViewInput<'_>) -> Scene {
     let Some(frame) = &Frame::new(input) else { return Scene::new(input.options.width, input.options.height, "") };

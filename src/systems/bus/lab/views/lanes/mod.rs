@@ -22,10 +22,10 @@ use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::lanes::chart::{CONTEXT, Chart};
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_toolkit::past::{Outage, Past};
-use netsplit_toolkit::{Axis, View, ViewInput, lanes};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput, lanes};
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "lanes", axis: Axis::Ahead, draw };
+pub(crate) const VIEW: View = View { id: "lanes", tab: Tab::First, axis: Axis::Ahead, draw };
 
 /// The distance from the followed order's number within which its neighbors are looked for.
 const NEAR: u32 = 16;

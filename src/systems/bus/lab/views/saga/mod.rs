@@ -13,10 +13,10 @@ use super::canvas::Canvas;
 use super::frame::Frame;
 use super::outcome;
 use netsplit_drawing::scene::{Role, Scene};
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 
 /// The view. Its time axis spans one order, however long the run is, or else its lesson.
-pub(crate) const VIEW: View = View { id: "saga", axis: Axis::None, draw };
+pub(crate) const VIEW: View = View { id: "saga", tab: Tab::First, axis: Axis::CloseUp, draw };
 
 /// The color of compensations.
 const UNDO: Role = Role::Epoch(1);

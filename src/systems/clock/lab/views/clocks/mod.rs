@@ -41,13 +41,16 @@ use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_toolkit::given::Answers;
 use netsplit_toolkit::past::Past;
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use netsplit_words as words;
 
-pub(crate) const VIEW: View = View { id: "clocks", axis: Axis::None, draw: |input| draw(input, None) };
-pub(crate) const WALL: View = View { id: "wall", axis: Axis::None, draw: |input| draw(input, Some(ClockKind::Wall)) };
-pub(crate) const LAMPORT: View = View { id: "lamport", axis: Axis::None, draw: |input| draw(input, Some(ClockKind::Lamport)) };
-pub(crate) const VECTOR: View = View { id: "vector", axis: Axis::None, draw: |input| draw(input, Some(ClockKind::Vector)) };
+pub(crate) const VIEW: View = View { id: "clocks", tab: Tab::Second, axis: Axis::CloseUp, draw: |input| draw(input, None) };
+pub(crate) const WALL: View =
+    View { id: "wall", tab: Tab::Last, axis: Axis::CloseUp, draw: |input| draw(input, Some(ClockKind::Wall)) };
+pub(crate) const LAMPORT: View =
+    View { id: "lamport", tab: Tab::Last, axis: Axis::CloseUp, draw: |input| draw(input, Some(ClockKind::Lamport)) };
+pub(crate) const VECTOR: View =
+    View { id: "vector", tab: Tab::Last, axis: Axis::CloseUp, draw: |input| draw(input, Some(ClockKind::Vector)) };
 
 /// The names of the two compared things. The first pair that names no node is used.
 const LETTERS: [[&str; 2]; 3] = [["A", "B"], ["X", "Y"], ["α", "β"]];

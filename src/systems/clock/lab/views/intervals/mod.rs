@@ -25,10 +25,10 @@ use netsplit_sim::kernel::Process;
 use netsplit_toolkit::ViewInput;
 use netsplit_toolkit::partitions::{self, Partition};
 use netsplit_toolkit::past::{Flight, Past};
-use netsplit_toolkit::{Axis, View};
+use netsplit_toolkit::{Axis, Tab, View};
 use netsplit_words as words;
 
-pub(crate) const VIEW: View = View { id: "intervals", axis: Axis::None, draw };
+pub(crate) const VIEW: View = View { id: "intervals", tab: Tab::Second, axis: Axis::CloseUp, draw };
 
 /// Draws the view.
 fn draw(input: &ViewInput<'_>) -> Scene {

@@ -13,10 +13,10 @@ use netsplit_drawing::geometry::Area;
 use netsplit_drawing::label::Label;
 use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "votes", axis: Axis::None, draw };
+pub(crate) const VIEW: View = View { id: "votes", tab: Tab::First, axis: Axis::None, draw };
 
 fn draw(input: &ViewInput<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);

@@ -20,10 +20,10 @@ use self::chart::Chart;
 use self::layout::{Layout, Subject};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "leases", axis: Axis::Ahead, draw: draw_view };
+pub(crate) const VIEW: View = View { id: "leases", tab: Tab::Second, axis: Axis::Ahead, draw: draw_view };
 
 /// Draws the view of a run, with the pauses, crashes, partitions and clock jumps of its past.
 fn draw_view(input: &ViewInput<'_>) -> Scene {

@@ -32,11 +32,11 @@ use netsplit_drawing::layout::{Naming, ViewOptions};
 use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_sim::World;
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use netsplit_words::{self as words, Names};
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "ballots", axis: Axis::None, draw };
+pub(crate) const VIEW: View = View { id: "ballots", tab: Tab::First, axis: Axis::None, draw };
 
 /// The greatest number of nodes among which single links and the contents of messages are shown.
 const FEW: usize = 40;

@@ -27,11 +27,11 @@ use netsplit_drawing::node::Disc;
 use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_toolkit::replicated::text::spaced;
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use netsplit_words as words;
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "slots", axis: Axis::None, draw };
+pub(crate) const VIEW: View = View { id: "slots", tab: Tab::Second, axis: Axis::None, draw };
 
 fn draw(input: &ViewInput<'_>) -> Scene {
     let (mut sheet, frame) = (Sheet::new(input.options), Frame(input));

@@ -26,11 +26,11 @@ use netsplit_drawing::label::{Label, fitting};
 use netsplit_drawing::layout::Naming;
 use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use netsplit_words as words;
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "replicas", axis: Axis::None, draw };
+pub(crate) const VIEW: View = View { id: "replicas", tab: Tab::First, axis: Axis::None, draw };
 
 fn draw(input: &ViewInput<'_>) -> Scene {
     let mut sheet = Sheet::new(input.options);

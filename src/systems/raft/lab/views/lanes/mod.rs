@@ -23,11 +23,11 @@ use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_sim::World;
 use netsplit_toolkit::past::Past;
-use netsplit_toolkit::{Axis, View, ViewInput, lanes, partitions};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput, lanes, partitions};
 use netsplit_words as words;
 
-pub(crate) const LANES: View = View { id: "lanes", axis: Axis::Ahead, draw: draw_lanes };
-pub(crate) const MEMBERS: View = View { id: "members", axis: Axis::Ahead, draw: draw_members };
+pub(crate) const LANES: View = View { id: "lanes", tab: Tab::Second, axis: Axis::Ahead, draw: draw_lanes };
+pub(crate) const MEMBERS: View = View { id: "members", tab: Tab::Second, axis: Axis::Ahead, draw: draw_members };
 
 const USUAL_SPAN_US: u64 = 3_000_000;
 /// The hue of learners and of new voters.

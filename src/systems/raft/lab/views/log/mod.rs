@@ -24,7 +24,7 @@ use netsplit_toolkit::replicated::log_grid::{self, log_rows, log_window};
 use netsplit_toolkit::{View, ViewInput};
 use netsplit_words as words;
 
-pub(crate) const VIEW: View = View { id: log_grid::VIEW.id, axis: log_grid::VIEW.axis, draw };
+pub(crate) const VIEW: View = View { draw, ..log_grid::VIEW };
 
 /// The run at the cursor, as the rows show it.
 struct Frame<'a> {

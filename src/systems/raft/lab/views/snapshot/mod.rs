@@ -21,10 +21,10 @@ use netsplit_drawing::layout::Placement;
 use netsplit_drawing::node::Disc;
 use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::{Sheet, rounded};
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use netsplit_words::{self as words, render};
 
-pub(crate) const VIEW: View = View { id: "snapshot", axis: Axis::None, draw };
+pub(crate) const VIEW: View = View { id: "snapshot", tab: Tab::Second, axis: Axis::None, draw };
 
 /// The facts with their places.
 struct Frame<'a> {

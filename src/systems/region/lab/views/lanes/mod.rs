@@ -19,10 +19,10 @@ use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::lanes::chart::{Bracket, Chart, Lane};
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_toolkit::lanes::{self, Interest, LANES_MAX};
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "lanes", axis: Axis::Ahead, draw: draw_view };
+pub(crate) const VIEW: View = View { id: "lanes", tab: Tab::First, axis: Axis::Ahead, draw: draw_view };
 
 fn draw_view(input: &ViewInput<'_>) -> Scene {
     let mut chart = read(input);

@@ -12,10 +12,10 @@ use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_router::views::map::atlas::Atlas;
 use netsplit_router::views::map::land;
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "world", axis: Axis::None, draw };
+pub(crate) const VIEW: View = View { id: "world", tab: Tab::First, axis: Axis::None, draw };
 
 /// The color of replication.
 const DATA: Role = Role::Epoch(0);

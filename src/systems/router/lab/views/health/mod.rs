@@ -20,12 +20,16 @@ use netsplit_drawing::layout::{NARROW, Naming, ViewOptions};
 use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::{Sheet, rounded};
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use netsplit_words::{self as words, render};
 
 /// The view.
-pub(crate) const VIEW: View =
-    View { id: "health", axis: Axis::None, draw: |view_input| with_input(view_input, |input| draw(view_input, input)) };
+pub(crate) const VIEW: View = View {
+    id: "health",
+    tab: Tab::First,
+    axis: Axis::None,
+    draw: |view_input| with_input(view_input, |input| draw(view_input, input)),
+};
 
 /// The height from which a picture has room for larger counts, pixels.
 const TALL: f64 = 420.0;

@@ -20,13 +20,17 @@ use netsplit_drawing::geometry::Area;
 use netsplit_drawing::layout::{NARROW, Naming, ViewOptions};
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_drawing::sheet::Sheet;
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use netsplit_words::render;
 use std::cmp::Reverse;
 
 /// The view.
-pub(crate) const VIEW: View =
-    View { id: "load", axis: Axis::None, draw: |view_input| with_input(view_input, |input| draw(view_input, input)) };
+pub(crate) const VIEW: View = View {
+    id: "load",
+    tab: Tab::First,
+    axis: Axis::None,
+    draw: |view_input| with_input(view_input, |input| draw(view_input, input)),
+};
 
 /// The hue of the users whose home is this region.
 fn hue(home: u8) -> Role {

@@ -40,13 +40,14 @@ use netsplit_drawing::scene::{Role, Scene};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
 use netsplit_toolkit::service::Probe;
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use netsplit_words::Names;
 use stage::Stage;
 
 /// The view.
 pub(crate) const VIEW: View = View {
     id: "map",
+    tab: Tab::First,
     axis: Axis::Stage,
     draw: |view_input| with_input(view_input, |input| Some(scene(input, view_input.run, view_input.past.attention().speed))),
 };

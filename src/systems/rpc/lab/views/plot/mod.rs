@@ -18,13 +18,13 @@ use netsplit_drawing::lanes::{Columns, TimeAxis};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
 use netsplit_drawing::sheet::Sheet;
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use netsplit_words::{self as words, Lang};
 use panel::{Curve, Panel};
 use readings::Content;
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "plot", axis: Axis::Time(SPAN_US.0 as u64), draw };
+pub(crate) const VIEW: View = View { id: "plot", tab: Tab::Second, axis: Axis::Time(SPAN_US.0 as u64), draw };
 
 /// The shortest and the longest time shown by default, microseconds.
 const SPAN_US: (f64, f64) = (20e6, 150e6);

@@ -29,13 +29,13 @@ use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
 use netsplit_sim::World;
 use netsplit_toolkit::past::{Outage, Past};
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use netsplit_words::Names;
 use stage::Stage;
 use tally::Tally;
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "requests", axis: Axis::Ahead, draw };
+pub(crate) const VIEW: View = View { id: "requests", tab: Tab::Second, axis: Axis::Ahead, draw };
 
 /// The most clients that get a lane each.
 const CLIENTS_MAX: u16 = 4;

@@ -21,10 +21,10 @@ use netsplit_drawing::lanes::chart::{Chart, Lane};
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_toolkit::lanes::{self, Interest, LANES_MAX};
 use netsplit_toolkit::past::Past;
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use netsplit_words as words;
 
-pub(crate) const VIEW: View = View { id: "lanes", axis: Axis::Ahead, draw };
+pub(crate) const VIEW: View = View { id: "lanes", tab: Tab::Second, axis: Axis::Ahead, draw };
 
 /// The length of the axis, unless the viewer asks for another.
 const USUAL_SPAN_US: u64 = 2_000_000;

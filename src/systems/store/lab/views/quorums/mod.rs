@@ -14,10 +14,10 @@ use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_drawing::value::{Value, ValueState};
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use netsplit_words::render;
 
-pub(crate) const VIEW: View = View { id: "quorums", axis: Axis::None, draw };
+pub(crate) const VIEW: View = View { id: "quorums", tab: Tab::Advanced, axis: Axis::None, draw };
 
 const ROWS_MAX: usize = 3;
 /// The height from which a value has its note on a line of its own, pixels.

@@ -21,10 +21,10 @@ use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
 use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_drawing::tally::{STRIP, Tally};
 use netsplit_toolkit::past::Past;
-use netsplit_toolkit::{Axis, View, ViewInput};
+use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "phases", axis: Axis::None, draw: draw_view };
+pub(crate) const VIEW: View = View { id: "phases", tab: Tab::First, axis: Axis::None, draw: draw_view };
 
 /// The greatest number of replicas whose arrows have heads, and whose messages in flight are drawn.
 const FEW: u16 = 7;
