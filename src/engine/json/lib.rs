@@ -73,6 +73,29 @@ pub fn outside_strings(json: &str) -> impl Iterator<Item = (usize, u8)> {
     })
 }
 
+/// Whether the text of a JSON object has a string under this key, which must need no escapes. It does not read that string.
+pub fn has_string_at(json: &str, key: &str) -> bool {
+    let mut depth = 0_usize;
+    for (at, byte) in outside_strings(json) {
+        match byte {
+            b'[' | b'{' => depth += 1,
+            b']' | b'}' => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+        let member_follows = depth == 1 && matches!(byte, b'{' | b',');
+        if member_follows && let Some(value) = value_of_member(&json[at + 1..], key) {
+            return value.starts_with('"');
+        }
+    }
+    false
+}
+
+/// The text from the value onward, if `json` begins with a member that has this key.
+fn value_of_member<'a>(json: &'a str, key: &str) -> Option<&'a str> {
+    let after_key = json.trim_ascii_start().strip_prefix('"')?.strip_prefix(key)?.strip_prefix('"')?;
+    Some(after_key.trim_ascii_start().strip_prefix(':')?.trim_ascii_start())
+}
+
 /// The offset of the first bracket that is nested deeper than `depth_max`.
 pub fn too_deep(json: &str, depth_max: usize) -> Option<usize> {
     let mut depth = 0_usize;
@@ -433,6 +456,15 @@ mod tests {
         assert_eq!(to_json(&(SAFE_INTEGER_MAX, 1_u64 << 53)), r#"[9007199254740991,"9007199254740992"]"#);
         assert_eq!(to_json(&(1 - (1_i64 << 53), -1_i64 << 53)), r#"[-9007199254740991,"-9007199254740992"]"#);
         assert_eq!(to_json("\u{8}\t\n\u{c}\r\u{1f}\"\\/é"), r#""\u0008\u0009\u000a\u000c\u000d\u001f\"\\/é""#);
+    }
+
+    #[test]
+    fn only_a_member_of_the_object_itself_is_found() {
+        assert!(has_string_at(r#"{"a":[1,{}],"key":"text"}"#, "key"));
+        assert!(has_string_at(r#"{ "key" : "" }"#, "key"));
+        assert!(!has_string_at(r#"{"a":{"key":"text"}}"#, "key"));
+        assert!(!has_string_at(r#"{"a":",\"key\":\"text","keys":"text"}"#, "key"));
+        assert!(!has_string_at(r#"{"key":7}"#, "key"));
     }
 
     #[test]
