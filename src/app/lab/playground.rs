@@ -125,9 +125,9 @@ impl<'a> OpenPlayground<'a> {
             controls: controls.iter().map(|control| control_row(lang, control, &plan)).collect(),
             tabs: setup.tabs,
             from_stop,
-            famous_failure: playground
-                .famous_failure
-                .as_ref()
+            famous_failure: self
+                .run
+                .opened_famous_failure()
                 .map(|famous_failure| (famous_failure.id(), famous_failure.has_remedy())),
             given: words::text(lang, &format!("{}.given.open", plan.system)),
             system: plan.system,
@@ -169,7 +169,7 @@ impl<'a> OpenPlayground<'a> {
         let plan = self.plan()?;
         let usual = free_play::playground(&plan.system)?.plan;
         let changed = setup.changed(plan.clone(), control, value, &usual);
-        let keeps_script = control.id != TRAFFIC.id && free_play::of_plan(&changed).is_some();
+        let keeps_script = control.id != TRAFFIC.id && free_play::has_script_of(&playground.start.plan, &changed);
         if plan.is_playground() || keeps_script {
             return Some(changed);
         }
@@ -185,7 +185,7 @@ impl<'a> OpenPlayground<'a> {
 /// The playground's `usual` plan, with the controls of a scripted one and the seed, settings and rules that the user changed there.
 fn with_steady_traffic(playground: &PlaygroundRun, scripted: &Plan, usual: &Plan) -> Plan {
     let setup = playground.setup;
-    let original = &playground.origin.plan;
+    let original = &playground.start.plan;
     let mut plan = Plan { mutants: scripted.mutants.clone(), ..usual.clone() };
     if scripted.seed != original.seed {
         plan.seed = scripted.seed;

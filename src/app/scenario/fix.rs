@@ -1,16 +1,13 @@
 //! A lesson's second run, with the fix. It is a scenario of its own, derived from the lesson.
-//!
-//! `Compiled::for_plan` recognizes that run by its plan, so links, saved runs and switches need no flag for it.
 
 use super::changes::changes;
 use super::compile::Compiled;
 use super::lesson::Lesson;
+use super::origin_kind::OriginKind;
 use super::schema::{self, FixPlan, Scenario};
-use netsplit_base::NodeId;
 use netsplit_contract::program::TestTerms;
 use netsplit_scenario_syntax::schema::Table;
-use netsplit_sim::plan::{Cluster, Plan};
-use netsplit_sim::resize::resized;
+use netsplit_sim::plan::Plan;
 use netsplit_timeline::predicate::Predicate;
 use serde::{Deserialize, Serialize};
 
@@ -95,16 +92,10 @@ pub(super) fn changed(mut plan: schema::Plan, fix: FixPlan) -> schema::Plan {
 }
 
 /// Whether two plans have the same nodes, network, workload and faults. Settings, rules and the user's actions may differ.
-fn has_same_script(a: &Plan, b: &Plan) -> bool {
+pub(super) fn has_same_script(a: &Plan, b: &Plan) -> bool {
     let script =
         |plan: &Plan| Plan { settings: Vec::new(), mutants: Vec::new(), interventions: Vec::new(), second: None, ..plan.clone() };
     a.second.is_some() == b.second.is_some() && a.other_system() == b.other_system() && script(a) == script(b)
-}
-
-/// Like [`has_same_script`], for any number of servers.
-fn has_same_script_at_any_size(original: &Plan, plan: &Plan) -> bool {
-    let cluster = Cluster { servers: plan.cluster.servers, ..original.cluster };
-    cluster.nodes() <= NodeId::MAX_NODES && has_same_script(&resized(original, cluster), plan)
 }
 
 /// Whether two plans differ only in the user's actions, and in the order or spelling of their settings and rules.
@@ -113,30 +104,14 @@ pub(super) fn is_same_plan(a: &Plan, b: &Plan) -> bool {
 }
 
 impl Compiled {
-    /// Whether the lesson can be told over a plan. An older link may have no clients, or none of the requests that the texts name.
-    /// An exercise fits the runs of its tests, which have requests of their own.
-    pub fn fits(&self, plan: &Plan) -> bool {
-        if self.lesson.exercise.is_some() && TestTerms::of(plan).is_some() {
-            return true;
-        }
-        let own = self.clone().for_plan(plan).plan;
-        let (ours, theirs) = (&own.workload.operations, &plan.workload.operations);
-        let shares_one = ours.iter().any(|our| theirs.iter().any(|their| our.operation == their.operation));
-        (plan.cluster.clients > 0 || own.cluster.clients == 0) && (ours.is_empty() || theirs.is_empty() || shares_one)
-    }
-
-    /// The scenario that describes a run of this plan. That is the fix's for the fix's plan, and also for other settings or sizes
-    /// if the fix has nodes, operations or faults of its own. Otherwise it is this one, with the steps for the position
-    /// of its switches, or with the length of the exercise's test.
-    pub fn for_plan(mut self, plan: &Plan) -> Compiled {
+    /// The scenario that describes a run. That is the fix's for the fix. Otherwise it is this one, with the steps for the
+    /// position of its switches, or with the length of the exercise's test.
+    pub fn for_run(mut self, plan: &Plan, origin: &OriginKind) -> Compiled {
         if let Some(TestTerms { end_us, .. }) = self.lesson.exercise.as_ref().and_then(|_| TestTerms::of(plan)) {
             (self.lesson.end_us, self.lesson.goal) = (end_us, Predicate::Time { at_us: end_us });
         }
-        let only_fix = |fix: &Plan, matches: fn(&Plan, &Plan) -> bool| matches(fix, plan) && !matches(&self.plan, plan);
-        let is_fixed =
-            |fix: &Plan| is_same_plan(fix, plan) || only_fix(fix, has_same_script) || only_fix(fix, has_same_script_at_any_size);
         match self.lesson.fix {
-            Some(fix) if is_fixed(&fix.scenario.plan) => {
+            Some(fix) if matches!(origin, OriginKind::Fix) => {
                 let mut story = fix.scenario.lesson.story;
                 if self.lesson.switches.iter().any(|switch| switch.chosen(&fix.scenario.plan) != switch.chosen(&self.plan)) {
                     story.positions = self.lesson.story.positions;

@@ -10,6 +10,8 @@
 //! - `interview`: questions whose answers point to those scenarios;
 //! - `exercise`: tests the reader's code, and shrinks a run that fails;
 //! - `free_play`: each system's run without a lesson;
+//! - `famous_failure`: the scripted runs of a playground;
+//! - `guess`: recognizes a run whose plan arrives without an origin;
 //! - `program_file`: fits a plan to a compiled program;
 //! - `overrides` and `written_action`: a program's changes to a plan, and its actions, in the words of scenario files;
 //! - [`write`](mod@write): a run as a scenario file.
@@ -28,11 +30,13 @@ pub mod famous_failure;
 pub mod file;
 mod fix;
 pub mod free_play;
+pub mod guess;
 pub mod interview;
 pub mod lesson;
 pub mod library;
 pub mod measure;
 mod names;
+mod origin_kind;
 pub mod overrides;
 pub mod predicate;
 mod prediction;
@@ -57,6 +61,7 @@ pub use lesson::{Expectation, Lesson, LessonStep, Prediction, Twin, When};
 pub use library::Card;
 #[doc(inline)]
 pub use netsplit_scenario_syntax::{diagnostic, grammar, schema, toml};
+pub use origin_kind::OriginKind;
 pub use story::Story;
 pub use switch::Switch;
 pub use verify::{Check, Report, verify, verify_fix, verify_twin};

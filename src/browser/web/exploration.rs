@@ -11,6 +11,7 @@ use super::panic;
 use super::promises::sliced;
 use js_sys::{Promise, Uint8Array};
 use netsplit_lab::explore::{Dispatcher, Runner};
+use netsplit_scenario::guess;
 use netsplit_search::{Coordinator, Finding, Query};
 use netsplit_shared_views::problem::Problem;
 use netsplit_shared_views::sentences::finding_rows;
@@ -193,7 +194,8 @@ impl Exploration {
     fn open_finding(&self) -> Fallible<Lab> {
         let finding = self.found()?;
         let lesson = lesson_for(self.read, self.scenario.as_deref(), self.own.as_deref())?;
-        let mut opened = OpenLab::open(self.read.lang, finding.plan, lesson, self.own.clone())?;
+        let origin = guess::origin_kind(&finding.plan, lesson.as_ref());
+        let mut opened = OpenLab::open(self.read.lang, finding.plan, lesson, self.own.clone(), origin)?;
         opened.playback.seek_event(finding.position);
         opened.playback.work(&mut |_| false);
         Ok(Lab::from(opened))

@@ -14,9 +14,9 @@ use netsplit_contract::validate::MAX_NODES;
 use netsplit_lab::board::controls::SystemControls;
 use netsplit_lab::inspect::settings::RunSettings;
 use netsplit_lab::inspect::system::SystemGuide;
-use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::playback::{self, Playback, origin_for_link};
 use netsplit_lab::requests::form::RequestForms;
-use netsplit_scenario::{Compiled, Lesson, free_play, library};
+use netsplit_scenario::{Compiled, Lesson, OriginKind, free_play, library};
 use netsplit_share::Link;
 use netsplit_share::Origin;
 use netsplit_share::link::Attachments;
@@ -122,7 +122,8 @@ impl Lab {
             let (link, Attachments { lesson, engine, origin }) = unpack_link(&packed, "source.link")?;
             refuse_other_keys(read, source, &KEYS_OF_LINK)?;
             let own = lesson.map(|text| OwnLesson::read(text, "source.link")).transpose()?;
-            return OpenLab::open_link(read, link, own).map(|opened| opened.made_with(engine.as_deref(), origin));
+            let opened = OpenLab::open_link(read, link, own, &origin.clone().unwrap_or_default())?;
+            return Ok(opened.made_with(engine.as_deref(), origin));
         }
         let id = read.text_or_none(&read.property(source, "scenario", "source")?, "source.scenario")?;
         let plan = read.property(source, "plan", "source")?;
@@ -130,22 +131,31 @@ impl Lab {
         let (plan, attached) = if is_absent(&plan) { None } else { Some(read.run(&plan, "source.plan")?) }.unzip();
         let Attachments { lesson: text, engine, origin } = attached.unwrap_or_default();
         let own = text.filter(|_| id.is_none()).map(|text| OwnLesson::read(text, "source.plan")).transpose()?;
-        let (plan, lesson) = match (plan, id) {
-            (None, None) => (plan_of_system(read, source)?, None),
+        let (start, lesson, stated) = match (plan, id) {
+            (None, None) => {
+                let (plan, stated) = plan_of_system(read, source)?;
+                (plan, None, stated)
+            }
             (None, Some(id)) => {
                 let compiled = built_in(read, &id)?;
-                (compiled.plan.clone(), Some(compiled))
+                (compiled.plan.clone(), Some(compiled), Some(OriginKind::Plain))
             }
             (Some(plan), id) => {
                 let lesson = lesson_for(read, id.as_deref(), own.as_deref())?;
-                (toolkit::sized(plan), lesson)
+                (toolkit::sized(plan), lesson, None)
             }
         };
-        let seed = if is_absent(&seed) { plan.seed } else { read.seed(&seed, "source.seed")? };
+        let seed = if is_absent(&seed) { start.seed } else { read.seed(&seed, "source.seed")? };
         refuse_other_keys(read, source, &KEYS)?;
-        let plan = overridden(read, source, Plan { seed, ..plan })?;
-        let plan = if performs_steps { perform_steps(read, plan, lesson.as_ref())? } else { plan };
-        OpenLab::open(lang, plan, lesson, own).map(|opened| opened.made_with(engine.as_deref(), origin))
+        let stated_for = stated.map(|kind| (kind, start.clone()));
+        let plan = overridden(read, source, Plan { seed, ..start })?;
+        let kind = match stated_for {
+            // A change may turn a lesson's plan into that of its fix.
+            Some((kind, unchanged)) if unchanged == plan => kind,
+            _ => origin.clone().unwrap_or_default().kind(&plan, lesson.as_ref()),
+        };
+        let plan = if performs_steps { perform_steps(read, plan, lesson.as_ref(), &kind)? } else { plan };
+        OpenLab::open(lang, plan, lesson, own, kind).map(|opened| opened.made_with(engine.as_deref(), origin))
     }
 
     /// Frees the lab's memory. Later calls return the error `freed`.
@@ -162,13 +172,19 @@ impl From<OpenLab> for Lab {
     }
 }
 
-fn plan_of_system(read: Arguments, source: &JsValue) -> Fallible<Plan> {
+/// A system's empty cluster, or its free play with that origin.
+fn plan_of_system(read: Arguments, source: &JsValue) -> Fallible<(Plan, Option<OriginKind>)> {
     let system = read.property(source, "system", "source")?;
     let choices: Vec<_> = toolkit::entries().map(|entry| (entry.id, entry.id)).collect();
     let system = (!is_absent(&system)).then(|| read.choice(&system, "source.system", &choices)).transpose()?;
     let is_free_play = read.flag_or_not(&read.property(source, "free_play", "source")?, "source.free_play")?;
-    let plan = |id| if is_free_play { free_play::of_system(id).next().map(|free| free.plan) } else { library::empty_cluster(id) };
-    system.and_then(plan).ok_or_else(|| read.problem("bad-source", "source", &[]))
+    let bad_source = || read.problem("bad-source", "source", &[]);
+    let system = system.ok_or_else(bad_source)?;
+    if !is_free_play {
+        return Ok((library::empty_cluster(system).ok_or_else(bad_source)?, None));
+    }
+    let free_play = free_play::of_system(system).next().ok_or_else(bad_source)?;
+    Ok((free_play.scenario.plan.clone(), Some(OriginKind::FreePlay(Box::new(free_play)))))
 }
 
 /// The run's own scenario, or the built-in one with this id.
@@ -188,22 +204,29 @@ fn built_in(read: Arguments, id: &str) -> Fallible<Compiled> {
 }
 
 impl OpenLab {
-    fn open_link(read: Arguments, link: Link, own: Option<Rc<OwnLesson>>) -> Fallible<OpenLab> {
+    fn open_link(read: Arguments, link: Link, own: Option<Rc<OwnLesson>>, origin: &Origin) -> Fallible<OpenLab> {
         let lesson = lesson_for(read, link.scenario.as_deref(), own.as_deref())?;
-        let lesson = lesson.filter(|lesson| own.is_some() || lesson.fits(&link.plan));
-        let mut opened = OpenLab::open_at(read.lang, link.plan.clone(), lesson, own, 0)?;
+        let lesson = lesson.filter(|lesson| own.is_some() || origin.is_fix || lesson.fits(&link.plan));
+        let kind = origin.kind(&link.plan, lesson.as_ref());
+        let mut opened = OpenLab::open_at(read.lang, link.plan.clone(), lesson, own, kind, 0)?;
         opened.playback.follow(&link);
         opened.playback.start_job();
         opened.remember_moment();
         Ok(opened)
     }
 
-    pub(super) fn open(lang: Lang, plan: Plan, scenario: Option<Compiled>, own: Option<Rc<OwnLesson>>) -> Fallible<OpenLab> {
+    pub(super) fn open(
+        lang: Lang,
+        plan: Plan,
+        scenario: Option<Compiled>,
+        own: Option<Rc<OwnLesson>>,
+        origin: OriginKind,
+    ) -> Fallible<OpenLab> {
         let start_us = match &scenario {
             Some(scenario) => scenario.lesson.start_us,
             None => Question::of(&plan).map_or(0, |question| (question.start_us)(&plan)),
         };
-        OpenLab::open_at(lang, plan, scenario, own, start_us)
+        OpenLab::open_at(lang, plan, scenario, own, origin, start_us)
     }
 
     pub(super) fn open_at(
@@ -211,21 +234,15 @@ impl OpenLab {
         plan: Plan,
         scenario: Option<Compiled>,
         own: Option<Rc<OwnLesson>>,
+        origin: OriginKind,
         start_us: u64,
     ) -> Fallible<OpenLab> {
-        let scenario = scenario.map(|scenario| scenario.for_plan(&plan));
+        let scenario = scenario.map(|scenario| scenario.for_run(&plan, &origin));
         let lesson = scenario.clone().map(|scenario| scenario.lesson_of(&plan));
         let seed = plan.seed.to_string();
         let session =
             Session::open(plan, timeline::Config::default(), toolkit::open).map_err(|error| Problem::of_plan(lang, error))?;
-        let mut playback = match scenario {
-            Some(scenario) => Playback::of_lesson(session, lang, scenario),
-            None => {
-                let model = free_play::of_plan(&session.plan()).or_else(|| library::template(session.run().info().id));
-                let pace = model.map_or(33, |model| model.lesson.pace_us_per_ms);
-                Playback::new(session, lang, Goals::default(), pace as f64)
-            }
-        };
+        let mut playback = playback::open(session, lang, scenario, origin);
         if start_us > 0 {
             playback.seek_time(start_us);
             playback.start_job();
@@ -319,7 +336,7 @@ fn packed(link: &Link, opened: &OpenLab) -> Fallible<JsValue> {
     let attached = Attachments {
         lesson: opened.own_text().map(str::to_owned),
         engine: run.user_program().engine_version(),
-        origin: run.origin(),
+        origin: origin_for_link(run),
     };
     let packed = link.pack_all(attached).map_err(|error| Problem::of_link("link", &error))?;
     Ok(js_sys::Uint8Array::from(packed.as_slice()).into())

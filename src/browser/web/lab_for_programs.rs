@@ -61,7 +61,8 @@ impl Lab {
             plan.set_rules(focus, &own);
             let (cursor, pauses) = (opened.playback.cursor(), opened.playback.pause_on());
             let lesson = lesson_for(read, opened.built_in_id(), opened.own.as_deref())?;
-            let mut fresh = OpenLab::open(read.lang, plan, lesson, opened.own.clone())?;
+            let origin = opened.playback.run().origin().unwrap_or_default().kind(&plan, lesson.as_ref());
+            let mut fresh = OpenLab::open(read.lang, plan, lesson, opened.own.clone(), origin)?;
             fresh.playback.run_mut().set_focus(focus);
             fresh.playback.run_mut().set_origin(opened.playback.run().origin());
             fresh.playback.set_playing(cursor.playing);

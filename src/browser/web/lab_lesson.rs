@@ -8,8 +8,8 @@ use netsplit_lab::call_rows::RunWithLesson;
 use netsplit_lab::call_rows::SwitchedRun;
 use netsplit_lab::lesson::walkthrough::Walkthrough;
 use netsplit_lab::stage::axis::LessonAxis;
-use netsplit_scenario::Compiled;
 use netsplit_scenario::verify::with_own_steps;
+use netsplit_scenario::{Compiled, OriginKind};
 use netsplit_share::Origin;
 use netsplit_shared_views::problem::Problem;
 use netsplit_shared_views::rows::LessonParts;
@@ -160,12 +160,12 @@ impl Lab {
 }
 
 /// Adds the actions that `verify` performs for the lesson's steps. Refuses a challenge, where they would be its solution.
-pub(super) fn perform_steps(read: Arguments, plan: Plan, scenario: Option<&Compiled>) -> Fallible<Plan> {
+pub(super) fn perform_steps(read: Arguments, plan: Plan, scenario: Option<&Compiled>, origin: &OriginKind) -> Fallible<Plan> {
     let scenario = scenario.filter(|scenario| scenario.lesson.challenge.is_none()).ok_or_else(|| no_steps(read))?;
     if !plan.interventions.is_empty() {
         return Err(no_steps(read));
     }
-    let lesson = scenario.clone().for_plan(&plan).lesson;
+    let lesson = scenario.clone().for_run(&plan, origin).lesson;
     let tools = tools().ok_or_else(|| no_steps(read))?;
     (tools.with_steps)(&Compiled { plan, lesson }).map_err(|error| Problem::of_plan(read.lang, error))
 }

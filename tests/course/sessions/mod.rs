@@ -10,6 +10,7 @@ mod influence;
 mod lesson_parts;
 mod lessons;
 mod moves;
+mod origins;
 mod own_systems;
 mod pair;
 mod playback;

@@ -66,7 +66,7 @@ fn revised_lesson(open: &OpenRun, scenario: Scenario) -> Result<MadeLesson, Obst
 fn made_lesson(open: &OpenRun, form: &LessonForm, speed: f64) -> Result<MadeLesson, Obstacle> {
     let mut plan = open.session().plan();
     let later = plan.interventions.split_off(open.session().player().next_intervention());
-    let origin = open.run_kind().origin().cloned();
+    let origin = open.run_kind().start().cloned();
     let opening_us = origin.as_ref().map_or(0, |origin| origin.lesson.start_us);
     let lanes = origin.map(|origin| origin.lesson.lanes).unwrap_or_default();
     let lanes = lanes.into_iter().filter(|node| node.index() < plan.cluster.nodes());

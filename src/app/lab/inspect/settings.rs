@@ -127,8 +127,8 @@ impl<'a> RunSettings<'a> {
 
     /// The plan from which the reader started, before changing it into this one.
     fn original_plan(&self, plan: &Plan) -> Option<Plan> {
-        match self.run.run_kind().origin() {
-            Some(origin) => Some(origin.plan.clone()),
+        match self.run.run_kind().start() {
+            Some(start) => Some(start.plan.clone()),
             None => library::empty_cluster(&plan.system),
         }
     }

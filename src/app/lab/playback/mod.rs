@@ -6,13 +6,16 @@
 mod actions;
 mod by_hand;
 mod lesson;
+mod opening;
 mod pacing;
 mod parts;
 mod rows;
 mod transport;
 
+pub use crate::run::origin::origin_for_link;
 pub use crate::run::{Goals, OpenRun, Spent};
 pub use crate::stage::Stage;
+pub use opening::open;
 pub use pacing::PacingRow;
 pub use rows::{CursorRow, StoryStepRow, TickRow};
 pub use transport::{EVENT_MS, JobId, JobState, PauseOn, PausedBy, SPEED_MAX, SPEED_MIN};
@@ -25,7 +28,7 @@ use crate::narrator::NarratorState;
 use crate::requests::progress::RequestProgress;
 use crate::run::SLICE;
 use netsplit_base::Level;
-use netsplit_scenario::Compiled;
+use netsplit_scenario::{Compiled, OriginKind, guess};
 use netsplit_share::link::Link;
 use netsplit_shared_views::rows::EventRow;
 use netsplit_sim::plan::Moment;
@@ -51,17 +54,17 @@ pub struct Playback {
 }
 
 impl Playback {
-    /// A paused playback of a session; `speed` is in virtual microseconds per real millisecond.
+    /// A paused playback of a session without an origin; `speed` is in virtual microseconds per real millisecond.
     pub fn new(session: Session, lang: words::Lang, goals: Goals, speed: f64) -> Playback {
-        Playback::of_run(OpenRun::new(session, lang, goals), speed)
+        let origin = guess::origin_kind(&session.plan(), None);
+        Playback::of_run(OpenRun::new(session, lang, goals, origin), speed)
     }
 
-    /// Plays a scenario's lesson in a session, whose plan may differ from the scenario's. The cursor stays where it is.
+    /// Plays a scenario's lesson in a session without an origin, whose plan may differ from the scenario's. The cursor stays
+    /// where it is.
     pub fn of_lesson(session: Session, lang: words::Lang, scenario: Compiled) -> Playback {
-        let pace = scenario.lesson.pace_us_per_ms as f64;
-        let run = OpenRun::of_lesson(session, lang, scenario);
-        let speed = if run.run_kind().is_taken_over() { run.usual_speed() } else { pace };
-        Playback::of_run(run, speed)
+        let origin = if scenario.lesson.is_fix { OriginKind::Fix } else { guess::first_run(&session.plan(), Some(&scenario)) };
+        open(session, lang, Some(scenario), origin)
     }
 
     fn of_run(run: OpenRun, speed: f64) -> Playback {

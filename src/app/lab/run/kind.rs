@@ -2,8 +2,8 @@
 //!
 //! A second run, a compared branch and the user's code are independent of the kind.
 //!
-//! A playground is recognized by its plan: by the unlisted setting `playground`, by the script of its system's `free-play.toml`,
-//! or by the setting `from_stop`, which *Break it here* adds to a walkthrough's plan.
+//! A run is a playground if its plan has the unlisted setting `playground`, if it began as free play, or if its plan has the
+//! setting `from_stop`, which *Break it here* adds to a walkthrough's plan.
 
 use super::OpenRun;
 use crate::lesson::challenge::ChallengeJudge;
@@ -13,9 +13,8 @@ use crate::program::ProgramRow;
 use netsplit_contract::run::Run;
 use netsplit_scenario::famous_failure::PlayedFamousFailure;
 use netsplit_scenario::walkthrough::Route;
-use netsplit_scenario::{Compiled, Lesson, free_play};
+use netsplit_scenario::{Compiled, Lesson, OriginKind};
 use netsplit_sim::plan::Plan;
-use netsplit_timeline::Predicate;
 use netsplit_toolkit::playground::Setup;
 use netsplit_toolkit::playground_of;
 use netsplit_words as words;
@@ -40,13 +39,11 @@ pub(crate) struct PlaygroundRun {
     pub(crate) setup: &'static Setup,
     /// `SYSTEM/play`, the released plan with a few scripted requests that a bare system's address opens, or the walkthrough that
     /// the reader has taken over.
-    pub(crate) origin: Compiled,
+    pub(crate) start: Compiled,
     /// The texts of the scenario that was opened, which may be a user's file.
     pub(crate) texts: Option<Lesson>,
     /// Whether playback slows down at key events.
     pub(crate) is_paced: bool,
-    /// The famous failure with which the run opened. The reader may have left it since.
-    pub(crate) famous_failure: Option<PlayedFamousFailure>,
 }
 
 /// A scenario with its own plan, and the results that take a replay to find.
@@ -86,28 +83,27 @@ pub struct IntroductionRow {
 
 impl RunKind {
     /// The kind of a plan's run, whose scenario may have another plan.
-    pub(crate) fn of(plan: &Plan, run: &dyn Run, scenario: Option<Compiled>) -> RunKind {
+    pub(crate) fn of(plan: &Plan, run: &dyn Run, scenario: Option<Compiled>, origin: &OriginKind) -> RunKind {
         match scenario {
-            None => RunKind::of_plan(plan, run, None),
-            Some(scenario) if is_only_playground(&scenario) => RunKind::of_plan(plan, run, Some(scenario.lesson)),
+            None => RunKind::of_plan(plan, run, None, origin),
+            Some(scenario) if scenario.is_only_playground() => RunKind::of_plan(plan, run, Some(scenario.lesson), origin),
             Some(scenario) => match playground_of(&plan.system).setup {
                 Some(setup) if scenario.lesson.is_walkthrough() && plan.taken_over_at().is_some() => {
                     let texts = Some(scenario.lesson.clone());
-                    RunKind::playground(plan, setup, scenario, texts)
+                    RunKind::playground(setup, scenario, texts)
                 }
                 _ => RunKind::of_scenario(scenario, run),
             },
         }
     }
 
-    fn playground(plan: &Plan, setup: &'static Setup, origin: Compiled, texts: Option<Lesson>) -> RunKind {
-        let famous_failure = PlayedFamousFailure::of(&origin.lesson, plan);
-        RunKind::Playground(Box::new(PlaygroundRun { setup, origin, texts, is_paced: false, famous_failure }))
+    fn playground(setup: &'static Setup, start: Compiled, texts: Option<Lesson>) -> RunKind {
+        RunKind::Playground(Box::new(PlaygroundRun { setup, start, texts, is_paced: false }))
     }
 
     /// Whether this is a playground that began as a walkthrough.
     pub(crate) fn is_taken_over(&self) -> bool {
-        matches!(self, Self::Playground(playground) if playground.origin.lesson.is_walkthrough())
+        matches!(self, Self::Playground(playground) if playground.start.lesson.is_walkthrough())
     }
 
     /// Whether playback may slow down at key events.
@@ -130,18 +126,18 @@ impl RunKind {
         matches!(self, Self::Lesson(script) if script.scenario.lesson.story.is_made)
     }
 
-    fn of_plan(plan: &Plan, run: &dyn Run, texts: Option<Lesson>) -> RunKind {
+    fn of_plan(plan: &Plan, run: &dyn Run, texts: Option<Lesson>, origin: &OriginKind) -> RunKind {
         if run.program().is_some_and(|program| program.recorded_until_us.is_some()) {
             return RunKind::Recording;
         }
-        let Some(origin) = free_play::of_plan(plan) else { return RunKind::Custom(None) };
-        // An origin without a script matches every plan without requests, even one with a schedule of faults.
-        let has_own_schedule = !plan.is_playground() && origin.plan.faults != plan.faults;
+        let Some(start) = origin.built_in_start(plan) else { return RunKind::Custom(None) };
+        // Free play without a script matches every plan without requests, even one with a schedule of faults.
+        let has_own_schedule = !plan.is_playground() && start.plan.faults != plan.faults;
         // The playground of programs is that of files. Free play with code has the workbench instead.
         let has_code = run.program().is_some_and(|program| program.file.is_none());
         match playground_of(&plan.system).setup {
-            Some(setup) if !has_own_schedule && !has_code => RunKind::playground(plan, setup, origin, texts),
-            _ => RunKind::Custom(Some(Box::new(origin))),
+            Some(setup) if !has_own_schedule && !has_code => RunKind::playground(setup, start, texts),
+            _ => RunKind::Custom(Some(Box::new(start))),
         }
     }
 
@@ -182,19 +178,13 @@ impl RunKind {
     }
 
     /// The scenario or built-in plan from which the reader began.
-    pub(crate) fn origin(&self) -> Option<&Compiled> {
+    pub(crate) fn start(&self) -> Option<&Compiled> {
         match self {
-            Self::Custom(origin) => origin.as_deref(),
-            Self::Playground(playground) => Some(&playground.origin),
+            Self::Custom(start) => start.as_deref(),
+            Self::Playground(playground) => Some(&playground.start),
             _ => self.scenario(),
         }
     }
-}
-
-/// Whether a scenario is a playground to which no author has added a task.
-fn is_only_playground(Compiled { plan, lesson }: &Compiled) -> bool {
-    let has_goal = lesson.goal != Predicate::Time { at_us: lesson.end_us };
-    plan.is_playground() && lesson.steps.is_empty() && lesson.challenge.is_none() && lesson.exercise.is_none() && !has_goal
 }
 
 impl OpenRun {
@@ -209,8 +199,7 @@ impl OpenRun {
 
     /// The famous failure that the current branch shows.
     pub(crate) fn famous_failure(&self) -> Option<&PlayedFamousFailure> {
-        let RunKind::Playground(playground) = &self.kind else { return None };
-        playground.famous_failure.as_ref().filter(|famous_failure| famous_failure.actions == self.interventions)
+        self.opened_famous_failure().filter(|famous_failure| famous_failure.actions == self.interventions)
     }
 
     /// That famous failure, if the cursor is at its last frame.
@@ -244,7 +233,7 @@ impl OpenRun {
         if self.kind.scenario().is_some() {
             return None;
         }
-        let Compiled { plan, lesson } = self.kind.origin()?;
+        let Compiled { plan, lesson } = self.kind.start()?;
         // Other settings may rule out the script.
         if plan.faults.iter().any(|planned| self.session.run().accepts(&planned.action).is_err()) {
             return None;

@@ -20,7 +20,7 @@ use crate::program::VERSION_MAX;
 use kind::RunKind;
 use netsplit_base::{NodeId, RunSide};
 use netsplit_drawing::layout::ViewOptions;
-use netsplit_scenario::{Compiled, Lesson};
+use netsplit_scenario::{Compiled, Lesson, OriginKind};
 use netsplit_share::Origin;
 use netsplit_shared_views::rows::RowContext;
 use netsplit_sim::plan::{Intervention, Plan};
@@ -58,7 +58,9 @@ pub struct OpenRun {
     opened_link: Option<OpenedLink>,
     /// The version of the engine that the opened link or file names.
     original_engine: Option<String>,
+    /// The famous failure or shown solution that the opened link or plan names.
     origin: Option<Origin>,
+    origin_kind: OriginKind,
 }
 
 /// The conditions of a scenario's steps and goal. Use [`of_lesson`](crate::playback::Playback::of_lesson) to also supply its start
@@ -74,16 +76,16 @@ pub struct Goals {
 }
 
 impl OpenRun {
-    pub(crate) fn new(session: Session, lang: words::Lang, goals: Goals) -> OpenRun {
-        let kind = RunKind::of(&session.plan(), session.run(), None);
-        OpenRun::of_kind(kind, session, lang, goals)
+    pub(crate) fn new(session: Session, lang: words::Lang, goals: Goals, origin: OriginKind) -> OpenRun {
+        let kind = RunKind::of(&session.plan(), session.run(), None, &origin);
+        OpenRun::of_kind(kind, origin, session, lang, goals)
     }
 
-    pub(crate) fn of_lesson(session: Session, lang: words::Lang, scenario: Compiled) -> OpenRun {
+    pub(crate) fn of_lesson(session: Session, lang: words::Lang, scenario: Compiled, origin: OriginKind) -> OpenRun {
         let plan = session.plan();
         let goals = Goals { plays_on: scenario.clone().lesson_of(&plan).plays_on, ..Goals::default() };
-        let kind = RunKind::of(&plan, session.run(), Some(scenario.clone()));
-        let mut run = OpenRun::of_kind(kind, session, lang, goals);
+        let kind = RunKind::of(&plan, session.run(), Some(scenario.clone()), &origin);
+        let mut run = OpenRun::of_kind(kind, origin, session, lang, goals);
         if run.kind.scenario().is_some() {
             run.session.set_steps(scenario.steps_of(&plan));
             run.guess_presses_of_steps(&scenario.lesson);
@@ -91,7 +93,7 @@ impl OpenRun {
         run
     }
 
-    fn of_kind(kind: RunKind, mut session: Session, lang: words::Lang, goals: Goals) -> OpenRun {
+    fn of_kind(kind: RunKind, origin_kind: OriginKind, mut session: Session, lang: words::Lang, goals: Goals) -> OpenRun {
         session.set_steps(Steps::watching(goals.steps, goals.goal));
         session.play_on(goals.plays_on);
         session.record_service(kind.has_status_card());
@@ -110,6 +112,7 @@ impl OpenRun {
             opened_link: None,
             original_engine: None,
             origin: None,
+            origin_kind,
         }
     }
 

@@ -1,11 +1,10 @@
 //! The famous failure or shown solution that the run came from, and the runs that a famous failure and *Start over* open.
 
 use super::OpenRun;
-use super::kind::RunKind;
 use crate::playground::OpenPlayground;
 use netsplit_json::to_json;
-use netsplit_scenario::famous_failure::{FamousFailureRun, famous_failures, run_famous_failure};
-use netsplit_scenario::{free_play, library};
+use netsplit_scenario::famous_failure::{FamousFailureRun, PlayedFamousFailure, famous_failures, run_famous_failure};
+use netsplit_scenario::{OriginKind, free_play, library};
 use netsplit_share::{Origin, SavedRun};
 use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::Plan;
@@ -37,16 +36,15 @@ impl FamousFailurePhase {
 }
 
 impl OpenRun {
-    /// A link of an earlier version names no famous failure, but may have a famous failure's plan.
+    /// The part of the run's origin that a changed plan keeps.
     pub fn origin(&self) -> Option<Origin> {
-        let recognized =
-            || Some(Origin { famous_failure: Some(self.opened_famous_failure()?.id().to_owned()), ..Origin::default() });
-        self.origin.clone().or_else(recognized)
+        let opened = || Some(Origin { famous_failure: Some(self.opened_famous_failure()?.id().to_owned()), ..Origin::default() });
+        self.origin.clone().or_else(opened)
     }
 
     /// Notes the origin that the opened link or plan names.
     pub fn set_origin(&mut self, origin: Option<Origin>) {
-        self.origin = origin;
+        self.origin = origin.and_then(Origin::inherited);
     }
 
     /// The playground's plan without the reader's actions, and without a famous failure's settings and broken rules.
@@ -62,7 +60,7 @@ impl OpenRun {
         let lang = self.lang();
         let no_playground = || Problem::new(lang, "no-playground", "", &[]);
         let own = self.own_plan().ok_or_else(no_playground)?;
-        let file = library::find(&format!("{}/play", own.system)).ok_or_else(no_playground)?;
+        let file = library::find(&free_play::playground_id(&own.system)).ok_or_else(no_playground)?;
         let Some(famous_failure) = famous_failures(file).iter().find(|famous_failure| famous_failure.id == id) else {
             let ids = Vec::from_iter(famous_failures(file).iter().map(|famous_failure| famous_failure.id.as_str()));
             return Err(Problem::new(lang, "bad-choice", "id", &[("choices", &ids.join(", "))]));
@@ -71,7 +69,7 @@ impl OpenRun {
             .map_err(|wrong| Problem::new(lang, "no-famous-failure", "id", &[("why", &wrong.message)]))?;
         let is_built_in = free_play::playground(&own.system).is_some_and(|built_in| built_in.plan == own);
         let before = if is_built_in { None } else { Some(to_json(&SavedRun::new(own))) };
-        Ok((run, Origin { famous_failure: Some(id.to_owned()), before, is_solution: false }))
+        Ok((run, Origin { famous_failure: Some(id.to_owned()), before, ..Origin::default() }))
     }
 
     /// Whether the reader has added nothing to a famous failure.
@@ -79,9 +77,20 @@ impl OpenRun {
         self.famous_failure().is_some() && self.session.branch_ids().len() == 1
     }
 
-    fn opened_famous_failure(&self) -> Option<&netsplit_scenario::famous_failure::PlayedFamousFailure> {
-        let RunKind::Playground(playground) = &self.kind else { return None };
-        playground.famous_failure.as_ref()
+    /// The famous failure with which the run opened. The reader may have left it since.
+    pub(crate) fn opened_famous_failure(&self) -> Option<&PlayedFamousFailure> {
+        let OriginKind::FamousFailure(famous_failure) = &self.origin_kind else { return None };
+        Some(famous_failure)
+    }
+}
+
+/// The origin that a link to the run states, so that its reader need not guess.
+pub fn origin_for_link(run: &OpenRun) -> Option<Origin> {
+    let inherited = run.origin();
+    match &run.origin_kind {
+        OriginKind::Fix => Some(Origin { is_fix: true, ..inherited.unwrap_or_default() }),
+        OriginKind::FreePlay(free_play) => Some(Origin { free_play: Some(free_play.edition), ..inherited.unwrap_or_default() }),
+        OriginKind::FamousFailure(_) | OriginKind::Plain => inherited,
     }
 }
 

@@ -21,13 +21,14 @@ impl OpenRun {
         }
         let opened = Session::open(self.session.plan(), Config::default(), toolkit::open);
         let session = opened.map_err(|error| Problem::of_plan(lang, error))?;
+        let origin = self.origin_kind.clone();
         let mut replica = match (&self.kind, self.kind.scenario()) {
             (RunKind::Playground(run), _) => {
                 let kind = RunKind::Playground(run.clone());
-                OpenRun::of_kind(kind, session, lang, Goals::default())
+                OpenRun::of_kind(kind, origin, session, lang, Goals::default())
             }
-            (_, Some(scenario)) => OpenRun::of_lesson(session, lang, scenario.clone()),
-            (_, None) => OpenRun::new(session, lang, Goals::default()),
+            (_, Some(scenario)) => OpenRun::of_lesson(session, lang, scenario.clone(), origin),
+            (_, None) => OpenRun::new(session, lang, Goals::default(), origin),
         };
         replica.answers = self.answers;
         replica.set_focus(self.focus());
@@ -61,7 +62,7 @@ impl OpenRun {
         };
         let mut start = Moment { at_us, executed: u32::MAX };
         let mut own = &self.interventions[..];
-        if let (Some(stop), Some(walkthrough)) = (plan.taken_over_at(), self.kind.origin())
+        if let (Some(stop), Some(walkthrough)) = (plan.taken_over_at(), self.kind.start())
             && self.kind.is_taken_over()
         {
             let route = walkthrough.route();
@@ -77,7 +78,7 @@ impl OpenRun {
         let model = match self.opened_lesson() {
             Some(_) if self.kind.is_taken_over() => free_play::playground(system),
             Some(lesson) => return lesson.pace_us_per_ms as f64,
-            None => self.kind.origin().cloned().or_else(|| library::template(system)),
+            None => self.kind.start().cloned().or_else(|| library::template(system)),
         };
         model.map_or(PLAIN_SPEED, |model| model.lesson.pace_us_per_ms as f64)
     }

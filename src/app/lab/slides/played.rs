@@ -96,7 +96,7 @@ fn first_view(open: &OpenRun, famous_failure: Option<&FamousFailureRun>) -> Stri
     if let Some(famous_failure) = famous_failure {
         return famous_failure.view.clone();
     }
-    let lesson = open.opened_lesson().or(open.run_kind().origin().map(|origin| &origin.lesson));
+    let lesson = open.opened_lesson().or(open.run_kind().start().map(|origin| &origin.lesson));
     match lesson {
         Some(lesson) if SystemGuide::of(open).views().contains(&lesson.view.as_str()) => lesson.view.clone(),
         _ => "cluster".to_owned(),
@@ -186,7 +186,7 @@ impl Played {
             changes.retain(|change| change.rule);
             let plan = self.replica.session().plan();
             for (control, row) in run.setup.controls.iter().zip(playground.controls) {
-                if control.id != TRAFFIC.id && control.value(&plan) != control.value(&run.origin.plan) {
+                if control.id != TRAFFIC.id && control.value(&plan) != control.value(&run.start.plan) {
                     texts.push(format!("{} = {}", row.label, row.value));
                 }
             }

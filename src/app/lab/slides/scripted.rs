@@ -5,7 +5,7 @@ use crate::run::{OpenRun, Spent};
 use crate::stage::Stage;
 use crate::stage::callouts::Callouts;
 use netsplit_drawing::layout::ViewOptions;
-use netsplit_scenario::{Compiled, Lesson};
+use netsplit_scenario::{Compiled, Lesson, OriginKind};
 use netsplit_shared_views::problem::Problem;
 use netsplit_shared_views::rows::lesson_text;
 use netsplit_sim::plan::{Intervention, Moment, Plan};
@@ -59,7 +59,7 @@ impl Performance {
         }
         let actions = std::mem::take(&mut plan.interventions);
         let session = Session::open(plan, Config::default(), toolkit::open).map_err(|error| Problem::of_plan(lang, error))?;
-        let mut own = OpenRun::of_lesson(session, lang, scenario.clone());
+        let mut own = OpenRun::of_lesson(session, lang, scenario.clone(), OriginKind::of_script(scenario));
         own.set_answers(open.answers());
         Ok(Performance { open: own, actions, taken: 0 })
     }

@@ -6,7 +6,7 @@ use netsplit_drawing::layout::ViewOptions;
 use netsplit_scenario::lesson::Lesson;
 use netsplit_scenario::schema::Action;
 use netsplit_scenario::verify::ending_within;
-use netsplit_scenario::{Compiled, library};
+use netsplit_scenario::{Compiled, OriginKind, library};
 use netsplit_toolkit::past::FindIdle;
 use netsplit_toolkit::{Axis, entry, is_close_up};
 
@@ -121,7 +121,7 @@ impl<'a> LessonAxis<'a> {
     fn idle_at_ending_us(&self, run: &Compiled, find: FindIdle) -> Option<(u64, u64)> {
         let script_us = self.script_length_us()?;
         let session = run.performed_within(&run.plan, usize::MAX, EVENTS_MAX).ok()?;
-        let ended = OpenRun::of_lesson(session, self.stage.run.lang(), run.clone());
+        let ended = OpenRun::of_lesson(session, self.stage.run.lang(), run.clone(), OriginKind::of_script(run));
         ended.run_kind().script()?.length_us.get_or_init(|| Some(script_us));
         let (from_us, to_us) = LessonAxis::of(&Stage::paused(&ended)).scripted_span(0, LANES_LEAD_PERCENT)?;
         let options = ViewOptions { span: Some((from_us as f64, to_us as f64)), ..ViewOptions::default() };

@@ -113,7 +113,7 @@ pub fn run_famous_failure(
 }
 
 /// The time at which each famous failure of a playground takes its first step.
-pub fn first_step_us(playground: &Lesson) -> u64 {
+fn first_step_us(playground: &Lesson) -> u64 {
     playground.start_us.saturating_add(LEAD_IN_MS.saturating_mul(playground.pace_us_per_ms))
 }
 

@@ -1,9 +1,8 @@
-//! A famous failure as the lab plays it. It is recognized by its plan, so that a link or a slide has its ending too.
+//! A famous failure as the lab plays it: its actions, its last frame and its callout.
 
 use super::{FamousFailureRun, compiled, famous_failures, first_step_us, run_famous_failure, translated};
-use crate::Lesson;
-use crate::library;
 use crate::schema::{FamousFailure, Remedy, Scenario};
+use crate::{free_play, library};
 use netsplit_sim::plan::{Intervention, Plan};
 use netsplit_words::Lang;
 
@@ -18,13 +17,24 @@ pub struct PlayedFamousFailure {
 }
 
 impl PlayedFamousFailure {
-    /// The famous failure of this built-in playground that has exactly this plan.
-    pub fn of(origin: &Lesson, plan: &Plan) -> Option<PlayedFamousFailure> {
-        if plan.interventions.first()?.at.at_us != first_step_us(origin) {
+    /// The famous failure with this id, with or without its remedy; `None` if the plan has been changed since.
+    pub fn named(id: &str, plan: &Plan) -> Option<PlayedFamousFailure> {
+        let playground = library::find(&free_play::playground_id(&plan.system))?;
+        let named = famous_failures(playground).iter().find(|famous_failure| famous_failure.id == id)?;
+        Self::among(playground, std::slice::from_ref(named), plan)
+    }
+
+    /// The one of these famous failures that has exactly this plan.
+    pub(crate) fn among(
+        playground: &'static Scenario,
+        candidates: &'static [FamousFailure],
+        plan: &Plan,
+    ) -> Option<PlayedFamousFailure> {
+        let first_action_us = plan.interventions.first()?.at.at_us;
+        if first_action_us != first_step_us(&free_play::playground(&plan.system)?.lesson) {
             return None;
         }
-        let playground = library::find(&origin.id)?;
-        for famous_failure in famous_failures(playground) {
+        for famous_failure in candidates {
             let played = Self::matching(playground, famous_failure, None, plan);
             let played =
                 played.or_else(|| Self::matching(playground, famous_failure, Some(famous_failure.remedy.as_ref()?), plan));

@@ -6,7 +6,7 @@
 //! |---|---|
 //! | 1 | the format's version: 3 |
 //! | 3 | the length of the link's text in characters, little endian; 0 if unknown. The text encoder fills it in, so that a reader can tell how much of a link is missing |
-//! | the rest | a [saved run](super::saved) as JSON with one more field, `link`: the scenario's id, the branch's name, the cursor, its fingerprint, the [`Marks`] before it, and any [moves](LinkedMove). A lesson that is not built in follows as `lesson`, in TOML, and the version of the engine that ran its code as `engine`. Common phrases are replaced by codes |
+//! | the rest | a [saved run](super::saved) as JSON with one more field, `link`: the scenario's id, the branch's name, the cursor, its fingerprint, the [`Marks`] before it, and any [moves](LinkedMove). A lesson that is not built in follows as `lesson`, in TOML, the version of the engine that ran its code as `engine`, and its [`Origin`] as `origin`. Common phrases are replaced by codes |
 //!
 //! The text is `#v1.` and base64url(deflate-raw(packed)). That `1` is the version of the text encoding, which all formats share. The
 //! page encodes it in `www/app/address/link.ts`, the command line in [`link_text`](super::link_text).
