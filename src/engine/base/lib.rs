@@ -19,16 +19,18 @@ pub mod random;
 pub mod renaming;
 pub mod sorted;
 pub mod time;
+mod variant;
 pub mod visits;
 
 pub use chunked::Chunked;
 pub use encode::{Encode, Encoder, Fingerprint, RunHash, digest};
 pub use ids::{EventId, NoSuchId, NodeId, OpId, Place, WriteId};
-pub use note::{ArgType, Fill, Level, Milestone, NodesArg, Note, NoteKind, OrderBreak};
+pub use note::{ArgType, Fill, Level, Milestone, NodesArg, Note, NoteKind, OrderBreak, Side};
 pub use pair::RunSide;
 pub use sorted::NodeMap;
 pub use sorted::Sorted;
 pub use time::LocalTime;
+pub use variant::Variant;
 
 /// Whether the crates check their own invariants. It replaces `debug_assertions`, which the profile `test` turns off.
 pub const SELF_CHECKS: bool = cfg!(self_checks);

@@ -4,6 +4,8 @@
 //! page, the screen reader and the command line, in every language.
 
 use super::NodeId;
+use super::names::is_same;
+use super::variant::Variant;
 
 /// The level of detail at which a note is shown. Each level includes those before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
@@ -27,6 +29,8 @@ pub enum ArgType {
     Nodes,
     /// A plain number: a term, an index, a count.
     Int,
+    /// A plain number that is also the epoch of the note's [role](NoteKind::role), and gives that role its hue.
+    Epoch,
     /// A duration in microseconds.
     DurationUs,
     /// A moment of virtual time in microseconds.
@@ -39,6 +43,8 @@ pub enum ArgType {
     Timer,
     /// A signed number, as the bits of an i64.
     Signed,
+    /// A signed duration in microseconds, as the bits of an i64. It is shown with its sign and all its digits.
+    OffsetUs,
     /// A ratio in parts per million, shown in per cent.
     Ppm,
 }
@@ -74,6 +80,17 @@ pub enum OrderBreak {
     NewProcess,
 }
 
+/// The nodes at which a note can occur.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Side {
+    /// Only clients.
+    Client,
+    /// Only servers.
+    Server,
+    /// Clients and servers.
+    Both,
+}
+
 /// The kind of a note: its key in the catalog of sentences and the meaning of its arguments.
 #[derive(Debug)]
 pub struct NoteKind {
@@ -85,8 +102,12 @@ pub struct NoteKind {
     pub rule: Option<&'static str>,
     /// Names and types of the arguments, in order; at most [`Note::MAX_ARGS`].
     pub args: &'static [(&'static str, ArgType)],
-    /// The role that the node has from this note on, as its lane shows it: letter and fill.
-    pub role: Option<(char, Fill)>,
+    /// The other forms of its sentence. The first one that fits the arguments replaces the usual sentence.
+    pub variants: &'static [Variant],
+    /// The nodes at which it can occur.
+    pub side: Side,
+    /// The role that the node has from this note on, as its lane shows it: an ASCII letter and a fill.
+    pub role: Option<(u8, Fill)>,
     /// The mark that it leaves on the time bar.
     pub mark: Option<Milestone>,
     /// A key moment: the caption prefers it to other story events.
@@ -97,40 +118,110 @@ pub struct NoteKind {
     pub order: Option<OrderBreak>,
 }
 
+// The download has about a thousand kinds.
+#[cfg(target_pointer_width = "32")]
+const _: () = assert!(size_of::<NoteKind>() <= 40);
+
 impl NoteKind {
-    /// A kind without role, mark or weight, and of no election.
+    /// A kind that can occur at any node, without variants, role, mark or weight, and of no election.
     pub const fn new(
         key: &'static str,
         level: Level,
         rule: Option<&'static str>,
         args: &'static [(&'static str, ArgType)],
     ) -> NoteKind {
-        NoteKind { key, level, rule, args, role: None, mark: None, is_major: false, elects: false, order: None }
+        NoteKind {
+            key,
+            level,
+            rule,
+            args,
+            variants: &[],
+            side: Side::Both,
+            role: None,
+            mark: None,
+            is_major: false,
+            elects: false,
+            order: None,
+        }
     }
+
+    /// The same kind on another side.
+    pub const fn on(self, side: Side) -> NoteKind {
+        NoteKind { side, ..self }
+    }
+
+    /// The same kind. In a static, a variant that names an unknown argument is a compile error.
+    pub const fn checked(self) -> NoteKind {
+        let mut index = 0;
+        while index < self.variants.len() {
+            self.variants[index].check(&self);
+            index += 1;
+        }
+        self
+    }
+
+    /// The position of the argument with this name.
+    pub const fn position_of(&self, name: &str) -> Option<usize> {
+        let mut position = 0;
+        while position < self.args.len() {
+            if is_same(self.args[position].0, name) {
+                return Some(position);
+            }
+            position += 1;
+        }
+        None
+    }
+}
+
+/// The name of a rule, which is a method of the `Rules` in scope. `rule!(may_set)` is `"may_set"`, and does not compile without that
+/// method. A generic method needs a type, as in `rule!(choose::<u64>)`. A name in quotes is not checked.
+#[macro_export]
+macro_rules! rule {
+    ($name:ident $(::<$type:ty>)?) => {{
+        let _ = Rules::$name $(::<$type>)?;
+        stringify!($name)
+    }};
+    ($name:literal) => {
+        $name
+    };
 }
 
 /// Declares kinds of notes, each a static of its name, and `ALL`, the list of them:
 ///
 /// `/// Stores a key.`
-/// `STORES = "lock.stores", Protocol, Some("may_set"), ["client": Node, "key": Key];`
+/// `STORES = "lock.stores", Protocol, Some(may_set), ["client": Node, "key": Key];`
 ///
-/// Without a level and a rule, as in verdicts, the level is [`Level::Story`] and no rule decided. Other fields of the kind follow in
-/// braces: `{ mark: Some(Milestone::Commit) }`.
+/// The rule is written as for [`rule!`]. Without a level and a rule, as in verdicts, the level is [`Level::Story`] and no rule
+/// decided. Other fields of the kind follow in braces: `{ mark: Some(Milestone::Commit) }`.
+///
+/// A first line such as `side: Side::Server;` gives the side of all kinds that name none. Without it, they can occur at any node.
 #[macro_export]
 macro_rules! note_kinds {
-    ($($(#[doc = $doc:literal])+ $name:ident = $key:literal, $($level:ident, $rule:expr,)? [$($arg:literal: $type:ident),*] $({ $($field:ident: $value:expr),* })?;)*) => {
+    (
+        side: $side:expr;
+        $(
+            $(#[doc = $doc:literal])+
+            $name:ident = $key:literal,
+            $($level:ident, $option:ident $(($($rule:tt)+))?,)?
+            [$($arg:literal: $type:ident),*]
+            $({ $($field:ident: $value:expr),* })?;
+        )*
+    ) => {
         $($(#[doc = $doc])+ pub static $name: $crate::NoteKind = $crate::NoteKind {
             $($($field: $value,)*)?
             ..$crate::NoteKind::new(
                 $key,
                 $crate::note_kinds!(@or $crate::Level::Story $(, $crate::Level::$level)?),
-                $crate::note_kinds!(@or None $(, $rule)?),
+                $crate::note_kinds!(@or None $(, $option $(($crate::rule!($($rule)+)))?)?),
                 &[$(($arg, $crate::ArgType::$type)),*],
             )
-        };)*
+            .on($side)
+        }
+        .checked();)*
         /// All of them, in this order.
         pub static ALL: &[&$crate::NoteKind] = &[$(&$name),*];
     };
+    ($(# $($kinds:tt)+)?) => { $crate::note_kinds! { side: $crate::Side::Both; $(# $($kinds)+)? } };
     (@or $default:expr) => { $default };
     (@or $default:expr, $given:expr) => { $given };
 }
@@ -157,6 +248,11 @@ impl Note {
         let mut all = [0; Note::MAX_ARGS];
         all[..K].copy_from_slice(&args);
         Note { kind, args: all }
+    }
+
+    /// The argument with this name.
+    pub fn arg(&self, name: &str) -> Option<u64> {
+        self.args.get(self.kind.position_of(name)?).copied()
     }
 }
 

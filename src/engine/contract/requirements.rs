@@ -1,7 +1,9 @@
 //! The conditions under which a system's settings, broken rules and faults take effect. The lab tells the user when one is not met.
 
 use super::inspect::SystemInfo;
+use super::settings::SettingOf;
 use netsplit_base::NodeId;
+use netsplit_base::names::is_same;
 use netsplit_node::{Message, kind_number};
 use netsplit_sim::plan::{Cluster, Operation, Plan};
 
@@ -67,6 +69,21 @@ impl PartialEq for Fact {
 }
 
 impl Eq for Fact {}
+
+impl Condition {
+    /// Panics if it names a setting that the table lacks. In a constant, that is a compile error.
+    pub const fn check<Config>(&self, settings: &[SettingOf<Config>]) {
+        let (Condition::Is(name, _) | Condition::Above(name, _) | Condition::BelowServers(name)) = *self else { return };
+        let mut index = 0;
+        while index < settings.len() {
+            if is_same(settings[index].name, name) {
+                return;
+            }
+            index += 1;
+        }
+        panic!("the system has no setting of this name")
+    }
+}
 
 impl Subject {
     /// [`Subject::Messages`] with kinds of `M`. In a constant, a name that `M` lacks is a compile error.

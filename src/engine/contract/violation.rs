@@ -59,6 +59,30 @@ pub struct Property {
     pub holds: &'static NoteKind,
     /// The sentence shown when events were not checked; its argument is their number.
     pub unknown: &'static NoteKind,
+    /// The events that its check judges; `None` if it judges every run.
+    pub judged: Option<Judged>,
+}
+
+/// The events that a check judges. In a run without any of them, it passes for the wrong reason.
+#[derive(Clone, Copy, Debug)]
+pub enum Judged {
+    /// The events with one of these notes.
+    Notes(&'static [&'static NoteKind]),
+    /// The clients' requests.
+    Requests,
+    /// The messages that reach a client.
+    Replies,
+}
+
+impl Judged {
+    /// The keys of these events.
+    pub fn keys(self) -> Vec<&'static str> {
+        match self {
+            Judged::Notes(kinds) => kinds.iter().map(|kind| kind.key).collect(),
+            Judged::Requests => vec!["world.invoked"],
+            Judged::Replies => vec!["world.delivered"],
+        }
+    }
 }
 
 impl Property {
@@ -131,11 +155,11 @@ pub const fn unchecked(key: &'static str) -> NoteKind {
 }
 
 /// Declares a system's properties. Give the system's name, then one line per property: its name in code, its id, the note kind
-/// (in the sibling module `notes`) for a passing check, and a name for the note kind for unchecked events. Generates the enum
-/// `PropertyId`, the ids `PROPERTIES`, their `TABLE`, and `Violations`.
+/// (in the sibling module `notes`) for a passing check, and a name for the note kind for unchecked events. A line may end with
+/// the [`Judged`] events. Generates the enum `PropertyId`, the ids `PROPERTIES`, their `TABLE`, `judged_by` and `Violations`.
 #[macro_export]
 macro_rules! properties {
-    ($system:literal; $($property:ident, $id:literal, $holds:ident, $unknown:ident;)*) => {
+    ($system:literal; $($property:ident, $id:literal, $holds:ident, $unknown:ident $(, $judged:expr)?;)*) => {
         /// The properties, by number.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         enum PropertyId { $($property),* }
@@ -146,7 +170,7 @@ macro_rules! properties {
             }
         }
 
-        $crate::violation::property_table! { $system; $($id, $holds, $unknown;)* }
+        $crate::violation::property_table! { $system; $($id, $holds, $unknown $(, $judged)?;)* }
 
         /// The violations of this system's properties.
         type Violations = $crate::violation::Violations<PropertyId, { PROPERTIES.len() }>;
@@ -154,15 +178,26 @@ macro_rules! properties {
 }
 pub use properties;
 
-/// The part of [`properties`] for systems whose checkers keep a [`FirstViolation`] each: only the ids `PROPERTIES` and their `TABLE`.
+/// The part of [`properties`] for systems whose checkers keep a [`FirstViolation`] each: `PROPERTIES`, `TABLE` and `judged_by`.
 #[macro_export]
 macro_rules! property_table {
-    ($system:literal; $($id:literal, $holds:ident, $unknown:ident;)*) => {
+    ($system:literal; $($id:literal, $holds:ident, $unknown:ident $(, $judged:expr)?;)*) => {
         /// The ids of the properties, in display order.
         pub const PROPERTIES: &[&str] = &[$($id),*];
         static TABLE: [$crate::violation::Property; PROPERTIES.len()] = [$(
-            $crate::violation::Property { id: $id, holds: &notes::$holds, unknown: &unchecked::$unknown }
+            $crate::violation::Property {
+                id: $id,
+                holds: &notes::$holds,
+                unknown: &unchecked::$unknown,
+                judged: $crate::violation::property_table!(@judged $($judged)?),
+            }
         ),*];
+
+        /// The events that the check of one of these properties judges, if its line names them.
+        #[allow(dead_code)] // A system need not name any.
+        pub fn judged_by(property: &str) -> Option<$crate::violation::Judged> {
+            TABLE.iter().find(|known| known.id == property)?.judged
+        }
 
         mod unchecked {
             $(
@@ -172,6 +207,8 @@ macro_rules! property_table {
             )*
         }
     };
+    (@judged) => { None };
+    (@judged $judged:expr) => { Some($judged) };
 }
 pub use property_table;
 

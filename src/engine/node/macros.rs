@@ -79,20 +79,12 @@ macro_rules! kind_enum {
 pub const fn kind_number(kinds: &[super::MessageKind], name: &str) -> u8 {
     let mut number = 0;
     while number < kinds.len() {
-        if is_same(kinds[number].name.as_bytes(), name.as_bytes()) {
+        if netsplit_base::names::is_same(kinds[number].name, name) {
             return number as u8;
         }
         number += 1;
     }
     panic!("the system has no message kind of this name")
-}
-
-const fn is_same(left: &[u8], right: &[u8]) -> bool {
-    match (left, right) {
-        ([], []) => true,
-        ([left, left_rest @ ..], [right, right_rest @ ..]) => *left == *right && is_same(left_rest, right_rest),
-        _ => false,
-    }
 }
 
 /// Declares an enum of timers, each with the name that the lab shows, and implements [`TimerName`](crate::TimerName).

@@ -1,5 +1,7 @@
 //! Broken rules (mutants): how a core declares them, and the set of active ones.
 
+pub use netsplit_base::rule;
+
 /// The catalog description of a mutant `M`.
 #[derive(Debug)]
 pub struct MutantInfo<M: 'static> {
@@ -18,9 +20,11 @@ pub struct MutantInfo<M: 'static> {
 /// Declares a core's mutants: the enum `Mutant`, their table `MUTANTS`, and `Rules`, the set of active ones. The core implements its
 /// rules as methods of `Rules`. Each row is a mutant: its name in code, its id, the rule that it replaces, the property that it
 /// violates first, and its description. There can be 64 rows. Attributes before the first row apply to `Rules`.
+///
+/// The rule is written as for [`rule!`], so the compiler checks a name without quotes.
 #[macro_export]
 macro_rules! mutants {
-    ($(#[$attribute:meta])* $($mutant:ident, $id:literal, $rule:literal, $property:expr, $instead:literal;)*) => {
+    ($(#[$attribute:meta])* $($mutant:ident, $id:literal, $rule:tt $(::<$type:ty>)?, $property:expr, $instead:literal;)*) => {
         /// A broken version of one rule.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         #[repr(u8)]
@@ -29,7 +33,11 @@ macro_rules! mutants {
         /// All mutants, in the order of [`Mutant`].
         pub static MUTANTS: &[$crate::mutants::MutantInfo<Mutant>] = &[$(
             $crate::mutants::MutantInfo {
-                mutant: Mutant::$mutant, id: $id, rule: $rule, falls: $property, instead: $instead,
+                mutant: Mutant::$mutant,
+                id: $id,
+                rule: $crate::mutants::rule!($rule $(::<$type>)?),
+                falls: $property,
+                instead: $instead,
             },
         )*];
         const _: () = assert!(MUTANTS.len() <= u64::BITS as usize);

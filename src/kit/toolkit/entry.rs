@@ -3,9 +3,9 @@
 use crate::board::BoardSpec;
 use crate::controls::{Board, CommandGroup, Fault, Mode, Overlay, Prefill};
 use crate::diagram::DrawCluster;
-use crate::event_kinds::EventKinds;
 use crate::given::Question;
 use crate::key_events::KeyEventKind;
+use crate::note_needs::NoteNeed;
 use crate::past::Past;
 use crate::playground::Setup;
 use crate::programs::ProgramFacts;
@@ -14,11 +14,12 @@ use crate::replicated::majorities::{LogEnd, Majorities};
 use crate::service::Service;
 use crate::topology::Topology;
 use crate::view::{Tab, View, ViewInput};
-use netsplit_base::{Level, NodeId, Note, NoteKind};
+use netsplit_base::{Level, NodeId, Note, NoteKind, Side};
 use netsplit_contract::corrections::Correction;
 use netsplit_contract::inspect::{NodeView, SystemInfo};
 use netsplit_contract::run::Run;
 use netsplit_contract::validate::OpenError;
+use netsplit_contract::violation::Judged;
 use netsplit_drawing::scene::Scene;
 use netsplit_sim::plan::{Action, Operation, Plan};
 use netsplit_sim::trace::Event;
@@ -65,8 +66,14 @@ pub struct Entry {
     pub design_notices: fn(&Plan, Lang) -> Vec<(String, String)>,
     /// The mode of a run, if the system's settings change its views or the page's words.
     pub mode: fn(&dyn Run) -> Option<&'static Mode>,
-    /// When and where its events can occur, and which of them each check judges.
-    pub event_kinds: &'static EventKinds,
+    /// The notes that occur only under certain settings or after certain actions.
+    pub note_needs: &'static [NoteNeed],
+    /// The nodes at which a note can occur. By default they are those that its kind declares.
+    pub side_of: fn(&NoteKind) -> Side,
+    /// The events that the check of a property judges; `None` if it judges every run.
+    pub judged_by: fn(&str) -> Option<Judged>,
+    /// The rules that set the size of a quorum, and that can be broken.
+    pub quorum_rules: &'static [&'static str],
     /// What the clients get at a time between the run's last event and its next one.
     pub service: fn(&dyn Run, u64) -> Option<Service>,
 
@@ -118,7 +125,10 @@ impl Entry {
             listed_choice: |_| None,
             design_notices: |_, _| Vec::new(),
             mode: |_| None,
-            event_kinds: &EventKinds::ANY,
+            note_needs: &[],
+            side_of: |kind| kind.side,
+            judged_by: |_| None,
+            quorum_rules: &[],
             service: |_, _| None,
             shelf: Category { id, broken_rules: true },
             teaching_order: u8::MAX,
@@ -256,12 +266,12 @@ pub struct Narration {
     pub request_words: fn(&Operation, Lang, &str) -> Option<String>,
     /// Its own account of a run's requests.
     pub summary: fn(&dyn Run, Lang) -> Option<Summary>,
-    /// The keys of the notes that report a failure whose reason is in the earlier notes of the same event.
-    pub failures: &'static [&'static str],
+    /// The notes that report a failure whose reason is in the earlier notes of the same event.
+    pub failures: &'static [&'static NoteKind],
     /// Whether a note with this key gets a line even if another note gives its step the main sentence.
     pub is_always_told: fn(&str) -> bool,
-    /// Whether a note with this key, on an action or a client's command, says that the node does not carry it out.
-    pub is_refusal: fn(&str) -> bool,
+    /// The notes that say, on an action or a client's command, that the node does not carry it out.
+    pub refusals: &'static [&'static NoteKind],
 }
 
 /// The key, level and sentence of a further note on an event.
@@ -277,7 +287,7 @@ impl Narration {
         summary: |_, _| None,
         failures: &[],
         is_always_told: |_| false,
-        is_refusal: |_| false,
+        refusals: &[],
     };
 }
 

@@ -79,8 +79,7 @@ impl KeyEventKind {
 impl Occurrence<'_> {
     /// The note's argument with this name.
     pub fn number(&self, name: &str) -> Option<u64> {
-        let index = self.note.kind.args.iter().position(|(known, _)| *known == name)?;
-        Some(self.note.args[index])
+        self.note.arg(name)
     }
 
     /// The same for an argument that is a node.

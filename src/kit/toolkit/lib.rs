@@ -11,13 +11,13 @@ pub mod controls;
 pub mod corrections;
 pub mod diagram;
 mod entry;
-pub mod event_kinds;
 pub mod fault_log;
 pub mod given;
 pub mod guest;
 pub mod key_events;
 pub mod lanes;
 pub mod no_effect;
+pub mod note_needs;
 pub mod partitions;
 pub mod past;
 pub mod playground;
@@ -33,8 +33,9 @@ pub mod view;
 
 pub use entry::{Category, DefaultValue, Entry, Narration, Number, Pictures, Playground, Summary, VALUE};
 pub use registry::{
-    caption_facts, design_notices, entries, entry, event_kinds, is_always_told, is_close_up, is_failure, is_left_out, is_refusal,
-    known_ids, linked, listed_choice, narration_of, pictures_of, playground_of, program_facts, question, service_at, topology_of,
+    caption_facts, design_notices, entries, entry, is_always_told, is_close_up, is_failure, is_left_out, is_refusal, judged_by,
+    known_ids, linked, listed_choice, narration_of, pictures_of, playground_of, program_facts, question, service_at, side_of,
+    topology_of,
 };
 pub use size::{sized, sized_by_name};
 pub use view::{Axis, Tab, View, ViewInput};

@@ -1,6 +1,6 @@
 //! The facts that the shared views and rows show about a run with a program. The registry's `program_facts` finds them.
 
-use netsplit_base::{EventId, NodeId, Note};
+use netsplit_base::{EventId, NodeId, Note, NoteKind};
 use netsplit_contract::verdict::Verdict;
 use netsplit_judge::Outcome;
 use netsplit_sim::trace::Event;
@@ -9,6 +9,9 @@ use std::rc::Rc;
 
 /// A run with a program, at its present.
 pub trait ProgramFacts {
+    /// The note that a server makes when its code shows a vote.
+    fn vote_note(&self) -> &'static NoteKind;
+
     /// The message with this id, whatever has happened to it.
     fn sent(&self, id: EventId) -> Option<&dyn SentMessage>;
 

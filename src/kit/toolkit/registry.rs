@@ -1,14 +1,14 @@
 //! The only way from the lab to a system's code and data. A small module of the page links only some systems.
 
-use super::event_kinds::EventKinds;
 use super::given::Question;
 use super::programs::ProgramFacts;
 use super::service::Service;
 use super::topology::Topology;
 use super::{Axis, Entry, Narration, Pictures, Playground};
 use netsplit_base::linked::{self, Linked};
-use netsplit_base::{Note, RunSide};
+use netsplit_base::{Note, NoteKind, RunSide, Side};
 use netsplit_contract::run::Run;
+use netsplit_contract::violation::Judged;
 use netsplit_sim::plan::Plan;
 use netsplit_sim::trace::Event;
 use netsplit_words::{CaptionFacts, Lang};
@@ -105,8 +105,14 @@ pub fn question(system: &str) -> Option<&'static Question> {
     (playground_of(system).question)()
 }
 
-pub fn event_kinds(system: &str) -> &'static EventKinds {
-    entry(system).map_or(&EventKinds::ANY, |entry| entry.event_kinds)
+/// The nodes at which a note can occur in a system.
+pub fn side_of(system: &str, kind: &NoteKind) -> Side {
+    entry(system).map_or(kind.side, |entry| (entry.side_of)(kind))
+}
+
+/// The events that the check of a system's property judges; `None` if it judges every run.
+pub fn judged_by(system: &str, property: &str) -> Option<Judged> {
+    (entry(system)?.judged_by)(property)
 }
 
 /// The groups of a single run's nodes, and which nodes talk.
@@ -139,11 +145,11 @@ pub fn is_always_told(key: &str) -> bool {
 }
 
 pub fn is_failure(key: &str) -> bool {
-    entries().any(|entry| entry.narration.failures.contains(&key))
+    entries().any(|entry| entry.narration.failures.iter().any(|kind| kind.key == key))
 }
 
 pub fn is_refusal(key: &str) -> bool {
-    entries().any(|entry| (entry.narration.is_refusal)(key))
+    entries().any(|entry| entry.narration.refusals.iter().any(|kind| kind.key == key))
 }
 
 pub fn is_close_up(view: &str) -> bool {

@@ -93,26 +93,15 @@ pub fn is_reworded(note: &Note, names: &Names) -> bool {
 }
 
 /// A note's key, or that of the first variant that fits and exists, such as `raft.accepts.one`.
+///
+/// After the variants that its kind declares, any note can have `own` if it names its own node, and `same` if it names a node twice.
 fn variant_key(lang: Lang, note: &Note, me: Option<NodeId>, names: &Names) -> String {
-    let arg = |wanted: &str| note.kind.args.iter().position(|(name, _)| *name == wanted).map(|i| note.args[i]);
     let nodes = || note.kind.args.iter().zip(note.args).filter(|((_, ty), _)| *ty == ArgType::Node).map(|(_, node)| node);
-    let variants = [
-        ("one", arg("first").is_some() && arg("first") == arg("last")),
-        ("fixed", arg("least").is_some() && arg("least") == arg("most")),
-        ("unfenced", arg("fence") == Some(0)),
-        ("joint", arg("voters").or_else(|| arg("needed")) == Some(0)),
-        ("some-vote", arg("voters").is_some_and(|voters| voters < u64::from(names.cluster.servers))),
-        ("broken", arg("broken") == Some(1)),
-        ("expired", arg("expired") == Some(1) || arg("left") == Some(0)),
-        ("busy", arg("busy") == Some(1)),
-        ("timeout", arg("silent") > Some(0)),
-        ("late", arg("refusals") == Some(0)),
-        ("corrects", arg("correction") > Some(0)),
-        ("forwarded", arg("executor").is_some() && arg("executor") != arg("region")),
-        ("own", me.is_some_and(|me| nodes().any(|node| node == u64::from(me.0)))),
-        ("same", nodes().enumerate().any(|(n, node)| nodes().take(n).any(|earlier| earlier == node))),
-    ];
-    let mut fitting = variants.into_iter().filter(|(_, fits)| *fits).map(|(variant, _)| format!("{}.{variant}", note.kind.key));
+    let names_own_node = me.is_some_and(|me| nodes().any(|node| node == u64::from(me.0)));
+    let names_node_twice = nodes().enumerate().any(|(n, node)| nodes().take(n).any(|earlier| earlier == node));
+    let declared = note.kind.variants.iter().map(|variant| (variant.name, variant.fits(note, names.cluster.servers)));
+    let variants = declared.chain([("own", names_own_node), ("same", names_node_twice)]);
+    let mut fitting = variants.filter(|(_, fits)| *fits).map(|(variant, _)| format!("{}.{variant}", note.kind.key));
     fitting.find(|key| text(lang, key).is_some()).unwrap_or_else(|| note.kind.key.to_owned())
 }
 

@@ -86,13 +86,8 @@ pub fn capital_unless_name(sentence: String, names: &Names) -> String {
     if is_name { sentence } else { capital(sentence) }
 }
 
-/// Like [`typed`], but a key that the judge states as a number gets its name, if it has one. A `correction` is a signed
-/// duration with all its digits, because exercises ask for it.
+/// Like [`typed`], but a key that the judge states as a number gets its name, if it has one.
 pub(super) fn argument(lang: Lang, name: &str, ty: ArgType, value: u64, names: &Names) -> Arg {
-    if name == "correction" && ty == ArgType::Signed {
-        let us = value.cast_signed();
-        return format!("{}{}", if us < 0 { '-' } else { '+' }, exact_time(lang, us.unsigned_abs())).into();
-    }
     match u32::try_from(value).ok().filter(|_| name == "key").and_then(key_names::name_of) {
         Some(key) => key.into(),
         None => typed(lang, ty, value, names),
@@ -102,7 +97,7 @@ pub(super) fn argument(lang: Lang, name: &str, ty: ArgType, value: u64, names: &
 /// Formats a note's argument according to its declared type.
 pub(crate) fn typed(lang: Lang, ty: ArgType, value: u64, names: &Names) -> Arg {
     match ty {
-        ArgType::Int => Arg::Number(value),
+        ArgType::Int | ArgType::Epoch => Arg::Number(value),
         ArgType::Node => node(lang, names.nodes, NodeId(value as u16)).into(),
         ArgType::Nodes => some_nodes(lang, &NodesArg::read(value, names.cluster.servers), names.nodes).into(),
         ArgType::DurationUs => duration(lang, value).into(),
@@ -111,8 +106,14 @@ pub(crate) fn typed(lang: Lang, ty: ArgType, value: u64, names: &Names) -> Arg {
         ArgType::Message => message_kind(lang, names, value as usize).into(),
         ArgType::Timer => super::timer(lang, names, value as usize).into(),
         ArgType::Signed => (value as i64).to_string().into(),
+        ArgType::OffsetUs => offset(lang, value.cast_signed()).into(),
         ArgType::Ppm => per_cent(lang, value).into(),
     }
+}
+
+/// A duration with its sign, and with all its digits because exercises ask for it.
+fn offset(lang: Lang, us: i64) -> String {
+    format!("{}{}", if us < 0 { '-' } else { '+' }, exact_time(lang, us.unsigned_abs()))
 }
 
 /// The name of a kind of message as pictures show it: the system's text, such as `pbft.message.NewView`, or else its name in the code.

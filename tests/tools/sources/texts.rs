@@ -70,11 +70,11 @@ fn typical(ty: ArgType) -> u64 {
     match ty {
         ArgType::Node => 2,
         ArgType::Nodes => 0b11100,
-        ArgType::Int => 12,
+        ArgType::Int | ArgType::Epoch => 12,
         ArgType::DurationUs => 214_000,
         ArgType::TimeUs => 1_204_000,
         ArgType::Key | ArgType::Message | ArgType::Timer => 0,
-        ArgType::Signed => (-3_i64) as u64,
+        ArgType::Signed | ArgType::OffsetUs => (-3_i64) as u64,
         ArgType::Ppm => 300_000,
     }
 }
@@ -337,6 +337,16 @@ fn every_kind_of_note_has_a_sentence_that_uses_its_own_arguments() {
         if let Some(last) = kind.args.iter().position(|(name, _)| *name == "last") {
             args[last] += 1;
             check_sentence(lang, kind.key, &sentence(lang, &Note { kind, args }, Some(NodeId(0)), &names()));
+        }
+    }
+}
+
+#[test]
+fn every_variant_of_a_note_has_a_sentence() {
+    for kind in kinds() {
+        for variant in kind.variants {
+            let key = format!("{}.{}", kind.key, variant.name);
+            assert!(index::text(&key).is_some(), "{key} has no sentence");
         }
     }
 }

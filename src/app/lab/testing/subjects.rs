@@ -6,11 +6,11 @@ use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::consistency;
 use netsplit_contract::inspect::Status;
 use netsplit_contract::run::Run;
+use netsplit_contract::violation::Judged;
 use netsplit_judge::{Call, Outcome};
 use netsplit_timeline::Session;
 use netsplit_timeline::predicate::{Predicate, SERVICE};
 use netsplit_toolkit as toolkit;
-use netsplit_toolkit::event_kinds::REPLY;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Subject {
@@ -152,13 +152,14 @@ fn has_judged(session: &Session, which: RunSide, property: &str) -> bool {
     if consistency::model(property).is_some() {
         return has_observed_data(run);
     }
-    let keys = toolkit::event_kinds(run.info().id).subject_of(property, run.info());
-    keys.is_empty() || keys.iter().any(|key| has_had(session, which, key))
+    toolkit::judged_by(run.info().id, property).is_none_or(|judged| has_had(session, which, judged))
 }
 
-fn has_had(session: &Session, which: RunSide, key: &str) -> bool {
-    let has_had_at = |node| session.count(&format!("{}{key}", which.prefix()), node, session.cursor().position) > 0;
-    if key != REPLY {
+fn has_had(session: &Session, which: RunSide, judged: Judged) -> bool {
+    let keys = judged.keys();
+    let count = |key: &str, node| session.count(&format!("{}{key}", which.prefix()), node, session.cursor().position);
+    let has_had_at = |node| keys.iter().any(|key| count(key, node) > 0);
+    if !matches!(judged, Judged::Replies) {
         return has_had_at(None);
     }
     let cluster = session.part(which).cluster();
@@ -170,7 +171,7 @@ fn needs_of(session: &Session, which: RunSide, property: &str) -> String {
         return "It needs a read that succeeds".to_owned();
     }
     let info = session.part(which).info();
-    let keys = toolkit::event_kinds(info.id).subject_of(property, info);
+    let keys = toolkit::judged_by(info.id, property).map(Judged::keys).unwrap_or_default();
     format!("It needs the event `{}`", keys.join("` or `"))
 }
 

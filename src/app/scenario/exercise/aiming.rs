@@ -12,6 +12,7 @@ use netsplit_search::{COMMIT, ELECTION, EventSignature, Tactic, WRITE, heals_all
 use netsplit_sim::fault::Episode;
 use netsplit_sim::plan::{Action, Plan, PlannedAction};
 use netsplit_sim::trace::NoTrace;
+use netsplit_toolkit::program_facts;
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
@@ -155,8 +156,8 @@ fn is_cut(planned: &PlannedAction) -> bool {
 fn sign(trigger: Trigger, run: &dyn Run) -> Option<u64> {
     let mut notes = run.info().notes.iter();
     match trigger {
-        Trigger::Campaigned => notes.find(|kind| matches!(kind.role, Some(('C', _)))).map(|kind| sign_of(kind)),
-        Trigger::Voted => notes.find(|kind| kind.key.ends_with(".votes")).map(|kind| sign_of(kind)),
+        Trigger::Campaigned => notes.find(|kind| matches!(kind.role, Some((b'C', _)))).map(|kind| sign_of(kind)),
+        Trigger::Voted => program_facts(run).map(|facts| sign_of(facts.vote_note())),
         Trigger::Elected => Some(ELECTION),
         Trigger::Committed => Some(COMMIT),
         Trigger::Saved => Some(WRITE),

@@ -1,7 +1,7 @@
 //! Refuses a condition on an event or a text that its run can never have. Such a condition has the same result whatever happens.
 
 use crate::diagnostic::Diagnostic;
-use netsplit_base::NodeId;
+use netsplit_base::{NodeId, Side};
 use netsplit_contract::fields::TextPart;
 use netsplit_contract::pair::{part, systems_of};
 use netsplit_contract::requirements::Condition;
@@ -11,7 +11,7 @@ use netsplit_sim::traitor::{self, TraitorAct};
 use netsplit_timeline::predicate::{Operand, Predicate, Test};
 use netsplit_timeline::text_values::{Part, are_numbers, parts};
 use netsplit_toolkit as toolkit;
-use netsplit_toolkit::event_kinds::Lack;
+use netsplit_toolkit::note_needs::{self, NoteNeed};
 
 type Possible = Result<(), Diagnostic>;
 
@@ -36,26 +36,22 @@ fn check_event(key: &str, node: Option<NodeId>, plan: &Plan, run: &dyn Run) -> P
     if is_of_traitors && run.lies().is_none() {
         return never("in this run", "this system has no traitors");
     }
-    if info.notes.iter().all(|kind| kind.key != key) {
-        return Ok(());
+    let Some(kind) = info.notes.iter().find(|kind| kind.key == key) else { return Ok(()) };
+    if let Some(need) = note_needs::unmet(kind, plan, info) {
+        return never("in this run", &remedy(need));
     }
-    let kinds = toolkit::event_kinds(info.id);
-    if let Some(lack) = kinds.lack(key, plan, info) {
-        return never("in this run", &remedy(lack));
-    }
-    match node {
-        Some(node) if !kinds.can_occur_at(key, cluster.is_client(node), info) => {
-            let owners = if cluster.is_client(node) { "only servers have it" } else { "only clients have it" };
-            never(&format!("at {}", run.naming().name(node)), owners)
-        }
-        None if cluster.clients == 0 && !kinds.can_occur_at(key, false, info) => never("in this run", "only clients have it"),
+    let at = |node| format!("at {}", run.naming().name(node));
+    match (toolkit::side_of(info.id, kind), node) {
+        (Side::Server, Some(node)) if cluster.is_client(node) => never(&at(node), "only servers have it"),
+        (Side::Client, Some(node)) if !cluster.is_client(node) => never(&at(node), "only clients have it"),
+        (Side::Client, None) if cluster.clients == 0 => never("in this run", "only clients have it"),
         _ => Ok(()),
     }
 }
 
-fn remedy(lack: Lack) -> String {
+fn remedy(need: &NoteNeed) -> String {
     let mut ways = Vec::new();
-    for condition in lack.conditions {
+    for condition in need.any_of {
         let way = match condition {
             Condition::Is(name, _) | Condition::Above(name, _) | Condition::BelowServers(name) => {
                 format!("change the setting `{name}`")
@@ -67,7 +63,7 @@ fn remedy(lack: Lack) -> String {
             ways.push(way);
         }
     }
-    if let Some(verb) = lack.verbs.split_whitespace().next() {
+    if let Some(verb) = need.verbs.first() {
         ways.push(format!("perform an action such as `{verb}` first"));
     }
     ways.join(", or ")

@@ -1,13 +1,13 @@
 //! What notes say of their node's role, for the bands on the lanes.
 
-use netsplit_base::{Fill, Note};
+use netsplit_base::{ArgType, Fill, Note};
 
 /// Letter, fill and epoch of the role that a node has from this note on.
 pub fn role_of(note: &Note) -> Option<(char, Fill, u64)> {
     let (letter, fill) = note.kind.role?;
-    let epoch =
-        note.kind.args.iter().position(|(name, _)| ["term", "ballot", "fence"].contains(name)).and_then(|at| note.args.get(at));
-    Some((letter, fill, epoch.copied().unwrap_or_default()))
+    let position = note.kind.args.iter().position(|(_, ty)| *ty == ArgType::Epoch);
+    let epoch = position.map_or(0, |position| note.args[position]);
+    Some((char::from(letter), fill, epoch))
 }
 
 #[cfg(test)]

@@ -25,8 +25,6 @@ const PASSING_HEADLINES: [&str; 7] = [
     "service.partial",
     "service.waiting",
 ];
-/// The systems' rules that set the size of a quorum.
-const QUORUM_RULES: [&str; 4] = ["quorum", "prepare_quorum", "majority", "majority_of"];
 
 /// A run at a time between its last event and its next one.
 pub struct Probe<'a> {
@@ -62,8 +60,9 @@ impl Probe<'_> {
 
     pub fn has_broken_quorum(&self) -> bool {
         let known = &self.run.info().mutants;
+        let quorum_rules = crate::entry(self.run.info().id).map_or(&[][..], |entry| entry.quorum_rules);
         for id in &self.plan.mutants {
-            if known.iter().any(|mutant| mutant.id == id.as_str() && QUORUM_RULES.contains(&mutant.rule)) {
+            if known.iter().any(|mutant| mutant.id == id.as_str() && quorum_rules.contains(&mutant.rule)) {
                 return true;
             }
         }

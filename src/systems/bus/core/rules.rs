@@ -10,18 +10,18 @@ use netsplit_base::random::in_range;
 use netsplit_node::mutants::mutants;
 
 mutants! {
-    CommitThenPublish, "commit_then_publish", "publishing", "saved-is-published", "the service publishes from memory after its commit";
-    PublishThenCommit, "publish_then_commit", "publishing", "saved-is-published", "the service commits after it has published";
-    MarkFirst, "mark_first", "marks_before_publishing", "saved-is-published", "the relay marks a row as sent before it publishes it";
-    IgnoreFailedEntries, "ignore_failed_entries", "counts_as_sent", "saved-is-published", "any reply to PutEvents counts as success";
-    SeparateInboxWrite, "separate_inbox_write", "saves_inbox_with_effect", "one-effect", "the inbox has a transaction of its own";
-    DeleteFirst, "delete_first", "deletes_before_handling", "deleted-is-handled", "a message is deleted when it is received";
-    InboxByBusId, "inbox_by_bus_id", "inbox_key", "one-effect", "the inbox lists the ids that the bus gives";
-    ForgetIds, "forget_ids", "is_known", "replay-is-harmless", "the inbox forgets an id after two visibility timeouts";
-    IgnorePartialFailures, "ignore_partial_failures", "may_delete", "deleted-is-handled", "the whole batch is deleted despite failures";
-    FifoGoesOn, "fifo_goes_on", "goes_on_after_failure", "group-order", "a FIFO batch goes on after a failure";
-    TimeoutIsRefusal, "timeout_is_refusal", "compensates_after_timeout", "all-or-nothing", "a step that times out is not compensated";
-    BlindCompensation, "blind_compensation", "undoes", "undone-was-done", "a compensation undoes a step that was never done";
+    CommitThenPublish, "commit_then_publish", publishing, "saved-is-published", "the service publishes from memory after its commit";
+    PublishThenCommit, "publish_then_commit", publishing, "saved-is-published", "the service commits after it has published";
+    MarkFirst, "mark_first", marks_before_publishing, "saved-is-published", "the relay marks a row as sent before it publishes it";
+    IgnoreFailedEntries, "ignore_failed_entries", counts_as_sent, "saved-is-published", "any reply to PutEvents counts as success";
+    SeparateInboxWrite, "separate_inbox_write", saves_inbox_with_effect, "one-effect", "the inbox has a transaction of its own";
+    DeleteFirst, "delete_first", deletes_before_handling, "deleted-is-handled", "a message is deleted when it is received";
+    InboxByBusId, "inbox_by_bus_id", inbox_key, "one-effect", "the inbox lists the ids that the bus gives";
+    ForgetIds, "forget_ids", is_known, "replay-is-harmless", "the inbox forgets an id after two visibility timeouts";
+    IgnorePartialFailures, "ignore_partial_failures", may_delete, "deleted-is-handled", "the whole batch is deleted despite failures";
+    FifoGoesOn, "fifo_goes_on", goes_on_after_failure, "group-order", "a FIFO batch goes on after a failure";
+    TimeoutIsRefusal, "timeout_is_refusal", compensates_after_timeout, "all-or-nothing", "a step that times out is not compensated";
+    BlindCompensation, "blind_compensation", undoes, "undone-was-done", "a compensation undoes a step that was never done";
 }
 
 /// The ways in which a service gets its events to the bus.

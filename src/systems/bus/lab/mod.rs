@@ -5,11 +5,11 @@ pub(crate) mod board;
 pub(crate) mod checks;
 pub(crate) mod controls;
 pub(crate) mod design;
-pub(crate) mod event_kinds;
 pub(crate) mod explain;
 pub(crate) mod fields;
 pub(crate) mod journal;
 pub(crate) mod key_events;
+mod note_needs;
 pub(crate) mod playground;
 pub(crate) mod requests;
 pub(crate) mod roles;
@@ -26,10 +26,10 @@ use self::core::design::Design;
 use self::core::message::{Message, Request, Timer};
 use self::core::node::Node;
 use self::core::record::Record;
-use self::core::rules::MUTANTS;
+use self::core::rules::{MUTANTS, Rules};
 use crate::core;
-use netsplit_base::NodeId;
 use netsplit_base::random::Sequence;
+use netsplit_base::{NodeId, rule};
 use netsplit_contract::corrections::Correction;
 use netsplit_contract::inspect::{Field, Mutant, SystemInfo};
 use netsplit_contract::requirements::{Condition, Requirement, Subject};
@@ -64,7 +64,8 @@ pub static ENTRY: Entry = Entry {
     uses_setting,
     design_notices: explain::design_notices,
     mode: controls::mode,
-    event_kinds: &event_kinds::EVENT_KINDS,
+    note_needs: note_needs::ALL,
+    judged_by: checks::judged_by,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     teaching_order: 8,
     template: "bus/shop",
@@ -94,7 +95,7 @@ pub static ENTRY: Entry = Entry {
         key_events: key_events::EVENTS,
         explanations: explain::explanations,
         is_always_told: explain::is_always_told,
-        is_refusal: |key| key.starts_with("bus.nothing-to-"),
+        refusals: &[&core::notes::NOTHING_TO_REPLAY, &core::notes::NOTHING_TO_REDRIVE, &core::notes::NOTHING_TO_REPAIR],
         ..Narration::NONE
     },
     ..Entry::new("bus", info, live::<EventBus>)
@@ -174,8 +175,8 @@ impl System for EventBus {
             .need(&[]),
         Subject::Actions("bus.no-effect.repair", |plan, verb, _| verb == "repair" && !requests::has_poison(plan)).need(&[]),
         Subject::Settings(&["saga"]).need(&[Condition::NoDesign]),
-        Subject::Rules(&["saves_inbox_with_effect", "inbox_key", "is_known"]).need(&[Condition::Is("inbox", 1)]),
-        Subject::Rules(&["goes_on_after_failure"])
+        Subject::Rules(&[rule!(saves_inbox_with_effect), rule!(inbox_key), rule!(is_known)]).need(&[Condition::Is("inbox", 1)]),
+        Subject::Rules(&[rule!(goes_on_after_failure)])
             .need(&[Condition::Above("queue_type", 0), Condition::Own(&setup::FIFO_BY_NAME)]),
     ];
 

@@ -20,24 +20,24 @@ use netsplit_base::NodeId;
 use netsplit_node::mutants::mutants;
 
 mutants! {
-    LamportIgnoresMessage, "lamport_ignores_message", "lamport_of_receive", "clock-condition", "a receive only increments";
-    SendWithoutTick, "send_without_tick", "vector_of_send", "exact-order", "a send does not increment";
-    ReceiveWithoutMerge, "receive_without_merge", "vector_of_receive", "exact-order", "a receive only increments";
-    MaxWithoutTick, "max_without_tick", "vector_of_receive", "own-entry", "a receive only merges";
-    ConcurrentIsEqual, "concurrent_is_equal", "verdict", "exact-order", "concurrent events compare as equal";
-    CounterRestarts, "counter_restarts", "actor", "unique-dots", "a restarted process counts from zero under its old id";
-    PruneOldest, "prune_oldest", "kept_entries", "exact-order", "entries over the limit are dropped, lowest first";
-    ForkKeepsAll, "fork_keeps_all", "fork", "identities", "the share is copied instead of split";
-    HybridWithoutPhysical, "hybrid_without_physical", "hybrid_time", "hybrid-bounds", "the physical clock is ignored";
-    HybridUnbounded, "hybrid_unbounded", "hybrid_accepts", "hybrid-bounds", "any timestamp is accepted";
-    PlainVersionVector, "plain_version_vector", "context_of_write", "siblings", "a write replaces everything its server has";
-    TickOnRead, "tick_on_read", "dot_after_read", "siblings", "a read gives the value a new dot";
-    DeliverOnArrival, "deliver_on_arrival", "may_deliver", "causal-delivery", "messages are delivered on arrival";
-    HoldBackAlways, "hold_back_always", "may_deliver", "delivery", "messages are held back forever";
-    CollectWhenSeenHere, "collect_when_seen_here", "collectable", "stability", "copies are dropped on local delivery";
-    NoCommitWait, "no_commit_wait", "commit_wait_us", "external-consistency", "a commit does not wait";
-    EarliestTimestamp, "earliest_timestamp", "commit_timestamp", "external-consistency", "uses the start of the interval";
-    BoundIgnoresRoundTrip, "bound_ignores_round_trip", "offset_error_us", "offset-bound", "the error bound ignores the round trip";
+    LamportIgnoresMessage, "lamport_ignores_message", lamport_of_receive, "clock-condition", "a receive only increments";
+    SendWithoutTick, "send_without_tick", vector_of_send, "exact-order", "a send does not increment";
+    ReceiveWithoutMerge, "receive_without_merge", vector_of_receive, "exact-order", "a receive only increments";
+    MaxWithoutTick, "max_without_tick", vector_of_receive, "own-entry", "a receive only merges";
+    ConcurrentIsEqual, "concurrent_is_equal", verdict, "exact-order", "concurrent events compare as equal";
+    CounterRestarts, "counter_restarts", actor, "unique-dots", "a restarted process counts from zero under its old id";
+    PruneOldest, "prune_oldest", kept_entries, "exact-order", "entries over the limit are dropped, lowest first";
+    ForkKeepsAll, "fork_keeps_all", fork, "identities", "the share is copied instead of split";
+    HybridWithoutPhysical, "hybrid_without_physical", hybrid_time, "hybrid-bounds", "the physical clock is ignored";
+    HybridUnbounded, "hybrid_unbounded", hybrid_accepts, "hybrid-bounds", "any timestamp is accepted";
+    PlainVersionVector, "plain_version_vector", context_of_write, "siblings", "a write replaces everything its server has";
+    TickOnRead, "tick_on_read", dot_after_read, "siblings", "a read gives the value a new dot";
+    DeliverOnArrival, "deliver_on_arrival", may_deliver, "causal-delivery", "messages are delivered on arrival";
+    HoldBackAlways, "hold_back_always", may_deliver, "delivery", "messages are held back forever";
+    CollectWhenSeenHere, "collect_when_seen_here", collectable, "stability", "copies are dropped on local delivery";
+    NoCommitWait, "no_commit_wait", commit_wait_us, "external-consistency", "a commit does not wait";
+    EarliestTimestamp, "earliest_timestamp", commit_timestamp, "external-consistency", "uses the start of the interval";
+    BoundIgnoresRoundTrip, "bound_ignores_round_trip", offset_error_us, "offset-bound", "the error bound ignores the round trip";
 }
 
 /// Logical clocks.

@@ -8,11 +8,11 @@
 
 pub(crate) mod board;
 pub mod checks;
-pub(crate) mod event_kinds;
 pub(crate) mod fields;
 pub(crate) mod given;
 pub(crate) mod journal;
 pub(crate) mod key_events;
+mod note_needs;
 pub(crate) mod playground;
 pub(crate) mod requirements;
 pub(crate) mod roles;
@@ -75,7 +75,8 @@ pub static ENTRY: Entry = Entry {
     servers: given::servers,
     design_notices: given::notices,
     mode: views::mode,
-    event_kinds: &event_kinds::EVENT_KINDS,
+    note_needs: note_needs::ALL,
+    judged_by: checks::judged_by,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "order", broken_rules: false },
     teaching_order: 3,
@@ -102,11 +103,14 @@ pub static ENTRY: Entry = Entry {
         rule_of: views::cluster::captions::rule_of,
         request_words: show::command_words,
         summary: summary::of,
-        is_refusal: |key| {
-            let of_commands =
-                ["clock.not-ready", "clock.owns-nothing", "clock.has-share", "clock.no-such-process", "clock.keeps-silent"];
-            of_commands.contains(&key) || key == "clock.too-many-siblings"
-        },
+        refusals: &[
+            &notes::NOT_READY,
+            &notes::OWNS_NOTHING,
+            &notes::HAS_SHARE,
+            &notes::NO_SUCH_PROCESS,
+            &notes::KEEPS_SILENT,
+            &notes::TOO_MANY_SIBLINGS,
+        ],
         ..Narration::NONE
     },
     ..Entry::new("clock", info, live::<Clocks>)

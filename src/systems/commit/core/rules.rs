@@ -7,10 +7,10 @@ use netsplit_base::WriteId;
 use netsplit_node::mutants::mutants;
 
 mutants! {
-    VoteBeforeSave, "vote_before_save", "vote_after", "atomic-commit", "a yes vote is sent before it is on disk";
-    CommitBeforeSave, "commit_before_save", "commit_after", "atomic-commit", "Commit is sent before the decision is on disk";
-    AbortOnTimeout, "abort_on_timeout", "after_timeout", "atomic-commit", "a participant in doubt aborts when it times out";
-    NeverAsks, "never_asks", "after_timeout", "doubt-ends", "a participant in doubt only waits";
+    VoteBeforeSave, "vote_before_save", vote_after, "atomic-commit", "a yes vote is sent before it is on disk";
+    CommitBeforeSave, "commit_before_save", commit_after, "atomic-commit", "Commit is sent before the decision is on disk";
+    AbortOnTimeout, "abort_on_timeout", after_timeout, "atomic-commit", "a participant in doubt aborts when it times out";
+    NeverAsks, "never_asks", after_timeout, "doubt-ends", "a participant in doubt only waits";
 }
 
 /// The options of a participant whose wait for the decision has timed out.

@@ -3,9 +3,9 @@
 pub(crate) mod board;
 #[allow(unreachable_pub)]
 pub(crate) mod checks;
-pub(crate) mod event_kinds;
 pub(crate) mod fields;
 pub(crate) mod key_events;
+mod note_needs;
 pub(crate) mod playground;
 pub(crate) mod requests;
 pub(crate) mod roles;
@@ -49,7 +49,8 @@ pub static ENTRY: Entry = Entry {
     says: checks::notes::ALL,
     words: words::TEXTS,
     uses_setting: |run, node, _| node != COORDINATOR && !run.cluster().is_client(node),
-    event_kinds: &event_kinds::EVENT_KINDS,
+    note_needs: note_needs::ALL,
+    judged_by: checks::judged_by,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "paxos", broken_rules: true },
     teaching_order: 9,

@@ -6,12 +6,12 @@ use netsplit_node::mutants::mutants;
 use netsplit_pbft::byzantine::core::config::DOUBLINGS_MAX;
 
 mutants! {
-    ShortQuorum, "short_quorum", "quorum", "same-order", "a certificate needs one vote less";
-    VotesTwice, "votes_twice", "may_vote", "one-vote", "a replica votes more than once in a view";
-    IgnoresLock, "ignores_lock", "is_safe", "same-order", "a replica votes against its lock";
-    AnyThreeBlocks, "any_three_blocks", "committed_block", "same-order", "three blocks commit although their views have gaps";
-    TwoBlocks, "two_blocks", "committed_block", "same-order", "two certified blocks commit, with the lock unchanged";
-    RotatesEveryView, "rotates_every_view", "views_per_leader", "bft-progress", "every view has another leader";
+    ShortQuorum, "short_quorum", quorum, "same-order", "a certificate needs one vote less";
+    VotesTwice, "votes_twice", may_vote, "one-vote", "a replica votes more than once in a view";
+    IgnoresLock, "ignores_lock", is_safe, "same-order", "a replica votes against its lock";
+    AnyThreeBlocks, "any_three_blocks", committed_block, "same-order", "three blocks commit although their views have gaps";
+    TwoBlocks, "two_blocks", committed_block, "same-order", "two certified blocks commit, with the lock unchanged";
+    RotatesEveryView, "rotates_every_view", views_per_leader, "bft-progress", "every view has another leader";
 }
 
 /// Quorums and signatures.

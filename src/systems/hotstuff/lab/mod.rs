@@ -1,7 +1,6 @@
 //! The system in the lab: its deployment, its settings and its entry in the registry.
 
 pub(crate) mod board;
-pub(crate) mod event_kinds;
 pub(crate) mod fields;
 pub(crate) mod key_events;
 pub(crate) mod playground;
@@ -15,13 +14,14 @@ use self::core::message::{Message, Record};
 use self::core::replica::Replica;
 use self::core::rules::{MUTANTS, Rules};
 use crate::core;
-use netsplit_base::NodeId;
+use netsplit_base::{NodeId, rule};
 use netsplit_contract::corrections::Correction;
 use netsplit_contract::inspect::{Detail, FieldValue, Mutant, RoleView, SystemInfo, field, int};
 use netsplit_contract::promises::{Premise, Promises};
 use netsplit_contract::settings::{self, HOUR_US, SettingOf, setting};
 use netsplit_contract::system::NodeDisplay;
 use netsplit_contract::validate::OpenError;
+use netsplit_contract::violation::Judged;
 use netsplit_judge::Model;
 use netsplit_node::{Message as _, TimerName};
 use netsplit_pbft::byzantine::core::node::Timer;
@@ -49,7 +49,8 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("../core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
-    event_kinds: &event_kinds::EVENT_KINDS,
+    judged_by,
+    quorum_rules: &[rule!(quorum)],
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "byzantine", broken_rules: true },
     teaching_order: 10,
@@ -61,6 +62,18 @@ pub static ENTRY: Entry = Entry {
     narration: Narration { key_events: key_events::EVENTS, ..Narration::NONE },
     ..Entry::new("hotstuff", Replica::info, live::<HotStuff>)
 };
+
+/// The shared checks know only the shared notes, so the protocol adds its own.
+fn judged_by(property: &str) -> Option<Judged> {
+    const COMMITS: Judged = Judged::Notes(&[&core::notes::EXECUTES, &core::notes::COMMITS_EMPTY]);
+    const EXECUTIONS: Judged = Judged::Notes(&[&core::notes::EXECUTES]);
+    const PROPOSALS: Judged = Judged::Notes(&[&core::notes::PROPOSES, &core::notes::PROPOSES_EMPTY]);
+    match property {
+        checks::SAME_ORDER => Some(COMMITS),
+        checks::REQUESTED_ONCE => Some(EXECUTIONS),
+        _ => checks::judged_by(property).or(Some(PROPOSALS)),
+    }
+}
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 const BEHAVIOUR: u32 = 2;

@@ -4,11 +4,11 @@
 
 pub(crate) mod board;
 pub mod checks;
-pub(crate) mod event_kinds;
 pub(crate) mod expiry;
 pub(crate) mod fields;
 pub mod journal;
 pub(crate) mod key_events;
+mod note_needs;
 pub(crate) mod playground;
 pub(crate) mod requirements;
 pub(crate) mod roles;
@@ -28,7 +28,7 @@ use crate::core::role::Role;
 use crate::core::rules::{MUTANTS, Rules};
 use crate::show::{describe, describe_node, request_text, response_text};
 use netsplit_base::random::{Purpose, Sequence, mix};
-use netsplit_base::{NodeId, Note};
+use netsplit_base::{NodeId, Note, rule};
 use netsplit_contract::consistency::Meaning;
 use netsplit_contract::corrections::Correction;
 use netsplit_contract::fields::EPOCH_AND_LOG;
@@ -70,7 +70,10 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("../core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
-    event_kinds: &event_kinds::EVENT_KINDS,
+    note_needs: note_needs::ALL,
+    // Raft's checks need a request for a lock.
+    judged_by: |property| checks::judged_by(property).or(Some(checks::ATTEMPTS)),
+    quorum_rules: &[rule!(quorum)],
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     teaching_order: 2,
     template: "lock/holder-crash",
@@ -86,14 +89,14 @@ pub static ENTRY: Entry = Entry {
     narration: Narration {
         key_events: key_events::EVENTS,
         failures: &[
-            "lock.fails",
-            "lock.gives-up",
-            "lock.not-extended",
-            "lock.cancels-job",
-            "lock.works-on",
-            "lock.write-unknown",
+            &notes::FAILS,
+            &notes::GIVES_UP,
+            &notes::NOT_EXTENDED,
+            &notes::CANCELS_JOB,
+            &notes::WORKS_ON,
+            &notes::WRITE_UNKNOWN,
         ],
-        is_always_told: |key| matches!(key, "lock.restarts-leases" | "lock.restarts-logged-leases"),
+        is_always_told: |key| [notes::RESTARTS_LEASES.key, notes::RESTARTS_LOGGED_LEASES.key].contains(&key),
         rule_of,
         ..Narration::NONE
     },
@@ -103,7 +106,7 @@ pub static ENTRY: Entry = Entry {
 /// Only Redlock's client compares owners before it releases a lock.
 fn rule_of(run: &dyn Run, _: &Event, note: &Note) -> Option<&'static str> {
     let is_on_raft = CheckedWorld::<Locks>::of(run).is_some_and(|live| live.world().deployment().config.variant == Variant::Raft);
-    note.kind.rule.filter(|rule| !is_on_raft || *rule != "may_release")
+    note.kind.rule.filter(|rule| !is_on_raft || *rule != rule!(may_release))
 }
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.

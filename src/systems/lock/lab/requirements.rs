@@ -1,8 +1,10 @@
 //! The conditions under which this system's settings, broken rules and faults take effect.
 
 use super::core::message::Message;
+use super::core::rules::Rules;
+use netsplit_base::rule;
 use netsplit_contract::requirements::Condition::{Broken, Is};
-use netsplit_contract::requirements::Subject::{self, Disks, Rules, Settings, WallClocks};
+use netsplit_contract::requirements::Subject::{self, Disks, Settings, WallClocks};
 use netsplit_contract::requirements::{Condition, Requirement, servers};
 use netsplit_sim::plan::Cluster;
 
@@ -14,36 +16,36 @@ pub(super) const ALL: &[Requirement] = &[
     WallClocks(Cluster::is_client).need(&[Broken("absolute_expiry"), Broken("token_from_time"), Broken("fence_from_time")]),
     Disks(Cluster::is_client).need(&[]),
     Settings(&["node_timeout_us", "attempts", "retry_us_max", "extensions", "persist"]).need(REDLOCK),
-    Rules(&[
-        "token",
-        "token_to_release",
-        "asked_at_once",
-        "wait_us",
-        "quorum",
-        "retry_us",
-        "may_set",
-        "may_delete",
-        "may_release",
-        "may_extend",
-        "extension_counts",
-        "is_of_this_round",
-        "alarms_left",
-        "alarm_after_extension",
-        "stay_away_us",
+    Subject::Rules(&[
+        rule!(token),
+        rule!(token_to_release),
+        rule!(asked_at_once),
+        rule!(wait_us),
+        rule!(quorum),
+        rule!(retry_us),
+        rule!(may_set),
+        rule!(may_delete),
+        rule!(may_release),
+        rule!(may_extend),
+        rule!(extension_counts),
+        rule!(is_of_this_round),
+        rule!(alarms_left),
+        rule!(alarm_after_extension),
+        rule!(stay_away_us),
     ])
     .need(REDLOCK),
     Subject::messages::<Message>(&["Set", "SetReply", "Raise", "RaiseReply", "Delete", "DeleteReply", "Extend", "ExtendReply"])
         .need(REDLOCK),
     Settings(&["dead_leader_bars"]).need(ON_RAFT),
-    Rules(&[
-        "holds_after_wait",
-        "entry_number",
-        "permits",
-        "wakes",
-        "fence",
-        "decides_expiry",
-        "lease_since",
-        "keep_alive_needs_log",
+    Subject::Rules(&[
+        rule!(holds_after_wait),
+        rule!(entry_number),
+        rule!(permits),
+        rule!(wakes),
+        rule!(fence),
+        rule!(decides_expiry),
+        rule!(lease_since),
+        rule!(keep_alive_needs_log),
     ])
     .need(ON_RAFT),
     Subject::messages::<Message>(&[
@@ -62,5 +64,5 @@ pub(super) const ALL: &[Requirement] = &[
         "Gone",
     ])
     .need(ON_RAFT),
-    Rules(&["asks_about"]).need(&[Is("sequencers", 1)]),
+    Subject::Rules(&[rule!(asks_about)]).need(&[Is("sequencers", 1)]),
 ];

@@ -1,14 +1,17 @@
 //! The notes of servers.
 
-use netsplit_base::{Fill, Milestone, note_kinds};
+use netsplit_base::{Fill, Milestone, Side, note_kinds};
 
 note_kinds! {
+    side: Side::Server;
+
     /// The code shows the role `leader`, or a new term in that role.
-    LEADS = "own.leads", ["term": Int] { role: Some(('L', Fill::Solid)), mark: Some(Milestone::Epoch), is_major: true, elects: true };
+    LEADS = "own.leads", ["term": Epoch]
+        { role: Some((b'L', Fill::Solid)), mark: Some(Milestone::Epoch), is_major: true, elects: true };
     /// The code shows the role `candidate`, or a new term in that role.
-    CAMPAIGNS = "own.campaigns", ["term": Int] { role: Some(('C', Fill::Half)), elects: true };
+    CAMPAIGNS = "own.campaigns", ["term": Epoch] { role: Some((b'C', Fill::Half)), elects: true };
     /// The code shows neither of these roles any more.
-    STEPS_DOWN = "own.steps-down", Protocol, None, ["term": Int] { role: Some(('F', Fill::Outline)), elects: true };
+    STEPS_DOWN = "own.steps-down", Protocol, None, ["term": Epoch] { role: Some((b'F', Fill::Outline)), elects: true };
     /// The code shows a new vote for another server.
     VOTES = "own.votes", Protocol, None, ["candidate": Node, "term": Int] { elects: true };
     /// A leader of Raft shows a higher commit index.

@@ -6,7 +6,7 @@ use super::excerpt::{self, lists, members};
 use super::journal::Journal;
 use super::recording::causes;
 use super::{Own, blame, listing, logs, show};
-use netsplit_base::{EventId, NodeId};
+use netsplit_base::{EventId, NodeId, NoteKind};
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_contract::verdict::Verdict;
@@ -45,6 +45,10 @@ impl Facts {
 }
 
 impl ProgramFacts for Facts {
+    fn vote_note(&self) -> &'static NoteKind {
+        &crate::core::server_notes::VOTES
+    }
+
     fn sent(&self, id: EventId) -> Option<&dyn SentMessage> {
         Some(self.journal().sent(id)?)
     }

@@ -21,7 +21,6 @@ pub(crate) mod board;
 pub(crate) mod checks;
 pub(crate) mod clients;
 pub mod driver;
-pub(crate) mod event_kinds;
 pub(crate) mod excerpt;
 pub(crate) mod facts;
 pub(crate) mod fields;
@@ -103,7 +102,7 @@ pub static ENTRY: Entry = Entry {
     runs_programs: true,
     program_facts: facts::of,
     mode: requests::mode,
-    event_kinds: &event_kinds::EVENT_KINDS,
+    judged_by: checks::judged_by,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "code", broken_rules: false },
     template: "own/broadcast",

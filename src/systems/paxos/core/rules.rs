@@ -6,21 +6,21 @@ use super::value::{Ballot, Value, Vote};
 use netsplit_node::mutants::mutants;
 
 mutants! {
-    SharedBallots, "shared_ballots", "next_ballot", "one-value-per-ballot", "two proposers can use the same ballot";
-    ReusesBallot, "reuses_ballot", "last_used_ballot", "one-value-per-ballot", "a restarted proposer uses its ballots again";
-    OwnValue, "own_value", "value_to_propose", "agreement", "a proposer ignores the reported votes";
-    FirstReported, "first_reported", "replaces_reported_vote", "safe-votes", "a proposer adopts the first vote that is reported";
-    MixedBallots, "mixed_ballots", "counts_toward", "agreement", "votes of different ballots are added up";
-    NoBackoff, "no_backoff", "longest_backoff_us", "paxos-progress", "a failed proposer starts its next ballot at once";
-    BreaksPromise, "breaks_promise", "may_vote", "agreement", "an acceptor votes below its promise";
-    VoteKeepsPromise, "vote_keeps_promise", "promise_after_vote", "agreement", "a vote does not raise the promise";
-    PromiseNotSaved, "promise_not_saved", "saves_promise", "agreement", "a promise is kept in memory only";
-    RejoinsEmpty, "rejoins_empty", "is_voter", "agreement", "an acceptor that lost its disk votes again";
-    RejoinsAfterOneSlot, "rejoins_after_one_slot", "may_rejoin", "agreement", "a server that lost its disk sits out only one slot";
-    EvenMajority, "even_majority", "majority", "agreement", "half of the acceptors count as a majority";
-    DisjointQuorums, "disjoint_quorums", "prepare_quorum", "agreement", "the quorums of the two phases need not overlap";
-    LeavesHoles, "leaves_holes", "value_for_hole", "paxos-progress", "a new leader leaves a slot without votes empty";
-    NoticeWithoutBallot, "notice_without_ballot", "notice_covers", "equal-prefixes", "a commit notice does not name its ballot";
+    SharedBallots, "shared_ballots", next_ballot, "one-value-per-ballot", "two proposers can use the same ballot";
+    ReusesBallot, "reuses_ballot", last_used_ballot, "one-value-per-ballot", "a restarted proposer uses its ballots again";
+    OwnValue, "own_value", value_to_propose::<u64>, "agreement", "a proposer ignores the reported votes";
+    FirstReported, "first_reported", replaces_reported_vote, "safe-votes", "a proposer adopts the first vote that is reported";
+    MixedBallots, "mixed_ballots", counts_toward, "agreement", "votes of different ballots are added up";
+    NoBackoff, "no_backoff", longest_backoff_us, "paxos-progress", "a failed proposer starts its next ballot at once";
+    BreaksPromise, "breaks_promise", may_vote, "agreement", "an acceptor votes below its promise";
+    VoteKeepsPromise, "vote_keeps_promise", promise_after_vote, "agreement", "a vote does not raise the promise";
+    PromiseNotSaved, "promise_not_saved", saves_promise, "agreement", "a promise is kept in memory only";
+    RejoinsEmpty, "rejoins_empty", is_voter, "agreement", "an acceptor that lost its disk votes again";
+    RejoinsAfterOneSlot, "rejoins_after_one_slot", may_rejoin, "agreement", "a server that lost its disk sits out only one slot";
+    EvenMajority, "even_majority", majority, "agreement", "half of the acceptors count as a majority";
+    DisjointQuorums, "disjoint_quorums", prepare_quorum, "agreement", "the quorums of the two phases need not overlap";
+    LeavesHoles, "leaves_holes", value_for_hole, "paxos-progress", "a new leader leaves a slot without votes empty";
+    NoticeWithoutBallot, "notice_without_ballot", notice_covers, "equal-prefixes", "a commit notice does not name its ballot";
 }
 
 /// The greatest number of times that the backoff doubles.

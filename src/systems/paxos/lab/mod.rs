@@ -5,11 +5,11 @@ pub(crate) mod captions;
 #[allow(unreachable_pub)]
 pub(crate) mod checks;
 pub(crate) mod controls;
-pub(crate) mod event_kinds;
 pub(crate) mod fields;
 pub(crate) mod journal;
 pub(crate) mod key_events;
 pub(crate) mod log;
+mod note_needs;
 pub(crate) mod playground;
 pub(crate) mod requests;
 pub(crate) mod requirements;
@@ -24,10 +24,10 @@ use self::checks::Checks;
 use self::core::config::Config;
 use self::core::message::{Message, Record, Request, Response, Timer};
 use self::core::node::{Node, NodeKind};
-use self::core::rules::MUTANTS;
+use self::core::rules::{MUTANTS, Rules};
 use crate::core;
 use netsplit_base::random::Sequence;
-use netsplit_base::{NodeId, Note, OpId};
+use netsplit_base::{NodeId, Note, OpId, rule};
 use netsplit_contract::consistency::Meaning;
 use netsplit_contract::fields::EPOCH_AND_LOG;
 use netsplit_contract::inspect::{Detail, EntryView, Field, Mutant, SystemInfo};
@@ -61,7 +61,9 @@ pub static ENTRY: Entry = Entry {
     words: words::TEXTS,
     uses_setting: controls::uses_setting,
     mode: controls::mode,
-    event_kinds: &event_kinds::EVENT_KINDS,
+    note_needs: note_needs::ALL,
+    judged_by: checks::judged_by,
+    quorum_rules: &[rule!(majority), rule!(prepare_quorum)],
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "paxos", broken_rules: true },
     teaching_order: 9,

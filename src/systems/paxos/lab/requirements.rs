@@ -2,9 +2,11 @@
 
 use super::core::config::Mode;
 use super::core::message::Message;
+use super::core::rules::Rules;
 use super::setup::config;
+use netsplit_base::rule;
 use netsplit_contract::requirements::Condition::{Above, Is, Own};
-use netsplit_contract::requirements::Subject::{self, Disks, Rules, Settings, WallClocks};
+use netsplit_contract::requirements::Subject::{self, Disks, Settings, WallClocks};
 use netsplit_contract::requirements::{Condition, Fact, Requirement, all_nodes};
 use netsplit_sim::plan::Cluster;
 
@@ -39,14 +41,14 @@ pub(super) const ALL: &[Requirement] = &[
     Settings(&["ballot_timeout_us", "backoff_us"]).need(&[Is("retries", 1)]),
     Settings(&["election_timeout_us_min", "election_timeout_us_max", "heartbeat_us"]).need(&[MULTI]),
     Settings(&["client_retry_us", "client_backoff_us", "client_deadline_us"]).need(&[MULTI]),
-    Rules(&["last_used_ballot", "longest_backoff_us"]).need(&[SINGLE]),
-    Rules(&["longest_backoff_us"]).need(&[Is("retries", 1)]),
-    Rules(&["may_rejoin", "value_for_hole", "notice_covers"]).need(&[MULTI]),
-    Rules(&["next_ballot"]).need(&[TWO_PROPOSERS]),
-    Rules(&["replaces_reported_vote"]).need(&[TWO_PROMISES]),
-    Rules(&["majority"]).need(&[EVEN_ACCEPTORS]),
-    Rules(&["majority"]).need(&[Is("prepare_quorum", 0), Is("accept_quorum", 0)]),
-    Rules(&["prepare_quorum"]).need(&[SPARE_ACCEPTOR]),
+    Subject::Rules(&[rule!(last_used_ballot), rule!(longest_backoff_us)]).need(&[SINGLE]),
+    Subject::Rules(&[rule!(longest_backoff_us)]).need(&[Is("retries", 1)]),
+    Subject::Rules(&[rule!(may_rejoin), rule!(value_for_hole), rule!(notice_covers)]).need(&[MULTI]),
+    Subject::Rules(&[rule!(next_ballot)]).need(&[TWO_PROPOSERS]),
+    Subject::Rules(&[rule!(replaces_reported_vote)]).need(&[TWO_PROMISES]),
+    Subject::Rules(&[rule!(majority)]).need(&[EVEN_ACCEPTORS]),
+    Subject::Rules(&[rule!(majority)]).need(&[Is("prepare_quorum", 0), Is("accept_quorum", 0)]),
+    Subject::Rules(&[rule!(prepare_quorum)]).need(&[SPARE_ACCEPTOR]),
     Subject::messages::<Message>(&["Heartbeat", "Fetch", "ClientRequest", "ClientResponse", "ClientRedirect"]).need(&[MULTI]),
     Subject::messages::<Message>(&["Chosen"]).need(&[MULTI, Above("learners", 0)]),
 ];

@@ -13,7 +13,7 @@ use std::sync::Arc;
 /// The greatest quorum size that can be named. Larger clusters use majorities.
 const QUORUM_MAX: i64 = 99;
 
-const SETTINGS: &[SettingOf<Settings>] = &[
+pub(super) const SETTINGS: &[SettingOf<Settings>] = &[
     setting("mode", 0..=1, |all| &mut all.mode),
     setting("prepare_quorum", 0..=QUORUM_MAX, |all| &mut all.prepare_quorum),
     setting("accept_quorum", 0..=QUORUM_MAX, |all| &mut all.accept_quorum),

@@ -7,16 +7,16 @@ use crate::byzantine::core::signature::Digest;
 use netsplit_node::mutants::mutants;
 
 mutants! {
-    SmallQuorum, "small_quorum", "quorum", "same-order", "f + 1 replicas count as a quorum";
-    FixedQuorum, "fixed_quorum", "quorum", "same-order", "2f + 1 replicas count as a quorum in a cluster of any size";
-    FirstReply, "first_reply", "replies_needed", "true-replies", "a client believes the first reply";
-    UncheckedSignatures, "unchecked_signatures", "is_authentic", "requested-once", "replicas do not verify signatures";
-    SecondPrePrepare, "second_pre_prepare", "may_accept", "one-vote", "a backup accepts a second request for a number";
-    IgnoresDigest, "ignores_digest", "vote_matches", "same-order", "a vote counts for any request with its number";
-    SkipsCommit, "skips_commit", "may_execute", "same-order", "a replica executes as soon as it is prepared";
-    AnyCertificate, "any_certificate", "outranks", "same-order", "a new view takes the oldest certificate of a number";
-    TrustsNewView, "trusts_new_view", "accepts_new_view", "same-order", "backups do not repeat the new primary's computation";
-    TrustsState, "trusts_state", "accepts_state", "same-order", "a replica does not compare a fetched state with its digest";
+    SmallQuorum, "small_quorum", quorum, "same-order", "f + 1 replicas count as a quorum";
+    FixedQuorum, "fixed_quorum", quorum, "same-order", "2f + 1 replicas count as a quorum in a cluster of any size";
+    FirstReply, "first_reply", replies_needed, "true-replies", "a client believes the first reply";
+    UncheckedSignatures, "unchecked_signatures", is_authentic, "requested-once", "replicas do not verify signatures";
+    SecondPrePrepare, "second_pre_prepare", may_accept, "one-vote", "a backup accepts a second request for a number";
+    IgnoresDigest, "ignores_digest", vote_matches, "same-order", "a vote counts for any request with its number";
+    SkipsCommit, "skips_commit", may_execute, "same-order", "a replica executes as soon as it is prepared";
+    AnyCertificate, "any_certificate", outranks, "same-order", "a new view takes the oldest certificate of a number";
+    TrustsNewView, "trusts_new_view", accepts_new_view, "same-order", "backups do not repeat the new primary's computation";
+    TrustsState, "trusts_state", accepts_state, "same-order", "a replica does not compare a fetched state with its digest";
 }
 
 /// Quorums and signatures.

@@ -1,7 +1,6 @@
 //! The system in the lab: its deployment, its settings and its entry in the registry.
 
 pub(crate) mod board;
-pub(crate) mod event_kinds;
 pub(crate) mod fields;
 pub(crate) mod key_events;
 pub(crate) mod playground;
@@ -21,13 +20,14 @@ use crate::byzantine::core::signature::Statement;
 use crate::byzantine::deployment::{self, ProtocolAdapter, Replicas};
 use crate::byzantine::{checks, show};
 use crate::core;
-use netsplit_base::NodeId;
+use netsplit_base::{NodeId, rule};
 use netsplit_contract::corrections::Correction;
 use netsplit_contract::inspect::{Detail, Field, FieldValue, Mutant, SystemInfo, field, int};
 use netsplit_contract::promises::{Premise, Promises};
 use netsplit_contract::settings::{self, HOUR_US, SettingOf, setting};
 use netsplit_contract::system::NodeDisplay;
 use netsplit_contract::validate::OpenError;
+use netsplit_contract::violation::Judged;
 use netsplit_judge::Model;
 use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::World;
@@ -53,7 +53,8 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("../core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
-    event_kinds: &event_kinds::EVENT_KINDS,
+    judged_by,
+    quorum_rules: &[rule!(quorum)],
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "byzantine", broken_rules: true },
     teaching_order: 10,
@@ -64,11 +65,20 @@ pub static ENTRY: Entry = Entry {
     pictures: Pictures { views: &[views::REPLICAS, views::PHASES, views::NUMBERS], ..Pictures::NONE },
     narration: Narration {
         key_events: key_events::EVENTS,
-        failures: &["pbft.client-abandons", "pbft.client-gives-up"],
+        failures: &[&shared_notes::CLIENT_ABANDONS, &shared_notes::CLIENT_GIVES_UP],
         ..Narration::NONE
     },
     ..Entry::new("pbft", Replica::info, live::<Pbft>)
 };
+
+/// The shared checks know only the shared notes, so the protocol adds its own.
+fn judged_by(property: &str) -> Option<Judged> {
+    const EXECUTIONS: Judged = Judged::Notes(&[&core::notes::EXECUTES, &core::notes::LEARNS]);
+    match property {
+        checks::SAME_ORDER | checks::REQUESTED_ONCE => Some(EXECUTIONS),
+        _ => checks::judged_by(property).or(Some(Judged::Requests)),
+    }
+}
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 const BEHAVIOUR: u32 = 3;

@@ -5,7 +5,6 @@ pub(crate) mod board;
 pub mod captions;
 pub mod checks;
 pub(crate) mod controls;
-pub(crate) mod event_kinds;
 pub(crate) mod features;
 pub mod fields;
 pub mod given;
@@ -13,6 +12,7 @@ pub(crate) mod journal;
 pub(crate) mod key_events;
 pub(crate) mod majorities;
 pub(crate) mod members;
+mod note_needs;
 pub(crate) mod playground;
 pub(crate) mod remarks;
 pub(crate) mod requirements;
@@ -32,7 +32,7 @@ use crate::core::{
     Client, Config, MAX_CHANGING_SERVERS, MUTANTS, Message, Node, Reads, Record, Request, Rules, Server, Timer, notes,
 };
 use netsplit_base::random::Sequence;
-use netsplit_base::{NodeId, OpId};
+use netsplit_base::{NodeId, OpId, rule};
 use netsplit_contract::consistency::Meaning;
 use netsplit_contract::corrections::Correction;
 use netsplit_contract::fields::EPOCH_AND_LOG;
@@ -73,7 +73,9 @@ pub static ENTRY: Entry = Entry {
     words: words::TEXTS,
     uses_setting: |run, node, _| !run.cluster().is_client(node),
     mode: views::offer::mode,
-    event_kinds: &event_kinds::EVENT_KINDS,
+    note_needs: note_needs::ALL,
+    judged_by: checks::judged_by,
+    quorum_rules: &[rule!(majority)],
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "agree", broken_rules: false },
     teaching_order: 1,
@@ -103,7 +105,23 @@ pub static ENTRY: Entry = Entry {
         key_events: key_events::EVENTS,
         caption_facts: captions::facts,
         rule_of: captions::rule_of,
-        is_refusal: |key| key.starts_with("raft.refuses-"),
+        refusals: &[
+            &core::notes::REFUSES_OLD_LEADER,
+            &core::notes::REFUSES_GAP,
+            &core::notes::REFUSES_CONFLICT,
+            &core::notes::REFUSES_NOT_LEADER,
+            &core::notes::REFUSES_UNKNOWN_SERVER,
+            &core::notes::REFUSES_TOO_MANY_SERVERS,
+            &core::notes::REFUSES_CHANGE_OPEN,
+            &core::notes::REFUSES_TERM_UNCOMMITTED,
+            &core::notes::REFUSES_TRANSFER_OPEN,
+            &core::notes::REFUSES_LAST_VOTER,
+            &core::notes::REFUSES_NOT_VOTER,
+            &core::notes::REFUSES_LEAVING,
+            &core::notes::REFUSES_ALREADY_VOTER,
+            &core::notes::REFUSES_NO_CHANGE,
+            &core::notes::REFUSES_NOTHING_TO_COMPACT,
+        ],
         ..Narration::NONE
     },
     ..Entry::new("raft", info, live::<Raft>)

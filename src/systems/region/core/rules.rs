@@ -9,18 +9,18 @@ use netsplit_store::core::rules::{Mutant as StoreMutant, Rules as StoreRules};
 use std::sync::Arc;
 
 mutants! {
-    CacheAnswersWrites, "cache_answers_writes", "cache_may_answer", "write-saved", "a cached key also answers writes";
-    SkipsLocalWrite, "skips_local_write", "writes_own_database", "write-saved", "a region writes only to the other regions";
-    AckBeforeCommit, "ack_before_commit", "acknowledge_after", "write-saved", "a write is acknowledged before it is on disk";
-    WallClockStamps, "wall_clock_stamps", "timestamp", "write-saved", "a hybrid clock ignores the timestamps that it has seen";
-    LocalWriteWins, "local_write_wins", "after_local_write", "versions-grow", "a local write is stored whatever its timestamp";
-    SkipsUnhealthy, "skips_unhealthy", "keeps_backlog", "logs-drain", "nothing is queued for a region that does not reply";
-    NoVersionCheck, "no_version_check", "after_remote_write", "versions-grow", "the write that arrives last is stored";
-    StrictlyNewer, "strictly_newer", "after_remote_write", "regions-converge", "on equal timestamps, a region keeps its own write";
-    ReadThenWrite, "read_then_write", "copy_to_merge", "versions-grow", "comparing and storing are two separate steps";
-    CachesIncoming, "caches_incoming", "copy_to_cache", "regions-converge", "the cache takes the incoming write, even if it loses";
-    HastySwitchover, "hasty_switchover", "may_hand_over", "logs-drain", "a switchover does not wait for replication";
-    IgnoresToken, "ignores_token", "may_read", "session-reads", "a region ignores session tokens";
+    CacheAnswersWrites, "cache_answers_writes", cache_may_answer, "write-saved", "a cached key also answers writes";
+    SkipsLocalWrite, "skips_local_write", writes_own_database, "write-saved", "a region writes only to the other regions";
+    AckBeforeCommit, "ack_before_commit", acknowledge_after, "write-saved", "a write is acknowledged before it is on disk";
+    WallClockStamps, "wall_clock_stamps", timestamp, "write-saved", "a hybrid clock ignores the timestamps that it has seen";
+    LocalWriteWins, "local_write_wins", after_local_write, "versions-grow", "a local write is stored whatever its timestamp";
+    SkipsUnhealthy, "skips_unhealthy", keeps_backlog, "logs-drain", "nothing is queued for a region that does not reply";
+    NoVersionCheck, "no_version_check", after_remote_write, "versions-grow", "the write that arrives last is stored";
+    StrictlyNewer, "strictly_newer", after_remote_write, "regions-converge", "on equal timestamps, a region keeps its own write";
+    ReadThenWrite, "read_then_write", copy_to_merge, "versions-grow", "comparing and storing are two separate steps";
+    CachesIncoming, "caches_incoming", copy_to_cache, "regions-converge", "the cache takes the incoming write, even if it loses";
+    HastySwitchover, "hasty_switchover", may_hand_over, "logs-drain", "a switchover does not wait for replication";
+    IgnoresToken, "ignores_token", may_read, "session-reads", "a region ignores session tokens";
 }
 
 /// Accept writes.

@@ -3,10 +3,10 @@
 #[allow(unreachable_pub)]
 pub(crate) mod checks;
 pub(crate) mod controls;
-pub(crate) mod event_kinds;
 pub(crate) mod fields;
 pub(crate) mod journal;
 pub(crate) mod key_events;
+mod note_needs;
 pub(crate) mod playground;
 pub(crate) mod requests;
 pub(crate) mod requirements;
@@ -25,9 +25,10 @@ use self::core::message::{Message, Record, Request, Timer};
 use self::core::node::Node;
 use self::core::rules::MUTANTS;
 use crate::core;
+use crate::core::rules::Rules;
 use netsplit_base::random::Sequence;
 use netsplit_base::time::SECOND;
-use netsplit_base::{NodeId, Note, OpId};
+use netsplit_base::{NodeId, Note, NoteKind, OpId, Side, rule};
 use netsplit_contract::consistency::Meaning;
 use netsplit_contract::fields::EPOCH;
 use netsplit_contract::inspect::{Field, Mutant, SystemInfo};
@@ -71,7 +72,9 @@ pub static ENTRY: Entry = Entry {
     words: words::TEXTS,
     uses_setting: controls::uses_setting,
     listed_choice: netsplit_router::listed_choice,
-    event_kinds: &event_kinds::EVENT_KINDS,
+    note_needs: note_needs::ALL,
+    side_of,
+    judged_by: checks::judged_by,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     teaching_order: 7,
     template: "region/same-seat",
@@ -95,17 +98,23 @@ pub static ENTRY: Entry = Entry {
     },
     narration: Narration {
         key_events: key_events::EVENTS,
-        is_refusal: |key| matches!(key, "region.is-writer" | "region.has-lost-disk"),
+        refusals: &[&core::notes::IS_WRITER, &core::notes::HAS_LOST_DISK],
         rule_of,
         ..netsplit_router::NARRATION
     },
     ..Entry::new("region", info, live::<GlobalTable>)
 };
 
+/// The users have no client of Raft, so all of Raft's notes belong to the regions.
+fn side_of(kind: &NoteKind) -> Side {
+    let is_of_raft = raft::core::notes::basic().iter().any(|known| known.key == kind.key);
+    if is_of_raft { Side::Server } else { kind.side }
+}
+
 /// With strong consistency, a write waits for Raft's commit and not for its own region's disk.
 fn rule_of(run: &dyn Run, _: &Event, note: &Note) -> Option<&'static str> {
     let mode = CheckedWorld::<GlobalTable>::of(run).map(|live| live.world().deployment().config.settings.mode);
-    note.kind.rule.filter(|rule| *rule != "acknowledge_after" || mode != Some(Mode::Strong))
+    note.kind.rule.filter(|rule| *rule != rule!(acknowledge_after) || mode != Some(Mode::Strong))
 }
 
 const EXPECTED: Number = Number { key: "region.ask.expected", usual: DefaultValue::Last };

@@ -2,9 +2,11 @@
 
 use super::core::config::Mode;
 use super::core::message::Message;
+use super::core::rules::Rules;
+use netsplit_base::rule;
 use netsplit_contract::keys;
 use netsplit_contract::requirements::Condition::Is;
-use netsplit_contract::requirements::Subject::{self, Disks, Requests, Rules, Settings, WallClocks};
+use netsplit_contract::requirements::Subject::{self, Disks, Requests, Settings, WallClocks};
 use netsplit_contract::requirements::{Condition, Requirement, all_nodes};
 use netsplit_sim::plan::Cluster;
 use netsplit_store::core::ap::Conflicts;
@@ -26,13 +28,21 @@ pub(super) const ALL: &[Requirement] = &[
     Settings(&["witness"]).need(&[STRONG]),
     Settings(&["batch_us", "window", "cache_us", "sessions"]).need(ASYNCHRONOUS),
     Settings(&["auto_failover", "promotion_us"]).need(&[ONE_WRITER]),
-    Rules(&["cache_may_answer", "writes_own_database", "acknowledge_after", "timestamp", "keeps_backlog", "may_read"])
-        .need(ASYNCHRONOUS),
-    Rules(&["timestamp"]).need(&[BY_HYBRID_CLOCK, ONE_WRITER, HOME_REGION]),
-    Rules(&["after_local_write", "after_remote_write", "copy_to_merge", "copy_to_cache"]).need(&[MULTI_ACTIVE]),
-    Rules(&["after_local_write"]).need(&[BY_WALL_CLOCK]),
-    Rules(&["may_hand_over"]).need(&[ONE_WRITER]),
-    Rules(&["may_read"]).need(&[Is("sessions", 1)]),
+    Subject::Rules(&[
+        rule!(cache_may_answer),
+        rule!(writes_own_database),
+        rule!(acknowledge_after),
+        rule!(timestamp),
+        rule!(keeps_backlog),
+        rule!(may_read),
+    ])
+    .need(ASYNCHRONOUS),
+    Subject::Rules(&[rule!(timestamp)]).need(&[BY_HYBRID_CLOCK, ONE_WRITER, HOME_REGION]),
+    Subject::Rules(&[rule!(after_local_write), rule!(after_remote_write), rule!(copy_to_merge), rule!(copy_to_cache)])
+        .need(&[MULTI_ACTIVE]),
+    Subject::Rules(&[rule!(after_local_write)]).need(&[BY_WALL_CLOCK]),
+    Subject::Rules(&[rule!(may_hand_over)]).need(&[ONE_WRITER]),
+    Subject::Rules(&[rule!(may_read)]).need(&[Is("sessions", 1)]),
     Subject::messages::<Message>(&["Replicate", "Replicated"]).need(ASYNCHRONOUS),
     Subject::messages::<Message>(&["Forward", "ForwardReply"]).need(&[STRONG, ONE_WRITER, HOME_REGION]),
     Subject::messages::<Message>(&["Rebuild", "Assign", "Assigned", "Health"]).need(&[ONE_WRITER]),

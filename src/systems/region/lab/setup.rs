@@ -12,7 +12,7 @@ use netsplit_sim::plan::{Plan, Setting};
 use netsplit_store::core::ap::Conflicts;
 use std::sync::Arc;
 
-const SETTINGS: &[SettingOf<Settings>] = &[
+pub(super) const SETTINGS: &[SettingOf<Settings>] = &[
     setting("mode", 0..=3, |all| &mut all.mode),
     setting("conflicts", 0..=3, |all| &mut all.conflicts),
     setting("witness", 0..=1, |all| &mut all.has_witness),

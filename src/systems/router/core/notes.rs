@@ -1,59 +1,62 @@
 //! Notes that nodes emit to explain a run. Their sentences are in the catalog, under these keys.
 
-use netsplit_base::note_kinds;
+use super::rules::Rules;
+use netsplit_base::{Side, note_kinds};
 
 note_kinds! {
+    side: Side::Server;
+
     // Users
     /// More of them reach another region than before.
-    MOVE = "router.move", Protocol, None, ["from": Node, "region": Node, "percent": Int];
+    MOVE = "router.move", Protocol, None, ["from": Node, "region": Node, "percent": Int] { side: Side::Client };
     /// The last of them leave a region.
-    LEAVE = "router.leave", Story, None, ["from": Node, "region": Node];
+    LEAVE = "router.leave", Story, None, ["from": Node, "region": Node] { side: Side::Client };
     /// Requests get no reply.
-    GET_NO_REPLY = "router.get-no-reply", Protocol, None, ["region": Node, "count": Int];
+    GET_NO_REPLY = "router.get-no-reply", Protocol, None, ["region": Node, "count": Int] { side: Side::Client };
     /// They prefer the other addresses of their answers.
-    AVOID = "router.avoid", Story, None, ["region": Node, "for": DurationUs];
+    AVOID = "router.avoid", Story, None, ["region": Node, "for": DurationUs] { side: Side::Client };
     /// A payment has no address to go to.
-    PAYMENT_HAS_NO_ADDRESS = "router.payment-has-no-address", Story, None, ["n": Int];
+    PAYMENT_HAS_NO_ADDRESS = "router.payment-has-no-address", Story, None, ["n": Int] { side: Side::Client };
     /// An operator's change is not confirmed in time.
-    CHANGE_UNKNOWN = "router.change-unknown", Story, None, [];
+    CHANGE_UNKNOWN = "router.change-unknown", Story, None, [] { side: Side::Client };
     /// Requests have no address to go to.
-    HAVE_NO_ADDRESS = "router.have-no-address", Protocol, Some("unmatched"), ["count": Int];
+    HAVE_NO_ADDRESS = "router.have-no-address", Protocol, Some(unmatched), ["count": Int] { side: Side::Client };
     /// A payment is sent.
-    PAYS = "router.pays", Story, Some("key"), ["n": Int, "region": Node];
+    PAYS = "router.pays", Story, Some(key), ["n": Int, "region": Node] { side: Side::Client };
     /// A payment is tried in another region.
-    PAYS_ELSEWHERE = "router.pays-elsewhere", Story, Some("key"), ["n": Int, "region": Node, "attempt": Int];
+    PAYS_ELSEWHERE = "router.pays-elsewhere", Story, Some(key), ["n": Int, "region": Node, "attempt": Int] { side: Side::Client };
     /// A payment is done.
-    HAS_PAID = "router.has-paid", Story, Some("key"), ["n": Int, "value": Int];
+    HAS_PAID = "router.has-paid", Story, Some(key), ["n": Int, "value": Int] { side: Side::Client };
     /// A payment is given up before it reached any region: nothing was charged.
-    PAYMENT_FAILS = "router.payment-fails", Story, None, ["n": Int];
+    PAYMENT_FAILS = "router.payment-fails", Story, None, ["n": Int] { side: Side::Client };
     /// A payment is given up: it may have been charged.
-    PAYMENT_UNKNOWN = "router.payment-unknown", Story, None, ["n": Int];
+    PAYMENT_UNKNOWN = "router.payment-unknown", Story, None, ["n": Int] { side: Side::Client };
 
     // Checkers
     /// A check fails.
-    CHECK_FAILS = "router.check-fails", Protocol, Some("passes"), ["region": Node, "count": Int, "of": Int];
+    CHECK_FAILS = "router.check-fails", Protocol, Some(passes), ["region": Node, "count": Int, "of": Int];
     /// Considers a region unhealthy from now on.
-    TAKES_FOR_DOWN = "router.takes-for-down", Protocol, Some("changes_mind"), ["region": Node, "count": Int];
+    TAKES_FOR_DOWN = "router.takes-for-down", Protocol, Some(changes_mind), ["region": Node, "count": Int];
     /// Considers a region healthy from now on.
-    TAKES_FOR_HEALTHY = "router.takes-for-healthy", Protocol, Some("changes_mind"), ["region": Node, "count": Int];
+    TAKES_FOR_HEALTHY = "router.takes-for-healthy", Protocol, Some(changes_mind), ["region": Node, "count": Int];
 
     // The DNS service
     /// A region is unhealthy. Answers name it only if the policy has no healthy alternative.
-    TAKES_OUT = "router.takes-out", Story, Some("is_healthy"), ["region": Node, "votes": Int, "checkers": Int] { is_major: true };
+    TAKES_OUT = "router.takes-out", Story, Some(is_healthy), ["region": Node, "votes": Int, "checkers": Int] { is_major: true };
     /// A region is healthy again.
-    PUTS_BACK = "router.puts-back", Story, Some("is_healthy"), ["region": Node, "votes": Int, "checkers": Int] { is_major: true };
+    PUTS_BACK = "router.puts-back", Story, Some(is_healthy), ["region": Node, "votes": Int, "checkers": Int] { is_major: true };
     /// No region is healthy any more.
-    FINDS_NONE_HEALTHY = "router.finds-none-healthy", Story, Some("eligible"), ["region": Node] { is_major: true };
+    FINDS_NONE_HEALTHY = "router.finds-none-healthy", Story, Some(eligible), ["region": Node] { is_major: true };
     /// A silent checker's votes no longer count.
-    DROPS_VOTES = "router.drops-votes", Story, Some("is_healthy"), ["checker": Node, "for": DurationUs];
+    DROPS_VOTES = "router.drops-votes", Story, Some(is_healthy), ["checker": Node, "for": DurationUs];
     /// All checkers are silent.
-    HEARS_NO_CHECKER = "router.hears-no-checker", Story, Some("is_healthy"), [];
+    HEARS_NO_CHECKER = "router.hears-no-checker", Story, Some(is_healthy), [];
     /// Refuses to start: a record is corrupt, and may hold a drain or a weight that it confirmed.
     DNS_DISK_CORRUPT = "router.dns-disk-corrupt", Story, None, [];
     /// An answer names no region.
-    HAS_NO_ANSWER = "router.has-no-answer", Protocol, Some("unmatched"), ["for": Node];
+    HAS_NO_ANSWER = "router.has-no-answer", Protocol, Some(unmatched), ["for": Node];
     /// A record has another weight.
-    WEIGHS = "router.weighs", Story, Some("share"), ["region": Node, "weight": Int];
+    WEIGHS = "router.weighs", Story, Some(share), ["region": Node, "weight": Int];
     /// The policy does not use the new weight.
     IGNORES_WEIGHT = "router.ignores-weight", Story, None, [];
     /// A region is drained.
@@ -85,9 +88,9 @@ note_kinds! {
 
     // The payment service
     /// A charge has reached the disk.
-    CHARGES = "router.charges", Story, Some("key"), ["client": Node, "n": Int, "key": Key, "value": Int];
+    CHARGES = "router.charges", Story, Some(key), ["client": Node, "n": Int, "key": Key, "value": Int];
     /// Knows a payment by its key.
-    RECOGNIZES = "router.recognizes", Story, Some("key"), ["client": Node, "n": Int, "value": Int];
+    RECOGNIZES = "router.recognizes", Story, Some(key), ["client": Node, "n": Int, "value": Int];
     /// Refuses to start: a record is corrupt, and may hold a charge that it confirmed.
     PAYMENTS_DISK_CORRUPT = "router.payments-disk-corrupt", Story, None, [];
     /// The process exits because its disk is full.

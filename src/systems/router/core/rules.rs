@@ -12,16 +12,16 @@ use super::message::Key;
 use netsplit_node::mutants::mutants;
 
 mutants! {
-    WeightZeroAsOne, "weight_zero_as_one", "share", "answers-by-policy", "weight 0 counts as 1";
-    FailsClosed, "fails_closed", "eligible", "answers-by-policy", "if no region is healthy, no answer names one";
-    FirstListed, "first_listed", "unmatched", "answers-by-policy", "users who match no record get the first region";
-    OneResult, "one_result", "changes_mind", "steady-checkers", "one result is enough, whatever the threshold";
-    AlwaysPasses, "always_passes", "passes", "steady-checkers", "a check without a reply passes, too";
-    OneVote, "one_vote", "is_healthy", "health-by-votes", "one checker that fails is enough";
-    OneError, "one_error", "marks_down", "health-by-votes", "one failed request marks its region unhealthy";
-    NoCache, "no_cache", "keeps_us", "cached-for-ttl", "resolvers keep no answer";
-    IgnoresTtl, "ignores_ttl", "keeps_us", "cached-for-ttl", "resolvers keep an answer for an hour";
-    NoKey, "no_key", "key", "charged-once", "a payment carries no idempotency key";
+    WeightZeroAsOne, "weight_zero_as_one", share, "answers-by-policy", "weight 0 counts as 1";
+    FailsClosed, "fails_closed", eligible, "answers-by-policy", "if no region is healthy, no answer names one";
+    FirstListed, "first_listed", unmatched, "answers-by-policy", "users who match no record get the first region";
+    OneResult, "one_result", changes_mind, "steady-checkers", "one result is enough, whatever the threshold";
+    AlwaysPasses, "always_passes", passes, "steady-checkers", "a check without a reply passes, too";
+    OneVote, "one_vote", is_healthy, "health-by-votes", "one checker that fails is enough";
+    OneError, "one_error", marks_down, "health-by-votes", "one failed request marks its region unhealthy";
+    NoCache, "no_cache", keeps_us, "cached-for-ttl", "resolvers keep no answer";
+    IgnoresTtl, "ignores_ttl", keeps_us, "cached-for-ttl", "resolvers keep an answer for an hour";
+    NoKey, "no_key", key, "charged-once", "a payment carries no idempotency key";
 }
 
 /// Answer queries.

@@ -3,11 +3,11 @@
 pub mod checks;
 pub(crate) mod conditions;
 pub mod controls;
-pub(crate) mod event_kinds;
 pub mod failover;
 pub mod fields;
 pub mod journal;
 pub(crate) mod key_events;
+mod note_needs;
 pub(crate) mod playground;
 pub(crate) mod requirements;
 pub mod roles;
@@ -65,7 +65,8 @@ pub static ENTRY: Entry = Entry {
     words: words::TEXTS,
     uses_setting: controls::uses_setting,
     listed_choice,
-    event_kinds: &event_kinds::EVENT_KINDS,
+    note_needs: note_needs::ALL,
+    judged_by: checks::judged_by,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     teaching_order: 4,
     template: "router/region-down",
@@ -101,8 +102,11 @@ pub const NARRATION: Narration = Narration {
     caption_facts: key_events::caption_facts,
     request_words: controls::orders::words,
     summary: summary::of,
-    is_always_told: |key| key.starts_with("router.payment-") || key == notes::CHANGE_UNKNOWN.key,
-    is_refusal: |key| [notes::HAS_NO_DRAIN.key, notes::HAS_NO_ERRORS.key, notes::HAS_NO_DELAY.key].contains(&key),
+    is_always_told: |key| {
+        [notes::PAYMENT_HAS_NO_ADDRESS.key, notes::PAYMENT_FAILS.key, notes::PAYMENT_UNKNOWN.key, notes::CHANGE_UNKNOWN.key]
+            .contains(&key)
+    },
+    refusals: &[&notes::HAS_NO_DRAIN, &notes::HAS_NO_ERRORS, &notes::HAS_NO_DELAY],
     ..Narration::NONE
 };
 

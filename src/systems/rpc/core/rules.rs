@@ -62,38 +62,38 @@ pub enum BreakerAdmission {
 }
 
 mutants! {
-    RetriesForAttempts, "retries_for_attempts", "attempts", "bounded-attempts", "the first attempt is not counted";
-    ZeroIsSilence, "zero_is_silence", "is_answer", "replies-count", "the client treats a result of 0 as no reply";
-    NoKey, "no_key", "key", "effect-once", "requests carry no id";
-    NoCancel, "no_cancel", "cancels", "clean-end", "a client gives up without canceling";
-    LateReplyIgnored, "late_reply_ignored", "takes", "replies-count", "the client accepts replies only to its latest attempt";
-    NoJitter, "no_jitter", "drawn_from_us", "backoff-bounds", "backoff delays are not randomized";
-    NoCap, "no_cap", "delay_us", "backoff-bounds", "backoff delays keep doubling without a limit";
-    NoDeadline, "no_deadline", "ends_us", "within-deadline", "the client limits the number of attempts but not their total time";
-    NoBudget, "no_budget", "may_spend", "retry-budget", "clients retry every failure";
-    RetryEverything, "retry_everything", "may_help", "final-refusals", "permanent errors are retried";
-    SilenceIsFailure, "silence_is_failure", "told", "fail-means-none", "a timeout is reported as a failure";
-    KeyPerAttempt, "key_per_attempt", "key", "effect-once", "every attempt gets a new request id";
-    DedupApart, "dedup_apart", "kept_with_effect", "effect-once", "effect and request id are saved separately";
-    DedupForgotten, "dedup_forgotten", "remembers_after_restart", "effect-once", "the server keeps request ids only in memory";
-    DeadlineRestarted, "deadline_restarted", "ends_us", "within-deadline", "every attempt resets the deadline";
-    BudgetPerCall, "budget_per_call", "shares_budget", "retry-budget", "every call gets its own full retry budget";
-    NoInProgress, "no_in_progress", "recognised", "effect-once", "the server recognizes only finished requests";
-    FixedWindow, "fixed_window", "keep_us", "effect-once", "the server forgets a request id after a fixed time";
-    ResultAnew, "result_anew", "result_again", "ok-means-done", "the server replies to a retry with the current value";
-    FirstCome, "first_come", "answers", "right-reply", "the client assigns every reply to its oldest open call";
-    IgnoresDeadline, "ignores_deadline", "may_start", "no-late-work", "the server also processes expired requests";
-    NoDeadLetters, "no_dead_letters", "delivers_again", "bounded-deliveries", "a failing request is redelivered forever";
-    HedgesFree, "hedges_free", "copy_costs", "retry-budget", "hedged requests cost no tokens";
-    HalfOpenFloods, "half_open_floods", "lets_through", "breaker-holds", "a half-open circuit breaker lets every call through";
-    NeverHalfOpens, "never_half_opens", "half_opens", "breaker-tries-again", "an open circuit breaker never allows a trial call";
-    JoinsStale, "joins_stale", "may_join", "reads-own-writes", "a read joins any identical read in flight";
-    PayloadIgnored, "payload_ignored", "fits", "ok-means-done", "the server compares only ids";
-    TakesLateCopies, "takes_late_copies", "stays_away", "fail-means-none", "duplicates of rejected requests are accepted";
-    RetriesHeldOnly, "retries_held_only", "needs_token", "within-rate", "the rate limit applies only to retries";
-    RetryAtEveryTier, "retry_at_every_tier", "attempts_between", "bounded-work", "every tier retries on its own";
-    DeadlinePerHop, "deadline_per_hop", "waits_behind_us", "no-late-work", "each tier starts a fresh timeout";
-    StartsCounted, "starts_counted", "first_call", "ok-means-done", "a tier derives call ids from its disk";
+    RetriesForAttempts, "retries_for_attempts", attempts, "bounded-attempts", "the first attempt is not counted";
+    ZeroIsSilence, "zero_is_silence", is_answer, "replies-count", "the client treats a result of 0 as no reply";
+    NoKey, "no_key", key, "effect-once", "requests carry no id";
+    NoCancel, "no_cancel", cancels, "clean-end", "a client gives up without canceling";
+    LateReplyIgnored, "late_reply_ignored", takes, "replies-count", "the client accepts replies only to its latest attempt";
+    NoJitter, "no_jitter", drawn_from_us, "backoff-bounds", "backoff delays are not randomized";
+    NoCap, "no_cap", delay_us, "backoff-bounds", "backoff delays keep doubling without a limit";
+    NoDeadline, "no_deadline", ends_us, "within-deadline", "the client limits the number of attempts but not their total time";
+    NoBudget, "no_budget", may_spend, "retry-budget", "clients retry every failure";
+    RetryEverything, "retry_everything", may_help, "final-refusals", "permanent errors are retried";
+    SilenceIsFailure, "silence_is_failure", told, "fail-means-none", "a timeout is reported as a failure";
+    KeyPerAttempt, "key_per_attempt", key, "effect-once", "every attempt gets a new request id";
+    DedupApart, "dedup_apart", kept_with_effect, "effect-once", "effect and request id are saved separately";
+    DedupForgotten, "dedup_forgotten", remembers_after_restart, "effect-once", "the server keeps request ids only in memory";
+    DeadlineRestarted, "deadline_restarted", ends_us, "within-deadline", "every attempt resets the deadline";
+    BudgetPerCall, "budget_per_call", shares_budget, "retry-budget", "every call gets its own full retry budget";
+    NoInProgress, "no_in_progress", recognised, "effect-once", "the server recognizes only finished requests";
+    FixedWindow, "fixed_window", keep_us, "effect-once", "the server forgets a request id after a fixed time";
+    ResultAnew, "result_anew", result_again, "ok-means-done", "the server replies to a retry with the current value";
+    FirstCome, "first_come", answers, "right-reply", "the client assigns every reply to its oldest open call";
+    IgnoresDeadline, "ignores_deadline", may_start, "no-late-work", "the server also processes expired requests";
+    NoDeadLetters, "no_dead_letters", delivers_again, "bounded-deliveries", "a failing request is redelivered forever";
+    HedgesFree, "hedges_free", copy_costs, "retry-budget", "hedged requests cost no tokens";
+    HalfOpenFloods, "half_open_floods", lets_through, "breaker-holds", "a half-open circuit breaker lets every call through";
+    NeverHalfOpens, "never_half_opens", half_opens, "breaker-tries-again", "an open circuit breaker never allows a trial call";
+    JoinsStale, "joins_stale", may_join, "reads-own-writes", "a read joins any identical read in flight";
+    PayloadIgnored, "payload_ignored", fits, "ok-means-done", "the server compares only ids";
+    TakesLateCopies, "takes_late_copies", stays_away, "fail-means-none", "duplicates of rejected requests are accepted";
+    RetriesHeldOnly, "retries_held_only", needs_token, "within-rate", "the rate limit applies only to retries";
+    RetryAtEveryTier, "retry_at_every_tier", attempts_between, "bounded-work", "every tier retries on its own";
+    DeadlinePerHop, "deadline_per_hop", waits_behind_us, "no-late-work", "each tier starts a fresh timeout";
+    StartsCounted, "starts_counted", first_call, "ok-means-done", "a tier derives call ids from its disk";
 }
 
 /// Calls and retries.

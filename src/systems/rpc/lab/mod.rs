@@ -2,10 +2,10 @@
 
 pub(crate) mod board;
 pub mod checks;
-pub(crate) mod event_kinds;
 pub(crate) mod fields;
 pub mod journal;
 pub(crate) mod key_events;
+mod note_needs;
 pub(crate) mod playground;
 pub(crate) mod readings;
 pub mod requests;
@@ -61,7 +61,8 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("../core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
-    event_kinds: &event_kinds::EVENT_KINDS,
+    note_needs: note_needs::ALL,
+    judged_by: checks::judged_by,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     teaching_order: 6,
     harm_scenarios: &[
@@ -84,8 +85,8 @@ pub static ENTRY: Entry = Entry {
     },
     narration: Narration {
         key_events: key_events::EVENTS,
-        failures: &["rpc.fails", "rpc.gives-up"],
-        is_refusal: |key| key == "rpc.nothing-to-redrive",
+        failures: &[&notes::FAILS, &notes::GIVES_UP],
+        refusals: &[&notes::NOTHING_TO_REDRIVE],
         ..Narration::NONE
     },
     ..Entry::new("rpc", info, live::<Calls>)

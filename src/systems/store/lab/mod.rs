@@ -5,11 +5,11 @@
 pub(crate) mod board;
 pub mod checks;
 pub(crate) mod continents;
-pub(crate) mod event_kinds;
 pub(crate) mod fields;
 pub mod journal;
 pub(crate) mod key_events;
 pub mod label;
+mod note_needs;
 pub(crate) mod playground;
 pub(crate) mod requests;
 pub(crate) mod requirements;
@@ -25,11 +25,11 @@ use self::checks::StoreChecks;
 use self::core::config::{Config, Mode};
 use self::core::node::{Message, Node, RECORDS, Record, Timer};
 use self::core::request::{Op, Request, Response};
-use self::core::rules::MUTANTS;
+use self::core::rules::{MUTANTS, Rules};
 use self::core::{ap, cp, join};
 use crate::core;
 use netsplit_base::random::Sequence;
-use netsplit_base::{NodeId, Note, NoteKind, OpId};
+use netsplit_base::{NodeId, Note, NoteKind, OpId, rule};
 use netsplit_contract::conflict::Conflict;
 use netsplit_contract::consistency::{Consistency, Meaning};
 use netsplit_contract::corrections::Correction;
@@ -63,7 +63,9 @@ pub static ENTRY: Entry = Entry {
     rules: include_str!("../core/rules.rs"),
     says: join!(label::ALL, checks::cp::notes::ALL, checks::ap::notes::ALL),
     words: words::TEXTS,
-    event_kinds: &event_kinds::EVENT_KINDS,
+    note_needs: note_needs::ALL,
+    judged_by: |property| checks::cp::judged_by(property).or_else(|| checks::ap::judged_by(property)),
+    quorum_rules: &[rule!(majority_of)],
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "stores", broken_rules: true },
     teaching_order: 5,
@@ -99,7 +101,7 @@ pub static ENTRY: Entry = Entry {
     },
     narration: Narration {
         key_events: key_events::EVENTS,
-        is_always_told: |key| key == "store.ap.answers-from",
+        is_always_told: |key| key == ap::notes::ANSWERS_FROM.key,
         ..Narration::NONE
     },
     ..Entry::new("store", info, live::<Store>)

@@ -3,9 +3,11 @@
 use super::core::ap::Conflicts;
 use super::core::config::Mode;
 use super::core::node::Message;
+use super::core::rules::Rules;
 use super::requests::{data_type, has_quorum};
+use netsplit_base::rule;
 use netsplit_contract::requirements::Condition::{Above, BelowServers, Broken, Is};
-use netsplit_contract::requirements::Subject::{self, Disks, Requests, Rules, Settings, WallClocks};
+use netsplit_contract::requirements::Subject::{self, Disks, Requests, Settings, WallClocks};
 use netsplit_contract::requirements::{Condition, Requirement, servers};
 use netsplit_sim::plan::Cluster;
 
@@ -26,18 +28,18 @@ pub(super) const ALL: &[Requirement] = &[
     WallClocks(Cluster::is_client).need(&[Is("client_timestamps", 1), CLOCK_TAGS]),
     WallClocks(Cluster::is_client).need(&[BY_WALL_CLOCK, BY_HYBRID_CLOCK, BY_CRDT, PURGED, PRUNED, CLOCK_TAGS]),
     Disks(Cluster::is_client).need(&[]),
-    Rules(&[
-        "majority_of",
-        "replies_to_write",
-        "replies_to_read",
-        "writes_back",
-        "after_timeout",
-        "counter_without_query",
-        "new_tag",
-        "retry_keeps_tag",
-        "adopts",
-        "reply_after",
-        "may_rejoin",
+    Subject::Rules(&[
+        rule!(majority_of),
+        rule!(replies_to_write),
+        rule!(replies_to_read),
+        rule!(writes_back),
+        rule!(after_timeout),
+        rule!(counter_without_query),
+        rule!(new_tag),
+        rule!(retry_keeps_tag),
+        rule!(adopts),
+        rule!(reply_after),
+        rule!(may_rejoin),
     ])
     .need(&[CP]),
     Subject::messages::<Message>(&["Query", "QueryOk", "Update", "UpdateOk"]).need(&[CP]),
@@ -50,18 +52,18 @@ pub(super) const ALL: &[Requirement] = &[
     Settings(&["sloppy"]).need(&[BelowServers("n")]),
     Settings(&["read_repair"]).need(&[Above("n", 1)]),
     Settings(&["max_age_us"]).need(&[PURGED, PRUNED]),
-    Rules(&[
-        "unanswered_write",
-        "read_may_return",
-        "repairs",
-        "may_drop_hint",
-        "merkle_leaf",
-        "merged",
-        "survives",
-        "last_writer",
-        "after_write",
-        "removal_marker",
-        "when_old",
+    Subject::Rules(&[
+        rule!(unanswered_write),
+        rule!(read_may_return),
+        rule!(repairs),
+        rule!(may_drop_hint),
+        rule!(merkle_leaf),
+        rule!(merged),
+        rule!(survives),
+        rule!(last_writer),
+        rule!(after_write),
+        rule!(removal_marker),
+        rule!(when_old),
     ])
     .need(&[AP]),
     Subject::messages::<Message>(&[

@@ -4,6 +4,7 @@ use super::node_kinds::with_random_faults;
 use netsplit_base::{NodeId, Note, RunSide, sample_or_all};
 use netsplit_contract::inspect::{FieldValue, Status};
 use netsplit_contract::run::Run;
+use netsplit_contract::violation::Judged;
 use netsplit_scenario::predicate::possible;
 use netsplit_scenario::{library, verify};
 use netsplit_sim::plan::Plan;
@@ -11,8 +12,7 @@ use netsplit_sim::trace::{Event, Sink};
 use netsplit_timeline::Stepped;
 use netsplit_timeline::player::Player;
 use netsplit_timeline::predicate::{Compare, Count, Operand, Predicate, Test};
-use netsplit_toolkit::event_kinds::{REPLY, REQUEST, lists};
-use netsplit_toolkit::{self as toolkit, event_kinds};
+use netsplit_toolkit as toolkit;
 use std::collections::BTreeSet;
 
 /// The keys of a run's events and notes, each with its node.
@@ -75,7 +75,7 @@ fn add_surprises(plan: &Plan, surprises: &mut BTreeSet<String>) {
         }
     }
     for verdict in run.verdicts() {
-        let subject = event_kinds(&plan.system).subject_of(verdict.property, run.info());
+        let subject = toolkit::judged_by(&plan.system, verdict.property).map(Judged::keys).unwrap_or_default();
         let has_occurred = subject.is_empty() || seen.keys.iter().any(|(key, _)| subject.contains(key));
         if verdict.status == Status::Violated && !has_occurred {
             surprises.insert(format!("{}: {} fails without its subject", plan.system, verdict.property));
@@ -102,17 +102,16 @@ fn no_condition_on_what_a_run_does_is_refused() {
 }
 
 #[test]
-fn declarations_name_only_events_and_properties_that_exist() {
+fn declarations_name_only_notes_of_their_own_system() {
     for entry in toolkit::entries() {
-        let (info, kinds) = ((entry.info)(), event_kinds(entry.id));
-        let mut known = Vec::from_iter(info.notes.iter().map(|kind| kind.key).chain([REQUEST, REPLY]));
-        known.extend(info.properties);
-        let mut all = vec![kinds.of_clients, kinds.of_all];
-        all.extend(kinds.needs.iter().map(|(events, _)| *events));
-        all.extend(kinds.actions.iter().map(|(events, _)| *events));
-        all.extend(kinds.subjects.iter().flat_map(|(properties, events)| [*properties, *events]));
-        let mut unknown = Vec::from_iter(all.iter().flat_map(|list| list.split_whitespace()));
-        unknown.retain(|name| !known.iter().any(|key| lists(name, key, info)));
-        assert!(unknown.is_empty(), "{}: {unknown:?}", entry.id);
+        let info = (entry.info)();
+        let mut named = Vec::from_iter(entry.note_needs.iter().flat_map(|need| need.notes));
+        for property in info.properties {
+            if let Some(Judged::Notes(kinds)) = (entry.judged_by)(property) {
+                named.extend(kinds);
+            }
+        }
+        named.retain(|kind| info.notes.iter().all(|own| own.key != kind.key));
+        assert!(named.is_empty(), "{}: {named:?}", entry.id);
     }
 }

@@ -20,6 +20,7 @@ use super::core::design::{Design, Part};
 use super::core::jobs::Job;
 use super::core::node::Role;
 use super::core::record::Record;
+use crate::core;
 use crate::journal::itinerary::Itineraries;
 use crate::journal::routing::RoutingLog;
 use crate::journal::sagas::Journal;
@@ -27,28 +28,41 @@ use netsplit_base::ids::PlaceKind;
 use netsplit_base::{Encoder, EventId, NodeId, Note, NoteKind};
 use netsplit_contract::checker::{Checker, EventsSeen};
 use netsplit_contract::verdict::{Status, Verdict};
-use netsplit_contract::violation::properties;
+use netsplit_contract::violation::{Judged, properties};
 use netsplit_node::Slot;
 use netsplit_sim::World;
 use netsplit_sim::kernel::Process;
 use netsplit_sim::trace::{Event, EventKind};
 use std::sync::Arc;
 
+// The events that the checks judge.
+const NEW_EVENTS: Judged = Judged::Notes(&[
+    &core::notes::SAVES_BOTH,
+    &core::notes::SAVES_CANCELLATION,
+    &core::notes::SAVES_ORDER,
+    &core::notes::PUBLISHES_FIRST,
+    &core::notes::PUBLISHES,
+]);
+const MATCHES: Judged = Judged::Notes(&[&core::notes::MATCHES, &core::notes::MATCHES_NONE]);
+const RECEIPTS: Judged = Judged::Notes(&[&core::notes::RECEIVES]);
+const SAGAS: Judged = Judged::Notes(&[&core::notes::RESERVES, &core::notes::HAS_NO_STOCK, &core::notes::STARTS_SAGA]);
+const COMPENSATIONS: Judged = Judged::Notes(&[&core::notes::RELEASES, &core::notes::REFUNDS, &core::notes::LEAVES_MARK]);
+
 properties! {
     "bus";
-    Published, "saved-is-published", PUBLISHED_HOLDS, PUBLISHED_UNKNOWN;
-    Delivered, "nothing-dropped", DELIVERED_HOLDS, DELIVERED_UNKNOWN;
-    Accounted, "all-accounted-for", ACCOUNTED_HOLDS, ACCOUNTED_UNKNOWN;
-    Handled, "deleted-is-handled", HANDLED_HOLDS, HANDLED_UNKNOWN;
-    OneEffect, "one-effect", EFFECT_HOLDS, EFFECT_UNKNOWN;
-    Replay, "replay-is-harmless", REPLAY_HOLDS, REPLAY_UNKNOWN;
-    GroupOrder, "group-order", GROUP_HOLDS, GROUP_UNKNOWN;
-    Status, "newest-status", STATUS_HOLDS, STATUS_UNKNOWN;
-    NoLoop, "no-rule-loop", LOOP_HOLDS, LOOP_UNKNOWN;
-    AllOrNothing, "all-or-nothing", SAGA_HOLDS, SAGA_UNKNOWN;
-    StepOnce, "step-once", STEP_HOLDS, STEP_UNKNOWN;
-    UndoneWasDone, "undone-was-done", UNDONE_HOLDS, UNDONE_UNKNOWN;
-    Balance, "books-balance", BALANCE_HOLDS, BALANCE_UNKNOWN;
+    Published, "saved-is-published", PUBLISHED_HOLDS, PUBLISHED_UNKNOWN, NEW_EVENTS;
+    Delivered, "nothing-dropped", DELIVERED_HOLDS, DELIVERED_UNKNOWN, MATCHES;
+    Accounted, "all-accounted-for", ACCOUNTED_HOLDS, ACCOUNTED_UNKNOWN, MATCHES;
+    Handled, "deleted-is-handled", HANDLED_HOLDS, HANDLED_UNKNOWN, Judged::Notes(&[&core::notes::DELETES]);
+    OneEffect, "one-effect", EFFECT_HOLDS, EFFECT_UNKNOWN, RECEIPTS;
+    Replay, "replay-is-harmless", REPLAY_HOLDS, REPLAY_UNKNOWN, Judged::Notes(&[&core::notes::REPLAYS]);
+    GroupOrder, "group-order", GROUP_HOLDS, GROUP_UNKNOWN, RECEIPTS;
+    Status, "newest-status", STATUS_HOLDS, STATUS_UNKNOWN, RECEIPTS;
+    NoLoop, "no-rule-loop", LOOP_HOLDS, LOOP_UNKNOWN, MATCHES;
+    AllOrNothing, "all-or-nothing", SAGA_HOLDS, SAGA_UNKNOWN, SAGAS;
+    StepOnce, "step-once", STEP_HOLDS, STEP_UNKNOWN, SAGAS;
+    UndoneWasDone, "undone-was-done", UNDONE_HOLDS, UNDONE_UNKNOWN, COMPENSATIONS;
+    Balance, "books-balance", BALANCE_HOLDS, BALANCE_UNKNOWN, SAGAS;
 }
 
 /// The checkers of the event bus.

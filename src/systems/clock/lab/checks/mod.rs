@@ -17,6 +17,7 @@ mod processes;
 mod truetime;
 mod versions;
 
+use crate::core;
 use crate::core::Order;
 use crate::core::broadcaster::Broadcaster;
 use crate::core::config::Mode;
@@ -30,7 +31,7 @@ use broadcast::Broadcasts;
 use netsplit_base::{Encoder, LocalTime, NodeId, Note, encode_fields};
 use netsplit_contract::checker::{Checker, EventsSeen};
 use netsplit_contract::verdict::{Status, Verdict};
-use netsplit_contract::violation::properties;
+use netsplit_contract::violation::{Judged, properties};
 use netsplit_sim::kernel::Process;
 use netsplit_sim::trace::{Event, EventKind};
 use netsplit_sim::{Deployment, World};
@@ -40,22 +41,28 @@ use std::sync::Arc;
 use truetime::Transactions;
 use versions::Versions;
 
+// The events that the checks judge.
+const STAMPED_EVENTS: Judged = Judged::Notes(&[&core::notes::ACTS, &core::notes::SENDS, &core::notes::RECEIVES]);
+const SHARES: Judged = Judged::Notes(&[&core::notes::GIVES_SHARE, &core::notes::JOINS, &core::notes::LEAVES]);
+const DELIVERIES: Judged = Judged::Notes(&[&core::notes::DELIVERS, &core::notes::HOLDS_BACK]);
+const COMMIT_WAITS: Judged = Judged::Notes(&[&core::notes::WAITS, &core::notes::COMMITS]);
+
 properties! {
     "clock";
-    ExactOrder, "exact-order", EXACT_ORDER_HOLDS, EXACT_ORDER_UNKNOWN;
-    ClockCondition, "clock-condition", CLOCK_CONDITION_HOLDS, CLOCK_CONDITION_UNKNOWN;
-    OwnEntry, "own-entry", OWN_ENTRY_HOLDS, OWN_ENTRY_UNKNOWN;
-    MonotoneStamps, "monotone-stamps", MONOTONE_STAMPS_HOLDS, MONOTONE_STAMPS_UNKNOWN;
-    UniqueDots, "unique-dots", UNIQUE_DOTS_HOLDS, UNIQUE_DOTS_UNKNOWN;
-    HybridBounds, "hybrid-bounds", HYBRID_BOUNDS_HOLDS, HYBRID_BOUNDS_UNKNOWN;
-    Identities, "identities", IDENTITIES_HOLDS, IDENTITIES_UNKNOWN;
-    CausalDelivery, "causal-delivery", CAUSAL_DELIVERY_HOLDS, CAUSAL_DELIVERY_UNKNOWN;
-    Delivery, "delivery", DELIVERY_HOLDS, DELIVERY_UNKNOWN;
-    Stability, "stability", STABILITY_HOLDS, STABILITY_UNKNOWN;
-    Siblings, "siblings", SIBLINGS_HOLDS, SIBLINGS_UNKNOWN;
-    ExternalConsistency, "external-consistency", EXTERNAL_CONSISTENCY_HOLDS, EXTERNAL_CONSISTENCY_UNKNOWN;
-    Interval, "interval", INTERVAL_HOLDS, INTERVAL_UNKNOWN;
-    OffsetBound, "offset-bound", OFFSET_BOUND_HOLDS, OFFSET_BOUND_UNKNOWN;
+    ExactOrder, "exact-order", EXACT_ORDER_HOLDS, EXACT_ORDER_UNKNOWN, STAMPED_EVENTS;
+    ClockCondition, "clock-condition", CLOCK_CONDITION_HOLDS, CLOCK_CONDITION_UNKNOWN, STAMPED_EVENTS;
+    OwnEntry, "own-entry", OWN_ENTRY_HOLDS, OWN_ENTRY_UNKNOWN, STAMPED_EVENTS;
+    MonotoneStamps, "monotone-stamps", MONOTONE_STAMPS_HOLDS, MONOTONE_STAMPS_UNKNOWN, STAMPED_EVENTS;
+    UniqueDots, "unique-dots", UNIQUE_DOTS_HOLDS, UNIQUE_DOTS_UNKNOWN, STAMPED_EVENTS;
+    HybridBounds, "hybrid-bounds", HYBRID_BOUNDS_HOLDS, HYBRID_BOUNDS_UNKNOWN, STAMPED_EVENTS;
+    Identities, "identities", IDENTITIES_HOLDS, IDENTITIES_UNKNOWN, SHARES;
+    CausalDelivery, "causal-delivery", CAUSAL_DELIVERY_HOLDS, CAUSAL_DELIVERY_UNKNOWN, DELIVERIES;
+    Delivery, "delivery", DELIVERY_HOLDS, DELIVERY_UNKNOWN, DELIVERIES;
+    Stability, "stability", STABILITY_HOLDS, STABILITY_UNKNOWN, Judged::Notes(&[&core::notes::COLLECTS]);
+    Siblings, "siblings", SIBLINGS_HOLDS, SIBLINGS_UNKNOWN, Judged::Notes(&[&core::notes::STORES]);
+    ExternalConsistency, "external-consistency", EXTERNAL_CONSISTENCY_HOLDS, EXTERNAL_CONSISTENCY_UNKNOWN, COMMIT_WAITS;
+    Interval, "interval", INTERVAL_HOLDS, INTERVAL_UNKNOWN, COMMIT_WAITS;
+    OffsetBound, "offset-bound", OFFSET_BOUND_HOLDS, OFFSET_BOUND_UNKNOWN, Judged::Notes(&[&core::notes::SETS_OFFSET]);
 }
 
 /// Checker state for each mode.

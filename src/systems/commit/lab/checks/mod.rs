@@ -8,20 +8,25 @@ use self::ledger::Ledger;
 use self::progress::Progress;
 use super::TwoPhaseCommit;
 use super::core::message::{Decision, Kind, Record};
+use crate::core;
 use netsplit_base::{Encoder, NodeId};
 use netsplit_contract::checker::{Checker, EventsSeen};
 use netsplit_contract::verdict::Verdict;
-use netsplit_contract::violation::properties;
+use netsplit_contract::violation::{Judged, properties};
 use netsplit_node::{Outcome, Slot};
 use netsplit_sim::World;
 use netsplit_sim::trace::{Event, EventKind};
 
+// The events that the checks judge.
+const STARTS: Judged = Judged::Notes(&[&core::notes::STARTS]);
+const OUTCOMES: Judged = Judged::Notes(&[&core::notes::TOLD_COMMITTED, &core::notes::TOLD_ABORTED]);
+
 properties! {
     "commit";
-    Atomic, "atomic-commit", ATOMIC_HOLDS, ATOMIC_UNKNOWN;
-    Unanimous, "unanimous-commit", UNANIMOUS_HOLDS, UNANIMOUS_UNKNOWN;
-    Outcome, "true-outcome", OUTCOME_HOLDS, OUTCOME_UNKNOWN;
-    DoubtEnds, "doubt-ends", DOUBT_HOLDS, DOUBT_UNKNOWN;
+    Atomic, "atomic-commit", ATOMIC_HOLDS, ATOMIC_UNKNOWN, STARTS;
+    Unanimous, "unanimous-commit", UNANIMOUS_HOLDS, UNANIMOUS_UNKNOWN, STARTS;
+    Outcome, "true-outcome", OUTCOME_HOLDS, OUTCOME_UNKNOWN, OUTCOMES;
+    DoubtEnds, "doubt-ends", DOUBT_HOLDS, DOUBT_UNKNOWN, Judged::Notes(&[&core::notes::VOTES_YES]);
 }
 
 /// The checkers of two-phase commit.

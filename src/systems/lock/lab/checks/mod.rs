@@ -21,6 +21,7 @@ mod release;
 mod shown;
 mod tokens;
 
+use crate::core;
 use crate::core::config::{Config, Variant};
 use crate::core::message::Entry;
 use crate::core::node::LockNode;
@@ -31,7 +32,7 @@ use crate::journal::leases::Leases;
 use netsplit_base::{Encoder, LocalTime, NodeId, Note};
 use netsplit_contract::checker::{Checker, EventsSeen};
 use netsplit_contract::verdict::Verdict;
-use netsplit_contract::violation::properties;
+use netsplit_contract::violation::{Judged, properties};
 use netsplit_raft::checks::{RaftChecks, RunsRaft};
 use netsplit_raft::core::Server;
 use netsplit_sim::kernel::Process;
@@ -40,25 +41,39 @@ use netsplit_sim::trace::Event;
 use netsplit_sim::{Deployment, World};
 use std::sync::Arc;
 
+// The events that the checks judge.
+const GRANTS: Judged = Judged::Notes(&[&core::notes::HOLDS]);
+const WRITES: Judged = Judged::Notes(&[
+    &core::notes::ACCEPTS,
+    &core::notes::ACCEPTS_SHOWN,
+    &core::notes::REFUSES_SHOWN,
+    &core::notes::REFUSES_UNPROVED,
+    &core::notes::REJECTS,
+]);
+pub(super) const ATTEMPTS: Judged = Judged::Notes(&[&core::notes::ASKS, &core::notes::QUEUES]);
+const RELEASES: Judged = Judged::Notes(&[&core::notes::REMOVES, &core::notes::LETS_LIVE, &core::notes::RELEASES]);
+const FAILURES: Judged = Judged::Notes(&[&core::notes::TOO_LATE, &core::notes::FAILS]);
+const WAITS: Judged = Judged::Notes(&[&core::notes::WAITS, &core::notes::WAITS_FOR_DELAY]);
+
 properties! {
     "lock";
-    Belief, "exclusion-by-belief", BELIEF_HOLDS, BELIEF_UNKNOWN;
-    Effect, "exclusion-by-effect", EFFECT_HOLDS, EFFECT_UNKNOWN;
-    Covered, "covered-belief", COVERED_HOLDS, COVERED_UNKNOWN;
-    ValidGrant, "valid-grant", VALID_GRANT_HOLDS, VALID_GRANT_UNKNOWN;
-    UniqueTokens, "unique-tokens", UNIQUE_TOKENS_HOLDS, UNIQUE_TOKENS_UNKNOWN;
-    OwnRelease, "own-release", OWN_RELEASE_HOLDS, OWN_RELEASE_UNKNOWN;
-    CleanFailure, "clean-failure", CLEAN_FAILURE_HOLDS, CLEAN_FAILURE_UNKNOWN;
-    LeasesEnd, "leases-end", LEASES_END_HOLDS, LEASES_END_UNKNOWN;
-    BoundedExtension, "bounded-extension", BOUNDED_EXTENSION_HOLDS, BOUNDED_EXTENSION_UNKNOWN;
-    BoundedAttempt, "bounded-attempt", BOUNDED_ATTEMPT_HOLDS, BOUNDED_ATTEMPT_UNKNOWN;
-    HolderServed, "holder-served", HOLDER_SERVED_HOLDS, HOLDER_SERVED_UNKNOWN;
-    NoLivelock, "no-livelock", NO_LIVELOCK_HOLDS, NO_LIVELOCK_UNKNOWN;
-    QueueOrder, "queue-order", QUEUE_ORDER_HOLDS, QUEUE_ORDER_UNKNOWN;
-    OneWoken, "one-woken", ONE_WOKEN_HOLDS, ONE_WOKEN_UNKNOWN;
-    OneEntry, "one-entry", ONE_ENTRY_HOLDS, ONE_ENTRY_UNKNOWN;
-    ValidSequencer, "valid-sequencer", VALID_SEQUENCER_HOLDS, VALID_SEQUENCER_UNKNOWN;
-    SameTable, "same-table", SAME_TABLE_HOLDS, SAME_TABLE_UNKNOWN;
+    Belief, "exclusion-by-belief", BELIEF_HOLDS, BELIEF_UNKNOWN, GRANTS;
+    Effect, "exclusion-by-effect", EFFECT_HOLDS, EFFECT_UNKNOWN, WRITES;
+    Covered, "covered-belief", COVERED_HOLDS, COVERED_UNKNOWN, GRANTS;
+    ValidGrant, "valid-grant", VALID_GRANT_HOLDS, VALID_GRANT_UNKNOWN, GRANTS;
+    UniqueTokens, "unique-tokens", UNIQUE_TOKENS_HOLDS, UNIQUE_TOKENS_UNKNOWN, ATTEMPTS;
+    OwnRelease, "own-release", OWN_RELEASE_HOLDS, OWN_RELEASE_UNKNOWN, RELEASES;
+    CleanFailure, "clean-failure", CLEAN_FAILURE_HOLDS, CLEAN_FAILURE_UNKNOWN, FAILURES;
+    LeasesEnd, "leases-end", LEASES_END_HOLDS, LEASES_END_UNKNOWN, ATTEMPTS;
+    BoundedExtension, "bounded-extension", BOUNDED_EXTENSION_HOLDS, BOUNDED_EXTENSION_UNKNOWN, Judged::Notes(&[&core::notes::ASKS_TO_EXTEND]);
+    BoundedAttempt, "bounded-attempt", BOUNDED_ATTEMPT_HOLDS, BOUNDED_ATTEMPT_UNKNOWN, ATTEMPTS;
+    HolderServed, "holder-served", HOLDER_SERVED_HOLDS, HOLDER_SERVED_UNKNOWN, WRITES;
+    NoLivelock, "no-livelock", NO_LIVELOCK_HOLDS, NO_LIVELOCK_UNKNOWN, FAILURES;
+    QueueOrder, "queue-order", QUEUE_ORDER_HOLDS, QUEUE_ORDER_UNKNOWN, GRANTS;
+    OneWoken, "one-woken", ONE_WOKEN_HOLDS, ONE_WOKEN_UNKNOWN, WAITS;
+    OneEntry, "one-entry", ONE_ENTRY_HOLDS, ONE_ENTRY_UNKNOWN, ATTEMPTS;
+    ValidSequencer, "valid-sequencer", VALID_SEQUENCER_HOLDS, VALID_SEQUENCER_UNKNOWN, WRITES;
+    SameTable, "same-table", SAME_TABLE_HOLDS, SAME_TABLE_UNKNOWN, ATTEMPTS;
 }
 
 /// Whether a property applies with these settings.

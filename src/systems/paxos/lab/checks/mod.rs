@@ -22,27 +22,40 @@ use super::core::message::Response;
 use super::core::node::Node;
 use super::core::output::Observation;
 use super::core::value::{DECREE, Proposal, Value};
+use crate::core;
 use crate::journal::ballots::Ballots;
 use crate::journal::states::Journal;
 use netsplit_base::{Encoder, EventId, NodeId, Note, NoteKind};
 use netsplit_contract::checker::{Checker, EventsSeen};
 use netsplit_contract::verdict::Verdict;
-use netsplit_contract::violation::properties;
+use netsplit_contract::violation::{Judged, properties};
 use netsplit_node::Outcome;
 use netsplit_replicated::quorum::majority;
 use netsplit_sim::trace::{Boot, Event, EventKind};
 use netsplit_sim::{Deployment, World};
 use std::sync::Arc;
 
+// The events that the checks judge.
+const PROPOSALS: Judged = Judged::Notes(&[
+    &core::notes::PROPOSES_OWN,
+    &core::notes::VOTES,
+    &core::notes::VOTES_IN_SLOT,
+    &core::notes::VOTES_IN_SLOTS,
+    &core::notes::PROPOSES_AGAIN,
+    &core::notes::PROPOSES_COMMAND,
+]);
+const PROMISES: Judged =
+    Judged::Notes(&[&core::notes::PROMISES, &core::notes::PROMISES_AND_REPORTS, &core::notes::PROMISES_AND_REPORTS_SLOTS]);
+
 properties! {
     "paxos";
-    Agreement, "agreement", AGREEMENT_HOLDS, AGREEMENT_UNKNOWN;
-    Validity, "validity", VALIDITY_HOLDS, VALIDITY_UNKNOWN;
-    OneValue, "one-value-per-ballot", ONE_VALUE_HOLDS, ONE_VALUE_UNKNOWN;
-    SafeVotes, "safe-votes", SAFE_VOTES_HOLDS, SAFE_VOTES_UNKNOWN;
-    PromisesKept, "promises-kept", PROMISES_KEPT_HOLDS, PROMISES_KEPT_UNKNOWN;
-    EqualPrefixes, "equal-prefixes", EQUAL_PREFIXES_HOLDS, EQUAL_PREFIXES_UNKNOWN;
-    Progress, "paxos-progress", PROGRESS_HOLDS, PROGRESS_UNKNOWN;
+    Agreement, "agreement", AGREEMENT_HOLDS, AGREEMENT_UNKNOWN, PROPOSALS;
+    Validity, "validity", VALIDITY_HOLDS, VALIDITY_UNKNOWN, PROPOSALS;
+    OneValue, "one-value-per-ballot", ONE_VALUE_HOLDS, ONE_VALUE_UNKNOWN, PROPOSALS;
+    SafeVotes, "safe-votes", SAFE_VOTES_HOLDS, SAFE_VOTES_UNKNOWN, PROPOSALS;
+    PromisesKept, "promises-kept", PROMISES_KEPT_HOLDS, PROMISES_KEPT_UNKNOWN, PROMISES;
+    EqualPrefixes, "equal-prefixes", EQUAL_PREFIXES_HOLDS, EQUAL_PREFIXES_UNKNOWN, Judged::Notes(&[&core::notes::EXECUTES]);
+    Progress, "paxos-progress", PROGRESS_HOLDS, PROGRESS_UNKNOWN, Judged::Requests;
 }
 
 /// A deployment of this system's nodes.

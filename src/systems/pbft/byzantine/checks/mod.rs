@@ -19,7 +19,7 @@ use crate::byzantine::journal::decision_log::DecisionLog;
 use netsplit_base::{Encoder, EventId, NodeId, Note, NoteKind};
 use netsplit_contract::checker::{Checker, EventsSeen};
 use netsplit_contract::verdict::Verdict;
-use netsplit_contract::violation::properties;
+use netsplit_contract::violation::{Judged, properties};
 use netsplit_node::Outcome;
 use netsplit_sim::kernel::Process;
 use netsplit_sim::trace::{Event, EventKind};
@@ -28,13 +28,17 @@ use netsplit_sim::{Deployment, World};
 properties! {
     "pbft";
     SameOrder, "same-order", SAME_ORDER_HOLDS, SAME_ORDER_UNKNOWN;
-    TrueReplies, "true-replies", TRUE_REPLIES_HOLDS, TRUE_REPLIES_UNKNOWN;
+    TrueReplies, "true-replies", TRUE_REPLIES_HOLDS, TRUE_REPLIES_UNKNOWN, Judged::Notes(&[&super::core::notes::CLIENT_ACCEPTS]);
     RequestedOnce, "requested-once", REQUESTED_ONCE_HOLDS, REQUESTED_ONCE_UNKNOWN;
     OneCertificate, "one-certificate", ONE_CERTIFICATE_HOLDS, ONE_CERTIFICATE_UNKNOWN;
     OneVote, "one-vote", ONE_VOTE_HOLDS, ONE_VOTE_UNKNOWN;
     OwnSignatures, "own-signatures", OWN_SIGNATURES_HOLDS, OWN_SIGNATURES_UNKNOWN;
-    Progress, "bft-progress", PROGRESS_HOLDS, PROGRESS_UNKNOWN;
+    Progress, "bft-progress", PROGRESS_HOLDS, PROGRESS_UNKNOWN, Judged::Requests;
 }
+
+// The properties whose checks judge a protocol's own notes of executions.
+pub const SAME_ORDER: &str = PROPERTIES[PropertyId::SameOrder as usize];
+pub const REQUESTED_ONCE: &str = PROPERTIES[PropertyId::RequestedOnce as usize];
 
 /// All checks of a run.
 #[derive(Clone, Debug)]

@@ -28,6 +28,7 @@ pub mod state_machine_safety;
 #[cfg(test)]
 mod tests;
 
+use crate::core;
 use crate::core::{Log, Node, Server, notes as core_notes};
 use crate::journal::changes::ChangeRecord;
 use crate::journal::decisions::Decisions;
@@ -43,7 +44,7 @@ use monotonic_term::{DiskState, MonotonicTerm};
 use netsplit_base::{Encoder, NodeId, Note, WriteId};
 use netsplit_contract::checker::{Checker, EventsSeen};
 use netsplit_contract::verdict::Verdict;
-use netsplit_contract::violation::{FirstViolation, Property, property_table};
+use netsplit_contract::violation::{FirstViolation, Judged, Property, property_table};
 use netsplit_sim::fault_counts::FaultKind;
 use netsplit_sim::kernel::Process;
 use netsplit_sim::plan::Cluster;
@@ -53,16 +54,21 @@ use server_change::{Digest, ServerChange};
 use state_machine_safety::StateMachineSafety;
 use std::sync::Arc;
 
+// The events that the checks judge.
+const ELECTIONS: Judged = Judged::Notes(&[&core::notes::BECOMES_LEADER]);
+const COMMITS: Judged = Judged::Notes(&[&core::notes::COMMITS, &core::notes::LEARNS_COMMIT]);
+const NEW_TERMS: Judged = Judged::Notes(&[&core::notes::TIMES_OUT, &core::notes::TIMES_OUT_PRE, &core::notes::ADOPTS_TERM]);
+
 property_table! {
     "raft";
-    "election-safety", ELECTION_SAFETY_HOLDS, ELECTION_SAFETY_UNKNOWN;
-    "leader-append-only", LEADER_APPEND_ONLY_HOLDS, LEADER_APPEND_ONLY_UNKNOWN;
-    "log-matching", LOG_MATCHING_HOLDS, LOG_MATCHING_UNKNOWN;
-    "leader-completeness", LEADER_COMPLETENESS_HOLDS, LEADER_COMPLETENESS_UNKNOWN;
-    "state-machine-safety", STATE_MACHINE_SAFETY_HOLDS, STATE_MACHINE_SAFETY_UNKNOWN;
-    "monotonic-term", MONOTONIC_TERM_HOLDS, MONOTONIC_TERM_UNKNOWN;
-    "monotonic-commit", MONOTONIC_COMMIT_HOLDS, MONOTONIC_COMMIT_UNKNOWN;
-    "monotonic-applied", MONOTONIC_APPLIED_HOLDS, MONOTONIC_APPLIED_UNKNOWN;
+    "election-safety", ELECTION_SAFETY_HOLDS, ELECTION_SAFETY_UNKNOWN, ELECTIONS;
+    "leader-append-only", LEADER_APPEND_ONLY_HOLDS, LEADER_APPEND_ONLY_UNKNOWN, ELECTIONS;
+    "log-matching", LOG_MATCHING_HOLDS, LOG_MATCHING_UNKNOWN, ELECTIONS;
+    "leader-completeness", LEADER_COMPLETENESS_HOLDS, LEADER_COMPLETENESS_UNKNOWN, COMMITS;
+    "state-machine-safety", STATE_MACHINE_SAFETY_HOLDS, STATE_MACHINE_SAFETY_UNKNOWN, COMMITS;
+    "monotonic-term", MONOTONIC_TERM_HOLDS, MONOTONIC_TERM_UNKNOWN, NEW_TERMS;
+    "monotonic-commit", MONOTONIC_COMMIT_HOLDS, MONOTONIC_COMMIT_UNKNOWN, COMMITS;
+    "monotonic-applied", MONOTONIC_APPLIED_HOLDS, MONOTONIC_APPLIED_UNKNOWN, COMMITS;
 }
 
 /// All checkers of Raft.

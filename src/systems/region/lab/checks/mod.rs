@@ -17,24 +17,29 @@ use self::users::Users;
 use super::core::config::{Config, Mode, RESEND_US};
 use super::core::database::Items;
 use super::core::node::Node;
+use crate::core;
 use crate::journal::changes::Journal;
 use crate::journal::latency::Latencies;
 use netsplit_base::{Encoder, Note};
 use netsplit_contract::checker::{Checker, EventsSeen};
 use netsplit_contract::verdict::Verdict;
-use netsplit_contract::violation::properties;
+use netsplit_contract::violation::{Judged, properties};
 use netsplit_sim::trace::{Event, EventKind};
 use netsplit_sim::{Deployment, World};
 use std::sync::Arc;
 
+// The events that the checks judge.
+const WRITES: Judged = Judged::Notes(&[&core::notes::ACKNOWLEDGED, &core::notes::WRITES]);
+const READS: Judged = Judged::Notes(&[&core::notes::READS, &core::notes::READS_NOTHING, &core::notes::READS_SIBLINGS]);
+
 properties! {
     "region";
-    WriteSaved, "write-saved", WRITE_SAVED_HOLDS, WRITE_SAVED_UNKNOWN;
-    LogsDrain, "logs-drain", LOGS_DRAIN_HOLDS, LOGS_DRAIN_UNKNOWN;
-    Converge, "regions-converge", CONVERGE_HOLDS, CONVERGE_UNKNOWN;
-    VersionsGrow, "versions-grow", VERSIONS_GROW_HOLDS, VERSIONS_GROW_UNKNOWN;
-    AnyOrder, "any-order", ANY_ORDER_HOLDS, ANY_ORDER_UNKNOWN;
-    SessionReads, "session-reads", SESSION_READS_HOLDS, SESSION_READS_UNKNOWN;
+    WriteSaved, "write-saved", WRITE_SAVED_HOLDS, WRITE_SAVED_UNKNOWN, WRITES;
+    LogsDrain, "logs-drain", LOGS_DRAIN_HOLDS, LOGS_DRAIN_UNKNOWN, WRITES;
+    Converge, "regions-converge", CONVERGE_HOLDS, CONVERGE_UNKNOWN, WRITES;
+    VersionsGrow, "versions-grow", VERSIONS_GROW_HOLDS, VERSIONS_GROW_UNKNOWN, WRITES;
+    AnyOrder, "any-order", ANY_ORDER_HOLDS, ANY_ORDER_UNKNOWN, WRITES;
+    SessionReads, "session-reads", SESSION_READS_HOLDS, SESSION_READS_UNKNOWN, READS;
 }
 
 /// A deployment of this system's nodes.

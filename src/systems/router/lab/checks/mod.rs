@@ -15,6 +15,7 @@ pub mod notes;
 mod votes;
 mod writes;
 
+use crate::core;
 use crate::core::config::Config;
 use crate::core::message::Kind;
 use crate::core::role::Role;
@@ -22,7 +23,7 @@ use crate::journal::seconds::Seconds;
 use netsplit_base::{Encoder, encode_fields};
 use netsplit_contract::checker::{Checker, EventsSeen};
 use netsplit_contract::verdict::Verdict;
-use netsplit_contract::violation::properties;
+use netsplit_contract::violation::{Judged, properties};
 use netsplit_sim::kernel::Process;
 use netsplit_sim::trace::{Event, EventKind};
 use netsplit_sim::{Deployment, World};
@@ -30,11 +31,11 @@ use std::sync::Arc;
 
 properties! {
     "router";
-    ChargedOnce, "charged-once", CHARGED_ONCE_HOLDS, CHARGED_ONCE_UNKNOWN;
+    ChargedOnce, "charged-once", CHARGED_ONCE_HOLDS, CHARGED_ONCE_UNKNOWN, Judged::Notes(&[&core::notes::CHARGES]);
     SteadyCheckers, "steady-checkers", STEADY_CHECKERS_HOLDS, STEADY_CHECKERS_UNKNOWN;
     HealthByVotes, "health-by-votes", HEALTH_BY_VOTES_HOLDS, HEALTH_BY_VOTES_UNKNOWN;
-    AnswersByPolicy, "answers-by-policy", ANSWERS_BY_POLICY_HOLDS, ANSWERS_BY_POLICY_UNKNOWN;
-    CachedForTtl, "cached-for-ttl", CACHED_FOR_TTL_HOLDS, CACHED_FOR_TTL_UNKNOWN;
+    AnswersByPolicy, "answers-by-policy", ANSWERS_BY_POLICY_HOLDS, ANSWERS_BY_POLICY_UNKNOWN, Judged::Replies;
+    CachedForTtl, "cached-for-ttl", CACHED_FOR_TTL_HOLDS, CACHED_FOR_TTL_UNKNOWN, Judged::Replies;
 }
 
 /// All checkers of global routing.

@@ -24,6 +24,7 @@ mod retries;
 mod tiers;
 mod work;
 
+use crate::core;
 use crate::core::config::Config;
 use crate::core::message::{CallId, Message};
 use crate::core::role::Role;
@@ -32,34 +33,48 @@ use netsplit_base::time::SECOND;
 use netsplit_base::{Encoder, EventId, LocalTime, NodeId, Note, encode_fields};
 use netsplit_contract::checker::{Checker, EventsSeen};
 use netsplit_contract::verdict::{Status, Verdict};
-use netsplit_contract::violation::properties;
+use netsplit_contract::violation::{Judged, properties};
 use netsplit_sim::kernel::Process;
 use netsplit_sim::plan::Channel;
 use netsplit_sim::trace::{Event, EventKind};
 use netsplit_sim::{Deployment, World};
 use std::sync::Arc;
 
+// The events that the checks judge.
+const EFFECTS: Judged = Judged::Notes(&[&core::notes::SUCCEEDS, &core::notes::CHARGES]);
+const CALLS: Judged = Judged::Notes(&[&core::notes::ASKS]);
+const RETRIES: Judged = Judged::Notes(&[
+    &core::notes::TIMES_OUT,
+    &core::notes::IS_TURNED_AWAY,
+    &core::notes::BACKS_OFF,
+    &core::notes::HAS_NO_BUDGET,
+    &core::notes::HAS_NO_BUDGET_TO_HEDGE,
+    &core::notes::HEDGES,
+]);
+const REFUSALS: Judged = Judged::Notes(&[&core::notes::IS_REFUSED, &core::notes::IS_SET_ASIDE, &core::notes::HEARS_OF_CHANGE]);
+const OPENINGS: Judged = Judged::Notes(&[&core::notes::BREAKER_OPENS]);
+
 properties! {
     "rpc";
-    EffectOnce, "effect-once", EFFECT_ONCE_HOLDS, EFFECT_ONCE_UNKNOWN;
-    OkMeansDone, "ok-means-done", OK_MEANS_DONE_HOLDS, OK_MEANS_DONE_UNKNOWN;
-    FailMeansNone, "fail-means-none", FAIL_MEANS_NONE_HOLDS, FAIL_MEANS_NONE_UNKNOWN;
-    WithinDeadline, "within-deadline", WITHIN_DEADLINE_HOLDS, WITHIN_DEADLINE_UNKNOWN;
-    BoundedAttempts, "bounded-attempts", BOUNDED_ATTEMPTS_HOLDS, BOUNDED_ATTEMPTS_UNKNOWN;
-    RetryBudget, "retry-budget", RETRY_BUDGET_HOLDS, RETRY_BUDGET_UNKNOWN;
-    NoLateWork, "no-late-work", NO_LATE_WORK_HOLDS, NO_LATE_WORK_UNKNOWN;
-    Recovers, "recovers", RECOVERS_HOLDS, RECOVERS_UNKNOWN;
-    RightReply, "right-reply", RIGHT_REPLY_HOLDS, RIGHT_REPLY_UNKNOWN;
-    RepliesCount, "replies-count", REPLIES_COUNT_HOLDS, REPLIES_COUNT_UNKNOWN;
-    BackoffBounds, "backoff-bounds", BACKOFF_BOUNDS_HOLDS, BACKOFF_BOUNDS_UNKNOWN;
-    FinalRefusals, "final-refusals", FINAL_REFUSALS_HOLDS, FINAL_REFUSALS_UNKNOWN;
-    CleanEnd, "clean-end", CLEAN_END_HOLDS, CLEAN_END_UNKNOWN;
-    BoundedWork, "bounded-work", BOUNDED_WORK_HOLDS, BOUNDED_WORK_UNKNOWN;
-    BoundedDeliveries, "bounded-deliveries", BOUNDED_DELIVERIES_HOLDS, BOUNDED_DELIVERIES_UNKNOWN;
-    BreakerHolds, "breaker-holds", BREAKER_HOLDS_HOLDS, BREAKER_HOLDS_UNKNOWN;
-    BreakerTriesAgain, "breaker-tries-again", BREAKER_TRIES_AGAIN_HOLDS, BREAKER_TRIES_AGAIN_UNKNOWN;
-    ReadsOwnWrites, "reads-own-writes", READS_OWN_WRITES_HOLDS, READS_OWN_WRITES_UNKNOWN;
-    WithinRate, "within-rate", WITHIN_RATE_HOLDS, WITHIN_RATE_UNKNOWN;
+    EffectOnce, "effect-once", EFFECT_ONCE_HOLDS, EFFECT_ONCE_UNKNOWN, EFFECTS;
+    OkMeansDone, "ok-means-done", OK_MEANS_DONE_HOLDS, OK_MEANS_DONE_UNKNOWN, EFFECTS;
+    FailMeansNone, "fail-means-none", FAIL_MEANS_NONE_HOLDS, FAIL_MEANS_NONE_UNKNOWN, Judged::Notes(&[&core::notes::FAILS]);
+    WithinDeadline, "within-deadline", WITHIN_DEADLINE_HOLDS, WITHIN_DEADLINE_UNKNOWN, CALLS;
+    BoundedAttempts, "bounded-attempts", BOUNDED_ATTEMPTS_HOLDS, BOUNDED_ATTEMPTS_UNKNOWN, CALLS;
+    RetryBudget, "retry-budget", RETRY_BUDGET_HOLDS, RETRY_BUDGET_UNKNOWN, RETRIES;
+    NoLateWork, "no-late-work", NO_LATE_WORK_HOLDS, NO_LATE_WORK_UNKNOWN, CALLS;
+    Recovers, "recovers", RECOVERS_HOLDS, RECOVERS_UNKNOWN, CALLS;
+    RightReply, "right-reply", RIGHT_REPLY_HOLDS, RIGHT_REPLY_UNKNOWN, CALLS;
+    RepliesCount, "replies-count", REPLIES_COUNT_HOLDS, REPLIES_COUNT_UNKNOWN, CALLS;
+    BackoffBounds, "backoff-bounds", BACKOFF_BOUNDS_HOLDS, BACKOFF_BOUNDS_UNKNOWN, RETRIES;
+    FinalRefusals, "final-refusals", FINAL_REFUSALS_HOLDS, FINAL_REFUSALS_UNKNOWN, REFUSALS;
+    CleanEnd, "clean-end", CLEAN_END_HOLDS, CLEAN_END_UNKNOWN, CALLS;
+    BoundedWork, "bounded-work", BOUNDED_WORK_HOLDS, BOUNDED_WORK_UNKNOWN, Judged::Notes(&[&core::notes::PASSES_ON]);
+    BoundedDeliveries, "bounded-deliveries", BOUNDED_DELIVERIES_HOLDS, BOUNDED_DELIVERIES_UNKNOWN, Judged::Notes(&[&core::notes::WORK_FAILS]);
+    BreakerHolds, "breaker-holds", BREAKER_HOLDS_HOLDS, BREAKER_HOLDS_UNKNOWN, OPENINGS;
+    BreakerTriesAgain, "breaker-tries-again", BREAKER_TRIES_AGAIN_HOLDS, BREAKER_TRIES_AGAIN_UNKNOWN, OPENINGS;
+    ReadsOwnWrites, "reads-own-writes", READS_OWN_WRITES_HOLDS, READS_OWN_WRITES_UNKNOWN, Judged::Notes(&[&core::notes::READS]);
+    WithinRate, "within-rate", WITHIN_RATE_HOLDS, WITHIN_RATE_UNKNOWN, CALLS;
 }
 
 /// All checkers of requests and replies.

@@ -3,7 +3,7 @@
 //! Each property has `rpc.<property>.holds` for a passing check, and keys starting with `.violated` whose first argument is the
 //! time. All properties share one sentence for unchecked events.
 
-use netsplit_base::note_kinds;
+use netsplit_base::{Variant, note_kinds};
 
 note_kinds! {
     /// No call has an effect twice.
@@ -71,7 +71,8 @@ note_kinds! {
     /// Delays are drawn from the right range.
     BACKOFF_BOUNDS_HOLDS = "rpc.backoff-bounds.holds", [];
     /// A backoff delay is out of range.
-    BACKOFF_BOUNDS_VIOLATED = "rpc.backoff-bounds.violated", ["at": TimeUs, "node": Node, "delay": DurationUs, "least": DurationUs, "most": DurationUs];
+    BACKOFF_BOUNDS_VIOLATED = "rpc.backoff-bounds.violated", ["at": TimeUs, "node": Node, "delay": DurationUs, "least": DurationUs, "most": DurationUs]
+        { variants: &[Variant::if_equal("fixed", "least", "most")] };
     /// The delay is within the range, but was drawn from another one.
     BACKOFF_BOUNDS_VIOLATED_DRAW = "rpc.backoff-bounds.violated-draw",
         ["at": TimeUs, "node": Node, "delay": DurationUs, "least": DurationUs, "most": DurationUs];

@@ -5,6 +5,7 @@ pub mod cp;
 
 use super::core::config::{Config, Mode};
 use super::core::node::{Either, Node};
+use crate::core;
 use crate::journal::conflict::Merge;
 use crate::journal::copies::Journal;
 use crate::journal::losses::Losses;
@@ -13,9 +14,28 @@ use crate::journal::reads::Reads;
 use netsplit_base::Encoder;
 use netsplit_contract::checker::Checker;
 use netsplit_contract::verdict::Verdict;
+use netsplit_contract::violation::Judged;
 use netsplit_sim::trace::Event;
 use netsplit_sim::{Deployment, World};
 use std::sync::Arc;
+
+// The events that the checks of both stores judge.
+const WRITES: Judged = Judged::Notes(&[
+    &core::cp::notes::UPDATES,
+    &core::cp::notes::WRITTEN,
+    &core::ap::notes::WRITES,
+    &core::ap::notes::ACKNOWLEDGED,
+    &core::ap::notes::ASSUMES_SUCCESS,
+]);
+const READS: Judged = Judged::Notes(&[
+    &core::cp::notes::READS,
+    &core::cp::notes::READS_NOTHING,
+    &core::ap::notes::READS,
+    &core::ap::notes::READS_NOTHING,
+    &core::ap::notes::READS_OTHER_TYPE,
+    &core::ap::notes::READS_SIBLINGS,
+    &core::ap::notes::READS_ENTRIES,
+]);
 
 /// What the checks need of a deployment.
 pub trait AnyStore: Deployment<Node = Node> {

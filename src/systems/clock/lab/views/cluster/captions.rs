@@ -4,10 +4,11 @@ use super::logical::{entry_text, newest_actor, stamp_of};
 use crate::Clocks;
 use crate::core::config::Mode;
 use crate::core::notes;
+use crate::core::rules::Rules;
 use crate::core::stamp::{Actor, Stamp};
 use crate::journal::event_log::{Activity, EventLog, LogEntry, Subject};
 use crate::views::clocks::ClockKind;
-use netsplit_base::{NodeId, Note, RunSide};
+use netsplit_base::{NodeId, Note, RunSide, rule};
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_sim::trace::Event;
@@ -40,8 +41,8 @@ pub(crate) fn rule_of(run: &dyn Run, event: &Event, note: &Note) -> Option<&'sta
     let is_named = log.has_names && log.entry_of(event.id.in_run(RunSide::First)).is_some_and(|entry| entry.name.is_some());
     match clock_of_event(live, is_named)? {
         ClockKind::Vector => note.kind.rule,
-        ClockKind::Hybrid => Some("hybrid_time"),
-        ClockKind::Lamport => is_receipt.then_some("lamport_of_receive"),
+        ClockKind::Hybrid => Some(rule!(hybrid_time)),
+        ClockKind::Lamport => is_receipt.then_some(rule!(lamport_of_receive)),
         ClockKind::Tree | ClockKind::Wall => None,
     }
 }

@@ -7,6 +7,8 @@ pub mod notes;
 mod sessions;
 mod versions;
 
+use super::{READS, WRITES};
+use crate::core::ap;
 use crate::journal::conflict::Merge;
 use crate::journal::losses::Losses;
 pub(crate) use sessions::reconcile;
@@ -16,21 +18,21 @@ use crate::core::ap::{Cause, Client, Node, Record, Replica, Timer};
 use netsplit_base::{Encoder, NodeId, encode_fields};
 use netsplit_contract::checker::{Checker, EventsSeen};
 use netsplit_contract::verdict::{Status, Verdict};
-use netsplit_contract::violation::properties;
+use netsplit_contract::violation::{Judged, properties};
 use netsplit_node::Outcome;
 use netsplit_sim::World;
 use netsplit_sim::trace::{Event, EventKind};
 
 properties! {
     "store";
-    Stored, "acknowledged-stored", STORED_HOLDS, STORED_UNKNOWN;
-    Convergence, "convergence", CONVERGENCE_HOLDS, CONVERGENCE_UNKNOWN;
-    NoLoss, "no-lost-writes", NO_LOSS_HOLDS, NO_LOSS_UNKNOWN;
-    TrueConflicts, "true-conflicts", TRUE_CONFLICTS_HOLDS, TRUE_CONFLICTS_UNKNOWN;
-    Hints, "hints-drain", HINTS_HOLDS, HINTS_UNKNOWN;
-    Laws, "merge-laws", LAWS_HOLDS, LAWS_UNKNOWN;
-    NoResurrection, "no-resurrection", NO_RESURRECTION_HOLDS, NO_RESURRECTION_UNKNOWN;
-    Sessions, "session-guarantees", SESSIONS_HOLDS, SESSIONS_UNKNOWN;
+    Stored, "acknowledged-stored", STORED_HOLDS, STORED_UNKNOWN, WRITES;
+    Convergence, "convergence", CONVERGENCE_HOLDS, CONVERGENCE_UNKNOWN, WRITES;
+    NoLoss, "no-lost-writes", NO_LOSS_HOLDS, NO_LOSS_UNKNOWN, WRITES;
+    TrueConflicts, "true-conflicts", TRUE_CONFLICTS_HOLDS, TRUE_CONFLICTS_UNKNOWN, WRITES;
+    Hints, "hints-drain", HINTS_HOLDS, HINTS_UNKNOWN, Judged::Notes(&[&ap::notes::KEEPS_HINT]);
+    Laws, "merge-laws", LAWS_HOLDS, LAWS_UNKNOWN, WRITES;
+    NoResurrection, "no-resurrection", NO_RESURRECTION_HOLDS, NO_RESURRECTION_UNKNOWN, WRITES;
+    Sessions, "session-guarantees", SESSIONS_HOLDS, SESSIONS_UNKNOWN, READS;
 }
 
 /// The live checks of the AP store.

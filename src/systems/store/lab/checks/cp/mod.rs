@@ -4,25 +4,26 @@ pub mod notes;
 mod reach;
 mod tags;
 
+use super::{READS, WRITES};
 use crate::checks::AnyStore;
 use crate::core::cp::{Node, Replica};
 use crate::core::request::{Request, Response};
 use netsplit_base::{Encoder, NodeId};
 use netsplit_contract::checker::{Checker, EventsSeen};
 use netsplit_contract::verdict::Verdict;
-use netsplit_contract::violation::properties;
+use netsplit_contract::violation::{Judged, properties};
 use netsplit_node::Outcome;
 use netsplit_sim::trace::{Event, EventKind};
 use netsplit_sim::{World, history};
 
 properties! {
     "store";
-    WriteOnMajority, "write-on-majority", WRITE_HOLDS, WRITE_UNKNOWN;
-    ReadOnMajority, "read-on-majority", READ_HOLDS, READ_UNKNOWN;
-    TagsGrow, "tags-grow", GROW_HOLDS, GROW_UNKNOWN;
-    UniqueTags, "unique-tags", UNIQUE_HOLDS, UNIQUE_UNKNOWN;
-    MinorityRefuses, "minority-refuses", MINORITY_HOLDS, MINORITY_UNKNOWN;
-    MajorityServes, "majority-serves", MAJORITY_HOLDS, MAJORITY_UNKNOWN;
+    WriteOnMajority, "write-on-majority", WRITE_HOLDS, WRITE_UNKNOWN, WRITES;
+    ReadOnMajority, "read-on-majority", READ_HOLDS, READ_UNKNOWN, READS;
+    TagsGrow, "tags-grow", GROW_HOLDS, GROW_UNKNOWN, WRITES;
+    UniqueTags, "unique-tags", UNIQUE_HOLDS, UNIQUE_UNKNOWN, WRITES;
+    MinorityRefuses, "minority-refuses", MINORITY_HOLDS, MINORITY_UNKNOWN, Judged::Requests;
+    MajorityServes, "majority-serves", MAJORITY_HOLDS, MAJORITY_UNKNOWN, Judged::Requests;
 }
 
 type Operation = history::Operation<Request, Response>;
