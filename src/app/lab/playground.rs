@@ -160,7 +160,7 @@ impl<'a> OpenPlayground<'a> {
         Some(plan)
     }
 
-    /// Like [`playground_plan`](Self::playground_plan), with an option of one control; `None` if there is no such option.
+    /// Like [`plan`](Self::plan), with an option of one control; `None` if there is no such option.
     pub fn plan_with(&self, control: &str, option: usize) -> Option<Plan> {
         let RunKind::Playground(playground) = self.run.run_kind() else { return None };
         let setup = playground.setup;

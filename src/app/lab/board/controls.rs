@@ -22,7 +22,7 @@ pub struct SystemControls<'a> {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "Board"))]
 pub struct BoardRow {
-    /// The argument for [`OpenRun::switches`].
+    /// The argument for [`SystemControls::switches`].
     pub id: &'static str,
     /// The view whose toolbar offers it.
     #[cfg_attr(feature = "ts", ts(type = "ViewName"))]
@@ -82,6 +82,7 @@ impl<'a> SystemControls<'a> {
         groups
     }
 
+    /// What the focused run's system declares for its playground.
     pub(crate) fn declared(&self) -> &'static Playground {
         playground_of(self.run.session().run().info().id)
     }

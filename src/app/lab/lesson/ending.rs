@@ -50,16 +50,18 @@ impl<'a> Ending<'a> {
     fn find(&mut self, end: Point, lang: Lang) -> Option<EndingRow> {
         let scenario = self.run.run_kind().scenario()?;
         let fallback = if self.keeps_explanation(scenario) { Some(Explanation::Lesson) } else { None };
+let (kind, session) = self.run.kind_and_session();
+let scenario = kind.scenario()?;
+let explanation = scenario.explanation(session).or(fallback);
 
         // The reader has strayed if the lesson covers these settings, but the actions differ from its steps in more than
         // timing, or begin before its start.
-        let has_other_actions = !self.run.session().is_scripted() && !self.run.session().is_retimed();
-        let has_strayed = scenario.has_text_for(&self.run.session().plan())
-            && (has_other_actions || !scenario.keeps_opening(self.run.session()));
+        let has_other_actions = !session.is_scripted() && !session.is_retimed();
+        let has_strayed = scenario.has_text_for(&session.plan()) && (has_other_actions || !scenario.keeps_opening(session));
         let retiming = WhatIf::of(self.run).retiming();
         let (kind, session) = self.run.kind_and_session();
         let scenario = kind.scenario()?;
-        let explanation = scenario.explanation(session).or(fallback);
+        
         let reading = Reading::at(session, end, lang)?;
         let mut ending = EndingRow::new(&reading, &scenario.lesson, end, explanation, has_strayed);
         if let Some(retiming) = retiming {

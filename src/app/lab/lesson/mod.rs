@@ -1,4 +1,4 @@
-//! A scenario's task at the cursor: the steps, story and ending of a lesson, the route of a walkthrough, and a challenge's result.
+//! A scenario's task at the cursor: the steps, story and ending of a lesson, a walkthrough's route, and a challenge's result.
 
 pub(crate) mod challenge;
 pub(crate) mod ending;

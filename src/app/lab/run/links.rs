@@ -14,7 +14,7 @@ impl OpenRun {
         if !self.code_waits() {
             return link;
         }
-        // The servers do nothing while their code waits for an engine, so the run's own fingerprint would not match once the code runs.
+        // Servers do nothing while their code waits for an engine, so the run's fingerprint would not match once the code runs.
         match &self.opened_link {
             Some(opened) => opened.lend_cursor_to(link),
             None => {

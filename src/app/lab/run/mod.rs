@@ -40,7 +40,7 @@ pub(crate) const SLICE: u64 = 64;
 /// Takes the number of executed events before the cursor and returns whether the time budget is spent.
 pub type Spent<'a> = &'a mut dyn FnMut(u64) -> bool;
 
-/// The part of a [`Playback`](crate::playback::Playback) that knows the run. Its methods are called through the playback.
+/// A session as the reader has opened it. A [`Playback`](crate::playback::Playback) owns it and moves its cursor.
 pub struct OpenRun {
     session: Session,
     kind: RunKind,

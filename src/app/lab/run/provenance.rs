@@ -139,7 +139,7 @@ impl OpenedLink {
         Some(divergence)
     }
 
-    /// A sentence that lists the rules and settings corrected since the link's behavior version, which the run keeps in their old form.
+    /// A sentence that lists the rules and settings corrected since the link was made, which the run keeps in their old form.
     fn kept_rules_text(&self, run: &OpenRun) -> Option<String> {
         let lang = run.lang();
         let system = run.session().part(RunSide::First).info().id;

@@ -30,7 +30,7 @@ impl<'a> Chips<'a> {
         Chips { stage }
     }
 
-    /// Draws a view below the strip of chips.
+    /// Draws the strip of chips above a view, which gets the remaining height.
     pub(crate) fn draw_above(&self, options: &ViewOptions, draw: &dyn Fn(&ViewOptions) -> Scene) -> Scene {
         let chips = self.all(options);
         let lower = if chips.is_empty() { 0.0 } else { STRIP };

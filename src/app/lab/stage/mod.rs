@@ -6,7 +6,6 @@ pub mod chips;
 mod cluster_view;
 mod pair;
 mod past;
-
 mod still;
 pub mod summary;
 
@@ -17,10 +16,10 @@ use crate::given::StartingPoint;
 use crate::inspect::system::SystemGuide;
 use crate::lesson::walkthrough::Walkthrough;
 use crate::run::OpenRun;
-use crate::stage::axis::LessonAxis;
-use crate::stage::callouts::Callouts;
-use crate::stage::chips::Chips;
-use crate::stage::cluster_view::ClusterView;
+use axis::LessonAxis;
+use callouts::Callouts;
+use chips::Chips;
+use cluster_view::ClusterView;
 use netsplit_base::RunSide;
 use netsplit_drawing::annotation;
 use netsplit_drawing::annotation::annotate;
@@ -59,7 +58,8 @@ pub struct LogPartRow {
     pub of: usize,
 }
 
-/// A run, and all else on which its pictures depend. Its methods are called through a [`Playback`](crate::playback::Playback).
+/// A run, and all else on which its pictures depend. It chooses the painter of a view. The chips, the callouts, the
+/// time axis of a lesson and the cluster view each have a type that borrows it.
 #[derive(Clone, Copy)]
 pub struct Stage<'a> {
     pub(crate) run: &'a OpenRun,
