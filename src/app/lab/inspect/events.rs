@@ -93,7 +93,7 @@ impl<'a> EventLog<'a> {
     }
 
     /// The sentence of the event with this index.
-    pub fn sentence(&self, n: u64) -> Option<String> {
+    pub(crate) fn sentence(&self, n: u64) -> Option<String> {
         let event = self.run.session().event(n)?;
         let (RowContext { lang, names }, action) = self.run.labels().wording(&event, self.action_of(&event));
         let context = sentences::Context { action: action.as_ref(), before: self.before.at(event.id) };
@@ -153,7 +153,7 @@ impl<'a> EventLog<'a> {
     }
 
     /// The action that an event executed, on a branch with this script.
-    pub(crate) fn action_among(&self, script: &[Intervention], event: &Event) -> Option<Action> {
+    fn action_among(&self, script: &[Intervention], event: &Event) -> Option<Action> {
         if !is_action(event) {
             return None;
         }
@@ -171,7 +171,7 @@ impl<'a> EventLog<'a> {
     }
 
     /// The run of the event with this index, if that event is in memory; otherwise the focused run.
-    pub fn run_of(&self, n: u64) -> RunSide {
+    pub(crate) fn run_of(&self, n: u64) -> RunSide {
         self.run.session().event(n).map_or(self.run.focus(), |event| event.id.which())
     }
 

@@ -117,7 +117,7 @@ impl<'a> TimeBar<'a> {
 
     /// The time bar's marks on the current branch. A recording or a test is often judged at its end, long after the anomaly.
     /// Such a violation is therefore taken out of `recorded` and listed in `anomalies`, at the event of its evidence.
-    pub(crate) fn marks_and_anomalies(&self) -> Marks {
+    fn marks_and_anomalies(&self) -> Marks {
         let mut recorded = self.run.session().marks();
         let mut anomalies = Vec::new();
         if self.run.is_recording() {
@@ -140,7 +140,7 @@ impl<'a> TimeBar<'a> {
         mark.shape == MarkShape::Violation && mark.event.id.which() == self.run.focus() && note.kind.key == verdict.note.kind.key
     }
 
-    pub(crate) fn mark(&self, mark: &Mark) -> MarkRow {
+    fn mark(&self, mark: &Mark) -> MarkRow {
         let (context, action) = self.run.labels().wording(&mark.event, self.run.event_log().action_of(&mark.event));
         let notes = mark.note.as_slice();
         let row = context.event(mark.position, &mark.event, About { notes, action: action.as_ref(), ..About::default() });

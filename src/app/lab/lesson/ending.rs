@@ -50,9 +50,9 @@ impl<'a> Ending<'a> {
     fn find(&mut self, end: Point, lang: Lang) -> Option<EndingRow> {
         let scenario = self.run.run_kind().scenario()?;
         let fallback = if self.keeps_explanation(scenario) { Some(Explanation::Lesson) } else { None };
-let (kind, session) = self.run.kind_and_session();
-let scenario = kind.scenario()?;
-let explanation = scenario.explanation(session).or(fallback);
+        let (kind, session) = self.run.kind_and_session();
+        let scenario = kind.scenario()?;
+        let explanation = scenario.explanation(session).or(fallback);
 
         // The reader has strayed if the lesson covers these settings, but the actions differ from its steps in more than
         // timing, or begin before its start.
@@ -61,7 +61,7 @@ let explanation = scenario.explanation(session).or(fallback);
         let retiming = WhatIf::of(self.run).retiming();
         let (kind, session) = self.run.kind_and_session();
         let scenario = kind.scenario()?;
-        
+
         let reading = Reading::at(session, end, lang)?;
         let mut ending = EndingRow::new(&reading, &scenario.lesson, end, explanation, has_strayed);
         if let Some(retiming) = retiming {

@@ -72,7 +72,10 @@ impl Playback {
         let gone = inherited.split_off(self.run.interventions().len());
         self.mover().inherit_from(parent, &inherited);
         self.comparison().undo(&gone);
-        self.run.return_to_turn(&gone);
+        // The cursor returns to the first removed action that sent a traitor's draft. Any later, the traitor would have been slow.
+        if let Some(told) = gone.iter().find(|done| done.action.teller().is_some()) {
+            self.run.session_mut().seek_moment_begin(told.at);
+        }
         self.transport.begin()
     }
 

@@ -140,7 +140,7 @@ impl<'a> RequestProgress<'a> {
     }
 
     /// The user's request that started an operation.
-    pub(crate) fn sent_by_user(&self, operation: &OperationView) -> Option<&'a Operation> {
+    fn sent_by_user(&self, operation: &OperationView) -> Option<&'a Operation> {
         for done in self.run.interventions().iter().rev() {
             if let Action::Request { client, operation: request } = &done.action
                 && *client == operation.client

@@ -5,7 +5,7 @@ use crate::branches::presses::guess_step_presses;
 use netsplit_base::{EventId, NodeId, RunSide, sorted};
 use netsplit_contract::inspect::{NodeBefore, NodeStatus, RequestWay};
 use netsplit_scenario::Lesson;
-use netsplit_sim::plan::{Action, Intervention};
+use netsplit_sim::plan::Action;
 use netsplit_timeline::{Acted, BranchId, Session};
 
 /// The maximum number of node snapshots kept from just before user actions.
@@ -95,13 +95,6 @@ impl OpenRun {
     /// Sets whether playing and stepping stop when they arrive where a step's action is due. They do not by default.
     pub fn pause_when_due(&mut self, on: bool) {
         self.session.stop_when_due(on);
-    }
-
-    /// After an undo, seeks to the first of the removed actions that sent a draft. Any later, the traitor would have been slow.
-    pub(crate) fn return_to_turn(&mut self, removed: &[Intervention]) {
-        if let Some(told) = removed.iter().find(|done| done.action.teller().is_some()) {
-            self.session.seek_moment_begin(told.at);
-        }
     }
 
     /// Groups the actions of a plan that does not name its presses as the lesson's steps do.

@@ -246,7 +246,7 @@ impl<'a> Stage<'a> {
     }
 
     /// The picture that replaces a view's usual one.
-    pub(crate) fn question_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
+    fn question_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
         let question = StartingPoint::of(self.run).question().filter(|question| question.view == view)?;
         (question.draw)(&self.view_input(options), self.run.answers())
     }
