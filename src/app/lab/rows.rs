@@ -16,6 +16,7 @@ pub use crate::lesson::walkthrough::WalkthroughRow;
 pub use crate::lesson::what_if::SampleRow;
 pub use crate::pair::tally::FigureRow;
 pub use crate::pair::{DifferenceRow, PairRow, RunRow};
+pub use crate::playground::famous_failures::FamousFailurePhase;
 pub use crate::playground::{FamousFailureRow, PlaygroundRow, SetupControlRow};
 pub use crate::program::ProgramRow;
 pub use crate::program::output::{
@@ -24,7 +25,6 @@ pub use crate::program::output::{
 };
 pub use crate::requests::form::{RequestForm, RouteRow};
 pub use crate::run::kind::KindRow;
-pub use crate::run::origin::FamousFailurePhase;
 pub use crate::run::provenance::ProvenanceRow;
 pub use crate::slides::{Deck, DeckOptions, PendingDeck, Slide};
 pub use crate::stage::LogPartRow;

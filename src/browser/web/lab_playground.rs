@@ -6,6 +6,7 @@ use super::lab::Lab;
 use netsplit_lab::call_rows::RunWithLesson;
 use netsplit_lab::playback::Playback;
 use netsplit_lab::playground::OpenPlayground;
+use netsplit_lab::playground::famous_failures::FamousFailures;
 use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::Plan;
 use netsplit_toolkit as toolkit;
@@ -49,8 +50,8 @@ impl Lab {
         #[wasm_bindgen(unchecked_optional_param_type = "boolean")] remedy: JsValue,
     ) -> JsValue {
         answer(self.with(|opened, read| {
-            let (run, origin) =
-                opened.playback.run().run_famous_failure(&read.text(&id, "id")?, read.flag_or_not(&remedy, "remedy")?)?;
+            let (run, origin) = FamousFailures::of(opened.playback.run())
+                .prepare(&read.text(&id, "id")?, read.flag_or_not(&remedy, "remedy")?)?;
             let result = row(&run);
             let plan = RunWithLesson { origin: Some(origin), ..opened.saved(run.plan) };
             let _ = js_sys::Reflect::set(&result, &"plan".into(), &row(&plan));

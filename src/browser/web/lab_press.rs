@@ -8,6 +8,7 @@ use super::promises::{now_ms, stopwatch};
 use netsplit_base::{Level, NodeId};
 use netsplit_json::Value;
 use netsplit_lab::narrator::{Cue, Cued, StopsRow};
+use netsplit_lab::playground::famous_failures::FamousFailures;
 use netsplit_lab::press::{Chosen, Context, Intent, Limits, named_node};
 use netsplit_lab::rows::FamousFailurePhase;
 use netsplit_sim::plan::Action;
@@ -130,7 +131,7 @@ impl Lab {
     /// Whether the run has only one branch, which is a famous failure.
     #[wasm_bindgen(js_name = isFamousFailure)]
     pub fn is_famous_failure(&self) -> bool {
-        self.with(|opened, _| Ok(opened.playback.run().is_only_famous_failure())).unwrap_or(false)
+        self.with(|opened, _| Ok(FamousFailures::of(opened.playback.run()).is_untouched())).unwrap_or(false)
     }
 
     /// Where the cursor is in the famous failure with which the run opened; null if there is none, or the current branch has

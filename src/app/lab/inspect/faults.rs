@@ -66,7 +66,7 @@ impl Inspector<'_> {
             return None;
         }
         let lang = self.run.lang();
-        let name = self.run.display_name(node);
+        let name = self.run.labels().node_name(node);
         Some(words::format_sentence(lang, "fault.node", &[("node", &name), ("status", words::status(lang, status))]))
     }
 

@@ -175,8 +175,8 @@ impl<'a> RunSettings<'a> {
         let name = match *owner {
             Owner::Run(_) if !self.run.is_pair() => return change,
             Owner::Run(run) => self.run.labels().run_name(run),
-            Owner::Node(node) => self.run.display_name(node),
-            Owner::Link(from, to) => format!("{} → {}", self.run.display_name(from), self.run.display_name(to)),
+            Owner::Node(node) => self.run.labels().node_name(node),
+            Owner::Link(from, to) => format!("{} → {}", self.run.labels().node_name(from), self.run.labels().node_name(to)),
         };
         words::format(self.run.lang(), "change.of", &[("change", &change), ("owner", &name)])
     }

@@ -227,7 +227,7 @@ impl<'a> TimeBar<'a> {
     fn role_span(&self, span: &Span) -> Option<RoleSpanRow> {
         let Condition::Role { node, key, epoch } = span.condition else { return None };
         let RowContext { lang, names } = *self.run.row_context();
-        let name = self.run.display_name(node);
+        let name = self.run.labels().node_name(node);
         let role = words::word(lang, key);
         let labels = match epoch.map(|n| words::epoch(lang, names.system, n)) {
             Some(epoch) => vec![format!("{name}, {role}, {epoch}"), format!("{name}, {epoch}"), name],

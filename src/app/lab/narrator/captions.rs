@@ -3,6 +3,7 @@
 use super::Narrator;
 use crate::board::controls::SystemControls;
 use crate::press::{Pressed, sentence};
+use crate::run::kind::IntroductionRow;
 use netsplit_base::{Level, RunSide};
 use netsplit_shared_views::rows::{EventRow, VerdictRow};
 use netsplit_words as words;
@@ -111,7 +112,7 @@ impl Narrator<'_> {
 
     /// The last key event of a frame, or else its newest event. In a playground, the tick has already chosen.
     fn key_event_up_to(&self, newest: EventRow) -> EventRow {
-        if newest.is_major || self.playback.run.is_live() {
+        if newest.is_major || self.playback.run.run_kind().is_live() {
             return newest;
         }
         let recent = self.playback.run.event_log().recent(Level::Story, FRAME_EVENTS_MAX);
@@ -120,7 +121,9 @@ impl Narrator<'_> {
 
     /// A lesson's violation is read first. Equal events share a sentence, but a second leader or a second action is news.
     fn interrupts(&self, event: &EventRow) -> bool {
-        if !event.is_major || (self.playback.narrator.captions.current.verdict.is_some() && !self.playback.run.is_live()) {
+        if !event.is_major
+            || (self.playback.narrator.captions.current.verdict.is_some() && !self.playback.run.run_kind().is_live())
+        {
             return false;
         }
         let is_equal = self.playback.narrator.captions.unread_event().is_some_and(|unread| unread.key == event.key);
@@ -189,7 +192,7 @@ impl Narrator<'_> {
     /// A run that waits for the reader keeps its last event's sentence, which is the result of the reader's action.
     pub(super) fn tell_quiet(&mut self) {
         let mut text = self.quiet_text().to_owned();
-        if self.playback.run.introduction().is_some() {
+        if IntroductionRow::of(&self.playback.run).is_some() {
             self.tell_latest(Level::Story);
             text = format!("{} {text}", self.playback.narrator.captions.current.text).trim_start().to_owned();
         }
@@ -203,7 +206,7 @@ impl Narrator<'_> {
             && !self.playback.run.session().run().brief_messages().is_empty()
         {
             "playback.needs-delivery"
-        } else if self.playback.run.introduction().is_some() {
+        } else if IntroductionRow::of(&self.playback.run).is_some() {
             "playback.needs-action"
         } else {
             "playback.quiet"

@@ -139,7 +139,7 @@ impl Narrator<'_> {
     pub(crate) fn end_cue(&mut self) -> Cued {
         Cued {
             caption: self.playback.narrator.captions.take_new(),
-            is_overtaken: self.playback.run.is_live() && self.playback.narrator.captions.is_overtaken(),
+            is_overtaken: self.playback.run.run_kind().is_live() && self.playback.narrator.captions.is_overtaken(),
             cursor: self.playback.cursor(),
             focus: self.playback.run.is_pair().then(|| self.playback.run.focus()),
             ..std::mem::take(&mut self.playback.narrator.cued)

@@ -134,7 +134,7 @@ impl<'a> RunPair<'a> {
         let [in_first, in_second] = operations;
         let first = self.result_text(RunSide::First, in_first, stale[0]);
         let second = self.result_text(RunSide::Second, in_second, stale[1]);
-        let client = self.run.display_name(in_first.client);
+        let client = self.run.labels().node_name(in_first.client);
         let request = words::operations::request(lang, names.system, &in_first.request);
         let agree = in_first.outcome == in_second.outcome && in_first.response == in_second.response;
         let key = if agree { "pair.results" } else { "pair.differs" };

@@ -8,6 +8,7 @@ use super::Playback;
 use super::rows::TickRow;
 use super::transport::{PausedBy, Stride};
 use crate::moments::{KeyEvent, Lookahead, MomentWriter, press_length};
+use crate::playground::famous_failures::FamousFailures;
 use crate::run::kind::RunKind;
 use crate::run::{OpenRun, Spent};
 use crate::stage::MomentCallout;
@@ -85,7 +86,7 @@ impl Playback {
 
     /// The effect of [`set_pacing`](Playback::set_pacing) at the cursor.
     pub fn pacing(&self) -> PacingRow {
-        let famous_failure = self.run.ended_famous_failure().filter(|_| !self.run.hides_answers());
+        let famous_failure = FamousFailures::of(&self.run).ended().filter(|_| !self.run.hides_answers());
         let ending = famous_failure.map(|famous_failure| famous_failure.callout(self.run.lang()).0.to_owned());
         let Some(pacer) = self.pacer() else { return PacingRow { factor: 1.0, callout: None, ending } };
         let told = if self.run.hides_answers() { None } else { pacer.callout.as_ref() };
@@ -103,7 +104,7 @@ impl Playback {
 
     /// Plays one frame, and pauses if that is the last one of a famous failure.
     pub(super) fn play_up_to_famous_failure_end(&mut self, elapsed_ms: f64, spent: Spent<'_>) -> TickRow {
-        let end_us = self.run.famous_failure_end_ahead_us();
+        let end_us = FamousFailures::of(&self.run).end_ahead_us();
         let mut row = self.play_frame(elapsed_ms, end_us, spent);
         let cursor = self.run.session().cursor();
         if end_us == Some(cursor.moment.at_us) {
@@ -163,7 +164,8 @@ fn finish_press(run: &mut OpenRun, mut before: Player, first: usize) -> Option<E
     let script = run.interventions()[first..].to_vec();
     before.advance_to(script[0].at.at_us, &[]);
     // A famous failure's step is one press, however many actions it has.
-    let step_length = run.famous_failure().map(|_| script.partition_point(|done| done.at.at_us == script[0].at.at_us));
+    let step_length =
+        FamousFailures::of(run).current().map(|_| script.partition_point(|done| done.at.at_us == script[0].at.at_us));
     let press = &script[..step_length.unwrap_or_else(|| press_length(run, &before, &script))];
     while run.session().player().next_intervention() < first + press.len() && run.session_mut().step() == Stop::Reached {}
     let branch = run.session().cursor().branch;

@@ -20,6 +20,7 @@ use crate::call_rows::{Acted, ActedThere, RunWithLesson};
 use crate::compare::ActedInBoth;
 use crate::narrator::Cued;
 use crate::playback::Playback;
+use crate::playground::famous_failures::FamousFailures;
 use netsplit_base::NodeId;
 use netsplit_scenario::famous_failure::FamousFailureRun;
 use netsplit_share::{Origin, SavedRun};
@@ -218,7 +219,7 @@ impl Presser<'_> {
     /// Whether no step is left to follow: the run has no lesson, or its cursor has reached the lesson's ending.
     fn is_free(&mut self) -> bool {
         let position = self.playback.cursor().event;
-        self.playback.run.plays_after_actions()
+        self.playback.run.run_kind().plays_after_actions()
             || self.playback.story().and_then(|story| story.ending).is_some_and(|ending| position >= ending.event)
     }
 
@@ -237,7 +238,7 @@ impl Presser<'_> {
     }
 
     fn open_famous_failure(&self, id: &str, with_remedy: bool) -> Result<Pressed, Problem> {
-        let (famous_failure, origin) = self.playback.run.run_famous_failure(id, with_remedy)?;
+        let (famous_failure, origin) = FamousFailures::of(&self.playback.run).prepare(id, with_remedy)?;
         Ok(Pressed {
             opens: Some(opening(famous_failure.plan.clone(), Some(origin))),
             famous_failure: Some(famous_failure),
@@ -246,7 +247,7 @@ impl Presser<'_> {
     }
 
     fn start_over(&self) -> Result<Pressed, Problem> {
-        let plan = self.playback.run.own_plan().ok_or_else(|| self.refusal("no-playground"))?;
+        let plan = FamousFailures::of(&self.playback.run).own_plan().ok_or_else(|| self.refusal("no-playground"))?;
         let follows_famous_failure = self.playback.run.origin().is_some_and(|origin| origin.famous_failure.is_some());
         let key = if follows_famous_failure { "press.starts-over.own" } else { "press.starts-over" };
         Ok(Pressed {

@@ -2,6 +2,7 @@
 
 use super::{Chosen, Context, Intent, Presser};
 use crate::playground::OpenPlayground;
+use crate::playground::famous_failures::FamousFailures;
 use crate::run::OpenRun;
 use crate::run::aimed;
 use netsplit_shared_views::problem::Problem;
@@ -40,7 +41,7 @@ impl Presser<'_> {
             Intent::FamousFailure(id, with_remedy) => {
                 self.check_famous_failure(&id, with_remedy, context).map(|()| Prepared::FamousFailure(id, with_remedy))
             }
-            Intent::StartOver if self.playback.run.is_live() => Ok(Prepared::StartOver),
+            Intent::StartOver if self.playback.run.run_kind().is_live() => Ok(Prepared::StartOver),
             Intent::StartOver => Err(self.refusal("no-playground")),
             other => self.prepare_actions(other, context),
         }
@@ -132,7 +133,7 @@ impl Presser<'_> {
         let is_listed = famous_failures
             .iter()
             .any(|famous_failure| famous_failure.id == id && (famous_failure.remedy.is_some() || !with_remedy));
-        if is_listed { Ok(()) } else { self.playback.run.run_famous_failure(id, with_remedy).map(drop) }
+        if is_listed { Ok(()) } else { FamousFailures::of(&self.playback.run).prepare(id, with_remedy).map(drop) }
     }
 }
 

@@ -92,7 +92,7 @@ impl Presser<'_> {
         }
         let key = if turns_on { "press.is-cut-off" } else { "press.is-connected" };
         Chosen {
-            caption: words::format(self.playback.run.lang(), key, &[("node", &self.playback.run.display_name(node))]),
+            caption: words::format(self.playback.run.lang(), key, &[("node", &self.playback.run.labels().node_name(node))]),
             ..Chosen::default()
         }
     }

@@ -69,7 +69,7 @@ impl Presser<'_> {
         let title = sentence(self.playback.run.labels().action_title(cut.unwrap_or(&first.action)));
         let count = own_actions(press, left).len();
         // A playground's buttons take many actions, for which no single one stands.
-        let what = if self.playback.run.is_live() && count > 1 && cut.is_none() {
+        let what = if self.playback.run.run_kind().is_live() && count > 1 && cut.is_none() {
             words::format(lang, "press.last-actions", &[("n", &(count + later.len()).to_string())])
         } else if later.is_empty() {
             title

@@ -245,7 +245,7 @@ impl<'a> UserProgram<'a> {
         let earlier = matching().count().saturating_sub(LINES_MAX);
         let lines = matching().skip(earlier).map(|printed| ProgramLogLine {
             at_us: printed.at_us,
-            node: self.run.display_name(printed.node),
+            node: self.run.labels().node_name(printed.node),
             text: printed.text.to_string(),
             line: printed.line,
         });
@@ -272,8 +272,8 @@ impl<'a> UserProgram<'a> {
         let sent = facts.sent(id)?;
         Some(ProgramMessage {
             id,
-            from: self.run.display_name(id.place().node()),
-            to: self.run.display_name(id.place().to()),
+            from: self.run.labels().node_name(id.place().node()),
+            to: self.run.labels().node_name(id.place().to()),
             r#type: sent.name(),
             body: sent.body().to_owned(),
             line: sent.line(),
@@ -307,7 +307,7 @@ impl<'a> UserProgram<'a> {
     /// A sentence for each series of messages of one type that an event sent; `None` if it sent none.
     fn sending_sentences(&self, facts: &dyn ProgramFacts, event: &Event) -> Option<String> {
         let RowContext { lang, names } = self.run.context_of(event.id.which());
-        let from = self.run.display_name(event.id.place().node());
+        let from = self.run.labels().node_name(event.id.place().node());
         // A run does not know that it is in a pair, so its journal always has the ids of a first run.
         let messages = facts.sent_by(event.id.in_run(RunSide::First));
         if messages.is_empty() {
@@ -349,7 +349,7 @@ impl<'a> UserProgram<'a> {
     }
 
     fn error_row(&self, halt: &Halt) -> ProgramError {
-        let nodes = vec![self.run.display_name(halt.node)];
+        let nodes = vec![self.run.labels().node_name(halt.node)];
         let text = halt.reason(self.run.lang());
         ProgramError { at_us: halt.at_us, nodes, kind: halt.kind, text, line: halt.line }
     }

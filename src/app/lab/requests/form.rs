@@ -237,8 +237,8 @@ impl<'a> RequestForms<'a> {
     /// Two sentences: why the server will not respond, and what a client of this system does without a response.
     fn route_warning(&self, obstacle_key: &str, client: NodeId, server: NodeId) -> String {
         let RowContext { lang, names } = *self.run.row_context();
-        let client = self.run.display_name(client);
-        let server = self.run.display_name(server);
+        let client = self.run.labels().node_name(client);
+        let server = self.run.labels().node_name(server);
         let why = words::format_sentence(lang, obstacle_key, &[("client", &client), ("server", &server)]);
         format!("{why} {}", sentences::system_text(lang, names.system, "unanswered"))
     }

@@ -77,7 +77,7 @@ impl<'a> RequestProgress<'a> {
         let n = (from..self.run.session().cursor().position).rev().find(|n| self.is_end_of(*n, &ended))?;
         let row = self.run.event_log().row(n)?;
         let [_, result] = words::stage::result(lang, self.run.session().run(), &ended, row.at_us);
-        let client = self.run.display_name(ended.client);
+        let client = self.run.labels().node_name(ended.client);
         let text = words::format_sentence(lang, "world.returned.you", &[("client", &client), ("result", &result)]);
         Some(EventRow { text, ..row })
     }

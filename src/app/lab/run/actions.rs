@@ -2,6 +2,7 @@
 
 use super::OpenRun;
 use crate::branches::presses::guess_step_presses;
+use crate::playground::famous_failures::FamousFailures;
 use netsplit_base::{EventId, NodeId, RunSide, sorted};
 use netsplit_contract::inspect::{NodeBefore, NodeStatus, RequestWay};
 use netsplit_scenario::Lesson;
@@ -38,7 +39,7 @@ impl NodesBefore {
 impl OpenRun {
     /// Takes an action at the cursor, and keeps what its sentence needs.
     pub(crate) fn act(&mut self, action: Action) -> Result<Acted, netsplit_timeline::Error> {
-        if let Some(end_us) = self.famous_failure_end_ahead_us() {
+        if let Some(end_us) = FamousFailures::of(self).end_ahead_us() {
             // With the rest of the famous failure behind it, the action forks a branch without the remaining steps.
             let here = self.session.cursor();
             self.session.seek_time(end_us);

@@ -11,7 +11,6 @@ use crate::lesson::ending::LastEnding;
 use crate::playground::{OpenPlayground, PlaygroundRow};
 use crate::program::ProgramRow;
 use netsplit_contract::run::Run;
-use netsplit_scenario::famous_failure::PlayedFamousFailure;
 use netsplit_scenario::walkthrough::Route;
 use netsplit_scenario::{Compiled, Lesson, OriginKind};
 use netsplit_sim::plan::Plan;
@@ -116,6 +115,11 @@ impl RunKind {
         matches!(self, Self::Playground(_))
     }
 
+    /// Whether the run plays on after an action, even before an ending.
+    pub(crate) fn plays_after_actions(&self) -> bool {
+        matches!(self, Self::Playground(_) | Self::Walkthrough(..) | Self::Custom(_))
+    }
+
     /// Whether a card says what clients get, and the time bar shows the outages.
     pub(crate) fn has_status_card(&self) -> bool {
         matches!(self, Self::Playground(_)) || self.is_made_lesson()
@@ -172,6 +176,11 @@ impl RunKind {
         }
     }
 
+    /// The texts of the scenario that was opened, also if that is a playground.
+    pub(crate) fn opened_lesson(&self) -> Option<&Lesson> {
+        if let Self::Playground(run) = self { run.texts.as_ref() } else { Some(&self.scenario()?.lesson) }
+    }
+
     /// The scenario whose steps or task the reader follows.
     pub(crate) fn scenario(&self) -> Option<&Compiled> {
         Some(&self.script()?.scenario)
@@ -188,37 +197,14 @@ impl RunKind {
 }
 
 impl OpenRun {
-    pub(crate) fn is_live(&self) -> bool {
-        self.kind.is_live()
-    }
-
-    /// Whether the run plays on after an action, even before an ending.
-    pub(crate) fn plays_after_actions(&self) -> bool {
-        matches!(self.kind, RunKind::Playground(_) | RunKind::Walkthrough(..) | RunKind::Custom(_))
-    }
-
-    /// The famous failure that the current branch shows.
-    pub(crate) fn famous_failure(&self) -> Option<&PlayedFamousFailure> {
-        self.opened_famous_failure().filter(|famous_failure| famous_failure.actions == self.interventions)
-    }
-
-    /// That famous failure, if the cursor is at its last frame.
-    pub(crate) fn ended_famous_failure(&self) -> Option<&PlayedFamousFailure> {
-        self.famous_failure().filter(|famous_failure| famous_failure.end_us == self.session.cursor().moment.at_us)
-    }
-
-    /// The time of that famous failure's last frame, if it lies ahead of the cursor.
-    pub(crate) fn famous_failure_end_ahead_us(&self) -> Option<u64> {
-        Some(self.famous_failure()?.end_us).filter(|end_us| *end_us > self.session.cursor().moment.at_us)
-    }
-
+    /// The kind of the run, with the data that the page needs for it.
     pub fn kind(&self) -> Option<KindRow> {
         Some(match &self.kind {
-            RunKind::Custom(_) => KindRow::Custom { introduction: self.introduction() },
+            RunKind::Custom(_) => KindRow::Custom { introduction: IntroductionRow::of(self) },
             RunKind::Recording => KindRow::Recording { program: self.user_program().row()? },
             RunKind::Playground(run) => KindRow::Playground {
                 playground: OpenPlayground::of(self).row()?,
-                introduction: self.introduction(),
+                introduction: IntroductionRow::of(self),
                 omitted: OpenPlayground::of(self).omitted(),
                 is_tall: run.setup.is_tall,
             },
@@ -228,21 +214,24 @@ impl OpenRun {
             RunKind::Exercise(_) => KindRow::Exercise,
         })
     }
+}
 
-    pub fn introduction(&self) -> Option<IntroductionRow> {
-        if self.kind.scenario().is_some() {
+impl IntroductionRow {
+    /// `None` unless the run began from a built-in plan without a lesson.
+    pub(crate) fn of(run: &OpenRun) -> Option<IntroductionRow> {
+        if run.run_kind().scenario().is_some() {
             return None;
         }
-        let Compiled { plan, lesson } = self.kind.start()?;
+        let Compiled { plan, lesson } = run.run_kind().start()?;
         // Other settings may rule out the script.
-        if plan.faults.iter().any(|planned| self.session.run().accepts(&planned.action).is_err()) {
+        if plan.faults.iter().any(|planned| run.session().run().accepts(&planned.action).is_err()) {
             return None;
         }
-        let lang = self.row_context().lang;
+        let lang = run.lang();
         let prefix = format!("{}.free-play", plan.system);
-        let playground = OpenPlayground::of(self).row();
+        let playground = OpenPlayground::of(run).row();
         let about = match &playground {
-            Some(playground) if plan.is_playground() || self.kind.is_taken_over() => playground.about.clone(),
+            Some(playground) if plan.is_playground() || run.run_kind().is_taken_over() => playground.about.clone(),
             _ => words::format(lang, &format!("{prefix}.about"), &[]),
         };
         let suggestions = match playground {

@@ -1,7 +1,7 @@
-//! The names of runs, actions and settings.
+//! The names of nodes, runs, actions and settings.
 
 use super::OpenRun;
-use netsplit_base::RunSide;
+use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::SettingInfo;
 use netsplit_contract::run::Run;
 use netsplit_shared_views::rows::{RowContext, is_action, system_name};
@@ -11,13 +11,18 @@ use netsplit_sim::trace::Event;
 use netsplit_toolkit::mode_of;
 use netsplit_words as words;
 
-/// Names runs, actions and settings for the reader. The two runs of a pair may differ in their systems, and so in their words.
+/// Names nodes, runs, actions and settings for the reader. The two runs of a pair may differ in their systems, and so in their words.
 #[derive(Clone, Copy)]
 pub struct Labels<'a> {
     pub(crate) run: &'a OpenRun,
 }
 
 impl<'a> Labels<'a> {
+    /// A node's name in the focused run, in the reader's language.
+    pub(crate) fn node_name(&self, node: NodeId) -> String {
+        words::node_name(self.run.lang(), node, self.run.row_context().names.nodes)
+    }
+
     /// The words of the run's mode or system for a term of the page, such as `clients`; `None` if the page's usual words apply.
     pub fn term(&self, term: &str) -> Option<&'static str> {
         let run = self.run.session().run();

@@ -18,7 +18,7 @@ use crate::branches::WordedNames;
 use crate::branches::presses::guess_repartitions;
 use crate::program::VERSION_MAX;
 use kind::RunKind;
-use netsplit_base::{NodeId, RunSide};
+use netsplit_base::RunSide;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_scenario::{Compiled, Lesson, OriginKind};
 use netsplit_share::Origin;
@@ -198,12 +198,6 @@ impl OpenRun {
         for context in &mut self.row_contexts {
             context.lang = lang;
         }
-    }
-
-    /// A node's name in the focused run, in the reader's language.
-
-    pub(crate) fn display_name(&self, node: NodeId) -> String {
-        words::node_name(self.lang(), node, self.row_context().names.nodes)
     }
 
     /// The lesson that is played, if any.

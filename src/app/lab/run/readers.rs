@@ -34,7 +34,7 @@ impl OpenRun {
         Checks { run: self }
     }
 
-    /// The names of runs, actions and settings.
+    /// The names of nodes, runs, actions and settings.
     pub fn labels(&self) -> Labels<'_> {
         Labels { run: self }
     }

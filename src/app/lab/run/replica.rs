@@ -2,7 +2,7 @@
 
 use super::kind::RunKind;
 use super::{Goals, OpenRun, SLICE, Spent};
-use netsplit_scenario::{Lesson, free_play, library};
+use netsplit_scenario::{free_play, library};
 use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::Moment;
 use netsplit_timeline::{Config, Session};
@@ -48,15 +48,10 @@ impl OpenRun {
         Some(())
     }
 
-    /// The texts of the scenario that was opened, also if that is a playground.
-    pub(crate) fn opened_lesson(&self) -> Option<&Lesson> {
-        if let RunKind::Playground(run) = &self.kind { run.texts.as_ref() } else { self.lesson() }
-    }
-
     /// The moment at which the reader found the run, or else just before an earlier action of the reader.
     pub(crate) fn opening(&self) -> Moment {
         let plan = &self.plans[0];
-        let at_us = match self.opened_lesson() {
+        let at_us = match self.kind.opened_lesson() {
             Some(lesson) => lesson.start_us,
             None => Question::of(plan).map_or(0, |question| (question.start_us)(plan)),
         };
@@ -75,7 +70,7 @@ impl OpenRun {
     /// The speed with which a run without a lesson opens.
     pub(crate) fn usual_speed(&self) -> f64 {
         let system = &self.plans[0].system;
-        let model = match self.opened_lesson() {
+        let model = match self.kind.opened_lesson() {
             Some(_) if self.kind.is_taken_over() => free_play::playground(system),
             Some(lesson) => return lesson.pace_us_per_ms as f64,
             None => self.kind.start().cloned().or_else(|| library::template(system)),

@@ -215,7 +215,7 @@ impl PendingDeck {
         {
             text = format!("{text}\n{meaning}");
         }
-        let scenario = match open.opened_lesson() {
+        let scenario = match open.run_kind().opened_lesson() {
             Some(lesson) if self.own_lesson.is_none() && !lesson.id.is_empty() => Some(lesson.id.as_str()),
             _ => None,
         };

@@ -7,6 +7,7 @@ use crate::inspect::settings::RunSettings;
 use crate::inspect::system::SystemGuide;
 use crate::moments::{KeyEvent, KeyMoment, KeyMomentSearch, MomentKind};
 use crate::playground::OpenPlayground;
+use crate::playground::famous_failures::FamousFailures;
 use crate::run::kind::RunKind;
 use crate::run::replica::all_of;
 use crate::run::{OpenRun, Spent};
@@ -43,7 +44,7 @@ pub(super) fn storyboard(open: &OpenRun, options: &DeckOptions) -> Result<Box<dy
     let mut replica = open.replica()?;
     replica.session_mut().record_service(true);
     let opening = open.opening();
-    let famous_failure = open.famous_failure().and_then(|famous_failure| famous_failure.run(open.lang()));
+    let famous_failure = FamousFailures::of(open).current().and_then(|famous_failure| famous_failure.run(open.lang()));
     let to_us = options.to_us.unwrap_or_else(|| default_end_us(open, opening, famous_failure.as_ref()));
     let view = options.view.clone().unwrap_or_else(|| first_view(open, famous_failure.as_ref()));
     let from = match options.from_us {
@@ -96,7 +97,7 @@ fn first_view(open: &OpenRun, famous_failure: Option<&FamousFailureRun>) -> Stri
     if let Some(famous_failure) = famous_failure {
         return famous_failure.view.clone();
     }
-    let lesson = open.opened_lesson().or(open.run_kind().start().map(|origin| &origin.lesson));
+    let lesson = open.run_kind().opened_lesson().or(open.run_kind().start().map(|origin| &origin.lesson));
     match lesson {
         Some(lesson) if SystemGuide::of(open).views().contains(&lesson.view.as_str()) => lesson.view.clone(),
         _ => "cluster".to_owned(),
@@ -148,10 +149,10 @@ impl Played {
 
     fn title(&self) -> String {
         let RowContext { lang, names } = self.replica.row_context();
-        if let Some(famous_failure) = self.replica.famous_failure() {
+        if let Some(famous_failure) = FamousFailures::of(&self.replica).current() {
             return format!("{}: {}", system_name(*lang, names.system), famous_failure.title(*lang));
         }
-        match self.replica.opened_lesson() {
+        match self.replica.run_kind().opened_lesson() {
             Some(lesson) => lesson_text(*lang, lesson, "title", &lesson.title).to_owned(),
             None => system_name(*lang, names.system).to_owned(),
         }

@@ -4,6 +4,7 @@ use super::Stage;
 use crate::lesson::story::{PictureCaption, caption_key};
 use crate::lesson::walkthrough::WalkthroughRow;
 use crate::moments::{KeyEvent, MomentWriter};
+use crate::playground::famous_failures::FamousFailures;
 use netsplit_drawing::annotation;
 use netsplit_drawing::callout::Callout;
 use netsplit_drawing::geometry::Area;
@@ -76,7 +77,7 @@ impl<'a> Callouts<'a> {
     /// The last frame of a famous failure with its callout; `None` at any other moment, and if the callout is about the other
     /// run.
     pub(crate) fn famous_failure_ending(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
-        let famous_failure = self.stage.run.ended_famous_failure()?;
+        let famous_failure = FamousFailures::of(self.stage.run).ended()?;
         let (text, subject) = famous_failure.callout(options.lang);
         let (run, subject) = split_run(subject);
         if run != self.stage.run.focus() || options.draft.is_some() {

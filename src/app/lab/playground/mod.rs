@@ -1,5 +1,7 @@
 //! The playground: a live cluster without a lesson, with the controls that start a new run.
 
+pub mod famous_failures;
+
 use crate::board::controls::SystemControls;
 use crate::lesson::walkthrough::Walkthrough;
 use crate::run::OpenRun;
