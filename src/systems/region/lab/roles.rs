@@ -10,10 +10,13 @@ use netsplit_router as router;
 static REGION_NODE: NodeKind = NodeKind { gains: &[fields::STORED_VALUES, fields::BACKLOG] };
 static CONTROLLER_NODE: NodeKind = NodeKind { gains: &[fields::WRITE_LATENCY, fields::RTO] };
 
+const WITH_ONE_WRITER: &[Condition] =
+    &[Condition::Is("mode", Mode::Strong as i64), Condition::Is("mode", Mode::OneWriter as i64)];
+
 node_roles! {
     pub(crate) const ALL;
     REPLICA = "region.role.replica", 'R', Outline, [Of(&REGION_NODE)];
-    WRITER = "region.role.writer", 'L', Solid, [Of(&REGION_NODE), OnlyIf(&[Condition::Is("mode", Mode::Strong as i64), Condition::Is("mode", Mode::OneWriter as i64)]), Wears(RoleEmblem::Crown)];
+    WRITER = "region.role.writer", 'L', Solid, [Of(&REGION_NODE), OnlyIf(WITH_ONE_WRITER), Wears(RoleEmblem::Crown)];
     CONTROLLER = "region.role.controller", 'O', Diamond, [Of(&CONTROLLER_NODE)];
     USER = "region.role.user", ' ', Outline;
     DNS = router::roles::DNS.view;
