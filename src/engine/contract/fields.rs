@@ -1,5 +1,5 @@
-//! What a system declares about the fields of its nodes, beyond their values at one moment. Conditions need it: a test must not ask
-//! for a value that a field can never have, and a wait must know what can change while nothing happens at the node.
+//! What a system declares about the fields of its nodes, beyond their values at one moment. Conditions need it: a test must not
+//! ask for a value that a field can never have, and a wait must know what can change while nothing happens at the node.
 
 use super::inspect::{FieldKind, FieldValue, NodeView, SystemInfo};
 use super::requirements::{Condition, Subject};

@@ -1,5 +1,5 @@
-//! What a system declares about the roles of its nodes: how each is drawn, and what a node with that role can become or gain. So a
-//! test cannot ask for something that a node can never have.
+//! What a system declares about the roles of its nodes: how each is drawn, and what a node with that role can become or gain.
+//! So a test cannot ask for something that a node can never have.
 
 use super::fields::{FieldSpec, STORED_KEY};
 use super::inspect::{RoleView, SystemInfo};
@@ -69,7 +69,8 @@ macro_rules! node_roles {
     };
     (
         $visibility:vis const $list:ident;
-        $($(#[$doc:meta])* $name:ident = $first:expr $(, $letter:literal, $fill:ident)? $(, [$($fact:ident $(($detail:expr))?),+])?;)+
+        $($(#[$doc:meta])* $name:ident = $first:expr $(, $letter:literal, $fill:ident)?
+            $(, [$($fact:ident $(($detail:expr))?),+])?;)+
     ) => {
         $(
             $(#[$doc])*
@@ -112,7 +113,7 @@ impl RoleSpec {
 }
 
 impl SystemInfo {
-    /// The description of a system with only its roles and fields. The fields come in groups, some of which may be another system's.
+    /// The description of a system with only its roles and fields. A group of fields may be another system's.
     pub fn of_nodes(roles: &'static [RoleSpec], groups: &[&[&'static FieldSpec]]) -> SystemInfo {
         let field_specs = Vec::leak(groups.concat());
         let named = field_specs.iter().filter(|spec| spec.key != STORED_KEY);
@@ -166,5 +167,35 @@ impl SystemInfo {
 
     fn role_named(&self, name: &str) -> Option<&'static RoleSpec> {
         self.role_specs.iter().find(|role| role.view.name().eq_ignore_ascii_case(name))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::inspect::Fill;
+
+    const LEADER: RoleView = RoleView { key: "mine.role.leader", letter: 'L', fill: Fill::Solid };
+    const FOLLOWER: RoleView = RoleView { key: "mine.role.follower", letter: 'F', fill: Fill::Outline };
+
+    #[test]
+    fn a_system_that_declares_nothing_may_gain_anything_and_its_leader_has_a_crown() {
+        let info = SystemInfo { roles: &[LEADER, FOLLOWER], ..SystemInfo::default() };
+        let plan = Plan::new("mine", 3, 1);
+        assert!(info.can_become("follower", "leader", &plan));
+        assert!(info.can_gain("follower", "stored.x", &plan));
+        assert!(info.is_unprompted("role"));
+        assert_eq!(info.role_spec(LEADER).emblem(), Some(RoleEmblem::Crown));
+        assert_eq!(info.role_spec(FOLLOWER).emblem(), None);
+    }
+
+    #[test]
+    fn a_declared_role_has_only_its_own_facts_whatever_its_name() {
+        let info = SystemInfo::of_nodes(&[RoleSpec { view: LEADER, facts: &[] }, RoleSpec { view: FOLLOWER, facts: &[] }], &[]);
+        let plan = Plan::new("mine", 3, 1);
+        assert!(!info.can_become("follower", "leader", &plan));
+        assert!(!info.can_gain("follower", "stored.x", &plan));
+        assert!(!info.is_unprompted("role"));
+        assert_eq!(info.role_spec(LEADER).emblem(), None);
     }
 }
