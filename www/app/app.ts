@@ -12,7 +12,7 @@
  * | `caption` | The sentence below the stage, including refusals |
  * | `time` | Play, step and seek, with one cursor |
  * | `actions` | The user's actions, undo and branches |
- * | `presenter` | Performs a lesson's steps for Play and a clicker, where the story is hidden |
+ * | `presenter` | Hands Play and a clicker to the lab, which performs a lesson's steps where the story is hidden |
  * | `look` | View, panel and the one selection |
  * | `address` | Reads and writes the URL |
  * | `runs` | Opens runs and saves previous ones |
@@ -89,7 +89,7 @@ export class App {
   readonly time = new Time(this.settings, this.frames, this.run, this.caption);
   readonly actions = new Actions(this.settings, this.frames, this.run, this.caption, this.time);
   readonly walk = new Walk(this.settings, this.frames, this.run, this.caption, this.time, this.actions);
-  readonly presenter = new Presenter(this.settings, this.frames, this.run, this.caption, this.time, this.actions, this.walk);
+  readonly presenter = new Presenter(this.settings, this.frames, this.run, this.time, this.actions, this.walk);
   readonly look = new Look(this.settings, this.frames, this.run, this.caption, this.time);
   readonly address: AddressBar = new AddressBar(this.settings, this.run, this.look, (look) => showNotice(this, look));
   readonly runs = new Runs(this.settings, this.frames, this.run, this.caption, this.time, this.look, this.address, this.wasm);

@@ -78,15 +78,6 @@ impl Lab {
         self.get(JsValue::NULL, |opened| LessonAxis::of(&opened.playback.stage()).span(&view.as_string()?))
     }
 
-    /// Moves the cursor back to where the open step's action was due.
-    #[wasm_bindgen(js_name = returnToStep, unchecked_return_type = "Result<null>")]
-    pub fn return_to_step(&self) -> JsValue {
-        answer(self.with(|opened, _| {
-            opened.playback.return_to_step();
-            Ok(JsValue::NULL)
-        }))
-    }
-
     /// Like `switchedPlan`, but each step so far is taken when it is due in the new run, and the cursor after them is included.
     /// Null if the lesson has no steps, or the run has other actions.
     #[wasm_bindgen(js_name = switchedRun, unchecked_return_type = "{ plan: object; event: number; at_us: number } | null")]

@@ -7,7 +7,7 @@ use super::lab_time::TICK_MS;
 use super::promises::{now_ms, stopwatch};
 use netsplit_base::{Level, NodeId};
 use netsplit_json::Value;
-use netsplit_lab::narrator::{Cue, Cued, StopsRow};
+use netsplit_lab::narrator::{Cue, Cued, Frame, PageCaption, Presenting, StopsRow};
 use netsplit_lab::playground::famous_failures::FamousFailures;
 use netsplit_lab::press::{Chosen, Context, Intent, Limits, named_node};
 use netsplit_lab::rows::FamousFailurePhase;
@@ -78,13 +78,47 @@ impl Lab {
         row(&cued.unwrap_or_default())
     }
 
-    /// Like `tick`, with the stops and the captions of `cue`.
+    /// Makes a sentence of the page the caption.
+    #[wasm_bindgen(js_name = showCaption, unchecked_return_type = "Cued")]
+    pub fn show_caption(&self, #[wasm_bindgen(unchecked_param_type = "PageCaption")] caption: JsValue) -> JsValue {
+        let cued = self.with(|opened, read| Ok(opened.playback.narrator().show(read_caption(read, &caption)?, now_ms())));
+        row(&cued.unwrap_or_default())
+    }
+
+    /// Performs a lesson's steps for Play or a clicker. The result is null if the clicker can go no further in its direction.
+    #[wasm_bindgen(unchecked_return_type = "Cued | null")]
+    pub fn present(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "'play' | 'forward' | 'back'")] way: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "PressOptions")] options: JsValue,
+    ) -> JsValue {
+        let cued = self.with(|opened, read| {
+            let choices = [("play", Presenting::Play), ("forward", Presenting::Forward), ("back", Presenting::Back)];
+            Ok(opened.playback.narrator().present(read.choice(&way, "way", &choices)?, &context(read, &options)?))
+        });
+        row(&cued.unwrap_or_default())
+    }
+
+    /// The step that `present` has reached.
+    #[wasm_bindgen(js_name = stepProgress, unchecked_return_type = "StepProgress")]
+    pub fn step_progress(&self, #[wasm_bindgen(unchecked_param_type = "PressOptions")] options: JsValue) -> JsValue {
+        let progress = self.with(|opened, read| Ok(opened.playback.narrator().progress(&context(read, &options)?)));
+        row(&progress.unwrap_or_default())
+    }
+
+    /// Like `tick`, with the stops and the captions of `cue`, and the steps of `present`. It plays no further than `limit_us`.
     #[wasm_bindgen(unchecked_return_type = "Cued")]
-    pub fn advance(&self, #[wasm_bindgen(unchecked_param_type = "number")] elapsed_ms: JsValue) -> JsValue {
+    pub fn advance(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "number")] elapsed_ms: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "Microseconds")] limit_us: JsValue,
+    ) -> JsValue {
+        let limit_us = limit_us.as_f64().map_or(u64::MAX, |limit_us| limit_us as u64);
+        let frame = Frame { elapsed_ms: elapsed_ms.as_f64().unwrap_or(0.0), now_ms: now_ms(), limit_us };
         self.get(row(&Cued::default()), |opened| {
             let mut spent = stopwatch(TICK_MS);
             let panic_context = Rc::clone(&opened.panic_context);
-            opened.playback.narrator().advance(elapsed_ms.as_f64().unwrap_or(0.0), now_ms(), &mut |event| {
+            opened.playback.narrator().advance(frame, &mut |event| {
                 panic_context.event.set(event);
                 spent()
             })
@@ -167,6 +201,7 @@ fn context(read: Arguments, options: &JsValue) -> Fallible<Context> {
         waits_for_steps: options["waits_for_steps"] == true,
         keeps_step_order: options["keeps_step_order"] == true,
         asks_prediction: options["asks_prediction"] == true,
+        asks_class: options["asks_class"] == true,
         now_ms: now_ms(),
     })
 }
@@ -182,7 +217,9 @@ fn read_cue(read: Arguments, cue: &JsValue, options: &JsValue) -> Fallible<Cue> 
         "play" => Cue::Play,
         "resume" => Cue::Resume,
         "play-on" => Cue::PlayOn,
+        "hurry" => Cue::Hurry,
         "pause" => Cue::Pause,
+        "end-performance" => Cue::EndPerformance,
         "before-step" => Cue::BeforeStep,
         "stepped" => Cue::Stepped,
         "quiet" => Cue::Quiet,
@@ -194,8 +231,19 @@ fn read_cue(read: Arguments, cue: &JsValue, options: &JsValue) -> Fallible<Cue> 
         "new-violation" => Cue::NewViolation,
         "skip-violations" => Cue::SkipViolations,
         "retell" => Cue::Retell,
-        "said" => Cue::Said { property, text: text.unwrap_or_default() },
         _ => return Err(read.problem("bad-data", "cue", &[("why", "unknown cue")])),
+    })
+}
+
+fn read_caption(read: Arguments, caption: &JsValue) -> Fallible<PageCaption> {
+    let field = |key: &str| read.property(caption, key, "caption");
+    Ok(PageCaption {
+        text: field("text")?.as_string().unwrap_or_default(),
+        event: field("event")?.as_f64().map(|n| n as u64),
+        property: field("property")?.as_string(),
+        at_us: field("at_us")?.as_f64().map(|at_us| at_us as u64),
+        yields_to_lesson: field("yields_to_lesson")?.is_truthy(),
+        is_result: field("is_result")?.is_truthy(),
     })
 }
 

@@ -251,6 +251,10 @@ export interface Caption {
   verdict: VerdictRow | null;
   /** The time that it is about, if it describes the state of the run. */
   at_us: Microseconds | null;
+  /** Whether a lesson's opening caption replaces it. */
+  yields_to_lesson: boolean;
+  /** Whether it is a famous failure's result, which the panel shows. Only screen readers get it from the caption. */
+  is_result: boolean;
 }
 
 /** A challenge, and its result at the cursor. */
@@ -442,7 +446,7 @@ export interface Cued {
   caption: Caption | null;
   /** Whether a playground's picture has moved on from a routine caption, which stays until it has been read. */
   is_overtaken: boolean;
-  /** Whether a frame has changed the picture. */
+  /** Whether a frame or the performance of a step has changed the picture. */
   has_moved: boolean;
   /** Whether a frame has ended in a pause. */
   has_paused: boolean;
@@ -452,6 +456,8 @@ export interface Cued {
   is_held: boolean;
   /** Whether the reader must take a traitor's turn first. */
   asks_turn: boolean;
+  /** The step whose button the narrator has pressed. */
+  performed: Performed | null;
   /** The cursor afterward. */
   cursor: Cursor;
   /** The focused run of a pair. */
@@ -1692,6 +1698,16 @@ export interface PatternMatch {
   results?: Array<PatternMatch>;
 }
 
+/** The press of a step's button that the narrator has made for the reader. */
+export interface Performed {
+  /** The step's index. */
+  step: number;
+  /** Whether it has applied an action. */
+  has_acted: boolean;
+  /** Why it was refused. */
+  refusal: LabError | null;
+}
+
 /** A part of a paragraph in one color. */
 export interface Phrase {
   text: string;
@@ -2582,6 +2598,13 @@ export interface StandingRow {
 
 /** How a step went. */
 export type StepMark = "done" | "different" | "impossible" | "missed";
+
+/** How far the performance of a lesson has come. */
+export interface StepProgress {
+  /** The step's index. One past the last step means the goal. */
+  step: number;
+  state: "next" | "playing" | "done" | "stalled";
+}
 
 /** A step of the lesson at the cursor. */
 export interface StepState {

@@ -1,7 +1,7 @@
 //! Lab calls for the controls around a picture: its equivalent for keyboards and screen readers, node counts by status, the
 //! visible part of the logs, and actions on several nodes.
 
-use super::answers::{answer, row, targets};
+use super::answers::{answer, row, set, targets};
 use super::lab::Lab;
 use super::lab_drawing::view_options;
 use netsplit_base::NodeId;
@@ -14,7 +14,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 impl Lab {
     /// A view's items in reading order: nodes, messages, then the rest. If there are more than `most`, only those around a given
     /// item.
-    #[wasm_bindgen(unchecked_return_type = "Target[]")]
+    /// `aside` is the text of a callout for which the picture has too little room, or empty.
+    #[wasm_bindgen(unchecked_return_type = "{ targets: Target[]; aside: string } | null")]
     pub fn twin(
         &self,
         #[wasm_bindgen(unchecked_param_type = "ViewName")] view: JsValue,
@@ -22,12 +23,16 @@ impl Lab {
         #[wasm_bindgen(unchecked_param_type = "string | null")] around: JsValue,
         #[wasm_bindgen(unchecked_param_type = "number")] most: JsValue,
     ) -> JsValue {
-        self.list(|opened, read| {
+        let twin = self.with(|opened, read| {
             let around = read.text_or_none(&around, "around")?;
             let most = read.whole(&most, "most", 10_000)? as usize;
             let scene = opened.picture(read, &view, &options, Naming::Full)?.scene;
-            Ok(targets(&scene.reading_order(around.as_deref(), most)))
-        })
+            let twin = js_sys::Object::new();
+            set(&twin, "targets", &targets(&scene.reading_order(around.as_deref(), most)));
+            set(&twin, "aside", &opened.playback.stage().left_out_callout(&scene).unwrap_or_default().into());
+            Ok(twin.into())
+        });
+        twin.unwrap_or(JsValue::NULL)
     }
 
     /// One node; null if there is none with this number.

@@ -139,12 +139,22 @@ export interface PressOptions {
   waits_for_steps?: boolean;
   keeps_step_order?: boolean;
   asks_prediction?: boolean;
+  asks_class?: boolean;
   backs_up?: boolean;
 }
 export type Cue =
   | number | "reset" | "play" | "resume" | "play-on" | "pause" | "before-step" | "stepped" | "quiet" | "story" | "everything"
-  | "picture" | "linked-moment" | "violation" | "new-violation" | "skip-violations" | "retell" | "said";
+  | "picture" | "linked-moment" | "violation" | "new-violation" | "skip-violations" | "retell" | "hurry" | "end-performance";
 export interface CueOptions extends PressOptions { property?: string | undefined; text?: string | undefined }
+/** `event` is an index, and `property` names a violation at the cursor. The other fields are those of `Caption`. */
+export interface PageCaption {
+  text: string;
+  event?: number | undefined;
+  property?: string | undefined;
+  at_us?: Microseconds | null;
+  yields_to_lesson?: boolean;
+  is_result?: boolean;
+}
 /** A link is null if the run does not fit into one. `link_there` is that of the `compared` branch. */
 export interface Backup {
   plan: Plan;

@@ -2,5 +2,6 @@
 
 mod challenges;
 mod lesson_files;
+mod presenting;
 mod random_reader;
 mod scenarios;

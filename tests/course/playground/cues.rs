@@ -2,7 +2,8 @@
 
 use super::presses::{open, press, seek};
 use netsplit_base::Level;
-use netsplit_lab::narrator::{Caption, Cue, Cued};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_lab::narrator::{Caption, Cue, Cued, Frame, PageCaption};
 use netsplit_lab::playback::Playback;
 use netsplit_lab::press::Context;
 use netsplit_words::Lang;
@@ -19,7 +20,8 @@ fn watch(lab: &mut Playback, for_ms: f64) -> Vec<(f64, Caption)> {
     let mut now_ms = 0.0;
     while lab.cursor().playing && now_ms < for_ms {
         now_ms += FRAME_MS;
-        captions.extend(lab.narrator().advance(FRAME_MS, now_ms, &mut |_| false).caption.map(|caption| (now_ms, caption)));
+        let frame = Frame { elapsed_ms: FRAME_MS, now_ms, limit_us: u64::MAX };
+        captions.extend(lab.narrator().advance(frame, &mut |_| false).caption.map(|caption| (now_ms, caption)));
     }
     captions
 }
@@ -96,4 +98,31 @@ fn a_press_of_several_actions_is_retold_whole() {
     press(&mut lab, "repair");
     let text = cue(&mut lab, Cue::Retell).caption.expect("it is told again").text;
     assert!(text.contains("S2") && text.contains("S3"), "{text}");
+}
+
+#[test]
+fn a_sentence_of_the_page_becomes_the_caption_and_gets_its_time() {
+    let mut lab = open("raft/play", None, Lang::En);
+    let crash = press(&mut lab, "crash S2").event.expect("it is an event");
+    let again = PageCaption { text: "Again.".to_owned(), event: Some(crash.n), ..PageCaption::default() };
+    let caption = lab.narrator().show(again, 0.0).caption.expect("it is shown");
+    assert_eq!((caption.text.as_str(), caption.event.map(|event| event.n)), ("Again.", Some(crash.n)));
+    let (next_ms, next) = watch(&mut lab, 30_000.0).remove(0);
+    assert!(next_ms >= 1500.0 || next.event.is_some_and(|event| event.is_major));
+    assert_eq!(cue(&mut lab, Cue::Reset).caption.expect("it is cleared").text, "");
+}
+
+#[test]
+fn the_lab_names_a_last_callout_that_has_too_little_room() {
+    let pressed = press(&mut open("lock/play", None, Lang::En), "show paused-holder");
+    let famous_failure = pressed.famous_failure.expect("it is a famous failure");
+    let mut lab = open("lock/play", Some(famous_failure.plan), Lang::En);
+    seek(&mut lab, famous_failure.end_us);
+    let left_out = |width, height| {
+        let scene = lab.scene("cluster", &ViewOptions { width, height, ..ViewOptions::default() }).expect("it has this view");
+        lab.stage().left_out_callout(&scene)
+    };
+    assert_eq!(left_out(1200.0, 800.0), None);
+    assert!(lab.pacing().ending.is_some());
+    assert_eq!(left_out(320.0, 240.0), lab.pacing().ending);
 }

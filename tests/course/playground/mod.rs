@@ -21,7 +21,7 @@ mod manual_figures;
 mod pacing;
 mod partitions;
 mod pictures;
-mod presses;
+pub(crate) mod presses;
 mod random_play;
 mod random_questions;
 mod repairs;

@@ -16,7 +16,7 @@ use netsplit_sim::plan::{Action, Operation, Plan};
 use netsplit_timeline::{Config, Session};
 use netsplit_words::Lang;
 
-pub(super) fn open(id: &str, plan: Option<Plan>, lang: Lang) -> Playback {
+pub(crate) fn open(id: &str, plan: Option<Plan>, lang: Lang) -> Playback {
     let scenario = library::compiled(id).expect("it is built in").expect("it compiles");
     let start_us = scenario.lesson.start_us;
     let plan = plan.unwrap_or_else(|| scenario.plan.clone());
@@ -26,7 +26,7 @@ pub(super) fn open(id: &str, plan: Option<Plan>, lang: Lang) -> Playback {
     lab
 }
 
-pub(super) fn seek(lab: &mut Playback, at_us: u64) {
+pub(crate) fn seek(lab: &mut Playback, at_us: u64) {
     lab.seek_time(at_us);
     lab.work(&mut |_| false);
 }

@@ -97,7 +97,7 @@ fn declarations() -> String {
         shared_views::trace_report { FileRow }
         lab::compare { ComparedRow }
         lab::branches::divergence { DivergenceRow }
-        lab::narrator { StopsRow }
+        lab::narrator { ProgressRow, StopsRow }
         lab::explore { ExplorableRow }
         lab::failure { ShortestRow }
         lab::press { DueStep, Pressed }

@@ -1,8 +1,8 @@
 /** The steps of a lesson that has a search: search, and open the result. A search that finds nothing ends the lesson's fix. */
 
 import { t } from "../../base/language.ts";
+import type { StepProgress } from "../../netsplit.js";
 import type { Parts } from "../app.ts";
-import type { Progress } from "../lesson/presenter.ts";
 import { defaultChoices } from "./choices.ts";
 
 type App = Parts<"wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "explorer">;
@@ -50,7 +50,7 @@ export class SearchLesson {
     return isFound || isExpected ? [search, { text, done: isComplete }] : [search];
   }
 
-  get progress(): Progress {
+  get progress(): StepProgress {
     return { step: this.steps.findIndex(({ done }) => !done), state: this.isSearching ? "playing" : "next" };
   }
 

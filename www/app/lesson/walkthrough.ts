@@ -7,17 +7,11 @@ import type { Captions } from "../run/caption.ts";
 import type { OpenRun } from "../run/run.ts";
 import type { Time } from "../run/time.ts";
 
-/** The longest way to the next stop, at the scenario's own speed. A longer one plays faster. */
-const WAY_MS_MAX = 4000;
-/** The greatest number of ticks in a frame. */
-const HASTE_MAX = 50;
-
 export class Walk {
   /** Opens the walkthrough again after a change of its plan. Its controls provide this when they load. */
   reopen = () => {};
   /** False in an embed without actions. */
   mayBreak = true;
-  #haste = 1;
 
   constructor(
     private readonly settings: Settings,
@@ -56,13 +50,13 @@ export class Walk {
     const { place } = this;
     if (!place) return this.#returnToStop();
     const { stop, stops_us, off_route, text } = place;
-    const [from_us = 0, to_us = 0] = stops_us.slice(stop);
+    const from_us = stops_us[stop] ?? 0;
     if (off_route || this.run.need().cursor().at_us < from_us) return this.goTo(stop);
     if (this.run.playing || this.settings.reducedMotion || !this.has(stop + 1)) return this.goTo(stop + 1);
     // This branch may have an action of the reader ahead.
     if (text !== null) this.goTo(stop);
-    this.#haste = Math.min(HASTE_MAX, Math.ceil((to_us - from_us) / (this.run.scenario?.pace ?? 1) / WAY_MS_MAX));
     this.actions.press({ step: stop });
+    this.caption.tell("hurry");
     return true;
   }
 
@@ -90,12 +84,5 @@ export class Walk {
     this.frames.changed("branches");
     this.run.keepPlan();
     return true;
-  }
-
-  /** Does one frame's playback. */
-  advance(elapsedMs: number) {
-    if (this.time.watched === null) this.#haste = 1;
-    this.time.advance(elapsedMs);
-    for (let n = 1; n < this.#haste && this.run.playing; n++) this.time.advance(elapsedMs);
   }
 }

@@ -3,7 +3,18 @@
 import { t } from "../../base/language.ts";
 import type { Settings } from "../../base/preferences.ts";
 import { refusal } from "../../base/words.ts";
-import type { Action, Experiment, Intent, Movable, Moved, Operation, Pressed, PressOptions, Result } from "../../netsplit.js";
+import type {
+  Action,
+  Experiment,
+  Intent,
+  Movable,
+  Moved,
+  Operation,
+  Performed,
+  Pressed,
+  PressOptions,
+  Result,
+} from "../../netsplit.js";
 import type { Frames } from "../frames.ts";
 import { currentBranchOf } from "./branches.ts";
 import { type Captions, waitingText } from "./caption.ts";
@@ -53,15 +64,25 @@ export class Actions {
       .press(intent, { ...run.embedLimits.options, ...time.options, stays_paused, backs_up: true, ...more });
     if (!result.ok || result.value.opens) return result;
     const { actions, cued, backup } = result.value;
-    if (actions.length > 0) {
-      this.isLatestByHost = more.is_by_host ?? false;
-      this.onActed(cued.cursor.at_us);
-    }
+    if (actions.length > 0) this.#acted(cued.cursor.at_us, more.is_by_host ?? false);
     run.moved(cued);
     this.frames.changed("branches");
     run.keepPlan(backup);
     time.follow(cued);
     return result;
+  }
+
+  /** Follows a press that the lab has made itself, to perform a step. */
+  followPerformed({ step, has_acted, refusal: error }: Performed, at_us: number) {
+    if (error) return void this.caption.accept({ ok: false, error }, () => this.press({ step }));
+    if (has_acted) this.#acted(at_us, false);
+    this.frames.changed("branches");
+    this.run.keepPlan();
+  }
+
+  #acted(at_us: number, isByHost: boolean) {
+    this.isLatestByHost = isByHost;
+    this.onActed(at_us);
   }
 
   /** Returns whether the action was applied. */
@@ -107,8 +128,7 @@ export class Actions {
   /** Appends a sentence to the caption. */
   #add(text: string) {
     const caption = this.caption.current;
-    this.caption.current = { ...caption, text: `${caption.text} ${text}` };
-    this.frames.changed("caption");
+    this.caption.show({ ...caption, text: `${caption.text} ${text}` });
   }
 
   /** The actions that the reader may move in time. The Lab keeps a move within a challenge's rules. */

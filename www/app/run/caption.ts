@@ -1,22 +1,14 @@
-/** Holds the caption. The lab chooses it (`src/app/lab/narrator/`), except for the page's own sentences. */
+/** Shows the caption that the lab's narrator has (`src/app/lab/narrator/`), and hands it the page's own sentences. */
 
 import { t } from "../../base/language.ts";
 import { refusal, time } from "../../base/words.ts";
-import type { Cue, Cued, CueOptions, EventRow, Result } from "../../netsplit.js";
+import type { Cue, Cued, CueOptions, EventRow, Caption as LabCaption, Result } from "../../netsplit.js";
 import type { Frames } from "../frames.ts";
 import type { OpenRun, Verdict } from "./run.ts";
 
-export type Caption = {
-  text: string;
-  event: EventRow | null;
-  verdict: Verdict | null;
-  /** The time that the sentence is about, if it describes the state of the run. */
-  at_us?: number | null;
-  /** Whether a lesson's opening caption replaces it. */
-  yieldsToLesson?: boolean;
-  /** Whether it is a famous failure's result, which the panel shows. Only screen readers get it from the caption. */
-  isResult?: boolean;
-};
+export type Caption = Omit<LabCaption, "verdict"> & { verdict: Verdict | null };
+
+const NO_CAPTION: Caption = { text: "", event: null, verdict: null, at_us: null, yields_to_lesson: false, is_result: false };
 
 /** The age, in virtual microseconds, from which a sentence always carries its time. */
 const OLD_US = 1_000_000;
@@ -33,7 +25,7 @@ const isPhone = () =>
 export const waitingText = () => t("The servers wait until you press Run.");
 
 export class Captions {
-  current: Caption = { text: "", event: null, verdict: null };
+  #current = NO_CAPTION;
   /** Gives an event other words, such as those of a step in a search's result. */
   retell = (event: EventRow) => event;
   /** Whether a playground's picture has moved on from a routine sentence, which stays until it has been read. */
@@ -44,6 +36,11 @@ export class Captions {
     private readonly frames: Frames,
     private readonly run: OpenRun,
   ) {}
+
+  /** The lab's latest caption. Only while no lab is running is it a sentence that the lab does not have. */
+  get current(): Readonly<Caption> {
+    return this.#current;
+  }
 
   /** The caption as it is shown at the cursor. */
   get text() {
@@ -75,8 +72,8 @@ export class Captions {
 
   /** What is shown instead of a sentence about the run. At a famous failure's end, it is what the picture has no room for. */
   get replacement() {
-    const { event, verdict, isResult } = this.current;
-    if (!event && !verdict && !isResult) return null;
+    const { event, verdict, is_result } = this.current;
+    if (!event && !verdict && !is_result) return null;
     return this.callout ?? (this.ending === null ? null : this.#aside.reason);
   }
 
@@ -104,18 +101,24 @@ export class Captions {
 
   /** Shows why an action is impossible at the cursor. */
   refuse(text: string) {
-    this.show({ text, event: null, verdict: null, at_us: this.run.lab?.cursor().at_us ?? 0 });
+    this.show({ text, at_us: this.run.lab?.cursor().at_us ?? 0 });
   }
 
   /** Shows a sentence that is not an event, such as what a click did. */
   say(text: string) {
-    this.show({ text, event: null, verdict: null });
+    this.show({ text });
   }
 
-  /** Shows a caption of the page's own. */
-  show(caption: Caption) {
-    if (this.run.lab && !this.run.failure) this.tell("said", { text: caption.text, property: caption.verdict?.property });
-    this.current = caption;
+  /** Has the lab show a caption that the page has worded, or an earlier one again. */
+  show(caption: Partial<Caption> & { text: string }) {
+    const { lab, failure } = this.run;
+    if (lab && !failure)
+      this.follow(lab.showCaption({ ...caption, event: caption.event?.n, property: caption.verdict?.property }));
+    else this.#set({ ...NO_CAPTION, ...caption });
+  }
+
+  #set(caption: Caption) {
+    this.#current = caption;
     this.frames.changed("caption");
   }
 
@@ -131,9 +134,8 @@ export class Captions {
     const event = caption.event && this.retell(caption.event);
     const text = event && caption.text === caption.event?.text ? event.text : caption.text;
     const verdict = caption.verdict && { ...caption.verdict, ...(focus && { run: focus }) };
-    this.current = { text, event, verdict, at_us: event?.at_us ?? caption.at_us };
+    this.#set({ ...caption, text, event, verdict, at_us: event?.at_us ?? caption.at_us });
     if (focus) this.run.setFocus(focus);
-    this.frames.changed("caption");
   }
 
   get violatedCount() {

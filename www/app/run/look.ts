@@ -301,7 +301,7 @@ export class Look {
     this.frames.changed("look");
     if (witness.event_n !== null) await this.time.lookUp(witness.event_n + 1);
     else await this.time.seekTime(witness.at_us);
-    this.caption.show({ text: verdict.text, event: null, verdict });
+    this.caption.show({ text: verdict.text, verdict });
     // That tab lists the events. It takes the focus only if it replaces a tab that may have had it.
     if (!standing && this.tab !== "properties") this.openPanel("properties", this.tab !== null);
   }

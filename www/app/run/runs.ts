@@ -114,7 +114,7 @@ export class Runs {
     const kept = this.#leave();
     this.address.hash = this.address.opened;
     this.#adopt(opened.value, scenario);
-    if (kept) this.caption.show({ text: t("Your previous run is saved."), event: null, verdict: null, yieldsToLesson: true });
+    if (kept) this.caption.show({ text: t("Your previous run is saved."), yields_to_lesson: true });
     if (event !== undefined) void this.run.onceRunning(() => this.time.seekEvent(event, at_us));
     if (event === undefined || this.run.awaitsRun) {
       this.#startNodes();
@@ -218,7 +218,6 @@ export class Runs {
     this.look.view = this.run.views.includes(scenario.view) ? scenario.view : (this.run.views[0] ?? "cluster");
     this.look.applyHiding(hidesAnswers);
     this.time.startAnew();
-    this.caption.current = { text: "", event: null, verdict: null };
     if (!this.run.busy) this.caption.tell("story");
     this.run.moved();
     this.run.keepPlan();
@@ -250,8 +249,8 @@ export class Runs {
     this.look.followChallenge();
     if (this.caption.current.text === "") this.caption.tell("story");
     // The time bar also offers the saved run, so the lesson's own caption comes first.
-    const { event, text, yieldsToLesson } = this.caption.current;
-    if (event || text === "" || yieldsToLesson) this.caption.tell("picture");
+    const { event, text, yields_to_lesson } = this.caption.current;
+    if (event || text === "" || yields_to_lesson) this.caption.tell("picture");
     if (this.#plays && (this.run.invitesActions || isReadyToAct(this.run.need()))) this.time.play();
     document.documentElement.dataset.lab = "ready";
   }

@@ -106,15 +106,17 @@ export class Time {
     return !by_event && this.allowsPacingAt(speed);
   }
 
-  /** @param elapsed milliseconds */
-  advance(elapsed: number) {
+  /**
+   * Hands one frame's time to the lab.
+   * @param elapsed milliseconds
+   */
+  advance(elapsed: number): Cued | undefined {
     const lab = this.run.need();
-    const untilLimit = this.#msUntilLimit();
     // A lesson may end within the last frame, so that frame is played. With pacing, ever shorter frames would never arrive.
-    if (untilLimit <= (this.isPaced ? elapsed : 0)) return void this.#stopAtLimit();
+    if (this.#msUntilLimit() <= (this.isPaced ? elapsed : 0)) return void this.#stopAtLimit();
     // A chain of events ends in a pause of its own.
     lab.setPacing(this.isPaced && !this.#nextDue);
-    const cued = lab.advance(Math.min(elapsed, untilLimit, this.#msUntilDue()));
+    const cued = lab.advance(Math.min(elapsed, this.#msUntilDue()), this.run.embedLimits.limit_us);
     if (cued.has_moved) this.run.moved(cued);
     this.run.keepPlanIfDue();
     this.follow(cued);
@@ -123,6 +125,7 @@ export class Time {
       this.pause();
       this.caption.tell("story");
     }
+    return cued;
   }
 
   /**

@@ -130,7 +130,7 @@ function stepsInEvidence(lab: Lab, verdicts: VerdictRow[]): ProgramStep[] {
   const names = witness.nodes.map((node) => lab.node(node)?.name);
   const loss = lab
     .twin("cluster", PICTURE, null, TARGETS_MAX)
-    .flatMap(({ id }) => lab.programMessage(id) ?? [])
+    ?.targets.flatMap(({ id }) => lab.programMessage(id) ?? [])
     .find(({ lost_us, to }) => lost_us !== null && names.includes(to));
   const events = [...witness.events.flatMap((n) => lab.events(n, n + 1)), loss && lab.fate(loss.id)?.event];
   const stepOf = ({ n, at_us, text }: EventRow) => {

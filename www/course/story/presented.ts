@@ -4,11 +4,10 @@ import type { Parts } from "../../app/app.ts";
 import { Part } from "../../app/elements/part.ts";
 import { currentEnding } from "../../app/lesson/ending.ts";
 import { isPredictionDue } from "../../app/lesson/prediction.ts";
-import type { Progress } from "../../app/lesson/presenter.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { unbroken } from "../../base/words.ts";
-import type { Ending, LessonParts, ScenarioText } from "../../netsplit.js";
+import type { Ending, LessonParts, ScenarioText, StepProgress } from "../../netsplit.js";
 import { tighten } from "../../ui/fit.ts";
 import { icon } from "../../ui/icons.ts";
 import { currentExperiment, type Offered, offerButton, presentOutcome } from "./experiment.ts";
@@ -114,7 +113,7 @@ class Step extends Part<keyof App> {
     return this.app.settings.values.present ? t("Page Down:") : null;
   }
 
-  #drawStep({ step, state }: Progress, steps: { text: string }[], experiment: Offered | null) {
+  #drawStep({ step, state }: StepProgress, steps: { text: string }[], experiment: Offered | null) {
     const text = unbroken(steps[step]?.text ?? t("Watch how it ends"));
     const place = { n: step + 1, all: steps.length };
     const label = state === "next" ? (this.#keyHint ?? t("Next:")) : step < steps.length && t("Step {n} of {all}:", place);

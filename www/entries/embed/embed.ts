@@ -190,7 +190,7 @@ export class Embed {
     if (app.walk.place && !byHost) return;
     const { allowsShowingSteps, isTask } = app.run.traits;
     // A challenge's clock must not run before its task has been read, and an exercise's code would cover its task.
-    if (app.lab && allowsShowingSteps && !(isTask && app.run.awaitsRun)) await app.presenter.play(byHost);
+    if (app.lab && allowsShowingSteps && !(isTask && app.run.awaitsRun)) app.presenter.play(byHost);
   }
 }
 

@@ -109,7 +109,7 @@ export class Figure {
     const due = this.#due;
     this.#due = null;
     if (due === "restart") void this.restart();
-    if (due === "play" && !app.run.awaitsRun) void app.presenter.play();
+    if (due === "play" && !app.run.awaitsRun) app.presenter.play();
   }
 
   /** The module loads beside the scripts, and even before a lesson file has arrived, if the address tells which one that needs. */

@@ -144,7 +144,7 @@ async function obey(embed: Embed, command: Command, tell: Tell): Promise<Outcome
     return { code: "refused", message: t("This run has code, and only the reader can start it.") };
   switch (command.type) {
     case "play":
-      await app.presenter.play(true);
+      app.presenter.play(true);
       return {};
     case "pause":
       app.time.pauseForReader();

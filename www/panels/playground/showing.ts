@@ -53,7 +53,7 @@ export class Showing {
     await time.seekTime(this.computed.end_us);
     if (run.branchKey !== this.#branch || run.hidesAnswers) return;
     if (caption.violatedCount > 0) caption.tell("violation", { text: this.computed.result });
-    else caption.show({ text: this.computed.result, event: null, verdict: null, isResult: true });
+    else caption.show({ text: this.computed.result, is_result: true });
   }
 
   leave() {

@@ -34,7 +34,7 @@ async function lead(app: App, failure: Failure, said: string) {
 }
 
 function tell(app: App, verdict: VerdictRow, more: string) {
-  app.caption.show({ text: `${verdict.text} ${more}`, event: null, verdict });
+  app.caption.show({ text: `${verdict.text} ${more}`, verdict });
 }
 
 /** Drops the user actions that a violation does not need. */

@@ -173,20 +173,25 @@ export class Stage extends Part<
 
   /** The selectable items, in reading order. */
   targets(): Target[] {
+    return this.#readTwin().targets;
+  }
+
+  #readTwin() {
     const { lab } = this.app;
     const { selected } = this.app.look;
-    return lab?.twin(this.view, this.options(), selected, this.#crowd ? TWIN_MAX_CROWD : TWIN_MAX) ?? [];
+    return lab?.twin(this.view, this.options(), selected, this.#crowd ? TWIN_MAX_CROWD : TWIN_MAX) ?? { targets: [], aside: "" };
   }
 
   #drawTwin() {
     const { selected, viewport } = this.app.look;
     const { playing } = this.app.run;
     const now = performance.now();
-    if (this.isDiagram) return this.#tellReason([]);
+    // A diagram has no callouts.
+    if (this.isDiagram) return this.#tellAside(this.app.run.isPair ? "" : (this.app.caption.ending ?? ""));
     if (this.#crowd && playing && now - this.#twinAt < CROWD_MS && !this.contains(document.activeElement)) return;
     this.#twinAt = now;
-    const targets = this.targets();
-    this.#tellReason(playing ? [] : targets);
+    const { targets, aside } = this.#readTwin();
+    this.#tellAside(aside);
     const name = this.app.run.isPair && this.app.lab?.summaries().find(({ run }) => run === this.run)?.name;
     const view = this.app.look.viewText(this.view)?.name;
     this.#twin.ariaLabel = [name, view, this.#label].filter(Boolean).join(". ");
@@ -207,15 +212,12 @@ export class Stage extends Part<
   }
 
   /** Hands to the caption a callout's reason, or a famous failure's last callout, that has no room on the picture. */
-  #tellReason(targets: Target[]) {
+  #tellAside(text: string) {
     const { lab, run, caption } = this.app;
     if (this.#there || this.run !== run.focus || this.view !== this.app.look.view) return;
     const cursor = lab?.cursor();
     const picture = [run.n, run.focus, run.playing, this.view, cursor?.branch, cursor?.event, cursor?.at_us].join();
-    const { ending } = caption;
-    // In a pair, the callout may stand on the other run's picture.
-    const isMissing = ending !== null && !run.isPair && !targets.some(({ label }) => label === ending);
-    caption.setAside(isMissing ? ending : (targets.find(({ id }) => id === "callout-brief")?.label ?? ""), picture);
+    caption.setAside(text, picture);
   }
 
   #twinId(id: string) {

@@ -27,6 +27,23 @@ pub struct Caption {
     pub verdict: Option<VerdictRow>,
     /// The time that it is about, if it describes the state of the run.
     pub at_us: Option<u64>,
+    /// Whether a lesson's opening caption replaces it.
+    pub yields_to_lesson: bool,
+    /// Whether it is a famous failure's result, which the panel shows. Only screen readers get it from the caption.
+    pub is_result: bool,
+}
+
+/// A caption that the page has worded, such as what a click did. Its other fields are those of [`Caption`].
+#[derive(Clone, Debug, Default)]
+pub struct PageCaption {
+    pub text: String,
+    /// The index of the event that it tells.
+    pub event: Option<u64>,
+    /// The property whose violation it tells.
+    pub property: Option<String>,
+    pub at_us: Option<u64>,
+    pub yields_to_lesson: bool,
+    pub is_result: bool,
 }
 
 /// The caption that the page shows, and what decides when it gives way.
@@ -149,7 +166,7 @@ impl Narrator<'_> {
             text: event.text.clone(),
             at_us: Some(event.at_us),
             event: Some(event),
-            verdict: None,
+            ..Caption::default()
         });
     }
 
@@ -303,14 +320,22 @@ impl Narrator<'_> {
         violations
     }
 
-    pub(super) fn note_said(&mut self, property: Option<&str>, text: String) {
-        let violation = if property.is_some() { self.violations(property).pop() } else { None };
-        self.playback.narrator.captions.show(Caption {
-            text,
-            verdict: violation.map(|(_, verdict)| verdict),
-            ..Caption::default()
-        });
-        self.playback.narrator.captions.is_new = false;
+    pub(super) fn tell_for_page(&mut self, caption: PageCaption) {
+        let PageCaption { text, event, property, at_us, yields_to_lesson, is_result } = caption;
+        let event = event.and_then(|n| self.event(n));
+        let verdict = property.and_then(|property| self.violation_of(&property));
+        self.playback.narrator.captions.show(Caption { text, event, verdict, at_us, yields_to_lesson, is_result });
+    }
+
+    /// A property's violation, in the focused run if both runs of a pair have one.
+    fn violation_of(&self, property: &str) -> Option<VerdictRow> {
+        let focus = self.playback.run.focus();
+        let (_, verdict) = self.violations(Some(property)).into_iter().max_by_key(|(which, _)| *which == focus)?;
+        Some(verdict)
+    }
+
+    fn event(&mut self, n: u64) -> Option<EventRow> {
+        self.playback.run.events(n..n.saturating_add(1)).pop()
     }
 
     pub(super) fn retell(&mut self) {
@@ -322,7 +347,7 @@ impl Narrator<'_> {
             }
             return;
         }
-        match event.and_then(|told| self.playback.run.events(told.n..told.n + 1).pop()) {
+        match event.and_then(|told| self.event(told.n)) {
             Some(event) => self.tell(event),
             None => self.tell_latest(Level::Story),
         }

@@ -1,18 +1,21 @@
 //! Playback for a reader: a cue in, and what the page should show out.
 //!
-//! `stops` decides where playback waits for the reader, and `captions` chooses the sentence below the picture. A
-//! [press](crate::press) uses both, and has the same result.
+//! `stops` decides where playback waits for the reader, `captions` chooses the sentence below the picture, and `presenter` performs
+//! a lesson's steps. A [press](crate::press) has the same result as a cue.
 
 mod captions;
+mod presenter;
 mod stops;
 
-pub use captions::Caption;
+pub use captions::{Caption, PageCaption};
+pub use presenter::{Performed, Presenting, ProgressRow, StepStatus};
 pub use stops::StopsRow;
 
 use crate::playback::{CursorRow, Playback, Spent};
 use crate::press::Context;
 use captions::Captions;
 use netsplit_base::{Level, RunSide};
+use presenter::{Presentation, Presenter};
 use serde::Serialize;
 use stops::Stops;
 
@@ -23,13 +26,17 @@ pub enum Cue {
     Reset,
     /// Plays, unless a lesson's step is due. A second cue at the same place plays anyway.
     Play,
-    /// Plays on with the same stops as before.
+    /// Plays on with the same stops as before, and with the performance of steps if there was one.
     Resume,
     /// Plays until the step with this index is done. One past the last step means the goal.
     PlayToStep(usize),
     /// Plays on after a turn. A lesson stops at the end of its open step.
     PlayOn,
+    /// Plays a long way to a walkthrough's next stop faster.
+    Hurry,
     Pause,
+    /// Performs no more steps. Playback stays as it is.
+    EndPerformance,
     /// Pauses before a single step, which must not be taken if the result `is_held`.
     BeforeStep,
     /// Tells the event that a single step has reached, or a violation that it has caused.
@@ -53,11 +60,6 @@ pub enum Cue {
     SkipViolations,
     /// Tells the caption again, in another language.
     Retell,
-    /// Notes that the page shows a sentence of its own, which may be about a violated property.
-    Said {
-        property: Option<String>,
-        text: String,
-    },
 }
 
 /// What the page should show after a cue, a frame or a press.
@@ -68,7 +70,7 @@ pub struct Cued {
     pub caption: Option<Caption>,
     /// Whether a playground's picture has moved on from a routine caption, which stays until it has been read.
     pub is_overtaken: bool,
-    /// Whether a frame has changed the picture.
+    /// Whether a frame or the performance of a step has changed the picture.
     pub has_moved: bool,
     /// Whether a frame has ended in a pause.
     pub has_paused: bool,
@@ -78,10 +80,23 @@ pub struct Cued {
     pub is_held: bool,
     /// Whether the reader must take a traitor's turn first.
     pub asks_turn: bool,
+    /// The step whose button the narrator has pressed.
+    pub performed: Option<Performed>,
     /// The cursor afterward.
     pub cursor: CursorRow,
     /// The focused run of a pair.
     pub focus: Option<RunSide>,
+}
+
+/// The time that the page hands to the lab for one picture.
+#[derive(Clone, Copy, Debug)]
+pub struct Frame {
+    /// The real time since the previous frame.
+    pub elapsed_ms: f64,
+    /// The real time, which decides how long a caption stays.
+    pub now_ms: f64,
+    /// The end of an embed's time range, beyond which a speed does not take the cursor.
+    pub limit_us: u64,
 }
 
 /// What a [`Narrator`] remembers between calls.
@@ -89,11 +104,12 @@ pub struct Cued {
 pub(crate) struct NarratorState {
     captions: Captions,
     stops: Stops,
+    presentation: Presentation,
     /// The result of the cue or press that is under way.
     cued: Cued,
 }
 
-/// Plays a run for a reader, and chooses its captions and stops.
+/// Plays a run for a reader: it owns the caption, decides where playback stops, and performs a lesson's steps.
 pub struct Narrator<'a> {
     pub(crate) playback: &'a mut Playback,
 }
@@ -105,10 +121,18 @@ impl Narrator<'_> {
         match cue {
             Cue::Reset => self.reset(),
             Cue::Play => self.play(context),
-            Cue::Resume => self.resume(context),
+            Cue::Resume => {
+                self.playback.narrator.presentation.is_interrupted = false;
+                self.resume(context);
+            }
             Cue::PlayToStep(step) => self.play_until(Some(step), context),
             Cue::PlayOn => self.play_until(self.open_step(), context),
-            Cue::Pause => self.pause(),
+            Cue::Hurry => self.hurry_to_stop(),
+            Cue::Pause => {
+                self.playback.narrator.presentation.end();
+                self.pause();
+            }
+            Cue::EndPerformance => self.playback.narrator.presentation.end(),
             Cue::BeforeStep => self.pause_before_step(context),
             Cue::Stepped => self.tell_step(),
             Cue::Quiet => self.tell_no_step(),
@@ -119,21 +143,54 @@ impl Narrator<'_> {
             Cue::NewViolation => self.tell_new_violation(),
             Cue::SkipViolations => self.skip_violations(),
             Cue::Retell => self.retell(),
-            Cue::Said { property, text } => self.note_said(property.as_deref(), text),
         }
         self.end_cue()
     }
 
-    /// Like [`tick`](Playback::tick), with the reader's stops and captions. `now_ms` is the real time.
-    pub fn advance(&mut self, elapsed_ms: f64, now_ms: f64, spent: Spent<'_>) -> Cued {
-        self.begin_cue(now_ms);
-        self.play_frame_for_reader(elapsed_ms, spent);
+    /// Like [`tick`](Playback::tick), with the reader's stops and captions, and the steps that are being performed.
+    pub fn advance(&mut self, frame: Frame, spent: Spent<'_>) -> Cued {
+        self.begin_cue(frame.now_ms);
+        if !self.presenter().advance(frame, spent) {
+            self.play_frames(frame, spent);
+        }
         self.end_cue()
     }
 
+    /// Follows Play or a clicker through a lesson's steps. `None` if the clicker can go no further in its direction.
+    pub fn present(&mut self, presenting: Presenting, context: &Context) -> Option<Cued> {
+        self.begin_cue(context.now_ms);
+        let is_followed = match presenting {
+            Presenting::Play => {
+                self.presenter().perform(true, context);
+                true
+            }
+            Presenting::Forward => self.presenter().forward(context),
+            Presenting::Back => self.presenter().back(context),
+        };
+        is_followed.then(|| self.end_cue())
+    }
+
+    /// The step that Play or a clicker has reached.
+    pub fn progress(&mut self, context: &Context) -> ProgressRow {
+        self.presenter().progress(context)
+    }
+
+    /// Makes a sentence that the page has worded the caption. `now_ms` is the real time.
+    pub fn show(&mut self, caption: PageCaption, now_ms: f64) -> Cued {
+        self.begin_cue(now_ms);
+        self.tell_for_page(caption);
+        self.end_cue()
+    }
+
+    fn presenter(&mut self) -> Presenter<'_> {
+        Presenter { playback: self.playback }
+    }
+
     pub(crate) fn begin_cue(&mut self, now_ms: f64) {
-        self.playback.narrator.captions.now_ms = now_ms;
-        self.playback.narrator.cued = Cued::default();
+        let state = &mut self.playback.narrator;
+        state.captions.now_ms = now_ms;
+        state.presentation.is_interrupted |= !self.playback.transport.playing;
+        state.cued = Cued::default();
     }
 
     pub(crate) fn end_cue(&mut self) -> Cued {
@@ -150,6 +207,8 @@ impl Narrator<'_> {
         self.watch(None);
         self.playback.narrator.stops = Stops::default();
         self.playback.narrator.captions = Captions::default();
+        self.playback.narrator.presentation.end();
+        self.say(String::new());
         self.skip_violations();
     }
 }

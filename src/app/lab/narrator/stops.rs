@@ -1,8 +1,8 @@
 //! Where playback stops for the reader: at the end of a watched step, where a step is due, and before a prediction.
 
-use super::Narrator;
+use super::{Frame, Narrator};
 use crate::lesson::walkthrough::Walkthrough;
-use crate::playback::{PausedBy, Spent, TickRow};
+use crate::playback::{PausedBy, Playback, Spent, TickRow};
 use crate::press::Context;
 use netsplit_base::Level;
 use netsplit_timeline::{NextMove, StepMark};
@@ -11,11 +11,17 @@ use serde::Serialize;
 
 /// A rate covers the last full second, so it shows a change up to this many seconds later.
 const RATE_DELAY_S: u64 = 2;
+/// The longest way to a walkthrough's next stop, in real milliseconds at the scenario's own speed. A longer one plays faster.
+const WAY_MS_MAX: u64 = 4000;
+/// The greatest number of frames that are played in one.
+const HASTE_MAX: u64 = 50;
 
 #[derive(Default)]
 pub(super) struct Stops {
     /// The step to whose end playback goes. One past the last step means the goal.
     watched: Option<usize>,
+    /// The number of frames that are played in one until that step ends; `None` at the usual pace.
+    haste: Option<u64>,
     /// Whether playback stops where a step is due.
     when_due: bool,
     /// The place at which the reader was told that time waits for a step.
@@ -27,10 +33,17 @@ pub(super) struct Stops {
 }
 
 #[derive(Clone, Copy, PartialEq)]
-struct Place {
+pub(super) struct Place {
     branch: u32,
-    event: u64,
-    at_us: u64,
+    pub(super) event: u64,
+    pub(super) at_us: u64,
+}
+
+impl Place {
+    pub(super) fn of(playback: &Playback) -> Place {
+        let cursor = playback.cursor();
+        Place { branch: cursor.branch, event: cursor.event, at_us: cursor.at_us }
+    }
 }
 
 /// What playback waits for.
@@ -99,7 +112,7 @@ impl Narrator<'_> {
         self.stop_when_due(context.waits_for_steps && !context.is_by_host);
         self.playback.narrator.cued.is_held = !self.is_held() && self.is_waiting();
         if self.playback.narrator.cued.is_held {
-            self.playback.narrator.stops.held_at = Some(self.place());
+            self.playback.narrator.stops.held_at = Some(Place::of(self.playback));
         }
         self.playback.narrator.cued.is_held
     }
@@ -133,15 +146,42 @@ impl Narrator<'_> {
     }
 
     fn is_held(&self) -> bool {
-        self.playback.narrator.stops.held_at == Some(self.place())
+        self.playback.narrator.stops.held_at == Some(Place::of(self.playback))
     }
 
-    fn place(&self) -> Place {
+    /// Shortens the way to the stop at which a walkthrough's watched step ends.
+    pub(super) fn hurry_to_stop(&mut self) {
+        let (Some(step), Some(lesson)) = (self.watched(), self.playback.run.lesson()) else { return };
+        let Some(place) = Walkthrough::of(&self.playback.run).place() else { return };
+        let Some(&[from_us, to_us, ..]) = place.stops_us.get(step..) else { return };
+        let frames = to_us.saturating_sub(from_us).div_ceil(lesson.pace_us_per_ms.max(1).saturating_mul(WAY_MS_MAX));
+        self.playback.narrator.stops.haste = Some(frames.clamp(1, HASTE_MAX));
+    }
+
+    /// Plays a frame, and several times over in a hurry.
+    pub(super) fn play_frames(&mut self, frame: Frame, spent: Spent<'_>) {
+        if self.watched().is_none() {
+            self.playback.narrator.stops.haste = None;
+        }
+        for _ in 0..self.playback.narrator.stops.haste.unwrap_or(1) {
+            self.play_frame(frame, spent);
+            if !self.playback.transport.playing {
+                break;
+            }
+        }
+    }
+
+    /// The part of a frame's real time that keeps the cursor within an embed's range.
+    fn playing_ms(&self, Frame { elapsed_ms, limit_us, .. }: Frame) -> f64 {
         let cursor = self.playback.cursor();
-        Place { branch: cursor.branch, event: cursor.event, at_us: cursor.at_us }
+        if cursor.by_event {
+            return elapsed_ms;
+        }
+        elapsed_ms.min(limit_us.saturating_sub(cursor.at_us) as f64 / cursor.speed)
     }
 
-    pub(super) fn play_frame_for_reader(&mut self, elapsed_ms: f64, spent: Spent<'_>) {
+    pub(super) fn play_frame(&mut self, frame: Frame, spent: Spent<'_>) {
+        let elapsed_ms = self.playing_ms(frame);
         let was_watched = self.playback.narrator.stops.watched.is_some();
         let TickRow { moved, events, mut paused_by, paused_there, story, .. } = self.playback.tick(elapsed_ms, spent);
         if paused_by == Some(PausedBy::Step) && self.is_before_prediction() {
@@ -168,12 +208,12 @@ impl Narrator<'_> {
         }
         let is_at_step = paused_by == Some(PausedBy::Step);
         if is_at_step && !was_watched {
-            self.playback.narrator.stops.held_at = Some(self.place());
+            self.playback.narrator.stops.held_at = Some(Place::of(self.playback));
         }
         let may_be_turn = paused_by == Some(PausedBy::Turn) || (is_at_step && !self.playback.run.steps().goal_reached());
         // A run that opens at a turn leaves the keyboard's focus with its story.
         self.playback.narrator.cued.asks_turn = may_be_turn && (events > 0 || was_watched) && self.playback.waits_for_turn();
-        self.playback.narrator.cued.has_moved = moved;
+        self.playback.narrator.cued.has_moved |= moved;
         self.playback.narrator.cued.has_paused |= paused_by.is_some();
     }
 

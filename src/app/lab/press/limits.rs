@@ -34,6 +34,11 @@ impl Limits {
         (self.from_us..=self.to_us).contains(&at_us)
     }
 
+    /// The nearest time in the range.
+    pub(crate) fn nearest(&self, at_us: u64) -> u64 {
+        at_us.max(self.from_us).min(self.to_us)
+    }
+
     /// Whether the embed allows these actions together at a time, on the branch with this script.
     pub fn allow(&self, actions: &[Action], at_us: u64, script: &[Intervention]) -> bool {
         let own = without_renewals(actions, at_us, script);

@@ -47,6 +47,8 @@ pub struct Context {
     pub keeps_step_order: bool,
     /// Whether the reader has yet to make the lesson's prediction.
     pub asks_prediction: bool,
+    /// Whether a class makes that prediction, so that the performance of all steps waits for it.
+    pub asks_class: bool,
     /// The real time in milliseconds, which decides how long a caption stays.
     pub now_ms: f64,
 }
@@ -83,10 +85,15 @@ pub struct Presser<'a> {
 impl Presser<'_> {
     /// Does what the reader asks for. All of its actions are undone, moved and told together.
     pub fn press(&mut self, intent: Intent, context: &Context) -> Result<Pressed, Problem> {
-        let prepared = self.prepare(intent, context)?;
         self.playback.narrator().begin_cue(context.now_ms);
-        let pressed = self.perform(prepared, context)?;
+        let pressed = self.press_within_cue(intent, context)?;
         Ok(Pressed { cued: self.playback.narrator().end_cue(), ..pressed })
+    }
+
+    /// Presses for the narrator, whose cue or frame is under way.
+    pub(crate) fn press_within_cue(&mut self, intent: Intent, context: &Context) -> Result<Pressed, Problem> {
+        let prepared = self.prepare(intent, context)?;
+        self.perform(prepared, context)
     }
 
     /// Says why a press would be refused at the cursor, and changes nothing.

@@ -6,7 +6,7 @@ use crate::lesson::walkthrough::WalkthroughRow;
 use crate::moments::{KeyEvent, MomentWriter};
 use crate::playground::famous_failures::FamousFailures;
 use netsplit_drawing::annotation;
-use netsplit_drawing::callout::Callout;
+use netsplit_drawing::callout::{self, Callout};
 use netsplit_drawing::geometry::Area;
 use netsplit_drawing::layout::{Naming, ViewOptions};
 use netsplit_drawing::scene::{Scene, Shape};
@@ -96,6 +96,23 @@ impl<'a> Callouts<'a> {
         let shapes = annotation::over(&scene, &callout, subject);
         scene.shapes.extend(shapes);
         Some(scene)
+    }
+
+    /// The text of a callout for which this picture has too little room: the last one of a famous failure, or a view's own.
+    pub(super) fn left_out(&self, scene: &Scene) -> Option<String> {
+        self.left_out_ending(scene).or_else(|| scene.find(callout::BRIEF_ID)?.label.clone())
+    }
+
+    /// In a pair, the callout may stand on the other run's picture.
+    fn left_out_ending(&self, scene: &Scene) -> Option<String> {
+        let run = self.stage.run;
+        if run.is_pair() || run.hides_answers() {
+            return None;
+        }
+        let (text, _) = FamousFailures::of(run).ended()?.callout(run.lang());
+        let lacks_reason = scene.width < REASON_WIDTH_MIN && !Callout::of_sentences(text).reason.is_empty();
+        let is_whole = scene.find(callout::ID).is_some() && !lacks_reason;
+        if is_whole { None } else { Some(text.to_owned()) }
     }
 
     /// Whether the page has a playground's callout below the picture, as on a phone.

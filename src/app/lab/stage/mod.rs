@@ -115,6 +115,11 @@ impl<'a> Stage<'a> {
         Some(scene)
     }
 
+    /// The text of a callout for which a paused picture of this stage has too little room, so that the caption must have it.
+    pub fn left_out_callout(&self, scene: &Scene) -> Option<String> {
+        if self.playing { None } else { Callouts::of(self).left_out(scene) }
+    }
+
     /// The picture without the lesson's caption.
     pub fn bare_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
         let span = options.span.or_else(|| LessonAxis::of(self).default_span(view));
