@@ -92,7 +92,7 @@ export class App {
   readonly presenter = new Presenter(this.settings, this.frames, this.run, this.time, this.actions, this.walk);
   readonly look = new Look(this.settings, this.frames, this.run, this.caption, this.time);
   readonly address: AddressBar = new AddressBar(this.settings, this.run, this.look, (look) => showNotice(this, look));
-  readonly runs = new Runs(this.settings, this.frames, this.run, this.caption, this.time, this.look, this.address, this.wasm);
+  readonly runs: Runs = new Runs(this);
   readonly navigation: Navigation = new Navigation(
     this.settings,
     this.frames,

@@ -97,7 +97,7 @@ export class Navigation {
     if (look.present) this.settings.override("present", true);
     if (look.level) this.look.level = look.level;
     if (look.filter) this.look.filter = look.filter;
-    const opened = new Promise((opened) => (this.runs.isOpen = opened));
+    const opened = this.runs.nextOpen();
     if (openFirst) await openFirst();
     if (!openFirst || !this.run.lab) await this.openAddress();
     // The user may have navigated meanwhile. The view settings then apply to the run that opens there.

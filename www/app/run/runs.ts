@@ -3,24 +3,21 @@
 import { checksum } from "../../base/checksum.ts";
 import type { Module } from "../../base/download/modules.ts";
 import { language, t } from "../../base/language.ts";
-import type { Settings } from "../../base/preferences.ts";
 import { tracked } from "../../base/settled.ts";
 import { list, refusal, time } from "../../base/words.ts";
 import type { Lab, LessonSwitch, RunKind, ScenarioText, TraceFile } from "../../netsplit.js";
 import { alone } from "../address/address.ts";
-import { type AddressBar, asksToHideAnswers } from "../address/address-bar.ts";
-import type { Frames } from "../frames.ts";
+import { asksToHideAnswers } from "../address/address-bar.ts";
+import type { Parts } from "../app.ts";
 import type { Basics, Source } from "../wasm/core.ts";
-import type { Wasm } from "../wasm/wasm.ts";
 import { currentBranchOf, type StoredTree } from "./branches.ts";
-import type { Captions } from "./caption.ts";
 import { introductionOf, TRAITS, unchangedIntroduction } from "./kinds.ts";
-import type { Look } from "./look.ts";
 import { branchRestorer } from "./on-demand.ts";
 import { recordingTexts } from "./recording.ts";
-import type { Kept, OpenRun } from "./run.ts";
+import type { Kept } from "./run.ts";
 import { changedRun } from "./second-run.ts";
-import type { Time } from "./time.ts";
+
+type App = Parts<"settings" | "run" | "caption" | "time" | "look" | "address" | "wasm">;
 
 /** An imported trace and its source files. */
 export type OpenTrace = {
@@ -74,8 +71,8 @@ export class Runs {
   trace: OpenTrace | null = null;
   /** All imported traces. */
   traces: OpenTrace[] = [];
-  /** Called when a run is open. */
-  isOpen: (value?: unknown) => void = () => {};
+  /** The resolvers of `nextOpen`. */
+  #awaitingOpen: (() => void)[] = [];
   /** Called before the open run is left. */
   onLeave = () => {};
   /** Whether the run is still seeking to its opening position. */
@@ -83,16 +80,12 @@ export class Runs {
   /** Whether to autoplay after that. */
   #plays = false;
 
-  constructor(
-    private readonly settings: Settings,
-    private readonly frames: Frames,
-    private readonly run: OpenRun,
-    private readonly caption: Captions,
-    private readonly time: Time,
-    private readonly look: Look,
-    private readonly address: AddressBar,
-    private readonly wasm: Wasm,
-  ) {}
+  constructor(private readonly app: App) {}
+
+  /** Resolves when the next run is open. */
+  nextOpen() {
+    return new Promise<void>((resolve) => this.#awaitingOpen.push(resolve));
+  }
 
   /** Returns false after reporting an error. */
   async open(
@@ -100,25 +93,25 @@ export class Runs {
     {
       event,
       at_us,
-      core = this.wasm.core,
-      play = this.opensPlaying && !this.settings.reducedMotion && !this.settings.values.present,
+      core = this.app.wasm.core,
+      play = this.opensPlaying && !this.app.settings.reducedMotion && !this.app.settings.values.present,
     }: { event?: number; at_us?: number; core?: Basics | null; play?: boolean } = {},
   ): Promise<boolean> {
     if (!core) return false;
     const opened = core.open(source);
     if (!opened.ok) {
-      this.caption.say(refusal(opened.error));
+      this.app.caption.say(refusal(opened.error));
       return false;
     }
     const scenario = toldOf(opened.value);
     const kept = this.#leave();
-    this.address.hash = this.address.opened;
+    this.app.address.hash = this.app.address.opened;
     this.#adopt(opened.value, scenario);
-    if (kept) this.caption.show({ text: t("Your previous run is saved."), yields_to_lesson: true });
-    if (event !== undefined) void this.run.onceRunning(() => this.time.seekEvent(event, at_us));
-    if (event === undefined || this.run.awaitsRun) {
+    if (kept) this.app.caption.show({ text: t("Your previous run is saved."), yields_to_lesson: true });
+    if (event !== undefined) void this.app.run.onceRunning(() => this.app.time.seekEvent(event, at_us));
+    if (event === undefined || this.app.run.awaitsRun) {
       this.#startNodes();
-      this.#plays = play && !this.run.awaitsRun && !this.run.given;
+      this.#plays = play && !this.app.run.awaitsRun && !this.app.run.given;
     }
     this.title();
     return true;
@@ -126,12 +119,12 @@ export class Runs {
 
   /** Opens a run that has no URL, at its start. */
   async openWithoutAddress(source: Source) {
-    if (await this.open(source, { play: false })) this.run.hasNoAddress = true;
+    if (await this.open(source, { play: false })) this.app.run.hasNoAddress = true;
   }
 
   /** Updates the window title. */
   title() {
-    const title = this.trace?.name ?? this.run.scenario?.title;
+    const title = this.trace?.name ?? this.app.run.scenario?.title;
     document.title = title ? `${title} - Netsplit` : "Netsplit";
   }
 
@@ -141,19 +134,19 @@ export class Runs {
    * @returns an error message, or null
    */
   async openPlan(plan: object, name: string): Promise<string | null> {
-    if (!(await this.wasm.loadTools()) || !this.wasm.core) return null;
+    if (!(await this.app.wasm.loadTools()) || !this.app.wasm.core) return null;
     const named = "scenario" in plan && plan.scenario;
-    const exercise = this.wasm.catalogue.find(({ id, kind }) => id === named && kind === "exercise");
-    const opened = this.wasm.core.open(exercise ? { scenario: exercise.id, plan } : { plan });
+    const exercise = this.app.wasm.catalogue.find(({ id, kind }) => id === named && kind === "exercise");
+    const opened = this.app.wasm.core.open(exercise ? { scenario: exercise.id, plan } : { plan });
     if (!opened.ok) return refusal(opened.error);
     const scenario = toldOf(opened.value);
     const kept = this.#leave();
-    this.address.hash = this.address.opened;
+    this.app.address.hash = this.app.address.opened;
     this.#adopt(opened.value, scenario, "hide_answers" in plan && plan.hide_answers === true ? { hidesAnswers: true } : {});
     this.#startNodes();
-    this.run.hasNoAddress = true;
-    this.run.file = name;
-    this.caption.say(
+    this.app.run.hasNoAddress = true;
+    this.app.run.file = name;
+    this.app.caption.say(
       [t("Opened {file} at the start of the run.", { file: name }), ...(kept ? [t("Your previous run is saved.")] : [])].join(
         " ",
       ),
@@ -168,25 +161,26 @@ export class Runs {
    * @returns false after reporting an error
    */
   openBeside(source: Source, saves = true): boolean {
-    const { scenario } = this.run;
-    const { view } = this.look;
-    const { playing, speed, by_event } = this.run.need().cursor();
-    const opened = this.caption.accept((this.wasm.core as Basics).open(source));
+    const { scenario } = this.app.run;
+    const { view } = this.app.look;
+    const { playing, speed, by_event } = this.app.run.need().cursor();
+    const opened = this.app.caption.accept((this.app.wasm.core as Basics).open(source));
     if (!opened || !scenario) return false;
-    if (this.run.isPair) opened.value.setFocus(changedRun(this.run.need().plan(), opened.value.plan()) ?? this.run.focus);
-    const wasWalkthrough = this.run.traits.panel === "walkthrough";
+    if (this.app.run.isPair)
+      opened.value.setFocus(changedRun(this.app.run.need().plan(), opened.value.plan()) ?? this.app.run.focus);
+    const wasWalkthrough = this.app.run.traits.panel === "walkthrough";
     this.#leave(saves ? "always" : "never");
     // The scenario's texts depend on the settings and rules.
-    this.#adopt(opened.value, toldOf(opened.value), { hidesAnswers: this.look.hidesAnswers });
+    this.#adopt(opened.value, toldOf(opened.value), { hidesAnswers: this.app.look.hidesAnswers });
     this.#startNodes();
-    this.run.hasNoAddress = true;
+    this.app.run.hasNoAddress = true;
     // To the reader, a walkthrough and its playground are two places.
-    const isWalkthrough = this.run.traits.panel === "walkthrough";
-    if (saves || isWalkthrough !== wasWalkthrough) this.address.pushRun();
-    if (this.run.views.includes(view)) this.look.setView(view);
+    const isWalkthrough = this.app.run.traits.panel === "walkthrough";
+    if (saves || isWalkthrough !== wasWalkthrough) this.app.address.pushRun();
+    if (this.app.run.views.includes(view)) this.app.look.setView(view);
     opened.value.setSpeed(speed);
     if (by_event) opened.value.playByEvent();
-    if (playing) this.time.play();
+    if (playing) this.app.time.play();
     return true;
   }
 
@@ -196,32 +190,40 @@ export class Runs {
    */
   #adopt(lab: Lab, scenario: ScenarioText, { n = ++this.#runs, hidesAnswers = this.#opensHidden(lab, scenario) } = {}) {
     this.trace = null;
-    this.run.lab = lab;
-    this.run.module = this.wasm.follow(lab);
-    this.run.describe();
-    this.run.hideEmptyViews();
-    this.run.file = null;
-    this.isOpen();
-    this.run.n = n;
-    this.look.forgetNodes(scenario.id);
-    this.run.scenario = scenario;
-    lab.pauseOn("violation", this.settings.values.stopAtViolation);
-    this.run.hasNoAddress = this.run.isPreview = this.run.awaitsBranches = false;
-    this.run.kept = { scenario: scenario.id, seed: lab.seed(), link: null, plan: null, event: 0, branch: 0, branches: new Map() };
-    this.run.provenance = lab.provenance();
-    this.run.hasSharedActions = this.run.provenance !== null && Boolean(currentBranchOf(lab)?.interventions.length);
-    this.look.selected = this.look.hovered = null;
-    if (this.look.cut) this.look.endCut();
-    this.look.viewport.reset();
-    this.look.followProgram();
+    this.app.run.lab = lab;
+    this.app.run.module = this.app.wasm.follow(lab);
+    this.app.run.describe();
+    this.app.run.hideEmptyViews();
+    this.app.run.file = null;
+    for (const resolve of this.#awaitingOpen.splice(0)) resolve();
+    this.app.run.n = n;
+    this.app.look.forgetNodes(scenario.id);
+    this.app.run.scenario = scenario;
+    lab.pauseOn("violation", this.app.settings.values.stopAtViolation);
+    this.app.run.hasNoAddress = this.app.run.isPreview = this.app.run.awaitsBranches = false;
+    this.app.run.kept = {
+      scenario: scenario.id,
+      seed: lab.seed(),
+      link: null,
+      plan: null,
+      event: 0,
+      branch: 0,
+      branches: new Map(),
+    };
+    this.app.run.provenance = lab.provenance();
+    this.app.run.hasSharedActions = this.app.run.provenance !== null && Boolean(currentBranchOf(lab)?.interventions.length);
+    this.app.look.selected = this.app.look.hovered = null;
+    if (this.app.look.cut) this.app.look.endCut();
+    this.app.look.viewport.reset();
+    this.app.look.followProgram();
     // A setting may have changed the mode, and with it the views.
-    this.look.view = this.run.views.includes(scenario.view) ? scenario.view : (this.run.views[0] ?? "cluster");
-    this.look.applyHiding(hidesAnswers);
-    this.time.startAnew();
-    if (!this.run.busy) this.caption.tell("story");
-    this.run.moved();
-    this.run.keepPlan();
-    this.frames.changed("open", "branches", "look", "mode");
+    this.app.look.view = this.app.run.views.includes(scenario.view) ? scenario.view : (this.app.run.views[0] ?? "cluster");
+    this.app.look.applyHiding(hidesAnswers);
+    this.app.time.startAnew();
+    if (!this.app.run.busy) this.app.caption.tell("story");
+    this.app.run.moved();
+    this.app.run.keepPlan();
+    this.app.changed("open", "branches", "look", "mode");
     this.#opening = true;
     this.#plays = false;
   }
@@ -229,29 +231,29 @@ export class Runs {
   /** Unless the scenario hides its answers, the URL decides for the first run and for a link. The same scenario keeps the choice. */
   #opensHidden(lab: Lab, { id, title, hides_answers }: ScenarioText) {
     if (hides_answers) return true;
-    const before = this.run.scenario;
+    const before = this.app.run.scenario;
     if (!before || lab.provenance()) return asksToHideAnswers();
-    if (id === before.id && title === before.title) return this.look.hidesAnswers;
+    if (id === before.id && title === before.title) return this.app.look.hidesAnswers;
     return this.opensWithoutAnswers;
   }
 
   /** Plays time 0, when the nodes start, unless the run opens later or a link names its cursor. */
   #startNodes() {
-    const lab = this.run.need();
-    if (this.run.busy || this.run.provenance || lab.cursor().event > 0) return;
-    void lab.seekTime(0).then(() => lab === this.run.lab && this.run.moved());
+    const lab = this.app.run.need();
+    if (this.app.run.busy || this.app.run.provenance || lab.cursor().event > 0) return;
+    void lab.seekTime(0).then(() => lab === this.app.run.lab && this.app.run.moved());
   }
 
   /** Called when the run reaches its opening position, which can take a few frames. */
   opened() {
     if (!this.#opening) return;
     this.#opening = false;
-    this.look.followChallenge();
-    if (this.caption.current.text === "") this.caption.tell("story");
+    this.app.look.followChallenge();
+    if (this.app.caption.current.text === "") this.app.caption.tell("story");
     // The time bar also offers the saved run, so the lesson's own caption comes first.
-    const { event, text, yields_to_lesson } = this.caption.current;
-    if (event || text === "" || yields_to_lesson) this.caption.tell("picture");
-    if (this.#plays && (this.run.invitesActions || isReadyToAct(this.run.need()))) this.time.play();
+    const { event, text, yields_to_lesson } = this.app.caption.current;
+    if (event || text === "" || yields_to_lesson) this.app.caption.tell("picture");
+    if (this.#plays && (this.app.run.invitesActions || isReadyToAct(this.app.run.need()))) this.app.time.play();
     document.documentElement.dataset.lab = "ready";
   }
 
@@ -260,10 +262,10 @@ export class Runs {
    * @returns whether it was saved
    */
   #leave(saves: "always" | "with-actions" | "never" = "with-actions") {
-    const { lab, kept, scenario } = this.run;
-    if (lab) this.run.keepPlan();
+    const { lab, kept, scenario } = this.app.run;
+    if (lab) this.app.run.keepPlan();
     if (lab && saves !== "never") this.onLeave();
-    this.run.lab = null;
+    this.app.run.lab = null;
     if (!lab || !kept || !scenario) return false;
     lab.pause();
     lab.compare(null);
@@ -274,8 +276,8 @@ export class Runs {
       return false;
     }
     // A saved run reopens without its comparison.
-    const hash = alone(this.address.hash);
-    this.saved.push({ n: this.run.n, lab, module: this.run.module, kept, scenario, hash, ...describe(lab, scenario) });
+    const hash = alone(this.app.address.hash);
+    this.saved.push({ n: this.app.run.n, lab, module: this.app.run.module, kept, scenario, hash, ...describe(lab, scenario) });
     if (this.saved.length > RUNS_MAX) this.#dropSaved();
     for (const run of this.saved.filter((run) => run.lab && run.kept.link).slice(0, -LABS_MAX)) {
       run.lab?.free();
@@ -318,9 +320,9 @@ export class Runs {
     lab.setLanguage(language());
     // A rebuilt run has new branch ids, so it gets a new serial number.
     this.#adopt(lab, toldOf(lab), run.lab ? { n: run.n } : {});
-    if (run.lab && this.run.kept) this.run.kept.branches = kept.branches;
+    if (run.lab && this.app.run.kept) this.app.run.kept.branches = kept.branches;
     else void this.restoreBranches(kept);
-    this.address.enterLink(hash ?? run.hash, hash === null && run.hash !== location.hash ? { state: null, push: true } : {});
+    this.app.address.enterLink(hash ?? run.hash, hash === null && run.hash !== location.hash ? { state: null, push: true } : {});
     this.title();
   }
 
@@ -328,22 +330,22 @@ export class Runs {
   #made({ module, kept: { scenario, link, plan } }: Run): Lab | null {
     const sources = [link && { link }, plan && { plan, ...(scenario && { scenario }) }].filter((source) => source !== null);
     for (const [n, source] of sources.entries()) {
-      const opened = this.wasm.coreFor(module)?.open(source);
+      const opened = this.app.wasm.coreFor(module)?.open(source);
       if (opened?.ok) return opened.value;
-      if (opened && n === sources.length - 1) this.caption.say(refusal(opened.error));
+      if (opened && n === sources.length - 1) this.app.caption.say(refusal(opened.error));
     }
     return null;
   }
 
   /** Restores the open run's tree of branches. */
   restoreBranches(stored: StoredTree) {
-    return this.run.onceRunning(async () => {
-      const [{ lab, n }, { core }] = [this.run, this.wasm];
+    return this.app.run.onceRunning(async () => {
+      const [{ lab, n }, { core }] = [this.app.run, this.app.wasm];
       if (lab && core && stored.branches.size > 1)
         await branchRestorer.use(async ({ restoreBranches }) => {
-          await tracked(restoreBranches(core, this.run, this.caption, lab, stored));
-          if (n === this.run.n) this.run.awaitsBranches = false;
-          this.run.lab?.pauseOn("violation", this.settings.values.stopAtViolation);
+          await tracked(restoreBranches(core, this.app.run, this.app.caption, lab, stored));
+          if (n === this.app.run.n) this.app.run.awaitsBranches = false;
+          this.app.run.lab?.pauseOn("violation", this.app.settings.values.stopAtViolation);
         });
     });
   }
