@@ -115,7 +115,7 @@ class FamousFailures extends Part<
     const { lab, run } = this.app;
     if (!lab || run.failure || run.busy) return;
     if (lab !== state.lab) this.#adopt(lab);
-    const { showing, hasEnded } = famousFailures;
+    const { showing, hasEnded } = state;
     state.hasEnded = lab.famousFailurePhase() === "ended";
     if (state.hasEnded !== hasEnded) this.#draw();
     if (!showing) return;
