@@ -53,7 +53,7 @@ impl Compiler<'_> {
                 Action::Clock { node: self.node(&at("clock-jump.node"), node)?, act: ClockAct::Jump(by.us) }
             }
             Text::ClockRate { node, ppm } => {
-                self.rate(&at("clock-rate.ppm"), *ppm);
+                self.bounds().rate(&at("clock-rate.ppm"), *ppm);
                 Action::Clock { node: self.node(&at("clock-rate.node"), node)?, act: ClockAct::Rate(*ppm) }
             }
             Text::Disk { node, act } => Action::Disk { node: self.node(&at("disk.node"), node)?, act: disk_act(*act) },
@@ -191,7 +191,7 @@ impl Compiler<'_> {
             }
             ["write", number, "of", ..] => {
                 let node = self.node(path, item.rsplit_once(" of ")?.1)?;
-                Some(EventId::new(Place::of_node(PlaceKind::Disk, node), self.ordinal(path, number)?))
+                Some(EventId::new(Place::of_node(PlaceKind::Disk, node), self.bounds().ordinal(path, number)?))
             }
             [id] if id.contains('#') => self.message(path, id),
             ["message", ..] => self.message(path, item),
@@ -222,15 +222,7 @@ impl Compiler<'_> {
             return None;
         };
         let (from, to) = (self.node(path, from)?, self.node(path, to)?);
-        Some(EventId::new(Place::of_link(PlaceKind::Link, from, to), self.ordinal(path, number)?))
-    }
-
-    fn ordinal(&mut self, path: &str, number: &str) -> Option<u32> {
-        let found = number.parse::<u32>().ok().and_then(|number| number.checked_sub(1));
-        if found.is_none() {
-            self.error(path, format!("`{number}` is not a valid position"), "positions start at 1");
-        }
-        found
+        Some(EventId::new(Place::of_link(PlaceKind::Link, from, to), self.bounds().ordinal(path, number)?))
     }
 }
 

@@ -266,7 +266,7 @@ impl Compiler<'_> {
         if min == max {
             self.error(&path, "this period is empty", "for example `1 s to 5 s`");
         }
-        self.within(&path, max, plan.end);
+        self.bounds().within(&path, max, plan.end);
         min.us..max.us
     }
 }

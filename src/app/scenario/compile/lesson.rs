@@ -30,7 +30,7 @@ impl Compiler<'_> {
             let hint = did_you_mean(&scenario.view, views.iter().copied());
             self.error("view", format!("{} has no view `{}`", self.systems.either(), scenario.view), hint);
         }
-        self.within("start_at", scenario.start_at, scenario.plan.end);
+        self.bounds().within("start_at", scenario.start_at, scenario.plan.end);
         let mut steps = self.steps("steps", &scenario.steps);
         let mut goal = if scenario.goal.is_empty() { None } else { self.predicate("goal", &scenario.goal) };
         if scenario.story.as_ref().is_some_and(|story| story.walkthrough) {
@@ -192,7 +192,7 @@ impl Compiler<'_> {
             return Some(When::End);
         }
         if let Ok(time) = when.parse::<text::Time>() {
-            self.within(path, time, end);
+            self.bounds().within(path, time, end);
             return Some(When::At(time.us));
         }
         if when.chars().all(|c| c.is_ascii_digit() || c == '.') {

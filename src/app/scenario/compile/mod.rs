@@ -1,6 +1,7 @@
 //! Compiles a parsed scenario into a [`Plan`] and a [`Lesson`], and reports all semantic errors.
 
 mod actions;
+mod bounds;
 mod challenge;
 mod exercise;
 mod lesson;
@@ -15,6 +16,7 @@ use super::fix;
 use super::fix::{Fix, is_same_plan};
 use super::lesson::Lesson;
 use super::schema as text;
+use bounds::Bounds;
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::SystemInfo;
 use netsplit_contract::mixed::Systems;
@@ -49,7 +51,10 @@ pub fn compile(scenario: &text::Scenario, info: &SystemInfo) -> Result<Compiled,
 pub(super) fn compile_draft(scenario: &text::Scenario, info: &SystemInfo, has_errors: bool) -> Result<Compiled, Vec<Diagnostic>> {
     let no_nodes = Cluster { servers: 0, clients: 0 };
     let mut compiler = Compiler { is_draft: has_errors, ..Compiler::new(no_nodes.into(), Systems([info; 2])) };
-    compiler.system(&scenario.system);
+    if scenario.system != info.id {
+        let message = format!("expected a different system than `{}`", scenario.system);
+        compiler.error("system", message, format!("write `{}`", info.id));
+    }
     if let Some(name) = scenario.plan.second.as_ref().and_then(|second| second.system.as_deref()) {
         compiler.systems.0[1] = second_system(name, info).map_err(|unknown| vec![unknown])?;
     }
@@ -195,16 +200,7 @@ impl<'a> Compiler<'a> {
         self.errors.push(Diagnostic::at(path, message, hint));
     }
 
-    fn system(&mut self, name: &str) {
-        if name != self.info.id {
-            self.error("system", format!("expected a different system than `{name}`"), format!("write `{}`", self.info.id));
-        }
-    }
-
-    fn within(&mut self, path: &str, at: text::Time, end: text::Time) {
-        // An end of 0 has its own error.
-        if at > end && end.us > 0 {
-            self.error(path, format!("{at} is beyond the end of the run"), format!("at most {end}, or set a later `plan.end`"));
-        }
+    fn bounds(&mut self) -> Bounds<'_> {
+        Bounds { errors: &mut self.errors }
     }
 }

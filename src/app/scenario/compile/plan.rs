@@ -6,10 +6,10 @@ use crate::predicate::names_of;
 use crate::schema as text;
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::design::NO_DESIGN;
-use netsplit_contract::inspect::Scope;
+use netsplit_contract::inspect::{Scope, SystemInfo};
 use netsplit_node::Class;
 use netsplit_scenario_syntax::schema::Table;
-use netsplit_sim::naming::NAME_MAX;
+use netsplit_sim::naming::{NAME_MAX, NodeNames};
 use netsplit_sim::pair::SecondRun;
 use netsplit_sim::plan::{
     COMMON_SWITCHES, Channel, ChannelPatch, ChannelRule, ClockPlan, Cluster, DiskSettings, Generator, KEPT_BEHAVIOUR, Network,
@@ -202,18 +202,9 @@ impl Compiler<'_> {
     }
 
     fn clock(&mut self, i: usize, clock: &text::Clock) -> Option<ClockPlan> {
-        self.rate(&format!("plan.clocks[{i}].rate_ppm"), clock.rate_ppm);
+        self.bounds().rate(&format!("plan.clocks[{i}].rate_ppm"), clock.rate_ppm);
         let node = self.node(&format!("plan.clocks[{i}].node"), &clock.node)?;
         Some(ClockPlan { node, wall_offset_us: clock.ahead.us, rate_ppm: clock.rate_ppm })
-    }
-
-    pub(super) fn rate(&mut self, path: &str, ppm: i64) {
-        if ppm <= -1_000_000 {
-            self.error(path, "a clock cannot stop or run backward", "more than -1000000");
-        }
-        if ppm > 1_000_000_000 {
-            self.error(path, "this clock rate is too high", "at most 1000000000");
-        }
     }
 
     pub(super) fn workload(&mut self, plan: &text::Plan) -> Workload {
@@ -231,7 +222,7 @@ impl Compiler<'_> {
     /// Compiles a scripted operation for one client, or for each client.
     fn planned_operations(&mut self, i: usize, op: &text::PlannedOperation, end: text::Time) -> Vec<PlannedOperation> {
         let path = format!("plan.operations[{i}]");
-        self.within(&format!("{path}.at"), op.at, end);
+        self.bounds().within(&format!("{path}.at"), op.at, end);
         let clients: Vec<NodeId> = if op.client.eq_ignore_ascii_case(text::EACH_CLIENT) {
             (0..self.cluster.clients).map(|n| self.cluster.client(n)).collect()
         } else {
@@ -250,21 +241,15 @@ impl Compiler<'_> {
         if target.is_some_and(|target| self.cluster.is_client(target)) {
             self.error(format!("{path}.of"), "a request must go to a server, not a client", names_of(&self.cluster));
         }
-        match operation(ask, target, self.info).or_else(|error| self.with_spaced_name(ask, target).ok_or(error)) {
+        match operation(ask, target, self.info)
+            .or_else(|error| with_spaced_name(ask, target, &self.cluster, self.info).ok_or(error))
+        {
             Ok(operation) => Some(operation),
             Err(error) => {
                 self.error(format!("{path}.ask"), error.message, error.hint);
                 None
             }
         }
-    }
-
-    /// An operation whose key is a node's name of several words: `weigh Cape Town 0`.
-    fn with_spaced_name(&self, ask: &str, target: Option<NodeId>) -> Option<Operation> {
-        let words: Vec<&str> = ask.split_whitespace().collect();
-        let end = (3..=words.len().min(NAME_MAX)).rfind(|end| self.cluster.node(&words[1..*end].join(" ")).is_some())?;
-        let without_name = format!("{} name {}", words[0], words[end..].join(" "));
-        Some(Operation { key: words[1..end].join(" "), ..operation(&without_name, target, self.info).ok()? })
     }
 
     fn generator(&mut self, generator: &text::Generator) -> Generator {
@@ -302,7 +287,7 @@ impl Compiler<'_> {
     /// Compiles the list `faults` of the table at `path`.
     pub(super) fn faults(&mut self, path: &str, faults: &[text::Fault], end: text::Time) -> Vec<PlannedAction> {
         let fault = |(i, fault): (usize, &text::Fault)| {
-            self.within(&format!("{path}.faults[{i}].at"), fault.at, end);
+            self.bounds().within(&format!("{path}.faults[{i}].at"), fault.at, end);
             let action = self.action(&format!("{path}.faults[{i}].do"), &fault.action)?;
             Some(PlannedAction { at_us: fault.at.us, action })
         };
@@ -320,4 +305,12 @@ pub(super) fn disk(disk: &text::Disk) -> DiskSettings {
         lose_unsynced_ppm: disk.lose_unsynced.map_or(default.lose_unsynced_ppm, |chance| chance.ppm),
         torn_tail_ppm: disk.torn_tail.map_or(default.torn_tail_ppm, |chance| chance.ppm),
     }
+}
+
+/// An operation whose key is a node's name of several words: `weigh Cape Town 0`.
+fn with_spaced_name(ask: &str, target: Option<NodeId>, cluster: &NodeNames, info: &SystemInfo) -> Option<Operation> {
+    let words: Vec<&str> = ask.split_whitespace().collect();
+    let end = (3..=words.len().min(NAME_MAX)).rfind(|end| cluster.node(&words[1..*end].join(" ")).is_some())?;
+    let without_name = format!("{} name {}", words[0], words[end..].join(" "));
+    Some(Operation { key: words[1..end].join(" "), ..operation(&without_name, target, info).ok()? })
 }
