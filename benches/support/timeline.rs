@@ -70,7 +70,7 @@ pub fn measure(place: &Place, mut say: impl FnMut(String)) {
     tell("step back, worst of 500", back[back.len() - 1], "ms", fingerprint);
     session.seek(EVENTS / 2);
     let fork = place.timed(|| {
-        session.fork(None);
+        session.edit().fork(None);
     });
     tell("fork", fork, "ms", session.fingerprint().0);
     compare(place, &mut session, &mut tell);
@@ -134,10 +134,10 @@ fn lesson(place: &Place) -> (f64, u128) {
 /// Compares two branches that fork halfway through a million events. Works in slices, as the page does.
 fn compare(place: &Place, session: &mut Session, tell: &mut dyn FnMut(&str, f64, &'static str, u128)) {
     const SLICE: u32 = 256;
-    session.act(Action::Crash(NodeId(0))).expect("a server can crash");
+    session.edit().act(Action::Crash(NodeId(0))).expect("a server can crash");
     session.seek(EVENTS - 1);
     let (branch, other) = (session.cursor().branch, session.branches()[0].id);
-    let shared = session.shared(branch, other);
+    let shared = session.branch_tree().shared(branch, other);
     let mut replays = [branch, other].map(|branch| Replay::new(branch, shared));
     let mut differences = Differences::new(shared as u32);
     // The longest slice, and the total.
@@ -147,7 +147,9 @@ fn compare(place: &Place, session: &mut Session, tell: &mut dyn FnMut(&str, f64,
             let mut whole = true;
             let took = place.timed(|| {
                 for (side, replay) in Side::BOTH.into_iter().zip(&mut replays) {
-                    whole &= session.replay(replay, SLICE, |event, carried| differences.push(side, Content::of(event, carried)));
+                    whole &= session
+                        .branch_tree()
+                        .replay(replay, SLICE, |event, carried| differences.push(side, Content::of(event, carried)));
                 }
                 whole &= differences.work(2 * SLICE);
             });
@@ -160,7 +162,7 @@ fn compare(place: &Place, session: &mut Session, tell: &mut dyn FnMut(&str, f64,
     };
     let fingerprint = session.fingerprint().0;
     let (longest, all) = read_on(session, &mut differences);
-    let events = session.event_count_on(branch) + session.event_count_on(other) - 2 * shared;
+    let events = session.branch_tree().event_count_on(branch) + session.branch_tree().event_count_on(other) - 2 * shared;
     tell(&format!("comparing two branches of {events} events that they do not share, all"), all, "ms", fingerprint);
     tell("the same, longest slice of 256 events of each", longest, "ms", fingerprint);
     session.seek(EVENTS + 2_000);

@@ -56,7 +56,7 @@ impl Comparison<'_> {
     /// Starts a comparison with another branch, or ends it. That branch gets a second cursor, which follows the main one.
     pub fn set(&mut self, branch: Option<u32>) -> Result<(), Error> {
         self.playback.mover().keep();
-        self.playback.run.session_mut().compare(branch.map(BranchId))?;
+        self.playback.run.session_mut().comparer().compare(branch.map(BranchId))?;
         self.playback.compared = ComparedCaches::default();
         if self.swap_cursors() {
             self.playback.run.branch_changed();
@@ -68,8 +68,8 @@ impl Comparison<'_> {
     /// The compared branch at its own cursor.
     pub fn row(&mut self) -> Option<ComparedRow> {
         let branch = self.playback.run.session().compared()?;
-        let there = self.playback.run.session().follows();
-        let at_us = self.playback.run.session().followed_us();
+        let there = self.playback.run.session().second_cursor().follows();
+        let at_us = self.playback.run.session().second_cursor().followed_us();
         let (event, latest) = self.on_other(|lab| {
             let latest = lab.run().event_log().recent(Level::Story, 1).pop();
             (lab.run().session().cursor().position, latest)
@@ -88,7 +88,7 @@ impl Comparison<'_> {
     }
 
     fn swap_cursors(&mut self) -> bool {
-        let changed = self.playback.run.session_mut().change_places();
+        let changed = self.playback.run.session_mut().comparer().change_places();
         if changed {
             self.swap_branch_caches();
         }
@@ -102,9 +102,9 @@ impl Comparison<'_> {
 
     /// Advances the compared branch to the main cursor's time, until the time budget is spent.
     pub(crate) fn advance(&mut self, row: &mut TickRow, spent: Spent<'_>) {
-        row.moved |= !self.playback.run.session().follows();
+        row.moved |= !self.playback.run.session().second_cursor().follows();
         while self.playback.run.session().compared().is_some() {
-            let Progress { events, stop } = self.playback.run.session_mut().follow(SLICE);
+            let Progress { events, stop } = self.playback.run.session_mut().comparer().follow(SLICE);
             row.moved |= events > 0;
             match stop {
                 Some(Stop::Violation) if self.playback.transport.playing => {
@@ -131,7 +131,7 @@ impl Comparison<'_> {
             slices += 1;
             slices == NEAR_SLICES
         });
-        if self.playback.run.session().follows() { Ok(()) } else { Err(Error::Behind) }
+        if self.playback.run.session().second_cursor().follows() { Ok(()) } else { Err(Error::Behind) }
     }
 
     /// Applies actions at the cursor on both compared branches. An action refused on one branch still applies to the other. Fails
@@ -149,7 +149,7 @@ impl Comparison<'_> {
     /// Undoes on the compared branch the actions that were undone on the current one.
     pub(crate) fn undo(&mut self, undone: &[Intervention]) {
         if self.playback.run.session().compared().is_some()
-            && self.playback.run.session_mut().undo_there(undone)
+            && self.playback.run.session_mut().comparer().undo_there(undone)
             && self.swap_cursors()
         {
             self.playback.run.branch_changed();

@@ -74,7 +74,7 @@ impl LiveDiagram {
     pub fn follow(&mut self, session: &mut Session, budget: u32) -> Read {
         let branch = session.cursor().branch;
         if branch != self.run.branch() {
-            let shared = session.shared(self.run.branch(), branch);
+            let shared = session.branch_tree().shared(self.run.branch(), branch);
             self.diagram.sought.truncate(shared.min(u64::from(u32::MAX)) as u32);
             self.diagram.forget();
             self.replays = None;
@@ -84,7 +84,7 @@ impl LiveDiagram {
         }
         self.run.follow(session, branch, budget);
         let compared = self.follow_other(session, budget);
-        Read { read: u64::from(self.run.graph().len()), all: session.event_count(), compared }
+        Read { read: u64::from(self.run.graph().len()), all: session.log().event_count(), compared }
     }
 
     /// Forgets all but the first events, because the branch's id now stands for another run.
@@ -110,7 +110,7 @@ impl LiveDiagram {
         (self.replays, self.diagram.compared) = (None, None);
         let Some((other, name)) = other else { return };
         let branch = session.cursor().branch;
-        let shared = session.shared(branch, other);
+        let shared = session.branch_tree().shared(branch, other);
         self.replays = Some([branch, other].map(|branch| Replay::new(branch, shared)));
         let differences = Differences::new(shared.min(u64::from(u32::MAX)) as u32);
         self.diagram.compared = Some(Compared { differences, name });
@@ -123,13 +123,13 @@ impl LiveDiagram {
         };
         let (mut ends, mut read, mut all) = (true, 0, 0);
         for (side, replay) in Side::BOTH.into_iter().zip(replays) {
-            ends &= session.replay(replay, budget, |event, carried| {
+            ends &= session.branch_tree().replay(replay, budget, |event, carried| {
                 // In a pair, the events of the other run have no lane.
                 let id = if event.id.which() == session.focus() { event.id } else { EventId::NONE };
                 differences.push(side, Content::of(&Event { id, ..*event }, carried));
             });
             read += replay.position();
-            all += session.event_count_on(replay.branch());
+            all += session.branch_tree().event_count_on(replay.branch());
         }
         // A step for each event that was read, so that nothing piles up.
         if differences.work(budget.saturating_mul(2)) && ends {
@@ -171,7 +171,7 @@ impl Texts for Stage<'_> {
     }
 
     fn message_type(&self, event: u32) -> Option<String> {
-        Some(self.run.user_program().message_of(&self.run.session().event(event.into())?)?.name())
+        Some(self.run.user_program().message_of(&self.run.session().log().event(event.into())?)?.name())
     }
 
     fn chips(&self) -> Vec<Chip> {

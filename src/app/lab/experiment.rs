@@ -74,14 +74,14 @@ impl Experiment<'_> {
         self.playback.settle();
         self.playback.comparison().catch_up()?;
         let parent = self.playback.run.session().cursor().branch;
-        self.playback.run.session_mut().undo_extra_actions()?;
+        self.playback.run.session_mut().guide().undo_extra_actions()?;
         Ok(self.playback.after_undo(parent))
     }
 
     /// Describes the reader's actions that no step asks for, and finds a repair to offer; `None` if there are no such actions.
     fn find(&mut self) -> Option<ExperimentRow> {
         self.playback.mover().recognize_retiming();
-        let (extras, after_ending) = self.playback.run.session().extra_actions();
+        let (extras, after_ending) = self.playback.run.session().lesson().extra_actions();
         let from_us = extras.first()?.at.at_us;
         let is_stuck = self.playback.story()?.next == NextMove::Stuck;
         let RowContext { lang, names } = *self.playback.run.row_context();
@@ -105,7 +105,7 @@ impl Experiment<'_> {
             && self.playback.run.session().cursor().at_end;
         // The repair "leads on" if the stuck step can be completed after it.
         let repair_leads_on =
-            is_stuck && may_look_ahead && repair.is_some() && self.playback.run.session().leads_on(repair.clone());
+            is_stuck && may_look_ahead && repair.is_some() && self.playback.run.session().lesson().leads_on(repair.clone());
         Some(ExperimentRow { text, actions, from_us, after_ending, measured, repair, repair_text, repair_leads_on })
     }
 

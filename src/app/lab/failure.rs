@@ -56,7 +56,7 @@ impl Shortener<'_> {
     /// Starts shrinking the violation of a property on the current branch; `None` if it is not violated there.
     pub fn begin(&mut self, property: &str) -> Option<Shrinker> {
         self.playback.halt();
-        self.playback.run.session_mut().shortest(property)
+        Shrinker::new(self.playback.run.session_mut(), property)
     }
 
     /// Starts a branch for a shrunk failure.

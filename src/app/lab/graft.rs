@@ -16,7 +16,7 @@ impl Grafter<'_> {
     /// link to a comparison carries such a script.
     pub fn begin(&mut self, script: Vec<Intervention>, name: Option<String>) -> Result<Graft, Error> {
         self.playback.halt();
-        self.playback.run.session().graft_begin(script, name.map(BranchName::Custom))
+        self.playback.run.session().branch_tree().graft_begin(script, name.map(BranchName::Custom))
     }
 
     /// Starts a branch with the actions of a finding at `at_us`; `None` if the current branch already leads to it.
@@ -47,14 +47,14 @@ impl Grafter<'_> {
             return Ok(None);
         }
         self.playback.halt();
-        self.playback.run.session().graft_begin(script.to_vec(), Some(name)).map(Some)
+        self.playback.run.session().branch_tree().graft_begin(script.to_vec(), Some(name)).map(Some)
     }
 
     /// Continues a graft until the time budget is spent. Returns the branch's id once it exists.
     pub fn work(&mut self, graft: &mut Graft, spent: Spent<'_>) -> Result<Option<u32>, Error> {
         self.playback.mover().keep();
         loop {
-            if let Some(branch) = self.playback.run.session_mut().graft_slice(graft, SLICE)? {
+            if let Some(branch) = self.playback.run.session_mut().edit().graft_slice(graft, SLICE)? {
                 return Ok(Some(branch.0));
             }
             if spent(self.playback.run.session().cursor().position) {

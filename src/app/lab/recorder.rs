@@ -65,11 +65,11 @@ impl Recorder {
                     for row in rows.iter().filter(|row| row.id.which() == playback.run().focus()) {
                         let Some(node) = row.node.filter(|node| node.index() < hosts.len()) else { continue };
                         let session = playback.run().session();
-                        let order = session.notes(row.n).iter().find_map(|note| note.kind.order);
+                        let order = session.log().notes(row.n).iter().find_map(|note| note.kind.order);
                         if order == Some(OrderBreak::NewProcess) && row.id.n() > 0 {
                             hosts[node.index()].starts.push(row.id.n());
                         }
-                        if let Some((sender, n)) = session.event(row.n).and_then(|event| at_node(event.cause))
+                        if let Some((sender, n)) = session.log().event(row.n).and_then(|event| at_node(event.cause))
                             && sender != node
                             && order != Some(OrderBreak::IgnoredMessage)
                         {

@@ -119,14 +119,14 @@ impl Compiled {
     /// Judges a session that has this scenario's [steps](Compiled::steps_of). `None` if the scenario is not a challenge.
     pub fn attempt(&self, session: &mut Session, last_replay: &mut LastReplay) -> Option<Attempt> {
         self.lesson.challenge.as_ref()?;
-        let end = session.step_ends().pop().flatten();
+        let end = session.lesson().step_ends().pop().flatten();
         let taken = session.interventions_before(end.map(|end| end.point));
         self.attempt_until(session.plan(), end, taken, last_replay)
     }
 
     /// How the attempt on the session's branch ended, wherever the cursor is; `None` if it has not been played that far.
     pub fn decided_attempt(&self, session: &mut Session, last_replay: &mut LastReplay) -> Option<Attempt> {
-        let end = session.findings().end(session.step_count())?;
+        let end = session.lesson().findings().end(session.lesson().step_count())?;
         let taken = session.player_at(end.point)?.next_intervention();
         self.attempt_until(session.plan(), Some(end), taken, last_replay)
     }
@@ -205,7 +205,7 @@ impl Compiled {
     pub(super) fn played_to_limit(&self, plan: Plan) -> Result<Session, OpenError> {
         let steps = self.steps_of(&plan);
         let mut session = Session::open(plan, Default::default(), toolkit::open)?;
-        session.set_steps(steps);
+        session.guide().set_steps(steps);
         session.seek_time(self.lesson.end_us);
         Ok(session)
     }

@@ -121,7 +121,7 @@ impl<'a> Reading<'a> {
     /// A condition with its counts of events up to here.
     pub(super) fn watch(&self, condition: &str) -> Option<Watch> {
         let mut watch = Watch::new(predicate::parse_in(condition, self.run()).ok()?);
-        watch.recount(|key, node| self.session.count(key, node, self.player.position()));
+        watch.recount(|key, node| self.session.log().count(key, node, self.player.position()));
         Some(watch)
     }
 
@@ -170,7 +170,7 @@ impl<'a> Reading<'a> {
                 return values.try_fold(first, |sum, value| combined(sum, value, 1));
             }
             Term::Count(Predicate::Event { key, node, .. }) => {
-                self.session.count(&format!("{}{key}", which.prefix()), node, self.player.position()) as usize
+                self.session.log().count(&format!("{}{key}", which.prefix()), node, self.player.position()) as usize
             }
             Term::Count(Predicate::Operations { outcome, .. }) => run.results_with(&outcome),
             Term::Count(Predicate::Nodes { of, tests, .. }) => {

@@ -57,7 +57,7 @@ impl Lesson {
 impl Compiled {
     /// The text that is true of the session's completed lesson, if there is one.
     pub fn explanation(&self, session: &mut Session) -> Option<Explanation> {
-        let end = session.completed_at().filter(|_| session.findings().ends().all(|(_, end)| end.met))?;
+        let end = session.lesson().completed_at().filter(|_| session.lesson().findings().ends().all(|(_, end)| end.met))?;
         if !self.keeps_opening(session) {
             return None;
         }
@@ -88,13 +88,13 @@ impl Compiled {
     /// Whether the reader has left the run up to the lesson's start as it is. A search may act at any time.
     pub fn keeps_opening(&self, session: &Session) -> bool {
         let is_early = |done: &&Intervention| done.at.at_us < self.lesson.start_us;
-        let script = session.script_on(session.cursor().branch);
+        let script = session.branch_tree().script_on(session.cursor().branch);
         self.lesson.search.is_some() || script.iter().filter(is_early).all(|done| self.plan.interventions.contains(done))
     }
 
     /// Whether the session has so far gone exactly like the run that `verify` checks.
     pub fn is_verified_run(&self, session: &Session) -> bool {
-        session.is_scripted() && self.keeps_opening(session) && is_same_plan(&self.plan, &session.plan())
+        session.lesson().is_scripted() && self.keeps_opening(session) && is_same_plan(&self.plan, &session.plan())
     }
 
     /// Whether `verify` checks a text for this very plan.
@@ -133,8 +133,8 @@ impl Compiled {
     /// Like [`performed`](Compiled::performed), but it gives up after this many events.
     pub fn performed_within(&self, plan: &Plan, steps: usize, events: u64) -> Result<Session, OpenError> {
         let mut session = Session::open(Plan { interventions: Vec::new(), ..plan.clone() }, Default::default(), toolkit::open)?;
-        session.set_steps(self.steps_of(plan));
-        session.perform_steps(steps, events);
+        session.guide().set_steps(self.steps_of(plan));
+        session.guide().perform_steps(steps, events);
         Ok(session)
     }
 }

@@ -49,7 +49,7 @@ impl Compiled {
     /// Plays the walkthrough. The route has no stops if the plan cannot be opened.
     pub fn route(&self) -> Route {
         let Ok(mut session) = self.performed_within(&self.plan, usize::MAX, EVENTS_MAX) else { return Route::default() };
-        let findings = session.findings();
+        let findings = session.lesson().findings();
         let mut stops = Vec::new();
         for stop in 0..=self.lesson.steps.len() {
             let Some(player) = findings.turn(stop).and_then(|point| session.player_at(point)) else { break };

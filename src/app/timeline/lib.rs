@@ -43,11 +43,11 @@ mod tests;
 
 pub use branch::{BranchId, BranchInfo, BranchName, Divergence, Missed};
 pub use causal_graph::{CausalGraph, RunGraph};
-pub use compare::{Graft, SavedCursors};
+pub use compare::SavedCursors;
 pub use player::{Opened, Stepped};
 pub use predicate::Predicate;
 pub use replay::Replay;
-pub use session::{Acted, Before, Config, Cursor, Error, Memory, NextMove, Progress, Session, StepKind, Stop, Undone};
+pub use session::{Acted, Before, Config, Cursor, Error, Graft, Memory, NextMove, Progress, Session, StepKind, Stop, Undone};
 pub use steps::StepMark;
 pub use trace::{Mark, MarkShape, mark_note};
 pub use watch::Watch;

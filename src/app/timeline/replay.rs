@@ -1,8 +1,8 @@
 //! Replays a branch, independently of the cursors, to compute the payload digests that the trace does not store.
 
-use super::branch::BranchId;
-use super::player::{Player, Stepped};
-use super::session::Session;
+use crate::branch::BranchId;
+use crate::player::{Player, Stepped};
+use crate::session::BranchTree;
 use netsplit_base::{Note, digest};
 use netsplit_sim::trace::{Event, Sink};
 use std::fmt;
@@ -16,7 +16,7 @@ pub struct Replay {
 }
 
 impl Replay {
-    /// Prepares to replay a branch from a position; see [`Session::replay`].
+    /// Prepares to replay a branch from a position; see [`BranchTree::replay`].
     pub fn new(branch: BranchId, from: u64) -> Replay {
         Replay { branch, from, player: None }
     }
@@ -38,10 +38,10 @@ impl fmt::Debug for Replay {
     }
 }
 
-impl Session {
+impl BranchTree<'_> {
     /// Replays at most `budget` steps of a branch. From the replay's start on, it calls `each` with every event and a digest of
     /// its payload. Returns true at the branch's current end.
-    pub fn replay(&self, replay: &mut Replay, budget: u32, mut each: impl FnMut(&Event, u32)) -> bool {
+    pub fn replay(self, replay: &mut Replay, budget: u32, mut each: impl FnMut(&Event, u32)) -> bool {
         let Some(branch) = self.tree.get(replay.branch) else { return true };
         let end = self.tree.end(replay.branch);
         let from = replay.from;

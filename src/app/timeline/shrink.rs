@@ -39,20 +39,18 @@ pub struct Shrinker {
     events: u64,
 }
 
-impl Session {
+impl Shrinker {
     /// Starts shrinking the violation of a property on the current branch. `None` if it is not violated there.
-    pub fn shortest(&mut self, property: &str) -> Option<Shrinker> {
-        let (property, index) = self.violation_of(property)?;
-        let end = self.player_after(index)?;
-        let script = self.plan().interventions;
-        let start = self.checkpoint_before_actions()?;
+    pub fn new(session: &mut Session, property: &str) -> Option<Shrinker> {
+        let (property, index) = session.log().violation_of(property)?;
+        let end = session.player_after(index)?;
+        let script = session.plan().interventions;
+        let start = session.tree.checkpoint(session.here.branch, |player| player.next_intervention() == 0)?.clone();
         let best = failure(&end, &script, property);
         let halving = Halving::new(best.script.len());
         Some(Shrinker { start, best, left_out: Vec::new(), halving, current: None, runs: 0, events: 0 })
     }
-}
 
-impl Shrinker {
     /// The shortest failure found so far.
     pub fn best(&self) -> &Failure {
         &self.best

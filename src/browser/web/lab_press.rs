@@ -149,7 +149,9 @@ impl Lab {
             let context = context(read, &options)?;
             let branch = opened.playback.run().session().cursor().branch;
             Ok(match at_us.as_f64() {
-                Some(at_us) => context.limits.allow(&actions, at_us as u64, opened.playback.run().session().script_on(branch)),
+                Some(at_us) => {
+                    context.limits.allow(&actions, at_us as u64, opened.playback.run().session().branch_tree().script_on(branch))
+                }
                 None => opened.playback.presser().admit(&actions, &context).is_ok(),
             })
         });

@@ -36,7 +36,7 @@ impl Lab {
         let begun = self.with(|opened, read| {
             let id = NodeId(read.whole(&id, "id", u16::MAX.into())? as u16);
             let n = read.whole(&n, "n", SAFE_INTEGER_MAX)?;
-            Ok(opened.playback.run().session().before(n).map(|before| (id, before)))
+            Ok(opened.playback.run().session().log().before(n).map(|before| (id, before)))
         });
         let (id, mut before) = match begun {
             Ok(Some(begun)) => begun,
@@ -124,7 +124,7 @@ impl Lab {
     /// Number of events executed on this branch.
     #[wasm_bindgen(js_name = eventCount)]
     pub fn event_count(&self) -> f64 {
-        self.with(|opened, _| Ok(opened.playback.run().session().event_count() as f64)).unwrap_or_default()
+        self.with(|opened, _| Ok(opened.playback.run().session().log().event_count() as f64)).unwrap_or_default()
     }
 
     /// The last events of a level up to the cursor, newest last; at most ten thousand.

@@ -136,7 +136,7 @@ fn branches_are_compared_in_slices_as_in_one_piece_and_go_on_where_they_stood() 
         playback.space_time().compare(Some(0));
         let (found, slices) = compared_in_slices(&mut playback, budget);
         assert!(
-            found == early && slices > playback.run().session().event_count() as u32 / 4 / budget,
+            found == early && slices > playback.run().session().log().event_count() as u32 / 4 / budget,
             "{slices} slices of {budget}"
         );
         // The run goes on: what was found stays and is added to.

@@ -49,13 +49,13 @@ fn every_built_in_scenario_survives_saving_with_actions() {
         let mut session = played(compiled.plan, 20_000);
         session.step();
         if let Some(message) = session.run().messages().first() {
-            session.act(Action::Message { message: message.id, act: MessageAct::Duplicate }).unwrap();
+            session.edit().act(Action::Message { message: message.id, act: MessageAct::Duplicate }).unwrap();
         }
-        session.act(Action::Redraw(7)).unwrap();
+        session.edit().act(Action::Redraw(7)).unwrap();
         for step in 0..story.steps.len() {
             // This early, some actions have no target yet.
             if let Some(Ok(action)) = compiled.lesson.action(step, session.run()) {
-                let _ = session.act(action);
+                let _ = session.edit().act(action);
             }
         }
         let until_us = session.cursor().moment.at_us + 50_000;

@@ -159,7 +159,7 @@ fn a_callout_is_whole_keeps_its_place_outlasts_a_pause_and_ends_with_a_step() {
             let mut viewer = Viewer::of(system);
             viewer.disturb();
             let text = viewer.play_to_callout();
-            let latest = viewer.lab.run().session().event(viewer.lab.cursor().event - 1).expect("an event");
+            let latest = viewer.lab.run().session().log().event(viewer.lab.cursor().event - 1).expect("an event");
             viewer.lab.run_mut().set_focus(latest.id.which());
             let callout = viewer.scene(size).find("callout").expect(system).clone();
             assert_eq!(callout.label.as_deref(), Some(text.as_str()));

@@ -265,7 +265,7 @@ fn every_combination_of_controls_serves_its_clients() {
             let name = format!("{system} {:?}", chosen(&lab));
             let has_generator = lab.run().session().plan().workload.generator.is_some();
             watch(&mut lab, if has_generator { 60 } else { 5 });
-            assert!(lab.run().session().violated().is_empty(), "{name}");
+            assert!(lab.run().session().log().violated().is_empty(), "{name}");
             let [ok, failed, unknown] =
                 ["ok", "fail", "unknown"].map(|outcome| lab.run().session().run().operations_with(outcome));
             assert_eq!(failed + unknown, 0, "{name}");
@@ -315,7 +315,7 @@ fn a_playground_is_still_busy_and_small_after_an_hour() {
         watch(&mut lab, 3_600);
         let before = (lab.cursor().event, lab.run().session().run().operations_with("ok"));
         watch(&mut lab, 30);
-        assert!(lab.cursor().event > before.0 && lab.run().session().violated().is_empty(), "{system}");
+        assert!(lab.cursor().event > before.0 && lab.run().session().log().violated().is_empty(), "{system}");
         assert!(system == "clock" || lab.run().session().run().operations_with("ok") > before.1, "{system}");
         let memory = lab.run().session().memory();
         assert!(memory.trace + memory.checkpoints < 25 << 20, "{system}: {memory:?}");

@@ -109,7 +109,7 @@ fn a_press_during_a_famous_failure_takes_over_from_its_remaining_steps() {
 fn assert_nothing_is_hidden(lab: &Playback, case: &str) {
     let session = lab.run().session();
     let script = session.plan().interventions;
-    let marks = session.marks().into_iter().filter(|mark| mark.shape == MarkShape::Intervention);
+    let marks = session.log().marks().into_iter().filter(|mark| mark.shape == MarkShape::Intervention);
     let marked = Vec::from_iter(marks.map(|mark| mark.at_us));
     assert_eq!(marked, Vec::from_iter(script.iter().map(|done| done.at.at_us)), "{case}");
     for flag in lab.moves().movable() {

@@ -119,7 +119,7 @@ fn a_goal_a_step_and_an_expectation_see_an_expiry_at_its_time() {
     let report = verify(&scenario).unwrap();
     assert!(report.passed() && report.checks[..3].iter().all(|check| check.at_us == Some(expiry_us)), "{report:#?}");
     let page = scenario.performed(&scenario.plan, usize::MAX).unwrap();
-    assert_eq!(page.completed_at().map(|end| end.at_us), Some(expiry_us));
+    assert_eq!(page.lesson().completed_at().map(|end| end.at_us), Some(expiry_us));
 }
 
 #[test]

@@ -354,7 +354,7 @@ fn a_branch_round_trips_through_a_link() {
         lab.comparison().set(Some(branch)).expect("it exists");
         seek_both(&mut lab, 1_700_000);
         assert_eq!(there(&mut lab).0, expected);
-        let shared = lab.run().session().shared(BranchId(0), BranchId(branch));
+        let shared = lab.run().session().branch_tree().shared(BranchId(0), BranchId(branch));
         assert_eq!(lab.run_mut().divergence(0, branch).expect("both exist").map(|found| found.position), Some(shared));
     }
 }
@@ -457,8 +457,8 @@ fn calls_in_any_order_are_total() {
     settle(&mut lab);
     assert_eq!(graft(&mut lab, vec![], None), Ok(lab.run().branch_list().all().len() as u32 - 1));
     let mut session = session_of(plan(3));
-    assert_eq!(session.follow(1).stop, Some(Stop::Reached));
-    assert!(!session.change_places() && session.follows());
+    assert_eq!(session.comparer().follow(1).stop, Some(Stop::Reached));
+    assert!(!session.comparer().change_places() && session.second_cursor().follows());
     assert_eq!(lab.tick(0.0, &mut |_| true), TickRow::default());
 }
 

@@ -157,8 +157,8 @@ fn open(plan: &Plan) -> Session {
 
 /// Events and notes of the current branch from a position on.
 fn future(session: &Session, from: u64) -> (Vec<Event>, Vec<Vec<Note>>) {
-    let events = session.events(from..session.event_count());
-    let notes = events.iter().map(|(index, _)| session.notes(*index)).collect();
+    let events = session.log().events(from..session.log().event_count());
+    let notes = events.iter().map(|(index, _)| session.log().notes(*index)).collect();
     (events.into_iter().map(|(_, event)| event).collect(), notes)
 }
 
@@ -199,7 +199,7 @@ fn change_stays_in_its_cone(plan: &Plan, at_us: u64, kind: u8, draw: u64) -> Res
     let from = session.cursor().position;
     let Some(action) = intervention(kind, draw, &session) else { return Ok(false) };
     let (original, original_notes) = future(&session, from);
-    let Ok(acted) = session.act(action.clone()) else { return Ok(false) };
+    let Ok(acted) = session.edit().act(action.clone()) else { return Ok(false) };
     prop_assert!(acted.branched || original.is_empty());
     session.seek_time(end_us);
     let (changed, changed_notes) = future(&session, from);
@@ -225,20 +225,20 @@ proptest! {
         let mut session = open(&plan);
         session.seek_time(at_us / 2);
         if let Some(action) = intervention(kind, draw, &session) {
-            let _ = session.act(action);
+            let _ = session.edit().act(action);
         }
         session.seek_time(at_us + 200_000);
-        let events = session.event_count();
+        let events = session.log().event_count();
         session.seek_time(at_us);
         let from = session.cursor().position;
         let original: Vec<_> = (from..=events).map(|position| { session.seek(position); session.fingerprint() }).collect();
         session.seek(from);
-        let fork = session.fork(None);
+        let fork = session.edit().fork(None);
         for (position, fingerprint) in (from..=events).zip(original) {
             prop_assert_eq!(session.seek(position), netsplit_timeline::Stop::Reached);
             prop_assert_eq!(session.fingerprint(), fingerprint, "after {} events", position);
         }
-        prop_assert_eq!(session.divergence(BranchId(0), fork), Ok(None));
+        prop_assert_eq!(session.comparer().divergence(BranchId(0), fork), Ok(None));
     }
 
     /// Whatever was done, undone and forked: the plan of the branch reproduces it, and stepping back is a fresh replay.
@@ -250,12 +250,12 @@ proptest! {
         for (at_us, kind, draw, then) in acts {
             session.seek_time(at_us);
             if let Some(action) = intervention(kind, draw, &session) {
-                let _ = session.act(action);
+                let _ = session.edit().act(action);
             }
             match then {
-                0 => drop(session.undo()),
-                1 => drop(session.fork(None)),
-                2 => drop(session.switch_branch(BranchId(0))),
+                0 => drop(session.edit().undo()),
+                1 => drop(session.edit().fork(None)),
+                2 => drop(session.edit().switch_branch(BranchId(0))),
                 _ => {}
             }
             session.finish();
@@ -284,7 +284,7 @@ fn the_cone_of_a_crash_is_neither_everything_nor_nothing() {
     session.seek_time(1_000_000);
     let from = session.cursor().position;
     let (original, _) = future(&session, from);
-    session.act(Action::Crash(NodeId(4))).expect("it runs");
+    session.edit().act(Action::Crash(NodeId(4))).expect("it runs");
     session.seek_time(2_000_000);
     let (changed, _) = future(&session, from);
     let change = Change::of(&session.plan().interventions[0], plan.cluster, &original, &changed);
@@ -305,14 +305,14 @@ fn branches_that_differ_only_in_what_was_asked_diverge_there() {
         let operation = Operation { verb: "put".into(), key: "x".into(), args: vec![value], target: None };
         Action::Request { client: NodeId(3), operation }
     };
-    let one = session.act(put(1)).expect("a client is there");
+    let one = session.edit().act(put(1)).expect("a client is there");
     session.seek_time(1_500_000);
-    session.switch_branch(BranchId(0)).expect("the original is there");
+    session.edit().switch_branch(BranchId(0)).expect("the original is there");
     session.seek_time(1_000_000);
     assert_eq!(session.cursor().position, position);
-    let two = session.act(put(2)).expect("a client is there");
+    let two = session.edit().act(put(2)).expect("a client is there");
     session.seek_time(1_500_000);
     assert_eq!(one.event, two.event, "the same event, on the face of it");
-    let divergence = session.divergence(one.branch, two.branch).expect("both are there").expect("they differ");
+    let divergence = session.comparer().divergence(one.branch, two.branch).expect("both are there").expect("they differ");
     assert_eq!(divergence.position, position);
 }

@@ -37,7 +37,7 @@ fn free_play_starts_at_once_and_leaves_room_for_the_reader() {
         watch(&mut lab, 45);
         let requests = lab.run().session().run().operations(100).len();
         assert!(requests <= 8, "{id}: {requests} requests in a minute");
-        assert!(lab.run().session().violated().is_empty(), "{id}");
+        assert!(lab.run().session().log().violated().is_empty(), "{id}");
     }
 }
 

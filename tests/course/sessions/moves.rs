@@ -424,7 +424,7 @@ fn a_run_that_was_moved_before_the_lessons_start_keeps_its_ending_after_another_
 fn an_action_in_idle_time_leaves_the_time_after_it_unplayed() {
     let mut session = fresh(built_in("clock/no-commit-wait").plan, 150 * MS);
     session.seek_time(130 * MS);
-    let acted = session.act(Action::Crash(NodeId(0))).expect("it runs");
+    let acted = session.edit().act(Action::Crash(NodeId(0))).expect("it runs");
     assert!(!acted.branched);
     assert_eq!(session.cursor().end_us, 130 * MS);
 }

@@ -613,7 +613,7 @@ fn a_node_before_an_event_is_the_node_that_stepping_there_shows() {
     lab.seek_event(6_000);
     finish(&mut lab);
     for n in [0, 1, 700, 4_095, 4_096, 4_097, 5_999, 6_000, 8_999] {
-        let mut before = lab.run().session().before(n).expect("it was played");
+        let mut before = lab.run().session().log().before(n).expect("it was played");
         let mut slices = 0;
         let node = loop {
             slices += 1;
@@ -628,7 +628,7 @@ fn a_node_before_an_event_is_the_node_that_stepping_there_shows() {
         finish(&mut fresh);
         assert_eq!(format!("{node:?}"), format!("{:?}", fresh.run().inspector().node(NodeId(1))), "before event {n}");
     }
-    assert!(lab.run().session().before(9_000).is_none(), "it has not been played");
+    assert!(lab.run().session().log().before(9_000).is_none(), "it has not been played");
 }
 
 /// A frame may be as narrow as its page makes it.

@@ -40,7 +40,7 @@ fn the_open_spans_are_the_leaders_and_holders_on_the_stage() {
             let nodes = lab.run().session().run().brief_nodes();
             let alive = nodes.iter().filter(|node| matches!(node.status, NodeStatus::Running | NodeStatus::Paused));
             let on_stage: Vec<NodeId> = alive.filter(|node| node.role.fill == Fill::Solid).map(|node| node.id).collect();
-            let open = lab.run().session().spans().iter().filter_map(|span| match span.condition {
+            let open = lab.run().session().log().spans().iter().filter_map(|span| match span.condition {
                 Condition::Role { node, .. } if span.to.is_none() => Some(node),
                 _ => None,
             });

@@ -70,8 +70,9 @@ fn lose(kind: &str) -> String {
 }
 
 fn losses(lab: &Playback) -> [usize; 2] {
-    let events =
-        || (0..lab.cursor().event).filter_map(|n| lab.run().session().event(n)).filter(|event| event.kind == EventKind::Lost);
+    let events = || {
+        (0..lab.cursor().event).filter_map(|n| lab.run().session().log().event(n)).filter(|event| event.kind == EventKind::Lost)
+    };
     RunSide::BOTH.map(|run| events().filter(|event| event.id.which() == run).count())
 }
 
@@ -146,7 +147,7 @@ fn conditions_are_checked_against_the_system_of_their_run() {
 fn a_fault_on_a_kind_of_message_reaches_only_the_system_that_has_it() {
     let healthy = played(compiled(&text("", "")).plan, 2 * SECOND);
     for run in RunSide::BOTH {
-        let events = (0..healthy.cursor().event).rev().filter_map(|n| healthy.run().session().event(n));
+        let events = (0..healthy.cursor().event).rev().filter_map(|n| healthy.run().session().log().event(n));
         let mut delivered = events.filter(|event| event.id.which() == run && event.kind == EventKind::Delivered);
         let kind = delivered.find(|event| event.peer.0 < 3).unwrap().sub;
         let name = healthy.run().session().part(run).info().messages[usize::from(kind)].name;
@@ -188,8 +189,9 @@ fn the_tally_counts_messages_and_time_per_decision() {
     // Raft: an append and its reply for each follower. The time is four hops and one write, without the wait for the first put.
     assert_eq!(figure(&lab, RunSide::First, "messages"), Some(4_000));
     assert_eq!(figure(&lab, RunSide::First, "decision-time"), Some(9_000));
-    let events =
-        (0..lab.cursor().event).filter_map(|n| lab.run().session().event(n)).filter(|event| event.id.which() == RunSide::First);
+    let events = (0..lab.cursor().event)
+        .filter_map(|n| lab.run().session().log().event(n))
+        .filter(|event| event.id.which() == RunSide::First);
     let between_servers =
         events.filter(|event| event.kind == EventKind::Delivered && event.peer.0 < 3 && event.node() < Some(NodeId(3)));
     assert_eq!(figure(&lab, RunSide::First, "all-messages"), Some(between_servers.count() as u64 * 500));

@@ -31,6 +31,7 @@ use netsplit_share::link_text;
 use netsplit_sim::fault_counts::FaultKind;
 use netsplit_sim::plan::{Intervention, Moment, Plan};
 use netsplit_timeline::Session;
+use netsplit_timeline::shrink::Shrinker;
 use netsplit_toolkit::{runs_programs, systems};
 use netsplit_words::Lang;
 use plans::{Drawn, draw};
@@ -238,7 +239,7 @@ fn replay(plan: &Plan, complaint: &Complaint) -> String {
     let shorter = violated.and_then(|(property, at_us)| {
         let mut session = session(&by_hand);
         session.seek_time(at_us + at_us / 8);
-        let mut shortest = session.shortest(property)?;
+        let mut shortest = Shrinker::new(&mut session, property)?;
         while !shortest.slice(100_000) && shortest.events() < SHORTEN_EVENTS_MAX {}
         let best = shortest.best();
         Some((Plan { interventions: best.script.clone(), ..by_hand.clone() }, best.at_us))

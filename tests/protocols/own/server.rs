@@ -98,7 +98,7 @@ fn a_fork_replays_only_the_servers_that_it_reaches_and_equals_a_fresh_run() {
     let mut forked = session_at(plan("echo", 4, 0), 2 * SECOND);
     forked.seek_time(SECOND);
     inputs.take();
-    forked.act(Action::Crash(NodeId(1))).expect("it runs");
+    forked.edit().act(Action::Crash(NodeId(1))).expect("it runs");
     forked.seek_time(3 * SECOND);
     assert_eq!(values(&inputs, "/start/id"), json!(["n0"]));
     assert_eq!(forked.fingerprint(), session_at(forked.plan(), 3 * SECOND).fingerprint());

@@ -192,19 +192,19 @@ fn heard(run: &dyn Run, node: NodeId) -> u64 {
 }
 
 fn events(session: &Session, from: u64) -> Vec<Event> {
-    session.events(from..session.event_count()).into_iter().map(|(_, event)| event).collect()
+    session.log().events(from..session.log().event_count()).into_iter().map(|(_, event)| event).collect()
 }
 
 #[test]
 fn the_handling_node_gets_the_request_and_the_history_does_not() {
     let mut session = at(500_000, plan(&[action("ring", S2, &[])]));
-    let event = session.act(action("ring", S3, &[5])).unwrap().event;
+    let event = session.edit().act(action("ring", S3, &[5])).unwrap().event;
     assert_eq!((event.kind, event.node(), event.by_hand()), (EventKind::Acted, Some(S1), true));
     assert_eq!((event.class().key, event.class().level), ("world.system", Level::Story));
     session.seek_time(END_US);
     assert_eq!([S2, S3].map(|node| heard(session.run(), node)), [1, 5]);
     assert_eq!(session.run().operation_count(), 0);
-    assert_eq!(session.marks().iter().map(|mark| mark.at_us).collect::<Vec<_>>(), [500_000, 1_000_000]);
+    assert_eq!(session.log().marks().iter().map(|mark| mark.at_us).collect::<Vec<_>>(), [500_000, 1_000_000]);
 }
 
 #[test]
@@ -220,10 +220,12 @@ fn a_handling_node_that_is_down_or_paused_refuses_the_user_and_skips_the_plan() 
     for (fault, why) in [(Action::Crash(S1), "handler-down"), (Action::Pause(S1), "handler-paused")] {
         let mut session = at(END_US, plan(&[fault, action("ring", S3, &[])]));
         assert_eq!(events(&session, 0).last().map(|event| event.kind), Some(EventKind::Missed));
-        assert!(matches!(session.act(action("ring", S3, &[])), Err(Error::Refused(Refusal::NothingToDo(key))) if key == why));
+        assert!(
+            matches!(session.edit().act(action("ring", S3, &[])), Err(Error::Refused(Refusal::NothingToDo(key))) if key == why)
+        );
         assert_eq!(heard(session.run(), S3), 0);
     }
-    assert!(at(END_US, plan(&[Action::Crash(S3)])).act(action("ring", S3, &[])).is_ok(), "the named node may be down");
+    assert!(at(END_US, plan(&[Action::Crash(S3)])).edit().act(action("ring", S3, &[])).is_ok(), "the named node may be down");
 }
 
 #[test]
@@ -243,10 +245,12 @@ fn a_bad_action_is_refused_with_its_reason() {
         let is_well_formed = why.contains("muted") || why.contains("no text");
         let hint = if is_well_formed { "change the action, or the settings and the cluster" } else { "known: ring, knock" };
         assert_eq!((&*error.place, &*error.message, &*error.hint), ("faults[1]", why, hint));
-        assert!(matches!(at(1, plan(&[])).act(bad), Err(Error::Refused(Refusal::BadOperation(text))) if text.starts_with(why)));
+        assert!(
+            matches!(at(1, plan(&[])).edit().act(bad), Err(Error::Refused(Refusal::BadOperation(text))) if text.starts_with(why))
+        );
     }
     let nowhere = action("ring", NodeId(9), &[]);
-    assert!(matches!(at(1, plan(&[])).act(nowhere.clone()), Err(Error::Refused(Refusal::NoSuchNode(_)))));
+    assert!(matches!(at(1, plan(&[])).edit().act(nowhere.clone()), Err(Error::Refused(Refusal::NoSuchNode(_)))));
     assert_eq!(open_with(&ENTRY, &plan(&[nowhere])).err().map(|error| error.code), Some("no-such-node"));
 }
 
@@ -264,16 +268,16 @@ fn in_a_pair_an_action_reaches_the_runs_that_accept_it() {
     let planned = [action("ring", S2, &[])];
     for loud in [[true, true], [true, false], [false, true]] {
         let mut session = at(500_000, pair(&planned, loud));
-        session.act(action("ring", S3, &[])).expect("one run accepts it");
+        session.edit().act(action("ring", S3, &[])).expect("one run accepts it");
         session.seek_time(END_US);
         for node in [S2, S3] {
             assert_eq!(RunSide::BOTH.map(|which| heard(session.part(which), node)), loud.map(u64::from));
         }
-        assert_eq!(session.marks().iter().map(|mark| mark.at_us).collect::<Vec<_>>(), [500_000, 1_000_000], "{loud:?}");
+        assert_eq!(session.log().marks().iter().map(|mark| mark.at_us).collect::<Vec<_>>(), [500_000, 1_000_000], "{loud:?}");
         assert_eq!(at(END_US, session.plan()).fingerprint(), session.fingerprint());
     }
     assert!(open_with(&ENTRY, &pair(&planned, [false, false])).is_err());
-    assert!(at(1, pair(&[], [false, false])).act(action("ring", S3, &[])).is_err());
+    assert!(at(1, pair(&[], [false, false])).edit().act(action("ring", S3, &[])).is_err());
 }
 
 #[test]
@@ -282,7 +286,7 @@ fn the_cone_of_a_fork_starts_at_the_handling_node() {
     session.seek_time(500_000);
     let from = session.cursor().position;
     let original = events(&session, from);
-    session.act(action("ring", S3, &[])).unwrap();
+    session.edit().act(action("ring", S3, &[])).unwrap();
     session.seek_time(END_US);
     let changed = events(&session, from);
     let change = Change::of(&session.plan().interventions[0], session.plan().cluster, &original, &changed);

@@ -56,7 +56,7 @@ fn raft() -> Session {
 /// Performs the actions, then lets time pass.
 fn play(session: &mut Session, actions: impl IntoIterator<Item = Action>, for_ms: u64) {
     for action in actions {
-        session.act(action.clone()).unwrap_or_else(|why| panic!("{action:?}: {why:?}"));
+        session.edit().act(action.clone()).unwrap_or_else(|why| panic!("{action:?}: {why:?}"));
     }
     session.seek_time(session.cursor().moment.at_us + for_ms * MS);
 }
@@ -99,11 +99,11 @@ fn second_face(session: &Session) -> NodeView {
 }
 
 fn events(session: &Session, from: u64) -> Vec<Event> {
-    session.events(from..session.event_count()).into_iter().map(|(_, event)| event).collect()
+    session.log().events(from..session.log().event_count()).into_iter().map(|(_, event)| event).collect()
 }
 
 fn sentences(session: Session) -> Vec<String> {
-    let count = session.event_count();
+    let count = session.log().event_count();
     Playback::new(session, Lang::En, Goals::default(), 33.0).run_mut().events(0..count).into_iter().map(|row| row.text).collect()
 }
 
@@ -309,7 +309,7 @@ fn a_refused_act_says_why_and_changes_nothing() {
         (tell(S1, &[(C1, "silent")]), Refusal::NothingToDo("not-a-receiver")),
         (tell(S1, &[(S2, "silent"), (S2, "truth")]), Refusal::BadValue("tell", "a list with each receiver at most once")),
     ] {
-        assert!(matches!(session.act(action.clone()), Err(Error::Refused(refusal)) if refusal == why), "{action:?}");
+        assert!(matches!(session.edit().act(action.clone()), Err(Error::Refused(refusal)) if refusal == why), "{action:?}");
         assert_eq!((session.fingerprint(), session.run().state_fingerprint()), before);
     }
 }
@@ -424,14 +424,14 @@ fn in_a_pair_an_act_reaches_the_runs_that_have_traitors() {
 fn a_pair_of_two_protocols_refuses_a_shared_manual_traitor() {
     let second = Some(SecondRun { system: Some("hotstuff".to_owned()), ..SecondRun::default() });
     let mut session = at(20 * MS, Plan { second, ..Plan::new("pbft", 4, 1) });
-    assert!(matches!(session.act(write_by_hand(S1)), Err(Error::Refused(Refusal::NothingToDo("two-protocols")))));
+    assert!(matches!(session.edit().act(write_by_hand(S1)), Err(Error::Refused(Refusal::NothingToDo("two-protocols")))));
 }
 
 #[test]
 fn a_paused_traitor_sends_no_draft() {
     let mut session = drafted();
     play(&mut session, [Action::Pause(S1)], 1);
-    assert!(matches!(session.act(tell(S1, &[])), Err(Error::Refused(Refusal::NothingToDo("handler-paused")))));
+    assert!(matches!(session.edit().act(tell(S1, &[])), Err(Error::Refused(Refusal::NothingToDo("handler-paused")))));
 }
 
 #[test]
@@ -440,7 +440,7 @@ fn undoing_an_answer_removes_the_later_answers_too() {
     let is_answer = |action: &Action| matches!(action, Action::Traitor { act: TraitorAct::Tell(_), .. });
     let answers = |session: &Session| session.plan().interventions.into_iter().filter(|done| is_answer(&done.action));
     let (numbers, all) = (answers(&session).map(|done| done.n).collect::<Vec<_>>(), session.plan().interventions.len());
-    session.undo_number(numbers[0]).expect("it is in the script");
+    session.edit().undo_number(numbers[0]).expect("it is in the script");
     assert_eq!((numbers.len(), answers(&session).count(), session.plan().interventions.len()), (2, 0, all - 2));
 }
 
@@ -522,7 +522,7 @@ fn a_turn_offers_only_the_lies_that_apply() {
     let (to, choices) = traitor(&session).turn.expect("a turn").receivers.swap_remove(0);
     let offered: Vec<&str> = choices.iter().map(|choice| choice.lie).collect();
     assert_eq!(offered, ["truth", "equivocate", "wrong-number", "forge-request", "silent"]);
-    let refused = session.act(tell(R0, &[(to, "wrong-reply")]));
+    let refused = session.edit().act(tell(R0, &[(to, "wrong-reply")]));
     assert!(matches!(refused, Err(Error::Refused(Refusal::NothingToDo("lie-does-not-apply")))));
 }
 

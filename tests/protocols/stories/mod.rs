@@ -122,7 +122,7 @@ impl Stage {
                 let action = toml::parse_action(rest).map_err(|wrong| wrong.to_string())?;
                 let (cluster, info) = (self.session.run().cluster(), self.session.run().info());
                 let action = compile::action(&action, cluster, info, &[]).map_err(|wrong| wrong.to_string())?;
-                let acted = self.session.act(action).map_err(|error| error.to_string())?;
+                let acted = self.session.edit().act(action).map_err(|error| error.to_string())?;
                 if acted.branched {
                     self.untold = acted.position;
                     return Ok(format!("a new branch at {}\n", self.now()));
@@ -134,7 +134,7 @@ impl Stage {
                 return Ok(format!("at {}\n", self.now()));
             }
             "undo" => {
-                self.session.undo().map_err(|error| error.to_string())?;
+                self.session.edit().undo().map_err(|error| error.to_string())?;
                 self.session.finish();
                 self.untold = self.session.cursor().position;
             }

@@ -35,7 +35,7 @@ fn vectors(playback: &Playback) -> Vec<(NodeId, Vec<u32>)> {
     let mut known: BTreeMap<EventId, Vec<u32>> = BTreeMap::new();
     let mut all = Vec::new();
     for n in 0..session.cursor().position {
-        let event = session.event(n).expect("an event before the cursor");
+        let event = session.log().event(n).expect("an event before the cursor");
         if event.id.place().kind() != PlaceKind::Node {
             continue;
         }

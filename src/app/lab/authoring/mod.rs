@@ -57,9 +57,9 @@ fn lesson_problem(open: &OpenRun, obstacle: Obstacle) -> Problem {
 fn revised_lesson(open: &OpenRun, scenario: Scenario) -> Result<MadeLesson, Obstacle> {
     let text = write::lesson(&scenario);
     let (_, compiled) = file::read("", &text).map_err(|mut errors| Obstacle::File(errors.swap_remove(0)))?;
-    let findings = followed(&compiled)?.findings();
+    let findings = followed(&compiled)?.lesson().findings();
     let points: Vec<Point> = (0..=scenario.steps.len()).map_while(|step| findings.turn(step)).collect();
-    let differs = open.session().is_improvised() || !compiled.is_verified_run(open.session());
+    let differs = open.session().lesson().is_improvised() || !compiled.is_verified_run(open.session());
     Ok(MadeLesson { differs, ..MadeLesson::new(text, scenario, &points) })
 }
 

@@ -44,7 +44,8 @@ impl BranchList<'_> {
     fn difference_sentence(&self, at_us: u64, position: u64, both: [(BranchId, &Option<EventRow>); 2]) -> String {
         let lang = self.run.lang();
         let at = words::time(lang, at_us);
-        let is_user_action = |branch| self.run.session().event_on(branch, position).is_some_and(|event| event.by_hand());
+        let is_user_action =
+            |branch| self.run.session().branch_tree().event_on(branch, position).is_some_and(|event| event.by_hand());
         let acted = both.iter().filter(|(branch, _)| is_user_action(*branch)).collect::<Vec<_>>();
         if let [(branch, Some(event))] = acted[..] {
             let args = [("at", &*at), ("branch", &*letter(*branch)), ("what", &*event.text)];

@@ -87,9 +87,9 @@ impl<'a> BranchList<'a> {
     pub fn rows(&self, lists_actions: impl Fn(BranchId) -> bool) -> Vec<BranchRow> {
         let session = self.run.session();
         let mut rows = Vec::new();
-        for (id, (_, name)) in session.branch_ids().zip(&self.worded_names().names) {
-            let branch = session.outline(id);
-            let script = if lists_actions(id) { session.script_on(id) } else { &[] };
+        for (id, (_, name)) in session.branch_tree().branch_ids().zip(&self.worded_names().names) {
+            let branch = session.branch_tree().outline(id);
+            let script = if lists_actions(id) { session.branch_tree().script_on(id) } else { &[] };
             rows.push(BranchRow {
                 id: id.0,
                 name: name.clone(),
@@ -110,9 +110,10 @@ impl<'a> BranchList<'a> {
     pub fn twins(&self) -> Vec<Option<u32>> {
         let session = self.run.session();
         let mut twins = Vec::new();
-        for id in session.branch_ids() {
-            let mut earlier = session.branch_ids().take(id.0 as usize);
-            let twin = earlier.find(|other| have_same_actions(session.script_on(*other), session.script_on(id)));
+        for id in session.branch_tree().branch_ids() {
+            let mut earlier = session.branch_tree().branch_ids().take(id.0 as usize);
+            let twin = earlier
+                .find(|other| have_same_actions(session.branch_tree().script_on(*other), session.branch_tree().script_on(id)));
             twins.push(twin.map(|twin| twin.0));
         }
         twins
@@ -124,7 +125,7 @@ impl<'a> BranchList<'a> {
             at_us: done.at.at_us,
             text: self.run.labels().action_title(&done.action),
             action: done.action.clone(),
-            missed: self.run.session().is_missed_on(branch, done.n),
+            missed: self.run.session().branch_tree().is_missed_on(branch, done.n),
         }
     }
 
@@ -136,8 +137,8 @@ impl<'a> BranchList<'a> {
         if worded.lang != lang || !worded.are_names_in(session) {
             *worded = WordedNames { lang, ..WordedNames::default() };
         }
-        for id in session.branch_ids().skip(worded.names.len()) {
-            let name = session.outline(id).name;
+        for id in session.branch_tree().branch_ids().skip(worded.names.len()) {
+            let name = session.branch_tree().outline(id).name;
             let text = self.text(&name);
             worded.add(name, text);
         }
@@ -163,8 +164,8 @@ impl<'a> BranchList<'a> {
 
 impl WordedNames {
     fn are_names_in(&self, session: &Session) -> bool {
-        let mut ids = session.branch_ids();
-        self.names.iter().all(|(name, _)| ids.next().is_some_and(|id| session.name_on(id) == name))
+        let mut ids = session.branch_tree().branch_ids();
+        self.names.iter().all(|(name, _)| ids.next().is_some_and(|id| session.branch_tree().name_on(id) == name))
     }
 
     /// Sentences identify branches only by name, so one that repeats an earlier name gets a number.

@@ -81,7 +81,7 @@ impl<'a> Presses<'a> {
     /// The actions with these numbers on a branch, if they can move.
     pub(crate) fn movable(&self, branch: BranchId, ids: &[u32]) -> Result<Press, Problem> {
         self.check_can_move()?;
-        let Some(press) = Press::find(self.run.session().script_on(branch).to_vec(), ids) else {
+        let Some(press) = Press::find(self.run.session().branch_tree().script_on(branch).to_vec(), ids) else {
             return Err(Problem::new(self.run.lang(), "not-movable", "ids", &[]));
         };
         Ok(Press { switched: self.switched_keys(press.actions()), ..press })
@@ -107,7 +107,7 @@ pub(crate) fn guess_repartitions(session: &mut Session) {
     for range in repartitions(&plan) {
         let actions = &plan.interventions[range];
         if actions.iter().all(|done| done.press.is_none()) {
-            session.join_press(&numbers(actions));
+            session.edit().join_press(&numbers(actions));
         }
     }
 }
@@ -153,14 +153,14 @@ fn matches_step(lesson: &Lesson, step: usize, actions: &[Intervention], run: &dy
 
 /// A plan that does not name its presses gets one for the simultaneous actions that match one of the lesson's steps.
 pub(crate) fn guess_step_presses(session: &mut Session, lesson: &Lesson) {
-    let script = session.script_on(session.cursor().branch).to_vec();
+    let script = session.branch_tree().script_on(session.cursor().branch).to_vec();
     let mut rest = &script[..];
     while !rest.is_empty() {
         let unnamed = movable_together(rest).iter().take_while(|done| done.press.is_none()).count();
         let count = matching_step_length(lesson, &rest[..unnamed], session.whole()).unwrap_or(1);
         let (press, later) = rest.split_at(count);
         if count > 1 {
-            session.join_press(&numbers(press));
+            session.edit().join_press(&numbers(press));
         }
         rest = later;
     }

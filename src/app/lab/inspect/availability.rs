@@ -114,7 +114,7 @@ impl<'a> Availability<'a> {
         if end_us == 0 {
             return Vec::new();
         }
-        let changes = lasting(self.run.session().service_changes(which));
+        let changes = lasting(self.run.session().log().service_changes(which));
         let begun = changes.partition_point(|change| change.at_us <= to_us.min(end_us));
         let mut outages = Vec::new();
         for (n, change) in changes[..begun].iter().enumerate().rev() {

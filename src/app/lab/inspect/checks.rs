@@ -41,7 +41,7 @@ impl<'a> Checks<'a> {
     pub(crate) fn backdated_violation(&self) -> Option<Anomaly> {
         let verdict = program_facts(self.run.session().furthest_run())?.backdated()?;
         let evidence = verdict.evidence.as_ref()?;
-        let event = self.run.session().find(evidence.event?)?;
+        let event = self.run.session().log().find(evidence.event?)?;
         Some(Anomaly { at_us: evidence.at_us, event, verdict })
     }
 

@@ -26,14 +26,14 @@ pub struct EventLog<'a> {
 impl<'a> EventLog<'a> {
     /// The row of the event with this index.
     pub fn row(&self, n: u64) -> Option<EventRow> {
-        let event = self.run.session().event(n)?;
-        let notes = self.run.session().notes(n);
+        let event = self.run.session().log().event(n)?;
+        let notes = self.run.session().log().notes(n);
         let (context, action) = self.run.labels().wording(&event, self.action_of(&event));
         let about = About {
             notes: &notes,
             action: action.as_ref(),
             before: self.before.at(event.id),
-            cause_n: self.run.session().cause(n),
+            cause_n: self.run.session().log().cause(n),
         };
         let mut row = context.event(n, &event, about);
         name_rules(self.run_after(&event), &event, &notes, &mut row);
@@ -82,7 +82,7 @@ impl<'a> EventLog<'a> {
 
     /// The sentence on the first difference between the runs of a pair, if the event with index `n` shows it.
     fn difference_text_at(&self, n: u64) -> Option<String> {
-        let difference = self.run.session().difference()?;
+        let difference = self.run.session().log().difference()?;
         if difference.position == n { Some(RunPair::of(self.run).difference_row(difference).text) } else { None }
     }
 
@@ -94,17 +94,17 @@ impl<'a> EventLog<'a> {
 
     /// The sentence of the event with this index.
     pub(crate) fn sentence(&self, n: u64) -> Option<String> {
-        let event = self.run.session().event(n)?;
+        let event = self.run.session().log().event(n)?;
         let (RowContext { lang, names }, action) = self.run.labels().wording(&event, self.action_of(&event));
         let context = sentences::Context { action: action.as_ref(), before: self.before.at(event.id) };
-        let headline = sentences::headline(*lang, &event, context, &self.run.session().notes(n), names);
+        let headline = sentences::headline(*lang, &event, context, &self.run.session().log().notes(n), names);
         Some(self.run.user_program().quoting(&event, headline.key, headline.text))
     }
 
     /// Every sentence of the event with this index. Its row has only the most important one.
     pub fn sentences(&self, n: u64) -> Vec<String> {
-        let Some(event) = self.run.session().event(n) else { return Vec::new() };
-        let notes = self.run.session().notes(n);
+        let Some(event) = self.run.session().log().event(n) else { return Vec::new() };
+        let notes = self.run.session().log().notes(n);
         let (context, action) = self.run.labels().wording(&event, self.action_of(&event));
         let about = About { notes: &notes, action: action.as_ref(), before: self.before.at(event.id), cause_n: None };
         let mut keyed = context.sentences(&event, about);
@@ -122,7 +122,7 @@ impl<'a> EventLog<'a> {
 
     /// The rows of the last `most` events of a level before the cursor, oldest first; at most 10,000.
     pub fn recent(&self, level: Level, most: usize) -> Vec<EventRow> {
-        self.run.session().recent(level, most.min(ROWS_MAX as usize)).into_iter().filter_map(|n| self.row(n)).collect()
+        self.run.session().log().recent(level, most.min(ROWS_MAX as usize)).into_iter().filter_map(|n| self.row(n)).collect()
     }
 
     /// The focused run's event with this id; `None` if it lies after the cursor, or the trace has dropped it.
@@ -133,14 +133,14 @@ impl<'a> EventLog<'a> {
 
     /// The index of the focused run's event with this id, unless the trace has dropped it.
     pub(crate) fn index_of(&self, id: EventId) -> Option<u64> {
-        self.run.session().find(id.in_run(self.run.focus()))
+        self.run.session().log().find(id.in_run(self.run.focus()))
     }
 
     /// The outcome of a message; `None` if it has not been delivered or lost by the cursor.
     pub fn fate(&self, message: EventId) -> Option<FateRow> {
-        let n = self.run.session().find_item(message, 0).filter(|n| *n < self.run.session().cursor().position)?;
+        let n = self.run.session().log().find_item(message, 0).filter(|n| *n < self.run.session().cursor().position)?;
         let RowContext { lang, names } = self.run.context_of(self.run_of(n));
-        let event = self.run.session().event(n)?;
+        let event = self.run.session().log().event(n)?;
         let text = match self.run.user_program().message_of(&event) {
             Some(sent) => words::fate_of(*lang, &event, &sent.name(), names)?,
             None => words::fate(*lang, &event, names)?,
@@ -172,15 +172,15 @@ impl<'a> EventLog<'a> {
 
     /// The run of the event with this index, if that event is in memory; otherwise the focused run.
     pub(crate) fn run_of(&self, n: u64) -> RunSide {
-        self.run.session().event(n).map_or(self.run.focus(), |event| event.id.which())
+        self.run.session().log().event(n).map_or(self.run.focus(), |event| event.id.which())
     }
 
     /// The row of an event of any branch.
     pub(crate) fn row_on(&self, branch: BranchId, n: u64) -> Option<EventRow> {
-        let event = self.run.session().event_on(branch, n)?;
-        let notes = self.run.session().notes_on(branch, n);
+        let event = self.run.session().branch_tree().event_on(branch, n)?;
+        let notes = self.run.session().branch_tree().notes_on(branch, n);
         let (context, action) =
-            self.run.labels().wording(&event, self.action_among(self.run.session().script_on(branch), &event));
+            self.run.labels().wording(&event, self.action_among(self.run.session().branch_tree().script_on(branch), &event));
         let row = context.event(n, &event, About { notes: &notes, action: action.as_ref(), ..About::default() });
         Some(EventRow { text: self.run.labels().attributed(&event, row.key, row.text), ..row })
     }

@@ -108,7 +108,7 @@ impl<'a> TimeBar<'a> {
             let label = words::verdict_sentence(*lang, &verdict, names);
             insert_by_event(&mut marks, MarkRow { at_us, event, shape: "violation", label });
         }
-        if let Some(difference) = self.run.session().difference() {
+        if let Some(difference) = self.run.session().log().difference() {
             let row = RunPair::of(self.run).difference_row(difference);
             insert_by_event(&mut marks, MarkRow { at_us: row.at_us, event: row.event, shape: "difference", label: row.text });
         }
@@ -118,7 +118,7 @@ impl<'a> TimeBar<'a> {
     /// The time bar's marks on the current branch. A recording or a test is often judged at its end, long after the anomaly.
     /// Such a violation is therefore taken out of `recorded` and listed in `anomalies`, at the event of its evidence.
     fn marks_and_anomalies(&self) -> Marks {
-        let mut recorded = self.run.session().marks();
+        let mut recorded = self.run.session().log().marks();
         let mut anomalies = Vec::new();
         if self.run.is_recording() {
             recorded.retain(|mark| mark.shape != MarkShape::Violation);
@@ -163,7 +163,7 @@ impl<'a> TimeBar<'a> {
     pub fn row(&self) -> TimeBarRow {
         let marks = self.marks_and_anomalies();
         TimeBarRow {
-            roles: self.run.session().spans().iter().filter_map(|span| self.role_span(span)).collect(),
+            roles: self.run.session().log().spans().iter().filter_map(|span| self.role_span(span)).collect(),
             partitions: self.partition_spans().map(|span| (span.from.at_us, span.to.map(|to| to.at_us))).collect(),
             commits_us: marks.recorded.iter().filter(|mark| mark.shape == MarkShape::Commit).map(|mark| mark.at_us).collect(),
             marks: self.short_marks(&marks),
@@ -173,7 +173,7 @@ impl<'a> TimeBar<'a> {
 
     /// The periods in which the network is partitioned, oldest first.
     fn partition_spans(&self) -> impl Iterator<Item = &'a Span> {
-        self.run.session().spans_of(RunSide::First).iter().filter(|span| span.condition == Condition::Partition)
+        self.run.session().log().spans_of(RunSide::First).iter().filter(|span| span.condition == Condition::Partition)
     }
 
     /// The time bar's labeled marks in time order, with the first difference between the runs of a pair.
@@ -187,7 +187,7 @@ impl<'a> TimeBar<'a> {
         if self.run.hides_answers() {
             rows.retain(|row| row.shape != "violation");
         }
-        if let Some(difference) = self.run.session().difference() {
+        if let Some(difference) = self.run.session().log().difference() {
             let label = words::word(lang, "pair.first-difference").to_owned();
             insert_by_time(&mut rows, ShortMarkRow { at_us: difference.at_us, shape: "difference", label });
         }
@@ -269,7 +269,7 @@ impl<'a> TimeBar<'a> {
     fn violation_label(&self, mark: &Mark) -> Option<String> {
         let incidental = self.run.lesson().map(|lesson| lesson.incidental()).unwrap_or_default();
         let mut properties = Vec::new();
-        for &(property, position) in self.run.session().violated() {
+        for &(property, position) in self.run.session().log().violated() {
             if position == mark.position && !incidental.contains(&property) {
                 properties.push(property);
             }

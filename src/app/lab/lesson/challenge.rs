@@ -42,7 +42,7 @@ impl ChallengeJudge {
         let is_allowed = keeps_rules(&attempt);
         let mut row = ChallengeRow::new(lang, &scenario.lesson, challenge, attempt);
 
-        let end = session.completed_at();
+        let end = session.lesson().completed_at();
         let point = end.unwrap_or(session.point());
         let inputs = Inputs { plan: session.plan(), point, has_ended: end.is_some(), lang };
         let is_cached = self.last.as_ref().is_some_and(|last| last.inputs == inputs);

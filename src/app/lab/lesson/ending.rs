@@ -33,7 +33,7 @@ impl<'a> Ending<'a> {
 
     /// The ending of the current branch; `None` until the lesson is completed there.
     pub(crate) fn row(&mut self) -> Option<EndingRow> {
-        let end = self.run.session().completed_at()?;
+        let end = self.run.session().lesson().completed_at()?;
         let branch = self.run.session().cursor().branch;
         let lang = self.run.lang();
         if let Some(last) = &self.run.run_kind_mut().story_mut()?.last_ending
@@ -56,7 +56,7 @@ impl<'a> Ending<'a> {
 
         // The reader has strayed if the lesson covers these settings, but the actions differ from its steps in more than
         // timing, or begin before its start.
-        let has_other_actions = !session.is_scripted() && !session.is_retimed();
+        let has_other_actions = !session.lesson().is_scripted() && !session.lesson().is_retimed();
         let has_strayed = scenario.has_text_for(&session.plan()) && (has_other_actions || !scenario.keeps_opening(session));
         let retiming = WhatIf::of(self.run).retiming();
         let (kind, session) = self.run.kind_and_session();
@@ -85,7 +85,7 @@ impl<'a> Ending<'a> {
         {
             return false;
         }
-        let are_steps_met = self.run.session().findings().ends().all(|(_, end)| end.met);
+        let are_steps_met = self.run.session().lesson().findings().ends().all(|(_, end)| end.met);
         are_steps_met && RunSettings::of(self.run).changes().iter().all(|change| change.featured)
     }
 }

@@ -42,18 +42,18 @@ impl Story<'_> {
         if first.lesson.fix.as_ref()?.scenario.plan != second.plan {
             return None;
         }
-        first.performed(&first.plan, usize::MAX).ok().filter(|session| session.completed_at().is_some())
+        first.performed(&first.plan, usize::MAX).ok().filter(|session| session.lesson().completed_at().is_some())
     }
 }
 
 /// The time of the first event in which two runs differ; `None` if they agree up to the first run's ending.
 fn first_difference_us(first: &Session, mut second: Session) -> Option<u64> {
-    let notes = |session: &Session, n| Vec::from_iter(session.notes(n).iter().map(|note| (note.kind.key, note.args)));
-    for n in 0..first.event_count() {
-        if n >= second.event_count() {
+    let notes = |session: &Session, n| Vec::from_iter(session.log().notes(n).iter().map(|note| (note.kind.key, note.args)));
+    for n in 0..first.log().event_count() {
+        if n >= second.log().event_count() {
             second.seek(n + STRIDE);
         }
-        let events = [first.event(n), second.event(n)];
+        let events = [first.log().event(n), second.log().event(n)];
         if events[0] != events[1] || notes(first, n) != notes(&second, n) {
             return events.iter().flatten().map(|event| event.at_us).min();
         }

@@ -25,17 +25,24 @@ impl LessonSteps<'_> {
     /// The end of each step, followed by that of the goal; `None` for those that have not ended by the cursor.
     pub fn ends(&self) -> Vec<Option<EndRow>> {
         let row = |End { point, met }| EndRow { at_us: point.at_us, met };
-        self.run.session().step_ends().into_iter().map(|end| end.map(row)).collect()
+        self.run.session().lesson().step_ends().into_iter().map(|end| end.map(row)).collect()
     }
 
     /// Whether each step has ended at or before the cursor. A step is judged only from the end of the previous one.
     pub fn done(&self) -> Vec<bool> {
-        self.run.session().step_ends().iter().take(self.run.session().step_count()).map(Option::is_some).collect()
+        self.run
+            .session()
+            .lesson()
+            .step_ends()
+            .iter()
+            .take(self.run.session().lesson().step_count())
+            .map(Option::is_some)
+            .collect()
     }
 
     /// The action that the current step asks the user to take. `None` if there is none, or it was taken or is about to be replayed.
     pub fn due_action(&self) -> Option<Action> {
-        self.run.session().due_action()
+        self.run.session().lesson().due_action()
     }
 
     /// The actions that the lesson's open step still asks the reader to take, in order; empty if none is due. The list ends
@@ -46,8 +53,8 @@ impl LessonSteps<'_> {
         if self.due_action().is_none() {
             return Vec::new();
         }
-        let actions = lesson.actions(open_step, self.run.session().actions_taken(open_step), self.run.session().whole());
-        actions.into_iter().take_while(|action| !self.run.session().will_replay(action)).collect()
+        let actions = lesson.actions(open_step, self.run.session().lesson().actions_taken(open_step), self.run.session().whole());
+        actions.into_iter().take_while(|action| !self.run.session().lesson().will_replay(action)).collect()
     }
 
     /// Whether all steps and the goal were reached at or before the cursor.
@@ -63,9 +70,9 @@ impl LessonSteps<'_> {
 
     /// The point at which all steps and the goal had ended; `None` without a goal, or if one has not ended by the cursor.
     pub(crate) fn completed_at(&self) -> Option<Point> {
-        let ends = self.run.session().step_ends();
+        let ends = self.run.session().lesson().step_ends();
         // The goal's end follows those of the steps.
-        let has_goal = ends.len() > self.run.session().step_count();
+        let has_goal = ends.len() > self.run.session().lesson().step_count();
         if !has_goal {
             return None;
         }

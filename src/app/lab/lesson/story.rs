@@ -57,14 +57,14 @@ impl Story<'_> {
 
     /// The step whose turn began at the cursor. A reader who has gone back may stand at that of a step which is over.
     pub(crate) fn step_at_cursor(&self) -> Option<usize> {
-        (0..=self.run.session().step_marks().len()).rfind(|step| self.is_at_turn(*step))
+        (0..=self.run.session().lesson().step_marks().len()).rfind(|step| self.is_at_turn(*step))
     }
 
     /// Whether the cursor is where a step's turn began. A seek to that time would include the step's action, so the page returns
     /// to the microsecond before.
     fn is_at_turn(&self, step: usize) -> bool {
         let cursor = self.run.session().point();
-        let Some(turn) = self.run.session().findings().turn(step) else { return false };
+        let Some(turn) = self.run.session().lesson().findings().turn(step) else { return false };
         turn.position == cursor.position && (cursor.at_us..=cursor.at_us + 1).contains(&turn.at_us)
     }
 
@@ -75,7 +75,7 @@ impl Story<'_> {
 
     /// Whether the cursor is exactly where the lesson was completed.
     pub(crate) fn is_at_ending(&self) -> bool {
-        self.run.session().completed_at() == Some(self.run.session().point())
+        self.run.session().lesson().completed_at() == Some(self.run.session().point())
     }
 
     /// The author's caption after this many steps, with measured values filled in, for a cursor at that step's turn. It is
@@ -100,7 +100,10 @@ impl Story<'_> {
     /// The run of `scenario` with one switch moved, and with as many steps performed as the reader has begun here. `None` if there
     /// are no steps, or if the reader has taken other actions, which only a replay at their old times keeps.
     pub fn switched(&self, scenario: &Compiled, switch: usize, option: usize) -> Option<Session> {
-        if scenario.lesson.steps.is_empty() || self.run.session().is_improvised() || self.run.session().is_mistimed() {
+        if scenario.lesson.steps.is_empty()
+            || self.run.session().lesson().is_improvised()
+            || self.run.session().lesson().is_mistimed()
+        {
             return None;
         }
         let plan = scenario.switched(self.run.session().plan(), switch, option)?;
@@ -109,11 +112,11 @@ impl Story<'_> {
 
     /// The number of steps that are over or in which the reader has acted; `usize::MAX` once the lesson is completed.
     fn steps_begun(&self) -> usize {
-        if self.run.session().completed_at().is_some() {
+        if self.run.session().lesson().completed_at().is_some() {
             return usize::MAX;
         }
-        let over = self.run.session().step_marks().len();
-        let has_begun_next = self.run.session().findings().acted_in_turn(over) > 0;
+        let over = self.run.session().lesson().step_marks().len();
+        let has_begun_next = self.run.session().lesson().findings().acted_in_turn(over) > 0;
         over + usize::from(has_begun_next)
     }
 }
@@ -127,10 +130,17 @@ impl StoryRow {
     /// The lesson's progress, with its ending, which may take a replay to find. The preview of a move names
     /// the branch that it replaces.
     pub(crate) fn of(run: &mut OpenRun, replaced_branch: Option<BranchId>) -> Option<StoryRow> {
-        let marks = run.session().step_marks();
-        let next = run.session_mut().next_move(replaced_branch);
+        let marks = run.session().lesson().step_marks();
+        let next = run.session_mut().guide().next_move(replaced_branch);
         let caption = run.story().caption(next);
         let view = run.lesson()?.view_at(marks.len()).to_owned();
-        Some(StoryRow { marks, next, waits: run.session().waits_for_step(), caption, view, ending: Ending::of(run).row() })
+        Some(StoryRow {
+            marks,
+            next,
+            waits: run.session().lesson().waits_for_step(),
+            caption,
+            view,
+            ending: Ending::of(run).row(),
+        })
     }
 }

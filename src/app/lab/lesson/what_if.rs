@@ -59,7 +59,7 @@ impl<'a> WhatIf<'a> {
 
     /// The outcome at the cursor, for the time of the action with the number `n`.
     pub(crate) fn sample(&self, n: u32, lang: Lang) -> SampleRow {
-        let script = self.run.session().script_on(self.run.session().cursor().branch);
+        let script = self.run.session().branch_tree().script_on(self.run.session().cursor().branch);
         let dragged = script.iter().find(|done| done.n == n);
         let is_invited = self.first_moved(script, dragged).is_some_and(|first| self.is_invited(first));
         let lesson = self.run.lesson();
@@ -69,17 +69,17 @@ impl<'a> WhatIf<'a> {
 
     /// The first of the steps' actions that is dragged, or has another time in this script. `None` if the script has other actions.
     fn first_moved(&self, script: &[Intervention], dragged: Option<&Intervention>) -> Option<&'a Intervention> {
-        let scripted = self.run.session().scripted_run().filter(|scripted| scripted.has_actions_of(script))?;
+        let scripted = self.run.session().lesson().scripted_run().filter(|scripted| scripted.has_actions_of(script))?;
         scripted.actions.iter().find(|own| !is_on_time(own, script) || dragged.is_some_and(|done| done.action == own.action))
     }
 
     /// `None` unless the current branch is retimed.
     pub(crate) fn retiming(&self) -> Option<Retiming> {
-        if !self.run.session().is_retimed() {
+        if !self.run.session().lesson().is_retimed() {
             return None;
         }
         let scenario = self.run.run_kind().scenario()?;
-        let scripted = &self.run.session().scripted_run()?.actions;
+        let scripted = &self.run.session().lesson().scripted_run()?.actions;
         let script = self.run.interventions().get(..scripted.len())?;
         let first = self.first_moved(script, None)?;
         let moved = script.iter().find(|done| done.action == first.action && !is_on_time(done, scripted))?;

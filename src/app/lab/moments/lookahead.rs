@@ -77,8 +77,8 @@ impl Sink for Notes {
 impl Lookahead {
     /// Begins at the session's cursor.
     pub(crate) fn new(session: &Session) -> Lookahead {
-        let action = session.faults_backward().map(|(_, event)| *event).find(|event| event.by_hand());
-        let script = session.script_on(session.cursor().branch).to_vec();
+        let action = session.log().faults_backward().map(|(_, event)| *event).find(|event| event.by_hand());
+        let script = session.branch_tree().script_on(session.cursor().branch).to_vec();
         Lookahead { player: session.player().clone(), script, action, seen: Vec::new(), found: Vec::new() }
     }
 

@@ -45,9 +45,11 @@ impl<'a> PlaceFinder<'a> {
     /// All actions up to the cursor. The event of a restart or of a triggered item does not name its action.
     fn taken_actions(&self) -> Vec<TakenAction> {
         let branch = self.run.session().cursor().branch;
-        let mut script = self.run.interventions().iter().filter(|done| !self.run.session().is_missed_on(branch, done.n));
-        let mut own = self.run.session().marks().into_iter().filter(|mark| mark.shape == MarkShape::Intervention).peekable();
-        let faults: Vec<&(u64, Event)> = self.run.session().faults_backward().collect();
+        let mut script =
+            self.run.interventions().iter().filter(|done| !self.run.session().branch_tree().is_missed_on(branch, done.n));
+        let mut own =
+            self.run.session().log().marks().into_iter().filter(|mark| mark.shape == MarkShape::Intervention).peekable();
+        let faults: Vec<&(u64, Event)> = self.run.session().log().faults_backward().collect();
         let mut taken = Vec::new();
         for &(index, event) in faults.into_iter().rev() {
             if own.next_if(|mark| mark.position == index).is_some() {
@@ -62,7 +64,7 @@ impl<'a> PlaceFinder<'a> {
 
     /// The position after an action. The second run of a pair executes it in an event of its own.
     pub(crate) fn position_after(&self, TakenAction { index, event, .. }: &TakenAction) -> u64 {
-        match self.run.session().event(index + 1) {
+        match self.run.session().log().event(index + 1) {
             Some(next) if next.id.which() != event.id.which() && (next.at_us, next.kind) == (event.at_us, event.kind) => {
                 index + 2
             }
@@ -89,9 +91,9 @@ impl<'a> PlaceFinder<'a> {
     }
 
     pub(crate) fn add_violations(&self, places: &mut Vec<Place>, first: u64) {
-        let marks = self.run.session().marks();
+        let marks = self.run.session().log().marks();
         let mut next = first;
-        for &(property, index) in self.run.session().violated() {
+        for &(property, index) in self.run.session().log().violated() {
             let Some(mark) = marks.iter().find(|mark| mark.position == index) else { continue };
             if index < next {
                 continue;
@@ -105,9 +107,9 @@ impl<'a> PlaceFinder<'a> {
 
     pub(crate) fn add_service_changes(&self, places: &mut Vec<Place>, from_us: u64, to_us: u64) {
         for &which in self.run.sides() {
-            for ServiceChange { at_us, .. } in lasting(self.run.session().service_changes(which)) {
+            for ServiceChange { at_us, .. } in lasting(self.run.session().log().service_changes(which)) {
                 if from_us < at_us && at_us <= to_us && places.iter().all(|known| known.point.at_us != at_us) {
-                    let point = Point { position: self.run.session().position_at(at_us), at_us };
+                    let point = Point { position: self.run.session().log().position_at(at_us), at_us };
                     places.push(Place { point, found: Found::Service(which) });
                 }
             }

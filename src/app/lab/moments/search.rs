@@ -120,7 +120,7 @@ impl KeyMomentSearch {
         while let Some(first) = taken.first() {
             let replica = &mut self.replica;
             replica.session_mut().seek(first.index);
-            let mut before = replica.session().player_here();
+            let mut before = replica.session().player().clone();
             before.advance_to(first.event.at_us, &[]);
             let mut length = taken.len();
             if !first.is_planned && !self.joins_presses {

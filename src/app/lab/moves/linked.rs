@@ -33,7 +33,7 @@ impl Moves<'_> {
         let mut branch = self.run.session().cursor().branch;
         let mut script = self.run.interventions();
         while let Some(record) = self.kept(branch) {
-            let Some(before) = self.run.session().script_on(record.source).get(..record.actions) else { break };
+            let Some(before) = self.run.session().branch_tree().script_on(record.source).get(..record.actions) else { break };
             moves.push(linked(record.n, before, script));
             script = before;
             branch = record.source;
@@ -79,14 +79,18 @@ impl Mover<'_> {
         let cursor = self.playback.run.session().cursor();
         // A reload brings back all branches.
         let session = self.playback.run.session();
-        if let Some(source) = session.branch_ids().find(|branch| session.script_on(*branch) == earlier.before) {
+        if let Some(source) =
+            session.branch_tree().branch_ids().find(|branch| session.branch_tree().script_on(*branch) == earlier.before)
+        {
             let _ = self.playback.switch_branch(source.0);
         } else {
             let Some(first) = earlier.unmoved() else { return false };
             let name = BranchName::Acted { action: first.action.clone(), at_us: first.at.at_us };
-            let Some(trial) = self.playback.run.session_mut().trial(cursor.branch, earlier.before, name) else { return false };
+            let Some(trial) = self.playback.run.session_mut().edit().trial(cursor.branch, earlier.before, name) else {
+                return false;
+            };
             self.leave_preview(trial.shared());
-            self.playback.run.session_mut().visit_trial(trial);
+            self.playback.run.session_mut().edit().visit_trial(trial);
             self.playback.run.replace_before(NodesBefore::default());
             self.playback.run.branch_changed();
             // The time bar keeps its length, and so the flags after the cursor.

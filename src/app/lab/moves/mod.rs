@@ -145,7 +145,7 @@ impl Mover<'_> {
         let trial = if is_shown || at_us == record.was_us { None } else { self.trial_of(source, &press, at_us) };
         // A moment counts the events at its time, and that count is only the same before the runs diverge.
         let cursor = if cursor.at_us < at_us.min(record.was_us) { cursor } else { all_of(cursor.at_us) };
-        let seeks = vec![cursor, all_of(self.playback.run.session().end_us_on(source))];
+        let seeks = vec![cursor, all_of(self.playback.run.session().branch_tree().end_us_on(source))];
         Ok(PendingMove { ticket: Arc::clone(&self.playback.moves.ticket), record, trial, seeks, is_kept })
     }
 
@@ -159,12 +159,12 @@ impl Mover<'_> {
         if is_moved {
             self.restore_scripted_moments(&mut script);
         }
-        self.playback.run.session_mut().trial(source, script, name)
+        self.playback.run.session_mut().edit().trial(source, script, name)
     }
 
     /// If all actions are back at the times of the lesson's steps, returns them to their places among the events of those times.
     fn restore_scripted_moments(&self, script: &mut [Intervention]) {
-        let Some(scripted) = self.playback.run.session().scripted_run() else { return };
+        let Some(scripted) = self.playback.run.session().lesson().scripted_run() else { return };
         if !scripted.has_actions_of(script) {
             return;
         }
@@ -185,12 +185,12 @@ impl Mover<'_> {
             return Err(Problem::new(self.playback.run.row_context().lang, "replaced", "", &[]));
         }
         if let Some(trial) = pending.trial.take() {
-            let place = self.playback.run.session_mut().visit_trial(trial);
+            let place = self.playback.run.session_mut().edit().visit_trial(trial);
             let is_complete = match until_us {
                 Some(until_us) => self.play_to_ending(until_us, limit_us, spent),
                 None => self.play_trial(source, &mut pending.seeks, spent),
             };
-            pending.trial = self.playback.run.session_mut().leave(place);
+            pending.trial = self.playback.run.session_mut().edit().leave(place);
             if !is_complete {
                 return Ok(None);
             }
@@ -217,7 +217,7 @@ impl Mover<'_> {
     fn show_preview(&mut self, record: Move, trial: Trial) {
         self.leave_preview(trial.shared());
         self.playback.drop_job();
-        let origin = self.playback.run.session_mut().visit_trial(trial);
+        let origin = self.playback.run.session_mut().edit().visit_trial(trial);
         self.playback.moves.preview =
             Some(Preview { record, origin, before: self.playback.run.replace_before(NodesBefore::default()) });
         self.playback.run.branch_changed();
@@ -225,7 +225,7 @@ impl Mover<'_> {
 
     /// Plays the visited trial to its ending, or else to `until_us`. Returns false if the time budget is spent first.
     fn play_to_ending(&mut self, until_us: u64, limit_us: Option<u64>, spent: Spent<'_>) -> bool {
-        while !self.playback.run.session_mut().approach_ending(until_us, limit_us.unwrap_or(u64::MAX), SLICE) {
+        while !self.playback.run.session_mut().guide().approach_ending(until_us, limit_us.unwrap_or(u64::MAX), SLICE) {
             if spent(self.playback.run.session().cursor().position) {
                 return false;
             }
@@ -256,13 +256,13 @@ impl Mover<'_> {
     /// reached. `None` until the trial has caught up with `source`, and once it has its ending.
     fn delayed_ending_us(&self, source: BranchId) -> Option<u64> {
         let cursor = self.playback.run.session().cursor();
-        let source_end_us = self.playback.run.session().end_us_on(source);
+        let source_end_us = self.playback.run.session().branch_tree().end_us_on(source);
         let has_caught_up = cursor.end_us >= source_end_us;
-        let source_reaches_ending = self.playback.run.session().scripted_run()?.end_us <= source_end_us;
-        if !has_caught_up || !source_reaches_ending || self.playback.run.session().completed_at().is_some() {
+        let source_reaches_ending = self.playback.run.session().lesson().scripted_run()?.end_us <= source_end_us;
+        if !has_caught_up || !source_reaches_ending || self.playback.run.session().lesson().completed_at().is_some() {
             return None;
         }
-        let ending_us = self.playback.run.session().retimed_end_us(cursor.branch)?;
+        let ending_us = self.playback.run.session().lesson().retimed_end_us(cursor.branch)?;
         if ending_us > cursor.end_us { Some(ending_us) } else { None }
     }
 
@@ -272,8 +272,8 @@ impl Mover<'_> {
         let branch = self.playback.run.session().cursor().branch;
         let mut sentences = Vec::new();
         for done in self.playback.run.interventions() {
-            if self.playback.run.session().is_missed_on(branch, done.n)
-                && !self.playback.run.session().is_missed_on(source, done.n)
+            if self.playback.run.session().branch_tree().is_missed_on(branch, done.n)
+                && !self.playback.run.session().branch_tree().is_missed_on(source, done.n)
             {
                 let action = self.playback.run.labels().action_title(&done.action);
                 let at = words::duration(lang, done.at.at_us);
@@ -296,7 +296,7 @@ impl Mover<'_> {
         if let Some(preview) = self.playback.moves.preview.take() {
             self.playback.drop_job();
             self.playback.run.replace_before(preview.before);
-            shared = self.playback.run.session_mut().leave(preview.origin).map_or(0, |left| left.shared().min(shared));
+            shared = self.playback.run.session_mut().edit().leave(preview.origin).map_or(0, |left| left.shared().min(shared));
             self.playback.run.branch_changed();
         }
         if let Some(script) = self.playback.run.run_kind_mut().story_mut() {
@@ -322,7 +322,7 @@ impl Mover<'_> {
     pub(crate) fn inherit_from(&mut self, parent: BranchId, inherited: &[Intervention]) {
         let branch = self.playback.run.session().cursor().branch;
         let Some(record) = self.playback.moves().kept(parent) else { return };
-        let mut moved_run = self.playback.run.session().script_on(record.source).iter().take(record.actions);
+        let mut moved_run = self.playback.run.session().branch_tree().script_on(record.source).iter().take(record.actions);
         if moved_run.all(|own| inherited.iter().any(|done| done.n == own.n)) {
             self.playback.moves.kept.push((branch, record));
         }
@@ -340,7 +340,7 @@ impl Mover<'_> {
 
     /// Lets the session recognize a retimed lesson. That costs a replay, so it waits until the run may be one.
     pub(crate) fn recognize_retiming(&mut self) {
-        if !self.playback.moves.has_tried_script && self.playback.run.session().may_be_retimed() {
+        if !self.playback.moves.has_tried_script && self.playback.run.session().lesson().may_be_retimed() {
             self.load_scripted_run();
         }
     }
@@ -359,7 +359,7 @@ impl Mover<'_> {
         }
         self.playback.moves.has_tried_script = true;
         if let Ok(scripted) = scenario.performed_within(&self.playback.run.session().plan(), usize::MAX, SCRIPTED_EVENTS_MAX) {
-            self.playback.run.session_mut().set_scripted_run(&scripted);
+            self.playback.run.session_mut().guide().set_scripted_run(&scripted);
         }
     }
 }

@@ -36,7 +36,7 @@ impl Moves<'_> {
     /// The movable actions of the current branch, in time order. A recording and a run whose code waits have none.
     pub fn movable(&self) -> Vec<MovableRow> {
         let mut rows = Vec::new();
-        let script = self.run.session().script_on(self.run.session().cursor().branch);
+        let script = self.run.session().branch_tree().script_on(self.run.session().cursor().branch);
         if script.is_empty() || Presses::of(self.run).check_can_move().is_err() {
             return rows;
         }
@@ -75,7 +75,7 @@ impl Moves<'_> {
             from_us: *range.start(),
             to_us: *range.end(),
             was_us,
-            missed: press.iter().any(|done| self.run.session().is_missed_on(branch, done.n)),
+            missed: press.iter().any(|done| self.run.session().branch_tree().is_missed_on(branch, done.n)),
             invitation: WhatIf::of(self.run).invitation(first),
         }
     }

@@ -31,7 +31,7 @@ impl Moves<'_> {
 
     /// The furthest time played, microseconds. A preview does not change it, so that time axes hold still.
     pub(crate) fn shown_end_us(&self) -> u64 {
-        self.run.session().end_us_on(self.source())
+        self.run.session().branch_tree().end_us_on(self.source())
     }
 
     pub(crate) fn is_previewing(&self) -> bool {
@@ -69,6 +69,6 @@ impl Moves<'_> {
     /// The plan's end, or the end of what was played if that is later.
     pub(crate) fn horizon_us(&self) -> u64 {
         let planned_us = self.run.run_kind().scenario().map_or(0, |scenario| scenario.lesson.end_us);
-        planned_us.max(self.run.session().end_us_on(self.source()))
+        planned_us.max(self.run.session().branch_tree().end_us_on(self.source()))
     }
 }

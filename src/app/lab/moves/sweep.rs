@@ -160,14 +160,14 @@ impl Sweeper<'_> {
     /// Whether the script around a press has exactly the actions of the lesson's steps, at whatever times.
     fn has_scripted_actions(&mut self, press: &Press) -> bool {
         self.playback.mover().load_scripted_run();
-        self.playback.run.session().scripted_run().is_some_and(|scripted| scripted.has_actions_of(&press.script))
+        self.playback.run.session().lesson().scripted_run().is_some_and(|scripted| scripted.has_actions_of(&press.script))
     }
 
     /// Whether the lesson has a text for this plan, and all actions outside the press have their scripted times.
     /// Only then do the lesson's words for the times at which the outcome changes apply to a sweep of this press.
     fn is_scripted_apart_from(&self, press: &Press) -> bool {
         let Some(scenario) = self.playback.run.run_kind().scenario() else { return false };
-        let Some(scripted) = self.playback.run.session().scripted_run() else { return false };
+        let Some(scripted) = self.playback.run.session().lesson().scripted_run() else { return false };
         if !scenario.has_text_for(&self.playback.run.session().plan()) {
             return false;
         }
@@ -202,14 +202,14 @@ impl Sweeper<'_> {
     /// Plays a sample's run and adds its outcome to the sweep. If the time budget is spent first, the sweep keeps the run for later.
     fn play_sample(&mut self, sweep: &mut Sweep, pending: PendingSample, spent: Spent<'_>) {
         let PendingSample { at_us, trial } = pending;
-        let place = self.playback.run.session_mut().visit_trial(trial);
+        let place = self.playback.run.session_mut().edit().visit_trial(trial);
         let has_ended = self.playback.mover().play_to_ending(sweep.until_us, sweep.limit_us, spent);
         if has_ended {
             let sample = WhatIf::of(&self.playback.run).sample(sweep.press.actions()[0].n, sweep.lang);
             let index = sweep.samples.partition_point(|known| known.at_us < at_us);
             sweep.samples.insert(index, sample);
         }
-        let trial = self.playback.run.session_mut().leave(place);
+        let trial = self.playback.run.session_mut().edit().leave(place);
         if !has_ended {
             sweep.playing = trial.map(|trial| PendingSample { at_us, trial });
         }

@@ -364,7 +364,7 @@ impl Narrator<'_> {
         let branch = self.playback.run.session().cursor().branch;
         let mut titles = Vec::new();
         for done in self.playback.run.interventions() {
-            if done.at.at_us == at_us && !self.playback.run.session().is_missed_on(branch, done.n) {
+            if done.at.at_us == at_us && !self.playback.run.session().branch_tree().is_missed_on(branch, done.n) {
                 titles.push(sentence(self.playback.run.labels().action_title(&done.action)));
             }
         }

@@ -391,7 +391,7 @@ impl Presenter<'_> {
 
     fn script(&self) -> &[Intervention] {
         let session = self.playback.run.session();
-        session.script_on(session.cursor().branch)
+        session.branch_tree().script_on(session.cursor().branch)
     }
 
     fn state(&mut self) -> &mut Presentation {

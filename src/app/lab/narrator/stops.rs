@@ -121,7 +121,7 @@ impl Narrator<'_> {
     fn stop_when_due(&mut self, is_wanted: bool) {
         self.playback.narrator.stops.when_due =
             is_wanted && !Walkthrough::of(&self.playback.run).place().is_some_and(|place| place.off_route);
-        self.playback.run.session_mut().stop_when_due(self.playback.narrator.stops.when_due);
+        self.playback.run.session_mut().guide().stop_when_due(self.playback.narrator.stops.when_due);
     }
 
     pub(super) fn watch(&mut self, step: Option<usize>) {
@@ -131,7 +131,7 @@ impl Narrator<'_> {
         self.playback.narrator.stops.watched = step;
         self.playback.transport.pause_on.step = step.is_some();
         // Pausing at the goal stays on afterward.
-        self.playback.transport.pause_on.goal |= step == Some(self.playback.run.session().step_count());
+        self.playback.transport.pause_on.goal |= step == Some(self.playback.run.session().lesson().step_count());
     }
 
     /// The first step that is not done, or else the goal; `None` in a completed lesson, and without steps.

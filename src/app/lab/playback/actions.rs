@@ -23,7 +23,7 @@ impl Playback {
     pub fn fork(&mut self, name: Option<String>) -> u32 {
         self.halt();
         let parent = self.run.session().cursor().branch;
-        let branch = self.run.session_mut().fork(name);
+        let branch = self.run.session_mut().edit().fork(name);
         self.run.branch_changed();
         let inherited = self.run.interventions().to_vec();
         self.mover().inherit_from(parent, &inherited);
@@ -61,7 +61,7 @@ impl Playback {
         self.settle();
         self.comparison().catch_up()?;
         let parent = self.run.session().cursor().branch;
-        self.run.session_mut().undo()?;
+        self.run.session_mut().edit().undo()?;
         Ok(self.after_undo(parent))
     }
 
@@ -83,7 +83,7 @@ impl Playback {
     pub fn switch_branch(&mut self, branch: u32) -> Result<(), netsplit_timeline::Error> {
         self.halt();
         let there = self.run.session().cursor().branch;
-        self.run.session_mut().switch_branch(BranchId(branch))?;
+        self.run.session_mut().edit().switch_branch(BranchId(branch))?;
         if self.run.session().compared() == Some(there) {
             self.comparison().swap_branch_caches();
         }

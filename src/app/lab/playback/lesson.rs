@@ -37,15 +37,15 @@ impl Playback {
         if shared == self.run.interventions().len() {
             return Ok(());
         }
-        for branch in self.run.session().branch_ids().rev() {
-            let script = self.run.session().script_on(branch);
+        for branch in self.run.session().branch_tree().branch_ids().rev() {
+            let script = self.run.session().branch_tree().script_on(branch);
             if route.shared(script) == script.len() {
                 return self.switch_branch(branch.0);
             }
         }
         self.comparison().catch_up()?;
         let parent = self.run.session().cursor().branch;
-        self.run.session_mut().undo_from(shared)?;
+        self.run.session_mut().edit().undo_from(shared)?;
         self.after_undo(parent);
         Ok(())
     }
@@ -71,6 +71,6 @@ impl Playback {
     /// Moves the cursor back to where the open step's action was due.
     pub fn return_to_step(&mut self) {
         self.halt();
-        self.run.session_mut().return_to_step();
+        self.run.session_mut().guide().return_to_step();
     }
 }

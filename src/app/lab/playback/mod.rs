@@ -96,7 +96,7 @@ impl Playback {
             by_event: self.transport.by_event,
             at_end: cursor.at_end,
             fraction: f64::from(cursor.fraction_ppm) / 1e6,
-            busy: self.transport.job.is_some() || !self.run.session().follows(),
+            busy: self.transport.job.is_some() || !self.run.session().second_cursor().follows(),
         }
     }
 
@@ -169,7 +169,7 @@ impl Playback {
 
     /// The newest story event, if it has not been reported yet.
     fn unreported_story(&mut self) -> Option<EventRow> {
-        let n = *self.run.session().recent(Level::Story, 1).last()?;
+        let n = *self.run.session().log().recent(Level::Story, 1).last()?;
         let now = Some((self.run.session().cursor().branch, n));
         if self.transport.last_reported == now {
             return None;
@@ -201,7 +201,7 @@ impl Playback {
         let has_moved = self.run.session_mut().step_back(kind);
         // A lesson starts between two events, and offers its steps only from there.
         let start_us = self.run.lesson().map_or(0, |lesson| lesson.start_us);
-        let next_us = self.run.session().event(self.cursor().event).map_or(0, |next| next.at_us);
+        let next_us = self.run.session().log().event(self.cursor().event).map_or(0, |next| next.at_us);
         if self.cursor().at_us < start_us && start_us < from_us && start_us < next_us {
             self.run.session_mut().seek_time(start_us);
         }

@@ -169,7 +169,7 @@ fn finish_press(run: &mut OpenRun, mut before: Player, first: usize) -> Option<E
     let press = &script[..step_length.unwrap_or_else(|| press_length(run, &before, &script))];
     while run.session().player().next_intervention() < first + press.len() && run.session_mut().step() == Stop::Reached {}
     let branch = run.session().cursor().branch;
-    let taken = press.iter().filter(|done| !run.session().is_missed_on(branch, done.n));
+    let taken = press.iter().filter(|done| !run.session().branch_tree().is_missed_on(branch, done.n));
     let actions = Vec::from_iter(taken.map(|done| done.action.clone()));
     let mut row = EventRow { is_major: true, ..run.event_log().latest().filter(|_| !actions.is_empty())? };
     if press.len() > 1 {
@@ -182,7 +182,7 @@ fn finish_press(run: &mut OpenRun, mut before: Player, first: usize) -> Option<E
 
 fn is_in_outage(run: &OpenRun) -> bool {
     let now_us = run.session().cursor().moment.at_us;
-    let changes = run.session().service_changes(run.focus());
+    let changes = run.session().log().service_changes(run.focus());
     let begun = changes.partition_point(|change| change.at_us <= now_us);
     changes[..begun].last().is_some_and(|change| change.state.is_outage())
 }
@@ -190,7 +190,7 @@ fn is_in_outage(run: &OpenRun) -> bool {
 impl Pacer {
     fn new(session: &Session) -> Pacer {
         let place = Place::of(session);
-        let done = &session.script_on(place.branch)[..session.player().next_intervention()];
+        let done = &session.branch_tree().script_on(place.branch)[..session.player().next_intervention()];
         let just_done = done.last().filter(|last| last.at.at_us == place.at_us);
         Pacer {
             place,

@@ -144,7 +144,9 @@ impl Transport {
                     run.session_mut().drop_job();
                 }
                 None => continue,
-                Some(Stop::Goal(n)) if self.pause_on.step && n < run.session().step_count() || run.session().is_held() => {
+                Some(Stop::Goal(n))
+                    if self.pause_on.step && n < run.session().lesson().step_count() || run.session().lesson().is_held() =>
+                {
                     row.paused_by = Some(PausedBy::Step);
                 }
                 // The last step may be the goal itself.

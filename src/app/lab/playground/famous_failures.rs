@@ -57,7 +57,7 @@ impl<'a> FamousFailures<'a> {
 
     /// Whether the reader has added nothing to a famous failure.
     pub fn is_untouched(&self) -> bool {
-        self.current().is_some() && self.run.session().branch_ids().len() == 1
+        self.current().is_some() && self.run.session().branch_tree().branch_ids().len() == 1
     }
 
     /// The famous failure that the current branch shows.

@@ -151,8 +151,8 @@ impl<'a> OpenPlayground<'a> {
         let mut plan = Plan { interventions: Vec::new(), ..self.run.session().plan() };
         // An action that was undone has left its server behind, so all branches count.
         let mut actions = Vec::new();
-        for branch in self.run.session().branch_ids() {
-            actions.extend(self.run.session().script_on(branch).iter().map(|done| &done.action));
+        for branch in self.run.session().branch_tree().branch_ids() {
+            actions.extend(self.run.session().branch_tree().script_on(branch).iter().map(|done| &done.action));
         }
         (SystemControls::of(self.run).declared().remove_added_servers)(&mut plan, &actions);
         plan.settings.retain(|setting| setting.name != KEPT_BEHAVIOUR);

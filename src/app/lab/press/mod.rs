@@ -147,7 +147,7 @@ impl Presser<'_> {
         let shows_effect = self.is_free() && !matches!(&actions[..], [only] if is_on_one_item(only));
         let count = actions.len();
         // A link's later actions have no flags yet, so they must not follow the reader's. A lesson's steps may.
-        let are_steps = self.playback.run.lesson().is_some() && self.playback.run.session().has_only_steps_ahead();
+        let are_steps = self.playback.run.lesson().is_some() && self.playback.run.session().lesson().has_only_steps_ahead();
         self.playback.run.session_mut().keep_later_actions(are_steps);
         let acted = self.act_everywhere(actions);
         self.playback.run.session_mut().keep_later_actions(true);

@@ -117,7 +117,7 @@ impl Presser<'_> {
         {
             return Err(self.refusal("embed-forbids"));
         }
-        if self.playback.run.session().extra_actions().0.is_empty() {
+        if self.playback.run.session().lesson().extra_actions().0.is_empty() {
             return Err(self.playback.problem(&Error::NothingToUndo));
         }
         self.playback.comparison().catch_up().map_err(|error| self.playback.problem(&error))

@@ -16,7 +16,7 @@ impl Presser<'_> {
         if let Some((moved, was_us)) = self.last_moved() {
             return limits.allow(&moved.actions, moved.at_us, script) && limits.include(was_us);
         }
-        let press = self.playback.run.session().last_press();
+        let press = self.playback.run.session().branch_tree().last_press();
         let actions = Vec::from_iter(press.iter().map(|done| done.action.clone()));
         press.first().is_some_and(|first| limits.allow(&actions, first.at.at_us, script))
     }

@@ -333,7 +333,7 @@ impl<'a> UserProgram<'a> {
     /// Gives an event of a recording its proven cause, or says that the cause is a guess.
     pub(crate) fn correct_cause(&self, event: &Event, row: &mut EventRow) {
         match self.facts_after(event).and_then(|facts| facts.cause(event)) {
-            Some(Cause::Request(arrival)) => row.cause_n = self.run.session().find(arrival),
+            Some(Cause::Request(arrival)) => row.cause_n = self.run.session().log().find(arrival),
             Some(Cause::Guessed) => {
                 let key = "program.guessed-cause";
                 let text = words::word(self.run.lang(), key).to_owned();
@@ -372,6 +372,6 @@ impl<'a> UserProgram<'a> {
             }
             _ => return id.strip_prefix("message:").unwrap_or(id).parse().ok(),
         };
-        Some(self.run.session().event(event)?.item)
+        Some(self.run.session().log().event(event)?.item)
     }
 }

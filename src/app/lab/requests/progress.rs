@@ -32,14 +32,14 @@ impl<'a> RequestProgress<'a> {
         if !self.run.is_pair() && self.run.session().run().label().is_none() {
             return None;
         }
-        let recent = self.run.session().recent(Level::Story, OUTCOME_SEARCH_MAX);
+        let recent = self.run.session().log().recent(Level::Story, OUTCOME_SEARCH_MAX);
         recent.into_iter().rev().take_while(|n| *n >= from).find_map(|n| self.request_result_row(n))
     }
 
     /// The row of the event with index `n`, marked as a key event for the caption; `None` unless it ended a request of the
     /// user. In a pair, the text gives both runs' results, so the row is also `None` until the request has ended in both.
     fn request_result_row(&self, n: u64) -> Option<EventRow> {
-        let event = self.run.session().event(n)?;
+        let event = self.run.session().log().event(n)?;
         let latest = self.run.session().part(event.id.which()).latest_operations(event.node()?);
         let mut ended_now = latest.iter().filter(|operation| operation.returned_us == Some(event.at_us));
         let request = ended_now.find(|operation| self.sent_by_user(operation).is_some())?;
@@ -113,24 +113,24 @@ impl<'a> RequestProgress<'a> {
 
     /// Whether the event with index `n` happened at an operation's client when the operation returned.
     fn is_end_of(&self, n: u64, operation: &OperationView) -> bool {
-        let Some(event) = self.run.session().event(n) else { return false };
+        let Some(event) = self.run.session().log().event(n) else { return false };
         Some(event.at_us) == operation.returned_us && event.node() == Some(operation.client)
     }
 
     /// The newest event from index `from` onward in which a client reports progress on a user's pending request.
     fn change_since(&self, from: u64) -> Option<EventRow> {
-        let recent = self.run.session().recent(Level::Protocol, CHANGE_SEARCH_MAX);
+        let recent = self.run.session().log().recent(Level::Protocol, CHANGE_SEARCH_MAX);
         recent.into_iter().rev().take_while(|n| *n >= from).find_map(|n| self.progress_report(n))
     }
 
     /// The event with index `n` in words for the user, if a client reports progress on the user's pending request in it.
     fn progress_report(&self, n: u64) -> Option<EventRow> {
-        let event = self.run.session().event(n)?;
+        let event = self.run.session().log().event(n)?;
         if event.by_hand() {
             return None;
         }
         let RowContext { lang, names } = self.run.row_context();
-        let text = sentences::for_user(*lang, &self.run.session().notes(n), event.node(), names)?;
+        let text = sentences::for_user(*lang, &self.run.session().log().notes(n), event.node(), names)?;
         let operation = self.run.session().run().latest_operations(event.node()?).pop()?;
         let is_pending = operation.returned_us.is_none() && operation.invoked_us <= event.at_us;
         if !is_pending || self.sent_by_user(&operation).is_none() {

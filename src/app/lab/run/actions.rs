@@ -47,13 +47,13 @@ impl OpenRun {
             self.session.finish();
         }
         let action = aimed(action, self.focus());
-        self.session.lead_up_to(&action)?;
+        self.session.edit().lead_up_to(&action)?;
         // The sentence of a betrayal does not depend on the earlier state.
         let target = if matches!(action, Action::Traitor { .. }) { None } else { action.node() };
         let mut before = target.and_then(|node| self.session.part(RunSide::First).node_before(node));
         let client = if let Action::Request { client, .. } = &action { Some(*client) } else { None };
         let sent_before = client.map(|client| sent_by(&self.session, client));
-        let acted = self.session.act(action)?;
+        let acted = self.session.edit().act(action)?;
         if let (Some(before), Some(client), Some(known)) = (&mut before, client, sent_before) {
             before.request = request_route(&self.session, client, &known, acted.position);
         }
@@ -68,7 +68,7 @@ impl OpenRun {
 
     /// Copies only the new action if that is the last one of the same branch, because a long test takes thousands.
     fn record_action(&mut self, acted: &Acted) {
-        match self.session.script_on(acted.branch).split_last() {
+        match self.session.branch_tree().script_on(acted.branch).split_last() {
             Some((last, earlier)) if !acted.branched && last.n == acted.n && earlier.len() == self.interventions.len() => {
                 self.interventions.push(last.clone());
                 self.fault_log.take();
@@ -79,23 +79,23 @@ impl OpenRun {
 
     /// Gives a branch a name.
     pub fn rename_branch(&mut self, branch: u32, name: String) -> Result<(), netsplit_timeline::Error> {
-        self.session.rename_branch(BranchId(branch), name)
+        self.session.edit().rename_branch(BranchId(branch), name)
     }
 
     pub(crate) fn branch_changed(&mut self) {
-        self.interventions = self.session.script_on(self.session.cursor().branch).to_vec();
+        self.interventions = self.session.branch_tree().script_on(self.session.cursor().branch).to_vec();
         self.fault_log.take();
     }
 
     /// Records that the actions with these numbers came from one press.
     pub(crate) fn join_press(&mut self, numbers: &[u32]) {
-        self.session.join_press(numbers);
+        self.session.edit().join_press(numbers);
         self.branch_changed();
     }
 
     /// Sets whether playing and stepping stop when they arrive where a step's action is due. They do not by default.
     pub fn pause_when_due(&mut self, on: bool) {
-        self.session.stop_when_due(on);
+        self.session.guide().stop_when_due(on);
     }
 
     /// Groups the actions of a plan that does not name its presses as the lesson's steps do.
@@ -131,6 +131,6 @@ fn request_route(session: &Session, client: NodeId, known: &[(EventId, NodeId)],
     }
     // A client that handles the request differently reports that itself.
     let open = run.operations(PENDING_MAX).iter().filter(|op| op.client == client && op.returned_us.is_none()).count();
-    let is_queued = open > 1 && session.notes(position).is_empty();
+    let is_queued = open > 1 && session.log().notes(position).is_empty();
     if is_queued { Some(RequestWay::Queued(open - 1)) } else { None }
 }

@@ -26,7 +26,7 @@ impl OpenRun {
 
     /// A shorter link. Its replay notices a difference from this run, but cannot say where that begins.
     pub(crate) fn link_without_marks(&self, scenario: Option<&str>) -> Link {
-        let is_original = *self.session.name_on(self.session.cursor().branch) == BranchName::Original;
+        let is_original = *self.session.branch_tree().name_on(self.session.cursor().branch) == BranchName::Original;
         Link {
             scenario: scenario.map(str::to_owned),
             plan: self.session.plan(),
@@ -43,7 +43,7 @@ impl OpenRun {
     pub(crate) fn remember_link(&mut self, link: &Link) {
         if let Some(name) = &link.branch {
             // A session that was just opened has its first branch.
-            let _ = self.session.rename_branch(BranchId(0), name.clone());
+            let _ = self.session.edit().rename_branch(BranchId(0), name.clone());
         }
         self.opened_link = Some(OpenedLink::of(link));
     }

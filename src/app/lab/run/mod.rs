@@ -87,14 +87,14 @@ impl OpenRun {
         let kind = RunKind::of(&plan, session.run(), Some(scenario.clone()), &origin);
         let mut run = OpenRun::of_kind(kind, origin, session, lang, goals);
         if run.kind.scenario().is_some() {
-            run.session.set_steps(scenario.steps_of(&plan));
+            run.session.guide().set_steps(scenario.steps_of(&plan));
             run.guess_presses_of_steps(&scenario.lesson);
         }
         run
     }
 
     fn of_kind(kind: RunKind, origin_kind: OriginKind, mut session: Session, lang: words::Lang, goals: Goals) -> OpenRun {
-        session.set_steps(Steps::watching(goals.steps, goals.goal));
+        session.guide().set_steps(Steps::watching(goals.steps, goals.goal));
         session.play_on(goals.plays_on);
         session.record_service(kind.has_status_card());
         guess_repartitions(&mut session);

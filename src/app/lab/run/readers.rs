@@ -66,7 +66,7 @@ impl OpenRun {
 
     /// The rows of the existing events in a range of indexes; at most 10,000. It replays those that the trace has dropped.
     pub fn events(&mut self, range: Range<u64>) -> Vec<EventRow> {
-        let end = range.end.min(self.session.event_count()).min(range.start.saturating_add(ROWS_MAX));
+        let end = range.end.min(self.session.log().event_count()).min(range.start.saturating_add(ROWS_MAX));
         if range.start >= end {
             return Vec::new();
         }
@@ -77,7 +77,7 @@ impl OpenRun {
     /// The point at which two branches first differ; `None` if they are equal as far as they have been played.
     pub fn divergence(&mut self, a: u32, b: u32) -> Result<Option<DivergenceRow>, Error> {
         let (a, b) = (BranchId(a), BranchId(b));
-        let Some(found) = self.session.divergence(a, b)? else { return Ok(None) };
+        let Some(found) = self.session.comparer().divergence(a, b)? else { return Ok(None) };
         Ok(Some(self.branch_list().divergence_row(a, b, found.position, found.at_us)))
     }
 

@@ -52,7 +52,7 @@ pub(super) fn storyboard(open: &OpenRun) -> Result<Option<Box<dyn Storyboard>>, 
     }
     let is_bare_plan = lesson.steps.is_empty() && lesson.happened.is_empty() && lesson.prediction.is_none();
     let has_extra_actions = open.interventions().len() > lesson.steps.iter().map(|step| step.action_count()).sum::<usize>();
-    if is_bare_plan || has_extra_actions || open.session().is_improvised() || open.session().is_mistimed() {
+    if is_bare_plan || has_extra_actions || open.session().lesson().is_improvised() || open.session().lesson().is_mistimed() {
         return Ok(None);
     }
     let Some(first) = PlayedLesson::of(open, scenario, &open.session().plan()) else { return Ok(None) };
@@ -141,8 +141,8 @@ impl<'a> PlayedLesson<'a> {
         let lang = open.lang();
         let lesson = &scenario.lesson;
         let mut performed = scenario.performed_within(plan, usize::MAX, EVENTS_MAX).ok()?;
-        let end = performed.completed_at()?;
-        let findings = performed.findings();
+        let end = performed.lesson().completed_at()?;
+        let findings = performed.lesson().findings();
         let mut run = Performance::new(open, scenario, performed.plan()).ok()?;
         let mut stops = Vec::new();
         for over in 0..=lesson.steps.len() {

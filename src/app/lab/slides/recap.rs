@@ -34,7 +34,7 @@ struct Sentence {
 /// What has happened from the event with index `from` up to the cursor, where a step has met its condition `until`. It is empty
 /// if only time has passed.
 pub(super) fn recap(open: &OpenRun, from: u64, until: &Predicate) -> String {
-    let mut events = open.session().recent(Level::Story, EVENTS_MAX);
+    let mut events = open.session().log().recent(Level::Story, EVENTS_MAX);
     // The event that ends a step need not be a story event.
     events.extend(open.session().cursor().position.checked_sub(1));
     events.retain(|event| *event >= from);
@@ -55,7 +55,7 @@ pub(super) fn recap(open: &OpenRun, from: u64, until: &Predicate) -> String {
 
 /// An event's sentence in the third person; `None` if it is a detail.
 fn sentence_of(open: &OpenRun, row: EventRow, until: &Predicate) -> Option<Sentence> {
-    let event = open.session().event(row.n)?;
+    let event = open.session().log().event(row.n)?;
     if let Some(note) = row.notes.iter().find(|note| note.key != row.key && awaits(until, note.key)) {
         return Some(Sentence { event: row.n, key: note.key, rank: Rank::Awaited, text: note.text.clone() });
     }
@@ -82,7 +82,7 @@ fn sentence_of(open: &OpenRun, row: EventRow, until: &Predicate) -> Option<Sente
 /// The result of a request that the step's last event has ended.
 fn last_result(open: &OpenRun, from: u64) -> Option<Sentence> {
     let last = (from..open.session().cursor().position).next_back()?;
-    let event = open.session().event(last)?;
+    let event = open.session().log().event(last)?;
     let run = open.session().part(event.id.which());
     let operations = run.latest_operations(event.node()?);
     let ended = operations.iter().find(|operation| operation.returned_us == Some(event.at_us))?;

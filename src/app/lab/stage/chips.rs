@@ -144,6 +144,7 @@ impl<'a> Chips<'a> {
     /// Whether the lesson has a prediction that its run has not answered yet.
     fn is_outcome_open(&self) -> bool {
         let asks = self.stage.run.run_kind().scenario().is_some_and(|scenario| scenario.lesson.prediction.is_some());
-        asks && self.stage.run.session().completed_at().is_none() && self.stage.run.session().run().violation_count() == 0
+        asks && self.stage.run.session().lesson().completed_at().is_none()
+            && self.stage.run.session().run().violation_count() == 0
     }
 }

@@ -72,7 +72,7 @@ impl<'a> ClusterView<'a> {
         for verdict in verdicts {
             let Some(evidence) = &verdict.evidence else { continue };
             // In a search's result, several violations may share one instant, so the index of the event breaks ties.
-            let violation = self.stage.run.session().violated().iter().find(|(property, _)| *property == verdict.property);
+            let violation = self.stage.run.session().log().violated().iter().find(|(property, _)| *property == verdict.property);
             let order = (evidence.at_us, violation.map(|(_, position)| *position));
             if order >= latest_order {
                 latest = Some(evidence);
@@ -190,13 +190,13 @@ impl<'a> ClusterView<'a> {
         }
         let now_us = self.stage.run.session().cursor().moment.at_us;
         let pulse_us = PULSE_MS * self.stage.speed;
-        for n in self.stage.run.session().recent(Level::Story, PULSE_EVENTS_MAX).into_iter().rev() {
-            let Some(event) = self.stage.run.session().event(n) else { continue };
+        for n in self.stage.run.session().log().recent(Level::Story, PULSE_EVENTS_MAX).into_iter().rev() {
+            let Some(event) = self.stage.run.session().log().event(n) else { continue };
             let Some(node) = event.node() else { continue };
             let Some(age_us) = now_us.checked_sub(event.at_us) else { continue };
             let fraction = age_us as f64 / pulse_us;
             let is_shown = fraction < 1.0 && event.id.which() == self.stage.run.focus();
-            if is_shown && self.stage.run.session().notes(n).iter().any(|note| note.kind.role.is_some()) {
+            if is_shown && self.stage.run.session().log().notes(n).iter().any(|note| note.kind.role.is_some()) {
                 pulses.push((node, fraction));
             }
         }

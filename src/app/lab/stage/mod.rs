@@ -79,7 +79,7 @@ pub struct Stage<'a> {
 impl<'a> Stage<'a> {
     /// The stage of a run that nobody plays.
     pub(crate) fn paused(run: &'a OpenRun) -> Stage<'a> {
-        let shown_end_us = run.session().end_us_on(run.session().cursor().branch);
+        let shown_end_us = run.session().branch_tree().end_us_on(run.session().cursor().branch);
         Stage { run, playing: false, speed: run.usual_speed(), shown_end_us, is_moved: false, is_still: false, callout: None }
     }
 

@@ -48,11 +48,11 @@ impl Trace for Stage<'_> {
     }
 
     fn position_at(&self, at_us: u64) -> u64 {
-        self.run.session().position_at(at_us).min(self.run.session().cursor().position)
+        self.run.session().log().position_at(at_us).min(self.run.session().cursor().position)
     }
 
     fn visit(&self, positions: Range<u64>, visit: &mut dyn FnMut(&Event, &[Note])) {
-        self.run.session().visit(positions, |event, notes| {
+        self.run.session().log().visit(positions, |event, notes| {
             if let Some(event) = self.of_focus(event) {
                 visit(&event, notes);
             }
@@ -61,11 +61,11 @@ impl Trace for Stage<'_> {
 
     fn time_of(&self, id: EventId) -> Option<u64> {
         let n = self.run.event_log().index_of(id.some()?)?;
-        Some(self.run.session().event(n)?.at_us)
+        Some(self.run.session().log().event(n)?.at_us)
     }
 
     fn faults(&self, from: u64) -> Vec<(u64, Event)> {
-        let latest = self.run.session().faults_backward().take_while(|(position, _)| *position >= from);
+        let latest = self.run.session().log().faults_backward().take_while(|(position, _)| *position >= from);
         // An action reaches both runs of a pair, and has its event in the first.
         let mut faults = Vec::from_iter(latest.filter(|(_, event)| event.id.which() == RunSide::First).copied());
         netsplit_base::visits::add_past(faults.len());
@@ -79,7 +79,7 @@ impl Trace for Stage<'_> {
 
     /// The focused run's notes that mark the time bar, such as elections and commits, each with its node, newest first.
     fn milestones(&self) -> Box<dyn Iterator<Item = (NodeId, &Note)> + '_> {
-        Box::new(self.run.session().marks_backward().filter_map(|mark| {
+        Box::new(self.run.session().log().marks_backward().filter_map(|mark| {
             let node = self.of_focus(&mark.event)?.node()?;
             let note = mark.note.as_ref()?;
             Some((node, note))
@@ -277,7 +277,7 @@ mod tests {
         let mut lab = open("paxos", &format!("{DUEL}\n{faults}"), Config { trace_bytes: 1, ..Config::default() });
         seek(&mut lab, 121 * SECOND);
         assert_eq!(
-            lab.run().session().event(lab.run().session().position_at(2 * SECOND)),
+            lab.run().session().log().event(lab.run().session().log().position_at(2 * SECOND)),
             None,
             "the trace has dropped the restart"
         );

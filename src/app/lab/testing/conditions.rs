@@ -160,7 +160,7 @@ impl Meaning for Reader<'_> {
                 return Err(refusal("`all` fits any number of events".to_owned(), "write a number"));
             }
             Predicate::Event { key, node, times } => {
-                let before = |position| self.session.count(&format!("{}{key}", which.prefix()), *node, position);
+                let before = |position| self.session.log().count(&format!("{}{key}", which.prefix()), *node, position);
                 (times, before(self.conditions.start_position), before(self.session.cursor().position))
             }
             Predicate::Operations { outcome, count } if is_new && (outcome == "pending" || *count == Count::All) => {

@@ -273,7 +273,7 @@ impl Driver<'_> {
                 if verdict.status != Status::Violated || self.case.allows(property) {
                     continue;
                 }
-                let position = match session.violating_event(which, property) {
+                let position = match session.log().violating_event(which, property) {
                     Some(event) => event + 1,
                     None => session.cursor().position,
                 };
@@ -371,13 +371,13 @@ impl Driver<'_> {
 
     fn recorded_service(&self, which: RunSide) -> Option<ServiceState> {
         let now_us = self.now_us();
-        let latest = self.playback.run.session().service_changes(which).iter().rfind(|change| change.at_us <= now_us)?;
+        let latest = self.playback.run.session().log().service_changes(which).iter().rfind(|change| change.at_us <= now_us)?;
         Some(latest.state)
     }
 
     /// The record reaches up to the next event, because a request can become overdue before it.
     fn next_service_change_us(&self, which: RunSide) -> Option<u64> {
-        let changes = self.playback.run.session().service_changes(which);
+        let changes = self.playback.run.session().log().service_changes(which);
         changes.get(changes.partition_point(|change| change.at_us <= self.now_us())).map(|change| change.at_us)
     }
 

@@ -72,7 +72,7 @@ impl Case {
     fn detail_lines(&self, playback: &Playback) -> Vec<String> {
         let session = playback.run.session();
         let violation = self.violation_at_cursor(session);
-        let which = violation.and_then(|index| session.event(index)).map_or(session.focus(), |event| event.id.which());
+        let which = violation.and_then(|index| session.log().event(index)).map_or(session.focus(), |event| event.id.which());
         let messages = quietly(|| messages::last_messages(session, which, violation));
 
         let verdicts = session.part(which).verdicts();
@@ -92,7 +92,7 @@ impl Case {
     /// The index of the event before the cursor, if it has violated a property that the test does not allow.
     fn violation_at_cursor(&self, session: &Session) -> Option<u64> {
         let last = session.cursor().position.checked_sub(1)?;
-        let is_violating = session.violated().iter().any(|(property, index)| *index == last && !self.allows(property));
+        let is_violating = session.log().violated().iter().any(|(property, index)| *index == last && !self.allows(property));
         is_violating.then_some(last)
     }
 
@@ -172,7 +172,7 @@ fn event_counts(session: &Session, condition: &Predicate) -> Vec<String> {
     let mut lines = Vec::new();
     for (which, atom) in condition.atoms() {
         let Predicate::Event { key, node, .. } = atom else { continue };
-        let count = session.count(&format!("{}{key}", which.prefix()), node, session.cursor().position);
+        let count = session.log().count(&format!("{}{key}", which.prefix()), node, session.cursor().position);
         let run = if which == RunSide::Second { "second " } else { "" };
         let place = node.map(|node| format!(" at {}", session.part(which).naming().name(node)));
         lines.push(format!("{run}{count} x event {key}{}", place.unwrap_or_default()));

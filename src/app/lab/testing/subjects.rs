@@ -157,7 +157,7 @@ fn has_judged(session: &Session, which: RunSide, property: &str) -> bool {
 
 fn has_had(session: &Session, which: RunSide, judged: Judged) -> bool {
     let keys = judged.keys();
-    let count = |key: &str, node| session.count(&format!("{}{key}", which.prefix()), node, session.cursor().position);
+    let count = |key: &str, node| session.log().count(&format!("{}{key}", which.prefix()), node, session.cursor().position);
     let has_had_at = |node| keys.iter().any(|key| count(key, node) > 0);
     if !matches!(judged, Judged::Replies) {
         return has_had_at(None);

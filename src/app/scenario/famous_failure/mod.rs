@@ -139,9 +139,9 @@ fn compiled(playground: &Scenario, famous_failure: &FamousFailure, with_remedy: 
 fn take_step(session: &mut Session, lesson: &Lesson, step: usize) -> Result<(), String> {
     let mut numbers = Vec::new();
     while let Some(action) = lesson.nth_action(step, numbers.len(), session.run()) {
-        numbers.push(session.act(action.map_err(|wrong| wrong.message)?).map_err(|refusal| refusal.to_string())?.n);
+        numbers.push(session.edit().act(action.map_err(|wrong| wrong.message)?).map_err(|refusal| refusal.to_string())?.n);
     }
-    session.join_press(&numbers);
+    session.edit().join_press(&numbers);
     let limit_us = session.cursor().moment.at_us + STEP_MS_MAX * lesson.pace_us_per_ms;
     if session.run_until(lesson.steps[step].until.clone(), limit_us) != Stop::Reached {
         return Err("its condition is never met".to_owned());

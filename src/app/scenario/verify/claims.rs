@@ -19,7 +19,7 @@ pub(super) fn checks(scenario: &Compiled, flaws: &mut Flaws) -> Result<Vec<Check
         if !claim.is_empty() {
             checks.push(Check {
                 what: format!("the claim of {noun} {} is true", index + 1),
-                at_us: session.findings().turn(index).map(|point| point.at_us),
+                at_us: session.lesson().findings().turn(index).map(|point| point.at_us),
                 failure: why_untrue(&mut session, index, claim, caption, flaws),
             });
         }
@@ -28,7 +28,7 @@ pub(super) fn checks(scenario: &Compiled, flaws: &mut Flaws) -> Result<Vec<Check
 }
 
 fn why_untrue(session: &mut Session, index: usize, claim: &str, caption: &str, flaws: &mut Flaws) -> Option<String> {
-    let point = session.findings().turn(index);
+    let point = session.lesson().findings().turn(index);
     let Some(reading) = point.and_then(|point| Reading::at(session, point, Lang::En)) else {
         return Some("the run does not get there".to_owned());
     };

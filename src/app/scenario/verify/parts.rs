@@ -11,7 +11,7 @@ use netsplit_words::Lang;
 pub(super) fn check(scenario: &Compiled, plan: &Plan, run: &str, flaws: &mut Flaws) -> Result<Option<Check>, OpenError> {
     let Some(challenge) = scenario.lesson.challenge.as_ref().filter(|it| !it.parts.is_empty()) else { return Ok(None) };
     let mut session = scenario.played_to_limit(plan.clone())?;
-    let Some(end) = session.step_ends().pop().flatten() else { return Ok(None) };
+    let Some(end) = session.lesson().step_ends().pop().flatten() else { return Ok(None) };
     Ok(Reading::at(&mut session, end.point, Lang::En).map(|reading| {
         for (index, part) in challenge.parts.iter().enumerate() {
             flaws.examine_text(&format!("challenge.parts[{index}].if"), &part.written.condition, &reading);

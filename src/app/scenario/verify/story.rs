@@ -45,7 +45,7 @@ fn check(what: String, scenario: &Compiled, plan: &Plan, flaws: &mut Flaws) -> R
     let mut session = scenario.performed(plan, usize::MAX)?;
     let explanation = scenario.explanation(&mut session);
     if let Some(explanation) = explanation
-        && let Some(end) = session.completed_at()
+        && let Some(end) = session.lesson().completed_at()
         && let Some(reading) = Reading::at(&mut session, end, Lang::En)
     {
         let story = &scenario.lesson.story.written;
@@ -65,14 +65,14 @@ fn check(what: String, scenario: &Compiled, plan: &Plan, flaws: &mut Flaws) -> R
 }
 
 fn why_untrue(scenario: &Compiled, session: &mut Session) -> Option<String> {
-    let met = session.step_marks().iter().take_while(|mark| **mark != StepMark::Missed).count();
+    let met = session.lesson().step_marks().iter().take_while(|mark| **mark != StepMark::Missed).count();
     if met < scenario.lesson.steps.len() {
         return Some(format!("the result of step {} does not come", met + 1));
     }
     let Story { written, position, .. } = &scenario.lesson.story;
     let result = position.map(|n| &written.results[n]);
     let (condition, summary) = result.map_or((&written.happened_if, &written.summary), |own| (&own.condition, &own.summary));
-    let end = session.completed_at()?;
+    let end = session.lesson().completed_at()?;
     let reading = Reading::at(session, end, Lang::En)?;
     let lacking = measures_in(summary).find(|measure| reading.value(measure).is_none());
     Some(match lacking {

@@ -53,9 +53,9 @@ fn moved_to_ending(scenario: &Compiled, scripted: &Session, press: &Press, at_us
     let plan = &scenario.plan;
     let moved = Plan { interventions: press.moved(at_us, plan.runs().len()), ..plan.clone() };
     let mut session = Session::open(moved, Default::default(), toolkit::open)?;
-    session.set_steps(scenario.steps_of(plan));
-    session.set_scripted_run(scripted);
-    while !session.approach_ending(scenario.lesson.end_us, u64::MAX, u64::MAX) {}
+    session.guide().set_steps(scenario.steps_of(plan));
+    session.guide().set_scripted_run(scripted);
+    while !session.guide().approach_ending(scenario.lesson.end_us, u64::MAX, u64::MAX) {}
     Ok(session)
 }
 

@@ -46,19 +46,19 @@ impl RunGraph {
     /// when everything is read. Parts of the trace that were dropped are brought back by replay.
     pub fn follow(&mut self, session: &mut Session, branch: BranchId, budget: u32) -> bool {
         let from = self.begin(session, branch);
-        session.recall_on(branch, from..from.saturating_add(budget.into()).min(session.event_count_on(branch)));
+        session.recall_on(branch, from..from.saturating_add(budget.into()).min(session.branch_tree().event_count_on(branch)));
         self.read(session, branch, budget)
     }
 
     /// The same, but reads only what is in memory and stops at the first dropped part of the trace.
     pub fn read(&mut self, session: &Session, branch: BranchId, budget: u32) -> bool {
         let from = self.begin(session, branch);
-        let end = session.event_count_on(branch).min(super::EVENTS_MAX as u64);
+        let end = session.branch_tree().event_count_on(branch).min(super::EVENTS_MAX as u64);
         let to = end.min(from + u64::from(budget));
         for number in from..to {
-            let Some(event) = session.event_on(branch, number) else { return false };
-            let level = session.level_on(branch, number).unwrap_or(Level::Everything);
-            self.push(&event, level, &session.notes_on(branch, number));
+            let Some(event) = session.branch_tree().event_on(branch, number) else { return false };
+            let level = session.branch_tree().level_on(branch, number).unwrap_or(Level::Everything);
+            self.push(&event, level, &session.branch_tree().notes_on(branch, number));
         }
         to == end
     }
@@ -75,10 +75,10 @@ impl RunGraph {
             self.which = session.focus();
         }
         if branch != self.branch {
-            self.graph.truncate(session.shared(self.branch, branch).min(u64::from(u32::MAX)) as u32);
+            self.graph.truncate(session.branch_tree().shared(self.branch, branch).min(u64::from(u32::MAX)) as u32);
             self.branch = branch;
         }
-        self.graph.truncate(session.event_count_on(branch).min(super::EVENTS_MAX as u64) as u32);
+        self.graph.truncate(session.branch_tree().event_count_on(branch).min(super::EVENTS_MAX as u64) as u32);
         u64::from(self.graph.len())
     }
 

@@ -9,6 +9,17 @@ use netsplit_sim::trace::NoTrace;
 use netsplit_sim::traitor::TraitorAct;
 
 impl Session {
+    /// Lets time pass if a step that stops playback becomes due before the next event, and returns whether one does.
+    pub fn wait_until_due(&mut self, until_us: u64) -> bool {
+        while self.tree.steps.stops_when_due && self.tree.wait(self.here.branch, &mut self.here.player, until_us).is_some() {
+            self.let_time_pass(self.point().at_us);
+            if self.lesson().waits_for_step() {
+                return true;
+            }
+        }
+        false
+    }
+
     pub(crate) fn begin_seek(&mut self, target: Target) {
         self.here.job = None;
         self.here.fraction_ppm = 0;
@@ -156,7 +167,7 @@ impl Session {
     pub(super) fn story_slice(&mut self, limit_us: u64, budget: u64) -> Progress {
         let mut events = 0;
         loop {
-            if events > 0 && self.is_held() || self.wait_until_due(limit_us) {
+            if events > 0 && self.lesson().is_held() || self.wait_until_due(limit_us) {
                 return Progress { events, stop: Some(Stop::Reached) };
             }
             match self.here.player.next_us(&self.tree.branch(self.here.branch).script) {

@@ -1,23 +1,30 @@
 //! The session: a run with its past, and the cursor that moves through it.
 
-mod branches;
-mod goals;
+mod branch_tree;
+mod editor;
+mod event_log;
+mod graft;
 mod guide;
 mod jobs;
-mod reading;
+mod progress;
 mod retimed;
 mod trial;
 
-pub use branches::new_cut;
-pub use guide::NextMove;
-pub use reading::Before;
+pub use branch_tree::BranchTree;
+pub use editor::{BranchEditor, new_cut};
+pub use event_log::{Before, EventLog};
+pub use graft::Graft;
+pub use guide::{Guide, NextMove};
+pub use progress::LessonProgress;
 pub use trial::{Place, Trial};
 
-use super::branch::{BranchId, Tree};
-use super::player::{Opened, Player, Stepped};
-use super::predicate::Predicate;
-use super::trace::Reading;
-use super::watch::Watch;
+use crate::branch::{BranchId, Tree};
+use crate::compare::{Comparer, SecondCursor};
+use crate::player::{Opened, Player, Stepped};
+use crate::predicate::Predicate;
+use crate::steps::Point;
+use crate::trace::Reading;
+use crate::watch::Watch;
 use netsplit_base::{Fingerprint, Level, Note, RunSide};
 use netsplit_contract::mixed::Systems;
 use netsplit_contract::pair::{Pair, part, systems_of};
@@ -146,7 +153,7 @@ pub struct Memory {
     pub checkpoint_gap: u64,
 }
 
-/// A run with its past and its forks.
+/// A run with its past and its forks, the cursor in it, and the jobs that move the cursor.
 pub struct Session {
     plan: Plan,
     pub(super) tree: Tree,
@@ -249,6 +256,43 @@ impl Session {
         })
     }
 
+    // ---- readers and editors
+
+    /// The recorded events of the current branch.
+    pub fn log(&self) -> EventLog<'_> {
+        EventLog { session: self }
+    }
+
+    /// All branches, for reading.
+    pub fn branch_tree(&self) -> BranchTree<'_> {
+        BranchTree { tree: &self.tree, here: &self.here }
+    }
+
+    /// Acts, undoes, and makes or switches branches.
+    pub fn edit(&mut self) -> BranchEditor<'_> {
+        BranchEditor { session: self }
+    }
+
+    /// The reader's progress through the lesson's steps.
+    pub fn lesson(&self) -> LessonProgress<'_> {
+        LessonProgress { session: self }
+    }
+
+    /// Leads the reader through the lesson's steps.
+    pub fn guide(&mut self) -> Guide<'_> {
+        Guide { session: self }
+    }
+
+    /// The cursor on the compared branch.
+    pub fn second_cursor(&self) -> SecondCursor<'_> {
+        SecondCursor { tree: &self.tree, here: &self.here, there: self.there.as_ref() }
+    }
+
+    /// Compares branches.
+    pub fn comparer(&mut self) -> Comparer<'_> {
+        Comparer { session: self }
+    }
+
     // ---- where it stands
 
     /// The cursor's position.
@@ -263,6 +307,25 @@ impl Session {
             end_us: branch.end_us,
             at_end: self.at_end(),
         }
+    }
+
+    /// The cursor as a point of its branch.
+    pub fn point(&self) -> Point {
+        self.here.player.point()
+    }
+
+    /// The number of this branch's interventions that come before a past point or, without one, before the cursor.
+    pub fn interventions_before(&mut self, point: Option<Point>) -> usize {
+        let at_cursor = self.here.player.next_intervention();
+        let Some(point) = point else { return at_cursor };
+        let script = &self.tree.branch(self.here.branch).script[..at_cursor];
+        let earlier = script.partition_point(|done| done.at.at_us < point.at_us);
+        if script.get(earlier).is_none_or(|done| done.at.at_us > point.at_us) {
+            return earlier;
+        }
+        // Only a replay tells the order within one microsecond.
+        let player = point.position.checked_sub(1).and_then(|index| self.player_after(index));
+        player.map_or(earlier, |player| player.next_intervention())
     }
 
     /// The world at the cursor; in a pair, the one with the focus.
@@ -523,6 +586,12 @@ impl Session {
         self.pause_on_violation = on;
     }
 
+    /// Sets whether an action at the end of a branch keeps the actions that have yet to be played there, such as those of a link.
+    /// It does at the start. Otherwise it forks without them, as in the past.
+    pub fn keep_later_actions(&mut self, on: bool) {
+        self.keeps_later_actions = on;
+    }
+
     /// Sets the ids of properties that are expected to be violated, so that playback does not stop for them.
     pub fn play_on(&mut self, properties: Vec<String>) {
         self.plays_on = properties;
@@ -540,28 +609,13 @@ impl Session {
         &self.here.player
     }
 
-    /// The property with this id, and the index of the event that violated it on the current branch.
-    pub(crate) fn violation_of(&self, property: &str) -> Option<(&'static str, u64)> {
-        let violations = &self.tree.branch(self.here.branch).violations;
-        violations.iter().find(|(violated, _)| *violated == property).copied()
-    }
-
-    /// The index of the event that violated a property in one run of a pair, or in the only run.
-    pub fn violating_event(&self, which: RunSide, property: &str) -> Option<u64> {
-        let branch = self.tree.branch(self.here.branch);
-        let mut violations = branch.violations.iter().zip(&branch.violated_in);
-        let ((_, event), _) = violations.find(|((violated, _), run)| *violated == property && **run == which)?;
-        Some(*event)
-    }
-
     /// The world just after an event of the current branch.
     pub fn player_after(&mut self, index: u64) -> Option<Player> {
         self.tree.player_at(self.here.branch, index + 1)
     }
 
-    /// The current branch's last checkpoint before the first user action.
-    pub(crate) fn checkpoint_before_actions(&self) -> Option<Player> {
-        self.tree.checkpoint(self.here.branch, |player| player.next_intervention() == 0).cloned()
+    pub(super) fn has_actions_ahead(&self) -> bool {
+        self.here.player.next_intervention() < self.tree.branch(self.here.branch).script.len()
     }
 
     fn at_end(&self) -> bool {

@@ -538,9 +538,9 @@ fn needs_no_words(
     out: &mut impl Write,
 ) -> std::io::Result<bool> {
     let session = playback.run().session();
-    let is_difference = session.difference().is_some_and(|difference| difference.position == n);
-    let Some(event) = session.event(n).filter(|_| !is_difference && !narrator.is_key(n)) else { return Ok(false) };
-    narrator.only_counts(&parts(playback, plan), &event, &session.notes(n), out)
+    let is_difference = session.log().difference().is_some_and(|difference| difference.position == n);
+    let Some(event) = session.log().event(n).filter(|_| !is_difference && !narrator.is_key(n)) else { return Ok(false) };
+    narrator.only_counts(&parts(playback, plan), &event, &session.log().notes(n), out)
 }
 
 fn parts<'a>(playback: &'a Playback, plan: &Plan) -> Vec<&'a dyn Run> {

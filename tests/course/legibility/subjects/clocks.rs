@@ -75,7 +75,7 @@ fn a_server_that_is_cut_off_takes_an_event_and_loses_its_message() {
         }
     }
     assert!(decisive::shows(&legible(&lab, "intervals", "taps.intervals")[0], "S1 cut off", false));
-    assert!(lab.run().session().violated().is_empty());
+    assert!(lab.run().session().log().violated().is_empty());
     for refused in [tap("event", 2, &[]), tap("send", 0, &[1]), tap("send", 0, &[4]), tap("event", 3, &[]), tap("event", 0, &[1])]
     {
         assert!(lab.act(refused.clone()).is_err(), "{refused:?}");

@@ -62,7 +62,7 @@ fn knowledge(run: &Observer<'_>) -> Vec<Vec<usize>> {
     let mut sent = BTreeMap::new();
     let session = run.lab.run().session();
     for n in 0..run.lab.cursor().event {
-        let (Some(event), Some(row)) = (session.event(n), run.lab.run().event_log().row(n)) else { continue };
+        let (Some(event), Some(row)) = (session.log().event(n), run.lab.run().event_log().row(n)) else { continue };
         let Some(node) = event.node().map(NodeId::index) else { continue };
         let has = |key: &str| row.key == key || row.notes.iter().any(|note| note.key == key);
         if event.is_restart() {

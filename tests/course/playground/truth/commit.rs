@@ -143,7 +143,7 @@ fn latest_start(run: &Observer<'_>) -> Option<Noted> {
 /// Whether the latest transaction is that of the newest request.
 fn has_started_newest(run: &Observer<'_>) -> bool {
     let Some(start) = latest_start(run) else { return false };
-    let request = run.lab.run().session().cause(start.event);
+    let request = run.lab.run().session().log().cause(start.event);
     run.notes("commit.requests").next().is_some_and(|newest| Some(newest.event) == request)
 }
 

@@ -167,7 +167,7 @@ impl Reader {
 
     /// Checks the router's phases that last at the cursor.
     fn read_time_bar(&mut self, observer: &Observer<'_>) {
-        if self.core.system != "router" || observer.lab.cursor().event < observer.lab.run().session().event_count() {
+        if self.core.system != "router" || observer.lab.cursor().event < observer.lab.run().session().log().event_count() {
             return;
         }
         for phase in TimeBar::of(observer.lab.run()).row().overlay.into_iter().flat_map(|overlay| overlay.phases) {

@@ -249,9 +249,9 @@ impl<'a> Observer<'a> {
         let all = self.notes.get_or_init(|| {
             let session = self.lab.run().session();
             let mut all = Vec::new();
-            for (n, event) in session.events(0..self.lab.cursor().event) {
+            for (n, event) in session.log().events(0..self.lab.cursor().event) {
                 let Some(node) = event.node() else { continue };
-                all.extend(session.notes(n).into_iter().map(|note| Noted { event: n, at_us: event.at_us, node, note }));
+                all.extend(session.log().notes(n).into_iter().map(|note| Noted { event: n, at_us: event.at_us, node, note }));
             }
             all
         });
@@ -276,8 +276,8 @@ impl<'a> Observer<'a> {
     /// Whether a write that began in the event of a note has reached the disk.
     pub(super) fn is_saved(&self, noted: &Noted) -> bool {
         let session = self.lab.run().session();
-        let cause = session.event(noted.event).map(|event| event.id);
-        let mut later = (noted.event..self.lab.cursor().event).filter_map(|n| session.event(n));
+        let cause = session.log().event(noted.event).map(|event| event.id);
+        let mut later = (noted.event..self.lab.cursor().event).filter_map(|n| session.log().event(n));
         later.any(|event| event.kind == EventKind::Persisted && Some(event.cause) == cause)
     }
 
@@ -293,7 +293,7 @@ impl<'a> Observer<'a> {
 
     /// The node at which the latest event happened.
     pub(super) fn latest_node(&self) -> NodeId {
-        let latest = self.lab.run().session().event(self.lab.cursor().event.saturating_sub(1));
+        let latest = self.lab.run().session().log().event(self.lab.cursor().event.saturating_sub(1));
         latest.and_then(|event| event.node()).unwrap_or(NodeId(0))
     }
 }

@@ -48,7 +48,7 @@ pub(super) fn headline(run: &Observer<'_>, headline: &Headline) -> Option<bool> 
         return is_count_true(run, count, &headline.sequel);
     }
     let is_lost = |to_server: bool| {
-        let events = run.lab.run().session().events(0..run.lab.cursor().event);
+        let events = run.lab.run().session().log().events(0..run.lab.cursor().event);
         let has_arrived = events.iter().any(|(_, event)| event.kind == EventKind::Lost && (event.peer == SERVER) == to_server);
         has_arrived || run.run.messages().iter().any(|message| message.lost && (message.to == SERVER) == to_server)
     };

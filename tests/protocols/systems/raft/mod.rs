@@ -195,8 +195,8 @@ fn playing_stops_right_after_a_violation_and_the_count_matches_the_verdicts() {
     let cursor = session.cursor();
     assert_eq!(cursor.events, cursor.position, "nothing is played beyond the violation");
     let evidence = verdict_of(session.run(), "election-safety").evidence.unwrap();
-    assert_eq!(session.event(cursor.position - 1).map(|event| event.id), evidence.event);
-    let marks = session.marks();
+    assert_eq!(session.log().event(cursor.position - 1).map(|event| event.id), evidence.event);
+    let marks = session.log().marks();
     let marked: Vec<u64> = marks.iter().filter(|mark| mark.shape == MarkShape::Violation).map(|mark| mark.position + 1).collect();
     assert_eq!(marked, [cursor.position]);
     let mut run = open(&two_and_two(&["even_majority"])).unwrap();

@@ -344,7 +344,7 @@ fn requests(run: &dyn Run) -> Vec<Action> {
 fn links_and_saved_runs_replay_every_action() {
     let mut session = session_at(with_all_features(), 2 * SECOND);
     for (nth, action) in (1..).zip(requests(session.run())) {
-        session.act(action).expect("it is allowed");
+        session.edit().act(action).expect("it is allowed");
         session.seek_time(2 * SECOND + nth * 400 * MS);
     }
     session.seek_time(END_US);
@@ -362,14 +362,14 @@ fn links_and_saved_runs_replay_every_action() {
 #[test]
 fn a_fork_at_an_action_changes_only_its_cone() {
     let events = |session: &Session, from| -> Vec<Event> {
-        session.events(from..session.event_count()).into_iter().map(|(_, event)| event).collect()
+        session.log().events(from..session.log().event_count()).into_iter().map(|(_, event)| event).collect()
     };
     for action in requests(&*run(&with_all_features(), 2 * SECOND)) {
         let mut session = session_at(with_all_features(), 3 * SECOND);
         session.seek_time(2 * SECOND);
         let from = session.cursor().position;
         let original = events(&session, from);
-        session.act(action.clone()).expect("it is allowed");
+        session.edit().act(action.clone()).expect("it is allowed");
         session.seek_time(3 * SECOND);
         let changed = events(&session, from);
         let change = Change::of(&session.plan().interventions[0], session.plan().cluster, &original, &changed);

@@ -97,7 +97,7 @@ fn after_steps(id: &str) -> Session {
     session.seek_time(lesson.start_us);
     for (n, step) in lesson.steps.iter().enumerate() {
         if let Some(action) = lesson.action(n, session.run()) {
-            session.act(action.expect("it compiles")).expect("it is accepted");
+            session.edit().act(action.expect("it compiles")).expect("it is accepted");
         }
         let _ = session.run_until(step.until.clone(), lesson.end_us);
         if step.wait_us > 0 {

@@ -35,7 +35,7 @@ pub(super) struct Message {
 
 /// The messages of a report, oldest first. `violation` is the index of the violating event.
 pub(super) fn last_messages(session: &Session, which: RunSide, violation: Option<u64>) -> Vec<Message> {
-    let causes = std::iter::successors(violation, |index| session.cause(*index)).take(CHAIN_MAX);
+    let causes = std::iter::successors(violation, |index| session.log().cause(*index)).take(CHAIN_MAX);
     let mut chosen = Vec::from_iter(causes.filter_map(|index| Message::at(session, which, index)).take(CAUSES_MAX));
 
     let latest = (0..session.cursor().position).rev().take(EVENTS_MAX);
@@ -73,7 +73,7 @@ pub(super) fn message_lines(playback: &Playback, which: RunSide, messages: &[Mes
 impl Message {
     /// `None` if the event with this index neither delivers nor loses a message of this run.
     fn at(session: &Session, which: RunSide, index: u64) -> Option<Message> {
-        let event = session.event(index)?;
+        let event = session.log().event(index)?;
         if event.id.which() != which || !matches!(event.kind, EventKind::Delivered | EventKind::Lost) {
             return None;
         }
@@ -115,7 +115,7 @@ impl Message {
 
 /// The trace has only a message's kind, so this reads the content from the run just before the message's last event.
 fn in_flight_before(session: &Session, index: u64, event: &Event) -> Option<MessageView> {
-    let mut before = session.before(index)?;
+    let mut before = session.log().before(index)?;
     let in_flight = before.slice(u64::MAX)?.messages();
     in_flight.into_iter().find(|message| message.id == event.item)
 }

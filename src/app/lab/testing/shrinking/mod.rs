@@ -67,7 +67,7 @@ impl Driver<'_> {
         plan.interventions.truncate(session.player().next_intervention());
         let has_random_faults = plan.interventions.iter().any(|done| random.contains(done));
         // A replay notices only a violation that an event causes.
-        let has_event = session.violating_event(violation.which, violation.property).is_some();
+        let has_event = session.log().violating_event(violation.which, violation.property).is_some();
         if !has_random_faults || !has_event {
             return violation;
         }
