@@ -1,4 +1,6 @@
 //! Lets a node speak the lab's inputs and answers. A test and a wasm file share this code, so they give the same answers.
+//!
+//! So a user's node has one run in a test and in the page. A test's invariants only judge, and change no event and no link.
 
 use crate::context::{Context, json};
 use crate::{Input, Node, NodeId, Op, Workload, body};

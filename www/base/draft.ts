@@ -1,7 +1,7 @@
 /**
  * The texts that the user has typed into a form. They outlive the tab, and whatever replaces them can be undone.
  *
- * A draft holds only typed texts. The form supplies all others, such as an example or a random question.
+ * Its name holds no translated text. A draft holds only typed texts. The form supplies all others, such as an example or a random question.
  */
 
 import { isEmbed, Store } from "./storage.ts";

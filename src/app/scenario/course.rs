@@ -1,4 +1,7 @@
 //! The course: the built-in lessons in teaching order. Each section of the catalog is a track.
+//!
+//! A released walkthrough keeps its actions, because links carry them. Other actions need a walkthrough with a new id. The old
+//! one then becomes an unlisted variant, whose progress counts for the new one.
 
 use super::library;
 use super::schema::Scenario;

@@ -13,7 +13,7 @@
 //! | `breadth`, `models` | The breadth-first search over any `Model`, and two plain ones. It keeps fingerprints and paths; workers rebuild states from paths |
 //! | `systematic` | A run as a `Model`. Its choices are `Run::next_items`; symmetry is in `base::renaming`. `gaps` names what a plan can do beyond them |
 //! | `guided` | The runs of one seed. `assumptions` keeps faults within the property's `Tolerance` |
-//! | `minimize` | Shrinks a guided finding, which `view::sentences::finding` tells |
+//! | `minimize` | Shrinks a guided finding, which `shared_views::sentences::finding` tells |
 
 // The unit tests need crates that are only built natively.
 #![cfg(not(all(test, target_arch = "wasm32")))]

@@ -2,6 +2,11 @@
 //!
 //! A view is a pure function from plain data to a scene (see [`drawing`](netsplit_drawing)) and knows no protocol. System-specific
 //! views live in that system's folder.
+//!
+//! Drawing a frame computes only what is visible. Painters get a reduced state without the fields that only panels read, a canvas
+//! gets shapes without ids or sentences, and nothing outside the camera is drawn. Painters get facts as types: an event through
+//! its accessors, and a message through its system's `Kind`. A text's short form comes from the catalog, because a translator
+//! cannot know where a painter would cut a sentence.
 
 // The unit tests need crates that are only built natively.
 #![cfg(not(all(test, target_arch = "wasm32")))]

@@ -1,4 +1,7 @@
 //! Finds the moments between two events at which a condition can change, such as the expiry of a lease.
+//!
+//! So a wait, a step and a goal see every change when it happens. A system from a user's crate declares nothing about its fields,
+//! so all its nodes are tested after each event.
 
 use super::predicate::{Compare, Operand, Predicate, SERVICE, Test};
 use super::watch::compares;

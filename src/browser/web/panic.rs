@@ -1,4 +1,6 @@
 //! The panic report: what the page needs to know before a panic ends the instance.
+//!
+//! No crate has a wasm start function, because it would replace a user's `main`. The page's glue installs the hook instead.
 
 use super::answers::set;
 use js_sys::{Function, Object};

@@ -2,6 +2,9 @@
 //!
 //! It is declared here, and defined once in each program: by `netsplit-registry`, a small module, or a crate's unit tests. So the lab
 //! and the systems do not depend on each other, and the linker drops whatever a table does not reach. A core never reads the table.
+//!
+//! In wasm, a missing table would fail only when the module is loaded. So `scripts/testing/front-pages` links each core without
+//! one.
 
 use std::any::Any;
 use std::sync::{Mutex, PoisonError};

@@ -2,6 +2,9 @@
 //!
 //! A note is a catalog key with numbers. No sentence is built in a core: `words` renders the same note for the
 //! page, the screen reader and the command line, in every language.
+//!
+//! There is one happens-before relation. An [`OrderBreak`] tells the causal graph and exported traces of an exception to it. The
+//! clocks' checks and journal count events themselves, and a test compares all three.
 
 use super::NodeId;
 use super::names::is_same;

@@ -3,6 +3,10 @@
 //! A checker only reads. It receives every executed event and may inspect the world right after it. It keeps any earlier state it
 //! needs itself, so nothing is copied for events that change nothing. It must be cheap to clone because it is part of every
 //! checkpoint, which is how seeking and forking restore verdicts.
+//!
+//! Its state is also part of the state's fingerprint, so two states are equal only if no later verdict can tell them apart. Its
+//! records survive the loss of a node's disk. It never reads all messages in flight after each event, because a paused node's
+//! backlog has no limit, and asks `World::sent_in` instead. A system's checker also feeds its journal, which no verdict reads.
 
 use super::verdict::Verdict;
 use netsplit_base::Encoder;

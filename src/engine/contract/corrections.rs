@@ -2,6 +2,8 @@
 //!
 //! A link records the behavior version that made it, and its plan opens with that version's rules. A correction names the setting
 //! that restores them: usually `behaviour`, which a core reads through `Plan::predates` and which no list of settings shows.
+//!
+//! Only setup code knows versions, and a core asks its `OldRules`.
 
 use netsplit_sim::plan::Plan;
 

@@ -1,4 +1,6 @@
 //! Catches the panics of a user's Rust code, so that the run goes on and the failure has its moment.
+//!
+//! A built-in core's panic stays a panic, so that no test can overlook it.
 
 use netsplit_base::note_kinds;
 use std::any::Any;

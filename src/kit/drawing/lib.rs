@@ -15,7 +15,7 @@
 //! | `labels`, `links`, `rift`, `quorum` | The parts that all cluster views share: their top layer, links, and the sides of a partition with their counts |
 //! | `still` | A finished view as a picture that stands alone: cropped, on white, with its cards and its caption |
 //! | `frame` | `ViewFrame`, which gives a view its words |
-//! | `lanes` | Lanes on a time axis. `paint` draws any `Chart` of bands, pins and arrows; a system only reads its run into one, with `systems::lanes` |
+//! | `lanes` | Lanes on a time axis. `paint` draws any `Chart` of bands, pins and arrows; a system only reads its run into one, with `toolkit::lanes` |
 //!
 //! `lab::playback` adds a caption's callout and a first run's result to the finished scene (`annotation`), and takes a lesson's time axis
 //! from its scripted run (`scale`). When `ViewOptions::is_short`, a view drops legends, codes and counters at zero.

@@ -1,4 +1,6 @@
 //! Finds the settings, broken rules, faults and requests of a plan that can have no effect, by its system's requirements.
+//!
+//! The user is told about each of them. `netsplit_shared_views::skipped` finds the others by playing the plan.
 
 use super::entry;
 use netsplit_base::{NodeId, RunSide};

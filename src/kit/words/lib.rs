@@ -2,7 +2,7 @@
 //!
 //! A language is a table from keys to templates. `{name}` stands for an argument, rendered by its declared type; `{n|entry|entries}`
 //! for a word that follows a number. English is part of the program; see [`Lang`] for the other languages. This file looks texts up
-//! and fills them. The catalog knows no system, so sentences that need a system's entry are in `view::sentences`.
+//! and fills them. The catalog knows no system, so sentences that need a system's entry are in `netsplit_shared_views::sentences`.
 
 mod common;
 mod errors;

@@ -7,6 +7,8 @@
 //!
 //! A verdict on part of a file would mislead, so reading stops at the first error. An assumption that could decide a verdict
 //! becomes a [`Guess`], and any other a notice.
+//!
+//! `Judged::of` tests the alternative of each guess, and the command line and the page judge files only through it.
 
 mod calls;
 mod faults;

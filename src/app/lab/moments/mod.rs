@@ -3,6 +3,10 @@
 //!
 //! `lookahead` finds the key events, and `events` words them. `presses` groups the actions, and `changes` words a press by comparing
 //! the run before and after it. `search` lists all moments of a branch.
+//!
+//! A press's actions would mislead: to change a partition, the board heals it and cuts again. A key event is told only if the
+//! run's state bears out its title and its callout. At most one event meets the condition of an expiry, so no action or seek can
+//! make it be told twice.
 
 mod changes;
 mod events;

@@ -1,4 +1,7 @@
 //! The things that must happen in a test, because it could not fail without them. One seed is enough for each.
+//!
+//! A property declares the notes that its check judges. A broken rule needs no declaration, because the test is replayed with the
+//! correct rule, and the two runs are compared.
 
 use super::replay::replay;
 use super::{Driver, Failure, Tested};

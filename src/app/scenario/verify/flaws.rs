@@ -1,4 +1,6 @@
 //! Collects the reasons why a pass would mean nothing: a true condition has checked nothing, or a node has stopped at a limit.
+//!
+//! So `verify` is as strict as a headless test. A flaw fails the file, but never keeps it from opening.
 
 use super::Reader;
 use crate::Diagnostic;

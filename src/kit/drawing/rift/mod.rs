@@ -2,6 +2,8 @@
 //!
 //! One crack after the other splits a side off the rest, so an earlier ground lies on top of the later ones. [`Rift::around`] leaves
 //! all nodes in their places. Where it finds no way, a layout moves the sides into panels, and [`Rift::between`] parts those.
+//!
+//! The line that a reader has drawn is a display option, so it changes no run and no link.
 
 mod crack;
 mod paint;

@@ -2,6 +2,8 @@
 //!
 //! `faults` knows which actions go together, `search` tries the run without some of them, and `trial` plays one such attempt.
 //! The shrinkers of the timeline and the explorer do not fit a test: they remove any action, and play past other violations.
+//!
+//! Its budget counts events and never time, so a seed always gives the same report.
 
 mod faults;
 mod search;

@@ -3,6 +3,9 @@
 //! The text is `END.LOG.TAPE.TAPE….CHECKSUM`, with the end in microseconds and a tape for each server. The log and the tapes are
 //! base64(deflate(postcard)). The checksum also covers the plan, because the recorded replies fit no other run. For
 //! the same reason the world refuses actions, and stops at the recording's end.
+//!
+//! A recording must get the verdict that its test got. So it also records when the test's machine was overloaded, and a replay
+//! excuses the same missing values.
 
 pub(super) mod causes;
 pub(super) mod log;
