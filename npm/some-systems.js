@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 
 const PAGES = ["index.html", "embed.html"];
-const MODULES = /<meta name="modules" content='(.*?)'(?: data-cores="(.*?)")? \/>/;
+const MODULES = /<meta name="modules" content='(.*?)'(?: data-main-systems="(.*?)")? \/>/;
 /** The full module with its tools, the manual, and source maps. */
 const LEFT_OUT = /^(netsplit(_bg\.wasm|\.js|\.d\.ts)$|docs\/|data\/search\/|lab\/(pptx|explorer-worker)-)|\.map$/;
 /** The editor, the engine and the loader for the reader's programs, which only this system runs. */
@@ -16,22 +16,22 @@ const CODE = { system: "own", files: /^lab\/(quickjs|workbench|engine)-|^netspli
  * @returns {Map<string, Buffer>} the files of the copy, by path. Throws if a system is unknown.
  */
 export function siteOf(written, paths, read) {
-  const [, sizesText, coresText = ""] = MODULES.exec(String(read(PAGES[0])));
+  const [, sizesText, mainText = ""] = MODULES.exec(String(read(PAGES[0])));
   const sizes = JSON.parse(sizesText);
   const systems = systemsIn(
     written,
-    Object.keys(sizes).filter((name) => name !== "cores"),
+    Object.keys(sizes).filter((name) => name !== "main"),
   );
-  const cores = coresText.split(" ").filter((system) => systems.includes(system));
-  const modules = modulesFor(systems, cores);
+  const mainSystems = mainText.split(" ").filter((system) => systems.includes(system));
+  const modules = modulesFor(systems, mainSystems);
 
   const files = new Map();
   for (const path of paths.filter((path) => isNeeded(path, systems, modules))) files.set(path, read(path));
   const kept = JSON.stringify(Object.fromEntries(modules.map((name) => [name, sizes[name]])));
-  const meta = `<meta name="modules" content='${kept}'${cores.length > 0 ? ` data-cores="${cores.join(" ")}"` : ""} />`;
+  const meta = `<meta name="modules" content='${kept}'${mainSystems.length > 0 ? ` data-main-systems="${mainSystems.join(" ")}"` : ""} />`;
   for (const page of PAGES) {
     const html = String(files.get(page)).replace(MODULES, meta).replace("<html ", `<html data-only="${systems.join()}" `);
-    files.set(page, Buffer.from(withHome(html, [...cores, ...systems])));
+    files.set(page, Buffer.from(withHome(html, [...mainSystems, ...systems])));
   }
   for (const path of paths.filter((path) => path.startsWith("data/words/"))) files.set(path, textsOf(path, modules, read));
   for (const path of paths.filter((path) => path.startsWith("data/course/"))) files.set(path, courseOf(read(path), systems));
@@ -66,12 +66,12 @@ function systemsIn(written, known) {
 }
 
 /**
- * The module of the cores replaces their own ones. A single core keeps its own beside it, which loads sooner but reads no lesson files.
- * @param {string[]} systems @param {string[]} cores those of them that are cores
+ * The module of the main systems replaces their own ones. A single one keeps its own beside it, which loads sooner but reads no lesson files.
+ * @param {string[]} systems @param {string[]} mainSystems those of them that are main systems
  */
-function modulesFor(systems, cores) {
-  const own = systems.filter((system) => cores.length === 1 || !cores.includes(system));
-  return cores.length > 0 ? [...own, "cores"] : own;
+function modulesFor(systems, mainSystems) {
+  const own = systems.filter((system) => mainSystems.length === 1 || !mainSystems.includes(system));
+  return mainSystems.length > 0 ? [...own, "main"] : own;
 }
 
 /** @param {string} path @param {string[]} systems @param {string[]} modules */

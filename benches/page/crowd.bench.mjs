@@ -68,7 +68,7 @@ async function visit(servers, closer) {
 function measure(page) {
   return page.evaluate(async (seconds) => {
     const { app } = document.querySelector("netsplit-lab");
-    const { Lab } = await import(new URL(app.wasm.core.path, document.baseURI).href);
+    const { Lab } = await import(new URL(app.wasm.instance.path, document.baseURI).href);
     const [frames, work, paint] = [[], [], []].map((list) => list);
     const painted = Lab.prototype.paint;
     Lab.prototype.paint = function (...args) {

@@ -1,5 +1,5 @@
-/** What figures cost: a page with the four cores, a lesson file on a slow telephone, and figures that are out of view. */
-import { CORES, LESSON, pageWith, siteWith } from "../../tests/page/support/figures.mjs";
+/** What figures cost: a page with the four main systems, a lesson file on a slow telephone, and figures that are out of view. */
+import { LESSON, MAIN_SYSTEMS, pageWith, siteWith } from "../../tests/page/support/figures.mjs";
 import { launch, serve, sizes } from "../../tests/page/support/harness.mjs";
 import { slow, transfers } from "../../tests/page/support/network.mjs";
 
@@ -11,7 +11,7 @@ const report = (name, value, unit) =>
 const figureOf = (src) => `<netsplit-figure src="${src}"></netsplit-figure>`;
 
 const { folder, labBytes, remove } = siteWith({
-  "cores.html": pageWith(CORES.map((system) => figureOf(`${system}/play`) + GAP).join("")),
+  "main-systems.html": pageWith(MAIN_SYSTEMS.map((system) => figureOf(`${system}/play`) + GAP).join("")),
   "lesson.html": pageWith(figureOf("lesson.toml")),
   "lesson.toml": LESSON,
 });
@@ -20,7 +20,7 @@ const site = await serve(folder, "/", "max-age=600");
 const browser = await launch();
 try {
   report("upload", labBytes, "B");
-  await measureCores();
+  await measureMainSystems();
   await measureLesson();
 } finally {
   await browser.close();
@@ -28,10 +28,10 @@ try {
   remove();
 }
 
-async function measureCores() {
+async function measureMainSystems() {
   const page = await browser.newPage({ viewport: sizes.desktop });
   const transferred = await transfers(page);
-  await page.goto(`${site.url}cores.html`);
+  await page.goto(`${site.url}main-systems.html`);
   for (const figure of await page.locator("netsplit-figure").all()) await playing(figure);
   const bytes = transferred().reduce((sum, { bytes }) => sum + bytes, 0);
   report("download", bytes, "B");

@@ -1,4 +1,4 @@
-/** The playgrounds of the four cores at their own pace: frames at the start and after an hour's play, and the memory by then. */
+/** The playgrounds of the four main systems at their own pace: frames at the start and after an hour's play, and the memory by then. */
 import { launch, serve, sizes } from "../../tests/page/support/harness.mjs";
 import { figure, frameRate, seek } from "./measure.mjs";
 

@@ -10,7 +10,7 @@ execFileSync("npm", ["install", "--silent", "--offline", "--no-audit", "--no-fun
 const times = [];
 for (let run = 0; run < 5; run++) {
   const start = performance.now();
-  execFileSync("node", ["--test", "cores.test.mjs"], { cwd });
+  execFileSync("node", ["--test", "main-systems.test.mjs"], { cwd });
   times.push(performance.now() - start);
 }
 figure("page: eight headless tests", times.sort((a, b) => a - b)[2], "ms");

@@ -60,7 +60,7 @@ const PAGE = {
     "s",
     1e3,
   ],
-  figuresDownload: ["A page with figures of the four cores: download, with gzip", "figures, download", "MB", 1e6],
+  figuresDownload: ["A page with figures of the four main systems: download, with gzip", "figures, download", "MB", 1e6],
   figuresUpload: ["Its copy of the lab", "figures, upload", "MB", 1e6],
   figuresIdle: ["Its main-thread tasks in 5 s while they are out of view", "figures, tasks out of view"],
   figuresLesson: ["Slow phone: time until the figure of a lesson file plays", "figures, lesson file", "s", 1e3],

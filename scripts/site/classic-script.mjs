@@ -23,6 +23,9 @@ export async function scriptWithTexts(name) {
     const used = Object.entries(page).filter(([english]) => source.includes(`(${JSON.stringify(english)}`));
     return [basename(file, ".json"), Object.fromEntries(used)];
   });
-  const define = { TEXTS: JSON.stringify(Object.fromEntries(texts)), CORES: JSON.stringify(systemsOf("cores", "PACKAGE")) };
+  const define = {
+    TEXTS: JSON.stringify(Object.fromEntries(texts)),
+    MAIN_SYSTEMS: JSON.stringify(systemsOf("main", "PACKAGE")),
+  };
   return (await build({ ...options, define })).outputFiles?.[0]?.text ?? "";
 }

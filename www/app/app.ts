@@ -154,7 +154,7 @@ export class App {
     try {
       // The course names the lesson files of a lecturer's track, and so must read them.
       const hasFiles = openedTrack()?.items.some((item) => typeof item !== "string");
-      await this.wasm.load(Boolean(hasFiles || (openFirst && (await firstModule()) !== "cores")));
+      await this.wasm.load(Boolean(hasFiles || (openFirst && (await firstModule()) !== "main")));
     } catch (error) {
       this.recovery.fail(error);
       return;

@@ -1,4 +1,4 @@
-//! `netsplit_testing`: nothing fails in silence, and a failure leads to its moment. The stories of the four cores are in
+//! `netsplit_testing`: nothing fails in silence, and a failure leads to its moment. The stories of the four main systems are in
 //! `examples/wasm-bindgen-test/`.
 
 use crate::support::lab::lab_of;

@@ -11,7 +11,7 @@ const LATER_GLUE = /netsplit\.js|\.js\?again/;
 /** @param page makes the next step end as a trap in wasm does */
 const trapOnStep = (page) =>
   page.evaluate(async () => {
-    const { Lab } = await import(new URL(document.querySelector("netsplit-lab").app.wasm.core.path, location.href).href);
+    const { Lab } = await import(new URL(document.querySelector("netsplit-lab").app.wasm.instance.path, location.href).href);
     Lab.prototype.step = () => {
       throw new WebAssembly.RuntimeError("unreachable executed");
     };
@@ -20,7 +20,9 @@ const trapOnStep = (page) =>
 /** @param page panics in the wasm, not within a call of the page's */
 const panic = (page) =>
   page.evaluate(async () => {
-    const { panicForTest } = await import(new URL(document.querySelector("netsplit-lab").app.wasm.core.path, location.href).href);
+    const { panicForTest } = await import(
+      new URL(document.querySelector("netsplit-lab").app.wasm.instance.path, location.href).href
+    );
     try {
       panicForTest();
     } catch {
@@ -96,7 +98,9 @@ test("a panic while it plays shows the error screen", async (t) => {
 test("a trap in a later slice of a promise: the error screen, and whoever waits hears of it", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   const ended = await page.evaluate(async () => {
-    const { panicForTest } = await import(new URL(document.querySelector("netsplit-lab").app.wasm.core.path, location.href).href);
+    const { panicForTest } = await import(
+      new URL(document.querySelector("netsplit-lab").app.wasm.instance.path, location.href).href
+    );
     const { app } = document.querySelector("netsplit-lab");
     const now = performance.now;
     const seek = app.time.seekEvent(500_000).then(
@@ -105,7 +109,7 @@ test("a trap in a later slice of a promise: the error screen, and whoever waits 
     );
     // The next slice asks for the time from within the wasm.
     performance.now = () => {
-      if (!new Error().stack?.includes(app.wasm.core.path)) return now.call(performance);
+      if (!new Error().stack?.includes(app.wasm.instance.path)) return now.call(performance);
       performance.now = now;
       return panicForTest();
     };

@@ -127,8 +127,8 @@ test("the opening says what it is, and after the first fault offers the walkthro
     const { page } = visit;
     const welcome = page.locator("netsplit-welcome");
     await welcome.getByText("Real Raft servers run in this tab.").waitFor();
-    const cores = page.getByRole("toolbar", { name: "Systems" }).getByRole("link");
-    assert.deepEqual(await cores.allInnerTexts(), ["Raft", "Locks", "Clocks", "Routing"]);
+    const mainSystems = page.getByRole("toolbar", { name: "Systems" }).getByRole("link");
+    assert.deepEqual(await mainSystems.allInnerTexts(), ["Raft", "Locks", "Clocks", "Routing"]);
     assert.deepEqual(await misplaced(page, window), []);
     const before = await welcome.boundingBox();
     await page.getByRole("button", { name: "Split the network" }).click();

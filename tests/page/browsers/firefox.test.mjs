@@ -143,7 +143,7 @@ async function runFile(base64, plan) {
     await new Promise((again) => setTimeout(again, 50));
     document.querySelector("#program-rights + p > button")?.click();
   }
-  const { value: run } = app.wasm.core.open({ plan });
+  const { value: run } = app.wasm.instance.open({ plan });
   await run.seekTime(1e6);
   const result = { fingerprint: run.fingerprint(), errors: run.programErrors() };
   run.free();

@@ -114,7 +114,7 @@ test("copy --only replaces a whole copy, runs the manual's figure and its lab, a
   const copied = readdirSync(join(project, "some/netsplit"), { recursive: true });
   assert.deepEqual(
     copied.filter((path) => /\.wasm$|netsplit\.html|worker|paxos-/.test(path)),
-    ["modules/cores_bg.wasm"],
+    ["modules/main_bg.wasm"],
   );
   writeFileSync(join(project, "some/netsplit/netsplit.html"), "mine");
   assert.equal(command(project, "copy", "some/netsplit", "--only", "raft,lock").status, 0);

@@ -183,7 +183,9 @@ test("a test of code plays on until its checks are decided", async () => {
   await simulate("own/broadcast", { code: keepsToItself, allow: ["values-spread"] }, briefly);
   const silent = 'node.on("generate", () => new Promise(() => {}));';
   await assert.rejects(simulate("own/unique-ids", { code: silent }, briefly), /The check `requests-succeed` is undecided/);
-  await simulate("own/broadcast", { code: await read("tests/support/solutions/broadcast.js") }, (cluster) => cluster.partition("n0"));
+  await simulate("own/broadcast", { code: await read("tests/support/solutions/broadcast.js") }, (cluster) =>
+    cluster.partition("n0"),
+  );
 });
 
 test("the solutions of the exercises survive random faults, with the exercises' optional checks", async () => {

@@ -36,7 +36,7 @@ test("every scenario id is a link that opens its scenario", async (t) => {
   await opens(page, "lock/play");
 });
 
-test("the four cores have three to five figures, which play and understand every button of the text", async (t) => {
+test("the four main systems have three to five figures, which play and understand every button of the text", async (t) => {
   for (const system of ["raft", "lock", "clock", "router"]) {
     const visit = await lab.visit(t, { path: `docs/systems/${system}.html`, size: sizes.laptop, started: false });
     const { page } = visit;

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { inflateRawSync } from "node:zlib";
 import { transformSync } from "esbuild";
-import { CORES, LESSON } from "../support/figures.mjs";
+import { LESSON, MAIN_SYSTEMS } from "../support/figures.mjs";
 import { DIST, ROOT } from "../support/harness.mjs";
 
 const read = (path) => readFileSync(join(DIST, path));
@@ -57,12 +57,12 @@ for (const system of systems)
       assert.deepEqual(await told(small, source), await told(full, source), source.scenario ?? system);
   });
 
-test("the module of the cores has their playgrounds and reads a lesson file, as the full one does", async () => {
-  const cores = await start("modules/cores", "modules/cores.de.json");
-  const read = cores.readScenario("lesson.toml", LESSON);
+test("the module of the main systems has their playgrounds and reads a lesson file, as the full one does", async () => {
+  const mainSystems = await start("modules/main", "modules/main.de.json");
+  const read = mainSystems.readScenario("lesson.toml", LESSON);
   assert.deepEqual(read, full.readScenario("lesson.toml", LESSON));
-  for (const source of [...CORES.map((system) => ({ scenario: `${system}/play` })), { plan: read.value.plan }])
-    assert.deepEqual(await told(cores, source), await told(full, source));
+  for (const source of [...MAIN_SYSTEMS.map((system) => ({ scenario: `${system}/play` })), { plan: read.value.plan }])
+    assert.deepEqual(await told(mainSystems, source), await told(full, source));
 });
 
 /** The links of all releases. */

@@ -133,7 +133,7 @@ test("after one visit, which downloads each module once, the lab works offline i
   await page.locator("button.primary").click();
   await page.locator(".steps li.done").first().waitFor();
   assert.equal(
-    await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.core.module),
+    await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.instance.module),
     null,
     "the stored full module",
   );

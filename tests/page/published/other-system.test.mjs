@@ -51,7 +51,7 @@ test("another system's module goes first and speaks German, and a saved run reop
   await page.evaluate(() => history.go(-2));
   await opens(page, "raft/acknowledged-write");
   await page.locator(".steps li.done").first().waitFor({ state: "attached" });
-  assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.core.module), "raft");
+  assert.equal(await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.instance.module), "raft");
 });
 
 test("a full module that has nearly arrived is awaited", async (t) => {

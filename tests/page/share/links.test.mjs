@@ -208,7 +208,7 @@ test("opening another run does not load the page again, whatever the query says 
 test("what a link names is text, never markup", async (t) => {
   const { page } = await lab.visit(t, { calm: true });
   const hash = await page.evaluate(async () => {
-    const { Lab } = await import(new URL(document.querySelector("netsplit-lab").app.wasm.core.path, location.href).href);
+    const { Lab } = await import(new URL(document.querySelector("netsplit-lab").app.wasm.instance.path, location.href).href);
     const { textOf } = await import(new URL("lab/link.js", location.href).href);
     const evil = "<img src=x onerror=\"document.documentElement.dataset.evil='yes'\">";
     const { plan } = { plan: Lab.open({ scenario: "raft/leader-crash" }).value.plan() };
@@ -269,7 +269,9 @@ test("a run that no link carries says so, and is handed on and kept as a file", 
 
   // And the screen of a lab that stopped keeps it.
   await page.evaluate(async () => {
-    const { panicForTest } = await import(new URL(document.querySelector("netsplit-lab").app.wasm.core.path, location.href).href);
+    const { panicForTest } = await import(
+      new URL(document.querySelector("netsplit-lab").app.wasm.instance.path, location.href).href
+    );
     try {
       panicForTest();
     } catch {

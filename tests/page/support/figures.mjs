@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { siteOf } from "../../../npm/some-systems.js";
 import { DIST, ROOT } from "./harness.mjs";
 
-export const CORES = ["raft", "lock", "clock", "router"];
+export const MAIN_SYSTEMS = ["raft", "lock", "clock", "router"];
 export const LESSON = readFileSync(join(ROOT, "examples/mkdocs/docs/raft/two-crashes.toml"), "utf8");
 
 /** The page that the manual shows. */
@@ -19,7 +19,7 @@ export const pageWith = (body) => `${MANUALS_PAGE.split("<p>")[0]}<title>Notes</
  * @param {Record<string, string>} files by path
  * @returns {{ folder: string, labBytes: number, remove(): void }}
  */
-export function siteWith(files, systems = CORES) {
+export function siteWith(files, systems = MAIN_SYSTEMS) {
   const folder = mkdtempSync(join(tmpdir(), "figures-"));
   const read = (path) => readFileSync(join(DIST, path));
   const copy = [...siteOf(systems.join(), Object.keys(JSON.parse(read("files.json"))), read)];

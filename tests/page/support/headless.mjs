@@ -30,7 +30,7 @@ export const inPage = async (page, code, until_us) =>
     async ([plan, code, until_us]) => {
       const { wasm } = document.querySelector("netsplit-lab").app;
       await wasm.allowCode(code);
-      const { value: run } = wasm.core.open({ plan });
+      const { value: run } = wasm.instance.open({ plan });
       await run.seekTime(until_us);
       const result = { fingerprint: run.fingerprint(), errors: run.programErrors() };
       run.free();

@@ -281,7 +281,7 @@ test("the Lab stops for a draft unless the plan sends it, and refuses a bad answ
   const { page } = await cluster(t);
   const seen = await page.evaluate(async () => {
     await document.querySelector("netsplit-lab").app.wasm.useFull();
-    const { Lab } = await import(new URL(document.querySelector("netsplit-lab").app.wasm.core.path, location.href).href);
+    const { Lab } = await import(new URL(document.querySelector("netsplit-lab").app.wasm.instance.path, location.href).href);
     const plan = document.querySelector("netsplit-lab").app.lab.plan();
     const traitor = (act) => ({ traitor: { node: 0, act } });
     const play = (faults) => {

@@ -179,11 +179,11 @@ export class Navigation {
     if (this.run.failure) return void (this.run.failure.loading || this.restore.lab());
     this.readAddress();
     // The URL is read again once the wasm has loaded.
-    if (!this.wasm.core) return;
+    if (!this.wasm.instance) return;
     const hash = this.address.opened;
     const module = await moduleOf(hash);
     if (hash !== this.address.opened) return;
-    if (!this.wasm.coreFor(module) && !(await this.wasm.loadFor(module))) return this.#forget(hash);
+    if (!this.wasm.instanceFor(module) && !(await this.wasm.loadFor(module))) return this.#forget(hash);
     if (hash !== this.address.opened || this.run.failure) return;
     this.address.problems = [];
     const stored = leftAt(hash, ofEntry);
@@ -199,7 +199,7 @@ export class Navigation {
     const named = isSystem ? { system: scenario, free_play: this.addsScriptedRequests } : { scenario };
     const source = { ...named, ...(address.seed === null ? {} : { seed: address.seed }) };
     const cursor = left && address.show === null ? { event: left.event, at_us: left.at_us } : null;
-    if (!(await this.runs.open(source, { ...cursor, core: this.wasm.coreFor(module) }))) await this.#openHome();
+    if (!(await this.runs.open(source, { ...cursor, instance: this.wasm.instanceFor(module) }))) await this.#openHome();
     else if (address.show !== null) address.problems.push(...(await this.restore.famousFailure(address.show)));
     else if (left?.playing && !this.run.awaitsRun) this.time.play();
     void this.address.report(address.problems);
@@ -230,7 +230,7 @@ export class Navigation {
     const { text } = this.caption.current;
     const module = await moduleOf("");
     if (!(await this.wasm.loadFor(module)) || this.run.lab !== null) return;
-    await this.runs.open({ scenario: HOME }, { core: this.wasm.coreFor(module) });
+    await this.runs.open({ scenario: HOME }, { instance: this.wasm.instanceFor(module) });
     void this.address.report([{ name: "", value: text }]);
   }
 
@@ -263,7 +263,7 @@ export class Navigation {
 
   /** If a small module refuses a link, the full one opens it or gives the reason. */
   async #openPacked(link: Uint8Array, module: Module, wanted: () => boolean) {
-    if (await this.runs.open({ link }, { play: false, core: this.wasm.coreFor(module) })) return true;
+    if (await this.runs.open({ link }, { play: false, instance: this.wasm.instanceFor(module) })) return true;
     if (this.wasm.tools || !(await this.wasm.loadTools()) || !wanted()) return false;
     return this.runs.open({ link }, { play: false });
   }

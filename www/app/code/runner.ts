@@ -5,7 +5,7 @@ import { count, time } from "../../base/words.ts";
 import type { FailingRun, Plan } from "../../netsplit.js";
 import type { Parts } from "../app.ts";
 import { nameOf } from "../run/limits.ts";
-import type { Source } from "../wasm/core.ts";
+import type { Source } from "../wasm/instance.ts";
 
 type App = Parts<"wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "code">;
 
@@ -104,7 +104,7 @@ function open(app: App, source: Source, saves: boolean) {
 function withNewRequests(app: App, plan: Plan): Plan {
   const interventions = plan.interventions.filter(({ action }) => nameOf(action) !== "request");
   const bare = { ...plan, workload: { generator: null, operations: [] }, interventions };
-  const tried = app.wasm.core?.open({ plan: bare });
+  const tried = app.wasm.instance?.open({ plan: bare });
   if (!tried?.ok) return bare;
   const mix = tried.value.asks().map(({ verb }): [string, number] => [verb, 1]);
   tried.value.free();

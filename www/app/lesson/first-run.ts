@@ -54,7 +54,8 @@ export async function translateFirstRuns({ run, wasm }: App) {
   const first = firstRuns.get(key);
   firstRuns.clear();
   const id = run.scenario?.id;
-  const opened = first && wasm.coreFor(run.module)?.open({ plan: first.ended?.plan ?? first.plan, ...(id && { scenario: id }) });
+  const opened =
+    first && wasm.instanceFor(run.module)?.open({ plan: first.ended?.plan ?? first.plan, ...(id && { scenario: id }) });
   if (!first || !opened?.ok) return;
   const lab = opened.value;
   await lab.seekTime(first.ended?.at_us ?? 0);

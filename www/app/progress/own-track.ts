@@ -80,8 +80,8 @@ function setOpened(track: OwnTrack | null) {
 }
 
 /** The id that a scenario has today, if it was renamed. */
-function currentId({ catalogue, core }: Wasm, id: string) {
-  const lab = catalogue.some((card) => card.id === id) ? null : core?.open({ scenario: id });
+function currentId({ catalogue, instance }: Wasm, id: string) {
+  const lab = catalogue.some((card) => card.id === id) ? null : instance?.open({ scenario: id });
   if (!lab?.ok) return id;
   const renamed = lab.value.scenario()?.id;
   lab.value.free();
@@ -113,7 +113,7 @@ export function isChallenge(wasm: Wasm, id: string): boolean {
   const plan = planOfOwnLesson(wasm, id);
   if (!plan) return wasm.catalogue.some((card) => card.id === id && card.kind === "challenge");
   if (!challenges.has(id)) {
-    const lab = wasm.core?.open({ plan });
+    const lab = wasm.instance?.open({ plan });
     challenges.set(id, Boolean(lab?.ok && lab.value.challenge()));
     if (lab?.ok) lab.value.free();
   }

@@ -7,7 +7,7 @@ import { t } from "../../base/language.ts";
 import { requestFrame } from "../../base/settled.ts";
 import { list } from "../../base/words.ts";
 import type { Lab } from "../../netsplit.js";
-import type { Basics } from "../wasm/core.ts";
+import type { Basics } from "../wasm/instance.ts";
 import { joined, type StoredTree, storedIds } from "./branches.ts";
 import type { Captions } from "./caption.ts";
 import type { Kept, KeptBranch, OpenRun } from "./run.ts";
@@ -18,7 +18,7 @@ type Branches = Kept["branches"];
 type Grown = { lab: Lab; ids: Map<number, number> };
 
 /** Gives the run of `lab` the stored branches once it is at rest. The reader may act meanwhile, and then the tree grows again. */
-export async function restoreBranches(core: Basics, run: OpenRun, caption: Captions, lab: Lab, stored: StoredTree) {
+export async function restoreBranches(instance: Basics, run: OpenRun, caption: Captions, lab: Lab, stored: StoredTree) {
   const isOpen = () => run.lab === lab;
   if (isOpen()) await lab.arrive();
   if (!isOpen()) return;
@@ -30,7 +30,7 @@ export async function restoreBranches(core: Basics, run: OpenRun, caption: Capti
     const [before, cursor] = [stateOf(lab), lab.cursor()];
     const branches = joined(stored.branches, run.kept.branches, storedId);
     const current = storedId(cursor.branch);
-    const grown = await growTree(core, branches, current, run.kept);
+    const grown = await growTree(instance, branches, current, run.kept);
     const own = grown?.ids.get(current);
     if (grown && own !== undefined) await goTo(grown.lab, own, cursor.event, cursor.at_us);
     const isUnchanged = isOpen() && stateOf(lab) === before;
@@ -53,13 +53,13 @@ const stateOf = (lab: Lab) => JSON.stringify([lab.cursor(), lab.branches(), lab.
 
 /** A current branch that is too long for a link can only be the root. */
 async function growTree(
-  core: Basics,
+  instance: Basics,
   branches: Branches,
   current: number,
   { link, plan, scenario }: Kept,
 ): Promise<Grown | null> {
   const [root = current, oldest] = (link && [...branches].find(([, branch]) => branch.link)) || [];
-  const opened = core.open(oldest?.link ? { link: oldest.link } : { plan: plan ?? {}, ...(scenario && { scenario }) });
+  const opened = instance.open(oldest?.link ? { link: oldest.link } : { plan: plan ?? {}, ...(scenario && { scenario }) });
   if (!opened.ok) return null;
   const lab = opened.value;
   await lab.arrive();

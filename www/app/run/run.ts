@@ -20,7 +20,7 @@ import type {
   Which,
 } from "../../netsplit.js";
 import type { Frames } from "../frames.ts";
-import { Stopped } from "../wasm/core.ts";
+import { Stopped } from "../wasm/instance.ts";
 import type { Again } from "../wasm/recovery.ts";
 import type { Comparison } from "./comparison.ts";
 import { introductionOf, TRAITS } from "./kinds.ts";

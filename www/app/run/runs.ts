@@ -9,7 +9,7 @@ import type { Lab, LessonSwitch, RunKind, ScenarioText, TraceFile } from "../../
 import { alone } from "../address/address.ts";
 import { asksToHideAnswers } from "../address/address-bar.ts";
 import type { Parts } from "../app.ts";
-import type { Basics, Source } from "../wasm/core.ts";
+import type { Basics, Source } from "../wasm/instance.ts";
 import { currentBranchOf, type StoredTree } from "./branches.ts";
 import { introductionOf, TRAITS, unchangedIntroduction } from "./kinds.ts";
 import { branchRestorer } from "./on-demand.ts";
@@ -93,12 +93,12 @@ export class Runs {
     {
       event,
       at_us,
-      core = this.app.wasm.core,
+      instance = this.app.wasm.instance,
       play = this.opensPlaying && !this.app.settings.reducedMotion && !this.app.settings.values.present,
-    }: { event?: number; at_us?: number; core?: Basics | null; play?: boolean } = {},
+    }: { event?: number; at_us?: number; instance?: Basics | null; play?: boolean } = {},
   ): Promise<boolean> {
-    if (!core) return false;
-    const opened = core.open(source);
+    if (!instance) return false;
+    const opened = instance.open(source);
     if (!opened.ok) {
       this.app.caption.say(refusal(opened.error));
       return false;
@@ -134,10 +134,10 @@ export class Runs {
    * @returns an error message, or null
    */
   async openPlan(plan: object, name: string): Promise<string | null> {
-    if (!(await this.app.wasm.loadTools()) || !this.app.wasm.core) return null;
+    if (!(await this.app.wasm.loadTools()) || !this.app.wasm.instance) return null;
     const named = "scenario" in plan && plan.scenario;
     const exercise = this.app.wasm.catalogue.find(({ id, kind }) => id === named && kind === "exercise");
-    const opened = this.app.wasm.core.open(exercise ? { scenario: exercise.id, plan } : { plan });
+    const opened = this.app.wasm.instance.open(exercise ? { scenario: exercise.id, plan } : { plan });
     if (!opened.ok) return refusal(opened.error);
     const scenario = toldOf(opened.value);
     const kept = this.#leave();
@@ -164,7 +164,7 @@ export class Runs {
     const { scenario } = this.app.run;
     const { view } = this.app.look;
     const { playing, speed, by_event } = this.app.run.need().cursor();
-    const opened = this.app.caption.accept((this.app.wasm.core as Basics).open(source));
+    const opened = this.app.caption.accept((this.app.wasm.instance as Basics).open(source));
     if (!opened || !scenario) return false;
     if (this.app.run.isPair)
       opened.value.setFocus(changedRun(this.app.run.need().plan(), opened.value.plan()) ?? this.app.run.focus);
@@ -330,7 +330,7 @@ export class Runs {
   #made({ module, kept: { scenario, link, plan } }: Run): Lab | null {
     const sources = [link && { link }, plan && { plan, ...(scenario && { scenario }) }].filter((source) => source !== null);
     for (const [n, source] of sources.entries()) {
-      const opened = this.app.wasm.coreFor(module)?.open(source);
+      const opened = this.app.wasm.instanceFor(module)?.open(source);
       if (opened?.ok) return opened.value;
       if (opened && n === sources.length - 1) this.app.caption.say(refusal(opened.error));
     }
@@ -340,10 +340,10 @@ export class Runs {
   /** Restores the open run's tree of branches. */
   restoreBranches(stored: StoredTree) {
     return this.app.run.onceRunning(async () => {
-      const [{ lab, n }, { core }] = [this.app.run, this.app.wasm];
-      if (lab && core && stored.branches.size > 1)
+      const [{ lab, n }, { instance }] = [this.app.run, this.app.wasm];
+      if (lab && instance && stored.branches.size > 1)
         await branchRestorer.use(async ({ restoreBranches }) => {
-          await tracked(restoreBranches(core, this.app.run, this.app.caption, lab, stored));
+          await tracked(restoreBranches(instance, this.app.run, this.app.caption, lab, stored));
           if (n === this.app.run.n) this.app.run.awaitsBranches = false;
           this.app.run.lab?.pauseOn("violation", this.app.settings.values.stopAtViolation);
         });

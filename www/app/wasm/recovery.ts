@@ -33,7 +33,13 @@ export class Recovery {
     if (failure) return;
     if (this.run.kept && report && report.seed === this.run.kept.seed) this.run.kept.event = report.event;
     const { saved: runs, traces } = this.runs;
-    this.run.failure = { error, kept: this.run.kept, loading: this.wasm.core === null, runs: runs.length, traces: traces.length };
+    this.run.failure = {
+      error,
+      kept: this.run.kept,
+      loading: this.wasm.instance === null,
+      runs: runs.length,
+      traces: traces.length,
+    };
     this.run.lab = this.runs.trace = null;
     // Saved runs lose their Labs with the instance, but can be rebuilt from a link or plan.
     this.runs.saved = runs.filter(({ kept }) => kept.link ?? kept.plan);

@@ -14,7 +14,7 @@ import { tracked } from "../../base/settled.ts";
 import type { Course, Lab, ScenarioCard } from "../../netsplit.js";
 import type { CompiledFile } from "../engine/compiled/file.ts";
 import type { QuickJsEngine } from "../engine/engine.ts";
-import { type Basics, Core, type LessonReader, type OnTrap, type Tools } from "./core.ts";
+import { type Basics, Instance, type LessonReader, type OnTrap, type Tools } from "./instance.ts";
 
 /** From `scripts/site/engine.mjs`: the path of QuickJS's wasm. */
 declare const ENGINE_PATH: string;
@@ -33,11 +33,11 @@ export class Wasm {
   readonly #attempts: Map<Module, number> = new Map();
   #loading: Promise<void> | null = null;
   /** The full instance after the change to it, and before that the open run's. Null until the wasm has loaded. */
-  #core: Core | null = null;
+  #instance: Instance | null = null;
   /** The instances of small modules, whose runs go on after the change. */
-  readonly #small: Map<Module, Core> = new Map();
+  readonly #small: Map<Module, Instance> = new Map();
   /** The latest instance of the full module, from the start of its download. */
-  #full: Promise<Core> | null = null;
+  #full: Promise<Instance> | null = null;
   /** The part of the full module that has arrived, from 0 to 1. */
   #fullPart = 0;
   #waiting: Waiting | null = null;
@@ -56,13 +56,13 @@ export class Wasm {
   ) {}
 
   /** The calls that every module has. Null until the wasm has loaded. */
-  get core(): Basics | null {
-    return this.#core;
+  get instance(): Basics | null {
+    return this.#instance;
   }
 
   /** The calls of the full module. Null until {@link loadTools} or {@link useFull} has changed to it. */
   get tools(): Tools | null {
-    return this.#core?.module === null ? this.#core : null;
+    return this.#instance?.module === null ? this.#instance : null;
   }
 
   /** The built-in scenarios. Empty while the wasm loads. */
@@ -88,13 +88,15 @@ export class Wasm {
 
   /** Follows a change of language. */
   async learn() {
-    for (const core of this.#instances) core.learn();
+    for (const instance of this.#instances) instance.learn();
     if (this.tools) this.#catalogue = null;
     else if (this.#small.size > 0) this.#catalogue = await fetchCatalogue().catch(() => this.#catalogue);
   }
 
   get #instances() {
-    return [...new Set([this.#core, ...this.#small.values()])].filter((core): core is Core => Boolean(core?.isAlive));
+    return [...new Set([this.#instance, ...this.#small.values()])].filter((instance): instance is Instance =>
+      Boolean(instance?.isAlive),
+    );
   }
 
   /**
@@ -122,20 +124,20 @@ export class Wasm {
   }
 
   /** The instance that opens a module's runs, if one has loaded. */
-  coreFor(module: Module): Basics | null {
-    return this.tools ? this.#core : (this.#small.get(module) ?? null);
+  instanceFor(module: Module): Basics | null {
+    return this.tools ? this.#instance : (this.#small.get(module) ?? null);
   }
 
-  /** Lets {@link core} open further runs like this lab's. Returns the lab's module. */
+  /** Lets {@link instance} open further runs like this lab's. Returns the lab's module. */
   follow(lab: Lab): Module {
     const owner = this.#smallOwnerOf(lab);
-    if (owner && !this.tools) this.#core = owner;
+    if (owner && !this.tools) this.#instance = owner;
     return owner?.module ?? null;
   }
 
   /** Loads an instance for a module's runs. Resolves to false if the reader gives up, or asks for another module. */
   async loadFor(module: Module, wait = this.wait): Promise<boolean> {
-    if (this.coreFor(module)) return true;
+    if (this.instanceFor(module)) return true;
     if (this.#waiting?.module === module) return this.#waiting.isLoaded;
     this.stopWaiting();
     const controller = new AbortController();
@@ -188,7 +190,7 @@ export class Wasm {
     if (this.tools) return this.tools;
     if (this.download.hasFailed) this.download.retry();
     const full = await this.#fetchFull();
-    if (this.#core !== full) this.#use(full);
+    if (this.#instance !== full) this.#use(full);
     return full;
   }
 
@@ -197,9 +199,9 @@ export class Wasm {
     return (await this.loadFor(null)) ? this.tools : null;
   }
 
-  /** The instance of the module `cores`, if it has loaded. */
-  get cores(): LessonReader | null {
-    return this.#small.get("cores") ?? null;
+  /** The instance of the module `main`, if it has loaded. */
+  get mainSystems(): LessonReader | null {
+    return this.#small.get("main") ?? null;
   }
 
   /** Whether a lab lives in a small module. */
@@ -208,7 +210,7 @@ export class Wasm {
   }
 
   #smallOwnerOf(lab: Lab) {
-    return [...this.#small.values()].find((core) => core.owns(lab));
+    return [...this.#small.values()].find((instance) => instance.owns(lab));
   }
 
   /** A lab with tools at the same place of the same branch: the given one, or a copy. Call `release` when done with it. */
@@ -216,7 +218,7 @@ export class Wasm {
     const tools = await this.loadTools();
     if (!tools || !this.lacksTools(lab)) return tools && { lab, tools, release() {} };
     const [link, scenario, { event }] = [lab.link(), lab.scenario()?.id, lab.cursor()];
-    const opened = this.core?.open(link.ok ? { link: link.value } : { plan: lab.plan(), ...(scenario && { scenario }) });
+    const opened = this.instance?.open(link.ok ? { link: link.value } : { plan: lab.plan(), ...(scenario && { scenario }) });
     if (!opened?.ok) return null;
     const copy = opened.value;
     copy.setFocus(lab.focus() ?? "first");
@@ -224,26 +226,26 @@ export class Wasm {
     return { lab: copy, tools, release: () => tools.isAlive && copy.free() };
   }
 
-  #use(core: Core) {
-    this.#core = core;
+  #use(instance: Instance) {
+    this.#instance = instance;
     if (this.tools) this.#catalogue = null;
-    this.#equip(core);
+    this.#equip(instance);
   }
 
-  #equip(core: Core) {
-    core.learn();
-    if (this.engine) core.setEngine(this.engine);
-    for (const [name, file] of this.files) core.setProgramFile(name, file);
+  #equip(instance: Instance) {
+    instance.learn();
+    if (this.engine) instance.setEngine(this.engine);
+    for (const [name, file] of this.files) instance.setProgramFile(name, file);
   }
 
   async #instantiate(module: Module, attempt: Attempt) {
     const again = this.#attempts.get(module) ?? 0;
     this.#attempts.set(module, again + 1);
-    const core: Core = await Core.load(module, again, attempt, (error, report) => {
+    const instance: Instance = await Instance.load(module, again, attempt, (error, report) => {
       // An abandoned instance can still trap when its memory is collected.
-      if (core === this.#core || core === this.#small.get(module)) this.onTrap(error, report);
+      if (instance === this.#instance || instance === this.#small.get(module)) this.onTrap(error, report);
     });
-    return core;
+    return instance;
   }
 
   #instantiateFull(attempt: Attempt) {
@@ -256,11 +258,11 @@ export class Wasm {
   }
 
   async #instantiateWithTexts(module: Module, attempt: Attempt) {
-    const loading = Promise.all([this.#instantiate(module, attempt), addTexts(module)]).then(([core]) => core);
+    const loading = Promise.all([this.#instantiate(module, attempt), addTexts(module)]).then(([instance]) => instance);
     if (this.#small.size === 0) return loading;
     // The open run goes on whatever fails now. Another size means that the host has a newer version, which does not fit this page.
-    const core = await loading.catch((error) => (error instanceof DownloadError ? Promise.reject(error) : null));
-    if (core && hasOwnSize(module)) return core;
+    const instance = await loading.catch((error) => (error instanceof DownloadError ? Promise.reject(error) : null));
+    if (instance && hasOwnSize(module)) return instance;
     throw new DownloadError("damaged");
   }
 
@@ -273,7 +275,7 @@ export class Wasm {
   /** Lets runs that are opened from now on execute this file. */
   allowFile(name: string, file: CompiledFile) {
     this.files.set(name, file);
-    for (const core of this.#instances) this.#equip(core);
+    for (const instance of this.#instances) this.#equip(instance);
   }
 
   /** Makes all code and all files wait for the reader again. Only an instance that starts afterward lacks the files. */
@@ -296,7 +298,7 @@ export class Wasm {
     const module = await WebAssembly.compile(await (await fetchFile(ENGINE_PATH)).arrayBuffer());
     const { QuickJsEngine } = await import("../engine/engine.ts");
     this.engine = new QuickJsEngine(module, (code) => this.allowsCode(code));
-    for (const core of this.#instances) this.#equip(core);
+    for (const instance of this.#instances) this.#equip(instance);
   }
 }
 

@@ -1,6 +1,6 @@
 /**
  * Chooses the wasm module for an address. A published site has a small one for each system besides the full one.
- * A module is named after its system, and null stands for the full one. The module `cores` has several systems, and reads lesson files.
+ * A module is named after its system, and null stands for the full one. The module `main` has several systems, and reads lesson files.
  */
 
 import { h } from "../dom.ts";
@@ -15,8 +15,8 @@ const meta = document.querySelector<HTMLMetaElement>("meta[name=modules]");
 /** From `scripts/site/modules.mjs`: the size of each small module, in bytes. */
 export const SMALL_BYTES: Record<string, number> = JSON.parse(meta?.content || "{}");
 
-/** From the same script: the systems of the module `cores`. */
-export const CORES = meta?.dataset.cores?.split(" ") ?? [];
+/** From the same script: the systems of the module `main`. */
+export const MAIN_SYSTEMS = meta?.dataset.mainSystems?.split(" ") ?? [];
 
 /** Whether the address asks for that module in place of theirs. */
 export const SHARES_MODULE = /[?&]cores=1/.test(location.search);
@@ -34,9 +34,9 @@ export const gluePath = (module: Module, again: number) => filesOf(module).glue 
 export async function moduleOf(hash: string): Promise<Module> {
   const name = /^#v\d+\./.test(hash) ? await systemOfLink(hash) : systemNamedBy(hash);
   const own = Object.hasOwn(SMALL_BYTES, name) ? name : null;
-  // Without the full module, that of the cores is the only hope for a link with a lesson.
-  const mayBeCore = CORES.includes(name) || (name === "" && ONLY && CORES.length > 0);
-  return mayBeCore && (!own || SHARES_MODULE) ? "cores" : own;
+  // Without the full module, that of the main systems is the only hope for a link with a lesson.
+  const mayBeMain = MAIN_SYSTEMS.includes(name) || (name === "" && ONLY && MAIN_SYSTEMS.length > 0);
+  return mayBeMain && (!own || SHARES_MODULE) ? "main" : own;
 }
 
 function systemNamedBy(hash: string): string {

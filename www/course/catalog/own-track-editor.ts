@@ -140,7 +140,7 @@ class Editor {
       const read = await readScenarioFile(this.app, file);
       if (!read) return;
       const { plan, text } = read;
-      const opened = this.app.wasm.core?.open({ plan });
+      const opened = this.app.wasm.instance?.open({ plan });
       if (!opened) return;
       if (!opened.ok) return this.changed(`${file.name}: ${refusal(opened.error)}`);
       const texts = opened.value.scenario();

@@ -3,7 +3,7 @@
 import { html, nothing } from "lit-html";
 import { keyed } from "lit-html/directives/keyed.js";
 import { ref } from "lit-html/directives/ref.js";
-import type { Tools } from "../../app/wasm/core.ts";
+import type { Tools } from "../../app/wasm/instance.ts";
 import type { Wasm } from "../../app/wasm/wasm.ts";
 import { language } from "../../base/language.ts";
 

@@ -65,7 +65,7 @@ function rules({ rules }: Exercise, format: Format) {
 /** The rules of the earlier stages still apply. An embed without links has no other way to them. */
 function earlierRules(app: App, { continues }: Exercise, format: Format): HTMLElement[] {
   if (!continues || app.run.offersLinks) return [];
-  const opened = app.wasm.core?.open({ scenario: continues });
+  const opened = app.wasm.instance?.open({ scenario: continues });
   if (!opened?.ok) return [];
   const earlier = opened.value.exercise();
   opened.value.free();

@@ -90,7 +90,7 @@ const keys = (app: App): Shortcut[] => [
 function ownTerms({ run, wasm }: App) {
   const system = systemOfLessons(location.hash);
   if (system === undefined || system === run.system?.id) return run.need().help().glossary;
-  const opened = wasm.coreFor(null)?.open({ system });
+  const opened = wasm.instanceFor(null)?.open({ system });
   if (!opened?.ok) return [];
   const { glossary } = opened.value.help();
   opened.value.free();

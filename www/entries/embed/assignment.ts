@@ -104,7 +104,7 @@ class Assignment {
     const { wasm } = this.app;
     const packed = await packedOf(hash);
     if (!packed.ok || !(await wasm.loadTools())) return null;
-    const opened = wasm.core?.open({ link: packed.value });
+    const opened = wasm.instance?.open({ link: packed.value });
     if (!opened?.ok) return null;
     return workInLink(opened.value, this.#start).finally(() => opened.value.free());
   }

@@ -123,7 +123,7 @@ export async function prepareEnding(app: App) {
   const famousFailure = run.playground?.famous_failure;
   if (!lab || !famousFailure || !run.scenario || !isAddressedFamousFailure(app)) return;
   const computed = lab.rehearse(...famousFailure);
-  const copy = wasm.coreFor(run.module)?.open({ scenario: run.scenario.id, plan: lab.plan() });
+  const copy = wasm.instanceFor(run.module)?.open({ scenario: run.scenario.id, plan: lab.plan() });
   if (!computed.ok || !copy?.ok) return;
   copy.value.hideAnswers(run.hidesAnswers);
   await copy.value.seekTime(computed.value.end_us);

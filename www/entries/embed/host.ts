@@ -11,7 +11,7 @@ import { programFiles } from "../../views/on-demand.ts";
 /** Loads an address's module for the host, without a dialog that would take its focus. Returns false after reporting a failure. */
 async function loadForHost({ wasm, caption }: App, address: string) {
   const module = await moduleOf(address);
-  if (wasm.coreFor(module)) return true;
+  if (wasm.instanceFor(module)) return true;
   const progress = document.createElement("netsplit-download");
   document.querySelector(".caption-line")?.append(progress);
   const untilFailure = async <T>(job: Promise<T>) => {
@@ -55,7 +55,7 @@ export async function pressForHost(app: App, intent: Intent): Promise<Result<Pre
 /** Only the full module reads all forms of scenario files. It finds their actions in a copy of the run. */
 async function resolved({ run, wasm }: App, intent: Intent) {
   const link = (await wasm.loadTools()) && run.need().link();
-  const copy = link?.ok ? wasm.coreFor(null)?.open({ link: link.value }) : null;
+  const copy = link?.ok ? wasm.instanceFor(null)?.open({ link: link.value }) : null;
   if (!copy?.ok) return null;
   await copy.value.arrive();
   const pressed = copy.value.press(intent, { is_by_host: true });

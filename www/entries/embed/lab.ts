@@ -5,7 +5,7 @@ import { type EmbedOptions, NAMES, partsOf } from "../../app/address/embed-optio
 import type { App } from "../../app/app.ts";
 import { LabRoot } from "../../app/elements/root.ts";
 import { Limits } from "../../app/run/limits.ts";
-import { silenceStopped } from "../../app/wasm/core.ts";
+import { silenceStopped } from "../../app/wasm/instance.ts";
 import { onNewWorker } from "../../app/wasm/offline.ts";
 import { offerNewVersion } from "../../app/wasm/version.ts";
 import { h } from "../../base/dom.ts";

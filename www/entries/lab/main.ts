@@ -16,7 +16,7 @@ import type { Parts } from "../../app/app.ts";
 import { LabRoot } from "../../app/elements/root.ts";
 import { searches } from "../../app/explorer/on-demand.ts";
 import { branchRestorer } from "../../app/run/on-demand.ts";
-import { silenceStopped } from "../../app/wasm/core.ts";
+import { silenceStopped } from "../../app/wasm/instance.ts";
 import { followWorker, keepOffline, onNewWorker } from "../../app/wasm/offline.ts";
 import { offerNewVersion } from "../../app/wasm/version.ts";
 import { ONLY } from "../../base/published.ts";
@@ -77,7 +77,7 @@ async function loadRest(app: App) {
   await new Promise((done) => setTimeout(done, HEAD_START_MS));
   // A failure is reported when the reader needs the file.
   await Promise.all(THE_REST.map((part) => part.load()));
-  if (!wasm.core || ONLY) return;
+  if (!wasm.instance || ONLY) return;
   addEventListener("online", () => wasm.download.hasFailed && wasm.download.retry());
   // Without the full module, the lesson's own is still worth storing.
   await Promise.race([wasm.prefetch().catch(() => {}), wasm.download.failure()]);

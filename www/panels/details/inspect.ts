@@ -325,7 +325,7 @@ class Inspect extends TabPart<
   /** A scenario's address would bring back its starting code. */
   #reseed(scenario: string) {
     const { app } = this;
-    const seed = app.wasm.core?.freshSeed();
+    const seed = app.wasm.instance?.freshSeed();
     if (!app.run.program) app.navigation.visit(scenario, seed);
     else if (seed) restart(app, { ...app.run.need().plan(), seed, interventions: [] }, t("The scenario starts over."));
   }

@@ -31,7 +31,7 @@ export async function openExample(app: App) {
   const tools = await app.wasm.loadTools();
   if (!tools || !playground || n !== app.run.n) return;
   // The open run may live in a small module, which reads no starting points.
-  const opened = app.wasm.core?.open({ system: playground.system });
+  const opened = app.wasm.instance?.open({ system: playground.system });
   if (!opened?.ok) return;
   const example = opened.value.given()?.example ?? "";
   const typed = opened.value.givenPlan(draftOf(playground.system).texts.run ?? example);

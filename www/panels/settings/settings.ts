@@ -193,7 +193,7 @@ class Settings extends TabPart<keyof App> {
     const plan = this.#withoutRefusedRequests(changed);
     const otherNodes = this.#otherNodes(plan);
     const bare = otherNodes ?? this.#otherMode(plan);
-    const tried = bare ? null : this.app.wasm.core?.open({ plan });
+    const tried = bare ? null : this.app.wasm.instance?.open({ plan });
     if (bare) {
       const change = { setting: label, value };
       const said = otherNodes
@@ -212,7 +212,7 @@ class Settings extends TabPart<keyof App> {
   /** A playground does not replay the reader's faults, which would hit other nodes in a cluster of another size. */
   #startCleanRun(changed: Plan, key: string, change: { setting: string; value: string }) {
     const plan = this.#withoutRefusedRequests({ ...changed, interventions: [] });
-    const tried = this.app.wasm.core?.open({ plan });
+    const tried = this.app.wasm.instance?.open({ plan });
     if (!tried) return;
     if (!tried.ok) return this.#show({ key, reason: explain(tried.error, this.app.run.need().rules().settings) });
     // A playground with scripted requests is recognized by them, and this change may have ruled them out.
@@ -226,7 +226,7 @@ class Settings extends TabPart<keyof App> {
   #withoutRefusedRequests(plan: Plan): Plan {
     if (!this.app.run.invitesActions) return plan;
     const opens = (plan: Plan) => {
-      const tried = this.app.wasm.core?.open({ plan });
+      const tried = this.app.wasm.instance?.open({ plan });
       if (tried?.ok) tried.value.free();
       return tried?.ok;
     };
@@ -248,7 +248,7 @@ class Settings extends TabPart<keyof App> {
       lesson: undefined,
     });
     const [before, after] = [lab.plan(), plan].map((each) => {
-      const tried = this.app.wasm.core?.open({ plan: bare(each) });
+      const tried = this.app.wasm.instance?.open({ plan: bare(each) });
       if (!tried?.ok) return null;
       const names = tried.value.nodes().flatMap(({ client, name }) => (client ? [] : name));
       tried.value.free();
@@ -266,7 +266,7 @@ class Settings extends TabPart<keyof App> {
       interventions: [],
       lesson: undefined,
     };
-    const tried = this.app.run.isPair ? null : this.app.wasm.core?.open({ plan: bare });
+    const tried = this.app.run.isPair ? null : this.app.wasm.instance?.open({ plan: bare });
     if (!tried?.ok) return null;
     const differs = tried.value.term("request") !== this.app.run.need().term("request");
     tried.value.free();

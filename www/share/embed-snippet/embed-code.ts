@@ -44,7 +44,7 @@ function startOfFigure({ run, wasm }: App, hash: string) {
   const id = run.scenario?.id;
   const [famousFailure, hasRemedy] = run.playground?.famous_failure ?? [];
   if (famousFailure && !hasRemedy) return `${id}?show=${famousFailure}`;
-  const usual = id ? wasm.core?.open({ scenario: id }) : null;
+  const usual = id ? wasm.instance?.open({ scenario: id }) : null;
   if (!usual?.ok) return hash.slice(1);
   const hasUsualSeed = usual.value.seed() === run.need().seed();
   usual.value.free();

@@ -4,7 +4,7 @@ import { formatAddress, isLink, parseAddress } from "../../app/address/address.t
 import { type EmbedOptions, openingOf } from "../../app/address/embed-options.ts";
 import { packedOf, textOf } from "../../app/address/link.ts";
 import type { Parts } from "../../app/app.ts";
-import type { Source } from "../../app/wasm/core.ts";
+import type { Source } from "../../app/wasm/instance.ts";
 import type { HistoryLook, Lab, Plan } from "../../netsplit.js";
 
 type App = Parts<"wasm" | "run" | "look">;
@@ -56,7 +56,7 @@ async function sourceOf(hash: string): Promise<Source | null> {
 }
 
 async function withCopy<T>(app: App, source: Source, use: (lab: Lab) => Promise<T>): Promise<T | null> {
-  const opened = app.wasm.core?.open(source);
+  const opened = app.wasm.instance?.open(source);
   return opened?.ok ? use(opened.value).finally(() => opened.value.free()) : null;
 }
 

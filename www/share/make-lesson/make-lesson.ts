@@ -3,7 +3,7 @@
 import type { Parts } from "../../app/app.ts";
 import { manualLink, openDialog } from "../../app/elements/dialog.ts";
 import { viewOfAction } from "../../app/lesson/step-views.ts";
-import type { Tools } from "../../app/wasm/core.ts";
+import type { Tools } from "../../app/wasm/instance.ts";
 import { h } from "../../base/dom.ts";
 import { loadStyles } from "../../base/download/files.ts";
 import type { Texts } from "../../base/draft.ts";

@@ -4,7 +4,7 @@ import type { Parts } from "../../app/app.ts";
 import { openDialog } from "../../app/elements/dialog.ts";
 import { isProgress } from "../../app/progress/progress-file.ts";
 import { showRecording } from "../../app/run/recording.ts";
-import type { Tools } from "../../app/wasm/core.ts";
+import type { Tools } from "../../app/wasm/instance.ts";
 import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { SIZE_MAX } from "../../base/run-file.ts";

@@ -3,7 +3,7 @@
 import type { Parts } from "../../app/app.ts";
 import { manualLink, openDialog } from "../../app/elements/dialog.ts";
 import { Part } from "../../app/elements/part.ts";
-import type { Tools } from "../../app/wasm/core.ts";
+import type { Tools } from "../../app/wasm/instance.ts";
 import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { tracked } from "../../base/settled.ts";

@@ -3,7 +3,7 @@
 import type { Parts } from "../../app/app.ts";
 import { manualLink, openDialog } from "../../app/elements/dialog.ts";
 import type { OpenTrace } from "../../app/run/runs.ts";
-import { Stopped } from "../../app/wasm/core.ts";
+import { Stopped } from "../../app/wasm/instance.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { Draft } from "../../base/draft.ts";
 import { language, t } from "../../base/language.ts";

@@ -130,7 +130,7 @@ export class ProgramFiles {
     const scenario = document.documentElement.dataset.programs ?? "";
     const module = await moduleOf(`#${scenario}`);
     if (!(await wasm.loadFor(module))) return;
-    if (await runs.open({ scenario }, { play: false, core: wasm.coreFor(module) })) this.app.run.hasNoAddress = true;
+    if (await runs.open({ scenario }, { play: false, instance: wasm.instanceFor(module) })) this.app.run.hasNoAddress = true;
     this.cancel();
   }
 

@@ -63,7 +63,7 @@ const otherSystems = (lab: Lab): Offer[] =>
   }));
 
 function opens(app: App, plan: Plan) {
-  const tried = app.wasm.core?.open({ plan });
+  const tried = app.wasm.instance?.open({ plan });
   if (tried?.ok) tried.value.free();
   return tried?.ok;
 }

@@ -35,7 +35,7 @@ function followNext() {
   return met;
 }
 
-test("Next leads through every lesson, the four cores first", () => {
+test("Next leads through every lesson, the four main systems first", () => {
   const systems = new Set(followNext().map(({ system }) => system));
   assert.deepEqual([...systems].slice(0, 4), ["raft", "lock", "clock", "router"]);
   for (const { id, kind } of catalogue) assert.equal(page.isFinished(id), kind === "lesson", id);

@@ -69,7 +69,7 @@ test("Run works after a failed download of the engine, and after a trap", async 
 
   await assert.rejects(
     page.evaluate(async () =>
-      (await import(new URL(document.querySelector("netsplit-lab").app.wasm.core.path, location.href).href)).panicForTest(),
+      (await import(new URL(document.querySelector("netsplit-lab").app.wasm.instance.path, location.href).href)).panicForTest(),
     ),
   );
   await page.getByRole("button", { name: "Start over" }).click();

@@ -267,7 +267,7 @@ test("what is asked for when the lab stops, and after it, is answered with an er
   await page.waitForFunction(() => Reflect.get(window, "got").length > 0);
   await ask(page, { type: "seek", event: 12 });
   await page.frames()[1]?.evaluate(async () => {
-    const { Lab } = await import(new URL(document.querySelector("netsplit-lab").app.wasm.core.path, location.href).href);
+    const { Lab } = await import(new URL(document.querySelector("netsplit-lab").app.wasm.instance.path, location.href).href);
     Lab.prototype.step = () => {
       throw new WebAssembly.RuntimeError("unreachable executed");
     };

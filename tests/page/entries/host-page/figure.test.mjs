@@ -1,10 +1,10 @@
-// Figures in an author's site, beside a copy of the lab with the four cores.
+// Figures in an author's site, beside a copy of the lab with the four main systems.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { CORES, crashLeaderByButton, LESSON, pageWith, siteWith } from "../../support/figures.mjs";
+import { crashLeaderByButton, LESSON, MAIN_SYSTEMS, pageWith, siteWith } from "../../support/figures.mjs";
 import { laboratory, serve, sizes } from "../../support/harness.mjs";
 
 const lab = laboratory();
@@ -14,7 +14,7 @@ const GAP = '<p style="height: 200vh">Text</p>';
 const button = (words, more = "") => `<button data-netsplit="${words}" ${more}>${words}</button>`;
 
 /** Opens a page with this content. `options` are those of a visit, and `files` stand beside the page. */
-async function notes(t, body, { files = {}, systems = CORES, ...options } = {}) {
+async function notes(t, body, { files = {}, systems = MAIN_SYSTEMS, ...options } = {}) {
   const { folder, labBytes, remove } = siteWith({ "index.html": pageWith(LISTENER + body), ...files }, systems);
   const site = await serve(folder, "/notes/", "max-age=3600", { compresses: false });
   t.after(async () => {
@@ -250,14 +250,14 @@ test("a fence makes a figure, which follows the page's theme and language", asyn
   assert.equal(await page.locator("iframe").evaluate((frame) => frame.style.colorScheme), "dark");
 });
 
-test("a page with the four cores loads one module, nothing in German and no tool, within its budgets", async (t) => {
-  const body = CORES.map((system) => `<netsplit-figure src="${system}/play"></netsplit-figure>`).join(GAP);
+test("a page with the four main systems loads one module, nothing in German and no tool, within its budgets", async (t) => {
+  const body = MAIN_SYSTEMS.map((system) => `<netsplit-figure src="${system}/play"></netsplit-figure>`).join(GAP);
   const { page, site, folder, labBytes } = await notes(t, body);
-  for (const n of CORES.keys()) await plays(await loaded(page, n), true);
+  for (const n of MAIN_SYSTEMS.keys()) await plays(await loaded(page, n), true);
   const paths = [...new Set(site.sent)].map((path) => path.replace("/notes/", "") || "index.html");
   assert.deepEqual(
     paths.filter((path) => /\.wasm$|\bde\.json$|pptx|workbench/.test(path)),
-    ["netsplit/modules/cores_bg.wasm"],
+    ["netsplit/modules/main_bg.wasm"],
   );
   const bytes = paths.reduce((sum, path) => sum + gzipSync(readFileSync(join(folder, path))).length, 0);
   t.diagnostic(`download: ${bytes} bytes, upload: ${labBytes} bytes`);

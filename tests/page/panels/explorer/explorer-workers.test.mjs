@@ -148,7 +148,7 @@ test("a trap in the page ends the workers", async (t) => {
   await workersAre(page, CPUS);
   await page
     .evaluate(async () =>
-      (await import(new URL(document.querySelector("netsplit-lab").app.wasm.core.path, location.href).href)).panicForTest(),
+      (await import(new URL(document.querySelector("netsplit-lab").app.wasm.instance.path, location.href).href)).panicForTest(),
     )
     .catch(() => {});
   await page.locator("netsplit-failure dl").waitFor();

@@ -8,7 +8,7 @@ import { boxOf, drawn, go, opens, pressAction, settled, unfoldBoard } from "../.
 /** @typedef {import("playwright-core").Page} Page */
 
 const lab = laboratory();
-const CORES = ["raft/play", "lock/play", "clock/play", "router/play"];
+const MAIN_SYSTEMS = ["raft/play", "lock/play", "clock/play", "router/play"];
 
 /** @type {(page: Page, name: string) => import("playwright-core").Locator} */
 const button = (page, name) => page.getByRole("button", { name, exact: true });
@@ -46,10 +46,10 @@ test("another size starts a clean run and saves the earlier one, from the playgr
   assert.ok("request" in (await planOf(page)).interventions[0].action);
 });
 
-test("a laptop shows the famous failures and both folds of the four cores without scrolling", async (t) => {
+test("a laptop shows the famous failures and both folds of the four main systems without scrolling", async (t) => {
   const visit = await lab.visit(t, { path: "#raft/play", size: sizes.laptop, calm: true });
   const { page } = visit;
-  for (const id of CORES) {
+  for (const id of MAIN_SYSTEMS) {
     await go(page, id);
     await opens(page, id);
     await settled(page);
@@ -182,7 +182,7 @@ test("a phone shows the card, the picture, the caption, the buttons and Play tog
   await settled(page);
   // The grid of logs and the timers need this height.
   assert.ok((await box(page, "#stage")).height >= 345);
-  for (const id of CORES) {
+  for (const id of MAIN_SYSTEMS) {
     await go(page, id);
     await opens(page, id);
     for (const height of [740, 664, 640]) {
@@ -215,7 +215,7 @@ test("the partition editor's picture names no side that its text calls empty", a
 test("a laptop's presentation has the famous failures in sight, and gives the buttons' row to the picture", async (t) => {
   const { page } = await lab.visit(t, { path: "?present=1#raft/play", size: sizes.laptop, calm: true });
   await button(page, "Faults").click();
-  for (const id of CORES) {
+  for (const id of MAIN_SYSTEMS) {
     await go(page, id);
     await opens(page, id);
     await settled(page);

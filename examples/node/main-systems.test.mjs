@@ -1,4 +1,4 @@
-// Two tests for each of the four cores. After `make package`, run `npm install && npm test` in this folder.
+// Two tests for each of the four main systems. After `make package`, run `npm install && npm test` in this folder.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { simulate } from "netsplit/testing";

@@ -46,16 +46,16 @@ type ToolCall =
   | "checkPattern"
   | "matchPattern";
 
-/** The full module reads lesson files, and so does that of the cores. */
-export type LessonReader = Pick<Core, "readScenario">;
-export type Tools = Pick<Core, ToolCall | "isAlive">;
-export type Basics = Omit<Core, ToolCall>;
+/** The full module reads lesson files, and so does that of the main systems. */
+export type LessonReader = Pick<Instance, "readScenario">;
+export type Tools = Pick<Instance, ToolCall | "isAlive">;
+export type Basics = Omit<Instance, ToolCall>;
 
 /** Unwinds the page's code after a trap. Never shown to the user. */
 export class Stopped extends Error {}
 
 /** One instance of the wasm. */
-export class Core {
+export class Instance {
   /** @param again the number of the module's instance */
   constructor(
     glue: Glue,
@@ -85,7 +85,7 @@ export class Core {
 
   /** Loads a module. `again` is 0 for its first instance; every other number is an instance of its own. */
   static async load(module: Module, again: number, attempt: Attempt, onTrap: OnTrap) {
-    return new Core(await loadWasm(module, again, attempt), module, again, onTrap);
+    return new Instance(await loadWasm(module, again, attempt), module, again, onTrap);
   }
 
   /** False after a trap. */
