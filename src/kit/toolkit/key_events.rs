@@ -1,6 +1,6 @@
 //! The few events at which a playground's playback slows down. Each system lists its own in its `key_events.rs`.
 
-use netsplit_base::{NodeId, Note};
+use netsplit_base::{NodeId, Note, NoteKind};
 use netsplit_contract::run::Run;
 use netsplit_sim::trace::Event;
 
@@ -38,9 +38,9 @@ pub struct Occurrence<'a> {
 }
 
 impl KeyEventKind {
-    pub const fn new(note: &'static str, meaning: &'static str) -> KeyEventKind {
+    pub const fn new(note: &'static NoteKind, meaning: &'static str) -> KeyEventKind {
         KeyEventKind {
-            note,
+            note: note.key,
             meaning,
             subject: None,
             shape: |_| None,

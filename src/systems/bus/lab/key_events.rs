@@ -1,18 +1,19 @@
 //! The events at which the playground slows down.
 
 use crate::EventBus;
+use crate::core::notes;
 use crate::journal::itinerary::Place;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_toolkit::key_events::{KeyEventKind, Occurrence};
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
-    KeyEventKind::new("bus.charges", "bus.meaning.charged-again").when(has_charged_before),
-    KeyEventKind::new("bus.skips", "bus.meaning.skipped"),
-    KeyEventKind::new("bus.dead-letters", "bus.meaning.dead-letter"),
-    KeyEventKind::new("bus.visible-again", "bus.meaning.redelivered"),
-    KeyEventKind::new("bus.still-unsent", "bus.meaning.outbox"),
-    KeyEventKind::new("bus.retries", "bus.meaning.retry").about("queue"),
-    KeyEventKind::new("bus.gives-up", "bus.meaning.unknown"),
+    KeyEventKind::new(&notes::CHARGES, "bus.meaning.charged-again").when(has_charged_before),
+    KeyEventKind::new(&notes::SKIPS, "bus.meaning.skipped"),
+    KeyEventKind::new(&notes::DEAD_LETTERS, "bus.meaning.dead-letter"),
+    KeyEventKind::new(&notes::VISIBLE_AGAIN, "bus.meaning.redelivered"),
+    KeyEventKind::new(&notes::STILL_UNSENT, "bus.meaning.outbox"),
+    KeyEventKind::new(&notes::RETRIES, "bus.meaning.retry").about("queue"),
+    KeyEventKind::new(&notes::GIVES_UP, "bus.meaning.unknown"),
 ];
 
 /// Whether the consumer has already saved an effect of the event that placed the note's order.

@@ -2,18 +2,19 @@
 
 use super::Clocks;
 use super::core::config::Mode;
+use crate::core::notes;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_toolkit::key_events::{KeyEventKind, Occurrence, has_reader_acted};
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
-    KeyEventKind::new("clock.pulled-ahead", "clock.meaning.pulled").when(has_reader_acted),
-    KeyEventKind::new("clock.refuses-time", "clock.meaning.refused"),
-    KeyEventKind::new("clock.receives", "clock.meaning.reversed").when(is_reversed),
-    KeyEventKind::new("clock.receives", "clock.meaning.wall")
+    KeyEventKind::new(&notes::PULLED_AHEAD, "clock.meaning.pulled").when(has_reader_acted),
+    KeyEventKind::new(&notes::REFUSES_TIME, "clock.meaning.refused"),
+    KeyEventKind::new(&notes::RECEIVES, "clock.meaning.reversed").when(is_reversed),
+    KeyEventKind::new(&notes::RECEIVES, "clock.meaning.wall")
         .when(|occurrence| is_watched(occurrence) && uses_wall_clocks(occurrence)),
-    KeyEventKind::new("clock.receives", "clock.meaning.vector")
+    KeyEventKind::new(&notes::RECEIVES, "clock.meaning.vector")
         .when(|occurrence| is_watched(occurrence) && has_vectors(occurrence)),
-    KeyEventKind::new("clock.receives", "clock.meaning.receipt").when(is_watched),
+    KeyEventKind::new(&notes::RECEIVES, "clock.meaning.receipt").when(is_watched),
 ];
 
 /// Receipts are the steady traffic here. So only the first one is explained, and then those of the reader's own messages.

@@ -1,12 +1,13 @@
 //! The events at which the playground slows down.
 
+use crate::core::notes;
 use netsplit_toolkit::key_events::KeyEventKind;
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
-    KeyEventKind::new("commit.asks-peers", "commit.meaning.in-doubt").shared(),
-    KeyEventKind::new("commit.asks", "commit.meaning.in-doubt").shared(),
-    KeyEventKind::new("commit.stays-in-doubt", "commit.meaning.blocked"),
-    KeyEventKind::new("commit.misses-votes", "commit.meaning.missing-vote"),
-    KeyEventKind::new("commit.presumes-abort", "commit.meaning.presumed"),
-    KeyEventKind::new("commit.finds-lock", "commit.meaning.locked"),
+    KeyEventKind::new(&notes::ASKS_PEERS, "commit.meaning.in-doubt").shared(),
+    KeyEventKind::new(&notes::ASKS, "commit.meaning.in-doubt").shared(),
+    KeyEventKind::new(&notes::STAYS_IN_DOUBT, "commit.meaning.blocked"),
+    KeyEventKind::new(&notes::ABORTS_ON_TIMEOUT, "commit.meaning.missing-vote"),
+    KeyEventKind::new(&notes::PRESUMES_ABORT, "commit.meaning.presumed"),
+    KeyEventKind::new(&notes::FINDS_LOCK, "commit.meaning.locked"),
 ];

@@ -1,14 +1,15 @@
 //! The events at which the playground slows down.
 
+use crate::core::notes;
 use netsplit_toolkit::key_events::{KeyEventKind, Occurrence, has_reader_acted};
 
 const TIMEOUT: &[&str] = &["hotstuff.meaning.timeout"];
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
-    KeyEventKind::new("hotstuff.times-out", "hotstuff.meaning.timeout").shared(),
-    KeyEventKind::new("hotstuff.proposes", "hotstuff.meaning.resumes").after(TIMEOUT).when(skips_views),
-    KeyEventKind::new("hotstuff.proposes-empty", "hotstuff.meaning.resumes").after(TIMEOUT).when(skips_views),
-    KeyEventKind::new("hotstuff.fetches", "hotstuff.meaning.catches-up").when(has_reader_acted),
+    KeyEventKind::new(&notes::TIMES_OUT, "hotstuff.meaning.timeout").shared(),
+    KeyEventKind::new(&notes::PROPOSES, "hotstuff.meaning.resumes").after(TIMEOUT).when(skips_views),
+    KeyEventKind::new(&notes::PROPOSES_EMPTY, "hotstuff.meaning.resumes").after(TIMEOUT).when(skips_views),
+    KeyEventKind::new(&notes::FETCHES, "hotstuff.meaning.catches-up").when(has_reader_acted),
 ];
 
 /// Whether a proposal follows views without a certified block. If too few replicas time out, the old leader just goes on.

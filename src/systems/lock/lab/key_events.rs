@@ -3,22 +3,24 @@
 use super::Locks;
 use super::core::message::Message;
 use super::expiry;
+use crate::core::notes;
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::system::CheckedWorld;
+use netsplit_raft::core::notes as raft_notes;
 use netsplit_toolkit::key_events::{KeyEventKind, Occurrence};
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
-    KeyEventKind::new("lock.stores", "lock.meaning.expired").when(expiry::has_freed_the_lock),
-    KeyEventKind::new("lock.revokes", "lock.meaning.lease-expired").about("client").when(expiry::ends_a_hold),
-    KeyEventKind::new("lock.holds", "lock.meaning.next-holder").when(follows_silent_holder),
-    KeyEventKind::new("lock.rejects", "lock.meaning.rejected").when(|write| write.number("fence") < write.number("greatest")),
-    KeyEventKind::new("lock.accepts", "lock.meaning.accepted-late").when(|write| is_harmless(write) && fence(write) > 0),
-    KeyEventKind::new("lock.accepts", "lock.meaning.unfenced").when(is_harmless),
-    KeyEventKind::new("lock.accepts", "lock.meaning.overtaken").when(overtakes_a_write),
-    KeyEventKind::new("lock.writes-not", "lock.meaning.noticed").when(|occurrence| !is_write_in_flight(occurrence)),
-    KeyEventKind::new("lock.too-late", "lock.meaning.too-late"),
-    KeyEventKind::new("lock.stays-silent", "lock.meaning.abstains").shared(),
-    KeyEventKind::new("raft.becomes-leader", "raft.meaning.leader"),
+    KeyEventKind::new(&notes::STORES, "lock.meaning.expired").when(expiry::has_freed_the_lock),
+    KeyEventKind::new(&notes::REVOKES, "lock.meaning.lease-expired").about("client").when(expiry::ends_a_hold),
+    KeyEventKind::new(&notes::HOLDS, "lock.meaning.next-holder").when(follows_silent_holder),
+    KeyEventKind::new(&notes::REJECTS, "lock.meaning.rejected").when(|write| write.number("fence") < write.number("greatest")),
+    KeyEventKind::new(&notes::ACCEPTS, "lock.meaning.accepted-late").when(|write| is_harmless(write) && fence(write) > 0),
+    KeyEventKind::new(&notes::ACCEPTS, "lock.meaning.unfenced").when(is_harmless),
+    KeyEventKind::new(&notes::ACCEPTS, "lock.meaning.overtaken").when(overtakes_a_write),
+    KeyEventKind::new(&notes::WRITES_NOT, "lock.meaning.noticed").when(|occurrence| !is_write_in_flight(occurrence)),
+    KeyEventKind::new(&notes::TOO_LATE, "lock.meaning.too-late"),
+    KeyEventKind::new(&notes::STAYS_SILENT, "lock.meaning.abstains").shared(),
+    KeyEventKind::new(&raft_notes::BECOMES_LEADER, "raft.meaning.leader"),
 ];
 
 /// Whether the lock has expired for its previous holder, another client that does not run or may be cut off.

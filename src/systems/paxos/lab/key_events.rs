@@ -1,10 +1,11 @@
 //! The events at which the playground slows down.
 
+use crate::core::notes;
 use netsplit_toolkit::key_events::KeyEventKind;
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
-    KeyEventKind::new("paxos.leads", "paxos.meaning.leader"),
-    KeyEventKind::new("paxos.campaigns", "paxos.meaning.timeout").shared(),
-    KeyEventKind::new("paxos.steps-down", "paxos.meaning.outbid"),
-    KeyEventKind::new("paxos.adopts", "paxos.meaning.adopts"),
+    KeyEventKind::new(&notes::LEADS, "paxos.meaning.leader"),
+    KeyEventKind::new(&notes::CAMPAIGNS, "paxos.meaning.timeout").shared(),
+    KeyEventKind::new(&notes::STEPS_DOWN, "paxos.meaning.outbid"),
+    KeyEventKind::new(&notes::ADOPTS, "paxos.meaning.adopts"),
 ];

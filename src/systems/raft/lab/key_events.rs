@@ -2,6 +2,7 @@
 
 use super::core::Role;
 use super::{Raft, members};
+use crate::core::notes;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_toolkit::key_events::{KeyEventKind, Occurrence};
 use netsplit_toolkit::service::Probe;
@@ -10,18 +11,18 @@ use netsplit_toolkit::service::Probe;
 const OPERATIONS_MAX: usize = 16;
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
-    KeyEventKind::new("raft.truncates", "raft.meaning.deleted").at(deleted_entry).shared(),
-    KeyEventKind::new("raft.becomes-leader", "raft.meaning.leader"),
-    KeyEventKind::new("raft.times-out", "raft.meaning.timeout").shared(),
-    KeyEventKind::new("raft.times-out-pre", "raft.meaning.pre-vote").shared(),
-    KeyEventKind::new("raft.asks-again", "raft.meaning.no-majority").shared(),
-    KeyEventKind::new("raft.vote-refused-log", "raft.meaning.stale").about("candidate").shared().when(is_undecided),
-    KeyEventKind::new("raft.pre-vote-refused-log", "raft.meaning.stale").about("candidate").shared().when(is_undecided),
-    KeyEventKind::new("raft.pre-vote-refused-leader", "raft.meaning.loyal").about("candidate").shared().when(is_undecided),
-    KeyEventKind::new("raft.steps-down-term", "raft.meaning.deposed").when(has_led),
-    KeyEventKind::new("raft.steps-down-quorum", "raft.meaning.no-quorum"),
-    KeyEventKind::new("raft.proposes", "raft.meaning.overtaken").at(new_entry).when(is_overtaken),
-    KeyEventKind::new("raft.sends-snapshot", "raft.meaning.snapshot").about("follower").when(helps_follower),
+    KeyEventKind::new(&notes::TRUNCATES, "raft.meaning.deleted").at(deleted_entry).shared(),
+    KeyEventKind::new(&notes::BECOMES_LEADER, "raft.meaning.leader"),
+    KeyEventKind::new(&notes::TIMES_OUT, "raft.meaning.timeout").shared(),
+    KeyEventKind::new(&notes::TIMES_OUT_PRE, "raft.meaning.pre-vote").shared(),
+    KeyEventKind::new(&notes::ASKS_AGAIN, "raft.meaning.no-majority").shared(),
+    KeyEventKind::new(&notes::VOTE_REFUSED_LOG, "raft.meaning.stale").about("candidate").shared().when(is_undecided),
+    KeyEventKind::new(&notes::PRE_VOTE_REFUSED_LOG, "raft.meaning.stale").about("candidate").shared().when(is_undecided),
+    KeyEventKind::new(&notes::PRE_VOTE_REFUSED_LEADER, "raft.meaning.loyal").about("candidate").shared().when(is_undecided),
+    KeyEventKind::new(&notes::STEPS_DOWN_TERM, "raft.meaning.deposed").when(has_led),
+    KeyEventKind::new(&notes::STEPS_DOWN_QUORUM, "raft.meaning.no-quorum"),
+    KeyEventKind::new(&notes::PROPOSES, "raft.meaning.overtaken").at(new_entry).when(is_overtaken),
+    KeyEventKind::new(&notes::SENDS_SNAPSHOT, "raft.meaning.snapshot").about("follower").when(helps_follower),
 ];
 
 fn deleted_entry(occurrence: &Occurrence<'_>) -> Option<String> {

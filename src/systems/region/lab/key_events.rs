@@ -2,17 +2,19 @@
 
 use super::GlobalTable;
 use super::service::dropped_regions;
+use crate::core::notes;
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::system::CheckedWorld;
+use netsplit_router::core::notes as router_notes;
 use netsplit_toolkit::key_events::{KeyEventKind, Occurrence, has_reader_acted};
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
-    KeyEventKind::new("router.finds-none-healthy", "router.meaning.none-healthy").about("region"),
-    KeyEventKind::new("router.takes-out", "router.meaning.taken-out").for_each("region").when(leaves_the_answers),
-    KeyEventKind::new("region.replaces", "region.meaning.replaced").when(has_reader_acted),
-    KeyEventKind::new("region.moves", "region.meaning.moved").about("region"),
-    KeyEventKind::new("region.resends", "region.meaning.lagging").when(has_obstacle),
-    KeyEventKind::new("region.caught-up", "region.meaning.caught-up").about("peer").when(has_reader_acted),
+    KeyEventKind::new(&router_notes::FINDS_NONE_HEALTHY, "router.meaning.none-healthy").about("region"),
+    KeyEventKind::new(&router_notes::TAKES_OUT, "router.meaning.taken-out").for_each("region").when(leaves_the_answers),
+    KeyEventKind::new(&notes::REPLACES, "region.meaning.replaced").when(has_reader_acted),
+    KeyEventKind::new(&notes::MOVES, "region.meaning.moved").about("region"),
+    KeyEventKind::new(&notes::RESENDS, "region.meaning.lagging").when(has_obstacle),
+    KeyEventKind::new(&notes::CAUGHT_UP, "region.meaning.caught-up").about("peer").when(has_reader_acted),
 ];
 
 fn leaves_the_answers(occurrence: &Occurrence<'_>) -> bool {

@@ -5,6 +5,7 @@ use super::core::config::Regions;
 use super::core::role::Role;
 use super::stay::{self, Cause};
 use super::traffic::{RegionTraffic, traffic_of, votes_needed};
+use crate::core::notes;
 use netsplit_base::Note;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
@@ -23,27 +24,27 @@ const CHANGED_ANSWER: &[&str] = &[
 ];
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
-    KeyEventKind::new("router.check-fails", "router.meaning.suspected")
+    KeyEventKind::new(&notes::CHECK_FAILS, "router.meaning.suspected")
         .about("region")
         .when(|check| is_first_failure(check) && is_still_offered(check)),
-    KeyEventKind::new("router.finds-none-healthy", "router.meaning.none-healthy").about("region"),
-    KeyEventKind::new("router.takes-out", "router.meaning.no-fallback").for_each("region").when(lacks_fallback),
-    KeyEventKind::new("router.takes-out", "router.meaning.taken-out-connected")
+    KeyEventKind::new(&notes::FINDS_NONE_HEALTHY, "router.meaning.none-healthy").about("region"),
+    KeyEventKind::new(&notes::TAKES_OUT, "router.meaning.no-fallback").for_each("region").when(lacks_fallback),
+    KeyEventKind::new(&notes::TAKES_OUT, "router.meaning.taken-out-connected")
         .for_each("region")
         .when(|drop| has_record(drop) && stay_cause(drop) == Some(Cause::Connection)),
-    KeyEventKind::new("router.takes-out", "router.meaning.taken-out-late")
+    KeyEventKind::new(&notes::TAKES_OUT, "router.meaning.taken-out-late")
         .for_each("region")
         .when(|drop| has_record(drop) && stay_cause(drop) == Some(Cause::LateCache)),
-    KeyEventKind::new("router.takes-out", "router.meaning.taken-out").for_each("region").when(has_record),
-    KeyEventKind::new("router.puts-back", "router.meaning.put-back-connected")
+    KeyEventKind::new(&notes::TAKES_OUT, "router.meaning.taken-out").for_each("region").when(has_record),
+    KeyEventKind::new(&notes::PUTS_BACK, "router.meaning.put-back-connected")
         .for_each("region")
         .when(|change| has_record(change) && keeps_connections(change)),
-    KeyEventKind::new("router.puts-back", "router.meaning.put-back").for_each("region").when(has_record),
-    KeyEventKind::new("router.move", "router.meaning.reconnecting")
+    KeyEventKind::new(&notes::PUTS_BACK, "router.meaning.put-back").for_each("region").when(has_record),
+    KeyEventKind::new(&notes::MOVE, "router.meaning.reconnecting")
         .after(CHANGED_ANSWER)
         .when(|shift| is_under_way(shift) && keeps_connections(shift)),
-    KeyEventKind::new("router.move", "router.meaning.moving").after(CHANGED_ANSWER).when(is_under_way),
-    KeyEventKind::new("router.is-full", "router.meaning.overloaded"),
+    KeyEventKind::new(&notes::MOVE, "router.meaning.moving").after(CHANGED_ANSWER).when(is_under_way),
+    KeyEventKind::new(&notes::IS_FULL, "router.meaning.overloaded"),
 ];
 
 /// The region that the note names.

@@ -1,10 +1,11 @@
 //! The events at which the playground slows down.
 
+use crate::core::notes;
 use netsplit_toolkit::key_events::KeyEventKind;
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
-    KeyEventKind::new("rpc.gives-up", "rpc.meaning.gives-up"),
-    KeyEventKind::new("rpc.times-out", "rpc.meaning.timeout"),
-    KeyEventKind::new("rpc.replays", "rpc.meaning.duplicate"),
-    KeyEventKind::new("rpc.joins", "rpc.meaning.duplicate"),
+    KeyEventKind::new(&notes::GIVES_UP, "rpc.meaning.gives-up"),
+    KeyEventKind::new(&notes::TIMES_OUT, "rpc.meaning.timeout"),
+    KeyEventKind::new(&notes::REPLAYS, "rpc.meaning.duplicate"),
+    KeyEventKind::new(&notes::JOINS, "rpc.meaning.duplicate"),
 ];
