@@ -289,7 +289,7 @@ const NAMESAKES: [(&str, &str); 8] = [
     ("scenario::library", "clock"),
     ("lab::cards", "clock"),
     ("shared_views::cluster::conflict", "clock"),
-    ("lab::run::reading", "commit"),
+    ("lab::inspect::time_bar", "commit"),
     ("shared_views::history::transactions", "own"),
     ("scenario::program_file", "raft"),
 ];
