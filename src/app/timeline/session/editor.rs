@@ -188,7 +188,7 @@ impl BranchEditor<'_> {
 }
 
 impl Session {
-    /// Tries an action on a copy of the world at the cursor, after the events that [`lead_up_to`](BranchEditor::lead_up_to) would play.
+    /// Tries an action on a copy of the world at the cursor, after the events that [`BranchEditor::lead_up_to`] would play.
     pub fn check_action(&self, action: &Action) -> Result<(), Error> {
         let mut trial = self.here.player.clone();
         for _ in 0..self.echoes_before(action) {

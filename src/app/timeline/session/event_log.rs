@@ -111,7 +111,7 @@ impl<'a> EventLog<'a> {
         found
     }
 
-    /// The index of an event on the current branch, by its id. `None` too in a dropped part: see [`locate`](EventLog::locate).
+    /// The index of an event on the current branch, by its id. `None` too in a dropped part: see [`EventLog::locate`].
     pub fn find(self, id: EventId) -> Option<u64> {
         self.session.tree.find(self.session.here.branch, id)
     }
