@@ -130,6 +130,7 @@ impl Lab {
         let seed = read.property(source, "seed", "source")?;
         let (plan, attached) = if is_absent(&plan) { None } else { Some(read.run(&plan, "source.plan")?) }.unzip();
         let Attachments { lesson: text, engine, origin } = attached.unwrap_or_default();
+        let origin = origin.and_then(Origin::inherited);
         let own = text.filter(|_| id.is_none()).map(|text| OwnLesson::read(text, "source.plan")).transpose()?;
         let (start, lesson, stated) = match (plan, id) {
             (None, None) => {

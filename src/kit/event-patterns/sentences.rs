@@ -1,4 +1,4 @@
-//! Sentences for the refusals and decisions of event patterns. The English texts are in `pattern::texts`.
+//! Sentences for the refusals and decisions of event patterns. The English texts are in `crate::texts`.
 
 use crate::{Decision, Pattern, Place, Reason, Refusal, Remark};
 use netsplit_words::render::{Arg, fill};

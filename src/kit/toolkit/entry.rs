@@ -77,7 +77,7 @@ pub struct Entry {
     /// What the clients get at a time between the run's last event and its next one.
     pub service: fn(&dyn Run, u64) -> Option<Service>,
 
-    /// The catalog section that lists its scenarios.
+    /// The category of the catalog that lists its scenarios. The manual promises this name.
     pub shelf: Category,
     /// The place of that section in the course. By default it comes last.
     pub teaching_order: u8,

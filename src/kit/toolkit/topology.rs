@@ -2,7 +2,7 @@
 //!
 //! The cluster view draws a line only between nodes that talk, and the partition editor offers each group as a whole.
 //!
-//! A test compares each system's topology with the messages of every built-in run. `view::cluster` draws peers as a ring, and
+//! A test compares each system's topology with the messages of every built-in run. `shared_views::cluster` draws peers as a ring, and
 //! `diagram` draws the systems that have a layout of their own.
 
 use netsplit_base::NodeId;

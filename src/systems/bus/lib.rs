@@ -13,5 +13,5 @@ pub use lab::*;
 pub use netsplit_node::prelude;
 // The crates whose types the core takes and returns.
 pub use netsplit_base as base;
-pub use netsplit_event_patterns as pattern;
+pub use netsplit_event_patterns as event_patterns;
 pub use netsplit_node as node;

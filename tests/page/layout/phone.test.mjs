@@ -133,7 +133,7 @@ test("a verdict is read whole, whatever the stage shows; nothing of the stage or
   const { page } = await lab.visit(t, { size: sizes.phone, touch: true, calm: true, path: "#lock/raft-keep-alive-alone" });
   await page.locator("netsplit-time select").selectOption({ index: (await page.locator("netsplit-time option").count()) - 1 });
   await page.keyboard.press("k");
-  await page.locator("netsplit-caption.violated [data-key=witness]").waitFor();
+  await page.locator("netsplit-caption.violated [data-key=evidence]").waitFor();
   for (const view of ["space-time", "leases"]) {
     await page.evaluate((view) => document.querySelector("netsplit-lab").app.look.setView(view), view);
     await page.locator(`#view-${view}[aria-selected=true]`).waitFor();

@@ -112,9 +112,10 @@ export class Captions {
   /** Has the lab show a caption that the page has worded, or an earlier one again. */
   show(caption: Partial<Caption> & { text: string }) {
     const { lab, failure } = this.run;
-    if (lab && !failure)
-      this.follow(lab.showCaption({ ...caption, event: caption.event?.n, property: caption.verdict?.property }));
-    else this.#set({ ...NO_CAPTION, ...caption });
+    if (!lab || failure) return this.#set({ ...NO_CAPTION, ...caption });
+    this.follow(lab.showCaption({ ...caption, event: caption.event?.n, property: caption.verdict?.property }));
+    // The verdict may be that of the run without the focus.
+    if (caption.verdict?.run) this.#set({ ...this.#current, verdict: caption.verdict });
   }
 
   #set(caption: Caption) {

@@ -113,7 +113,7 @@ class CaptionBar extends Part<"run" | "caption" | "time" | "actions" | "look" | 
           "button",
           {
             type: "button",
-            key: "witness",
+            key: "evidence",
             "aria-keyshortcuts": singleKey("w"),
             onclick: () => void this.app.look.showEvidence(seen),
           },

@@ -204,7 +204,7 @@ impl Presenter<'_> {
                 return self.perform_at_start(&performance);
             }
             self.narrator().play_frame(frame, spent);
-            if !self.playback.transport.playing {
+            if !self.narrator().may_play_again(frame) {
                 break;
             }
         }
@@ -318,6 +318,7 @@ impl Presenter<'_> {
         self.playback.narrator.cued.has_moved = true;
     }
 
+    /// It blocks, because the seek replays only from the nearest checkpoint of a lesson.
     fn seek_time(&mut self, at_us: u64) {
         self.playback.seek_time(at_us);
         self.playback.work(&mut |_| false);

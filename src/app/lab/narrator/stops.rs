@@ -165,10 +165,16 @@ impl Narrator<'_> {
         }
         for _ in 0..self.playback.narrator.stops.haste.unwrap_or(1) {
             self.play_frame(frame, spent);
-            if !self.playback.transport.playing {
+            if !self.may_play_again(frame) {
                 break;
             }
         }
+    }
+
+    /// Whether a hurried frame may be played once more. In playback by event, the page checks an embed's range before each event.
+    pub(super) fn may_play_again(&self, frame: Frame) -> bool {
+        let needs_check = self.playback.cursor().by_event && frame.limit_us < u64::MAX;
+        self.playback.transport.playing && !needs_check
     }
 
     /// The part of a frame's real time that keeps the cursor within an embed's range.

@@ -113,6 +113,7 @@ pub struct VerdictRow {
     pub text: String,
     /// The evidence, if the property is violated.
     #[cfg_attr(feature = "ts", ts(inline))]
+    // The rows of `verdicts` are promised with this key.
     #[serde(rename = "witness")]
     pub evidence: Option<EvidenceRow>,
 }

@@ -66,7 +66,7 @@ pub trait System: Deployment + 'static {
     /// Creates the checkers for a new run.
     fn checks(&self, cluster: Cluster) -> Self::Checks;
 
-    /// Describes a node for display: its role, its fields and its log.
+    /// Describes a node for display: its role, its fields and its log. The manual promises this name.
     fn portray(world: &World<Self>, node: NodeId) -> NodeDisplay;
 
     /// The short text of a request: `put x 7`.

@@ -1,4 +1,4 @@
-//! The parts that PBFT and HotStuff share: signatures, clients, checks and the deployment. Their texts are in `pbft/words.rs`.
+//! The parts that PBFT and HotStuff share: signatures, clients, checks and the deployment. Their texts are in `pbft/lab/words.rs`.
 
 #[cfg(feature = "lab")]
 #[allow(unreachable_pub)]

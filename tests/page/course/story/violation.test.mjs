@@ -13,7 +13,7 @@ async function playOut(page) {
   await settled(page);
 }
 
-test("a violation pauses, is the caption, is spoken at once, and its witness is one click away", async (t) => {
+test("a violation pauses, is the caption, is spoken at once, and its evidence is one click away", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/even-majority", calm: true });
   await page.locator("netsplit-views [role=status]", { hasText: "Half is a majority" }).waitFor();
   await playOut(page);
@@ -88,7 +88,7 @@ test("whoever wants it otherwise is not stopped by a violation", async (t) => {
   await cursorWhere(page, (at) => at.event > event);
 });
 
-test("a key leads to the witness from wherever the focus is, and says so where nothing is violated", async (t) => {
+test("a key leads to the evidence from wherever the focus is, and says so where nothing is violated", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/even-majority?tab=rules", calm: true });
   await page.keyboard.press("w");
   await page.locator(".caption-text", { hasText: "No check has failed" }).waitFor();
