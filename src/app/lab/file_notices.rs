@@ -14,7 +14,7 @@ use netsplit_words::Lang;
 use std::collections::BTreeSet;
 
 /// Where a scenario is written.
-pub enum Origin {
+pub enum ScenarioSource {
     /// An unchanged built-in scenario, which may show on purpose that a fault does nothing.
     BuiltIn,
     /// A changed built-in scenario, a link or a saved run.
@@ -26,11 +26,11 @@ pub enum Origin {
     },
 }
 
-impl Origin {
+impl ScenarioSource {
     /// The notices of [`without_effect`], and one for each setting that a file has in both `settings` and `choices`.
     pub fn without_effect(&self, scenario: &Compiled) -> Vec<NoticeRow> {
         let mut rows = without_effect(scenario);
-        let Origin::File { text, .. } = self else { return rows };
+        let ScenarioSource::File { text, .. } = self else { return rows };
         for path in scenario::toml::set_twice(text) {
             let name = path.rsplit('.').next().unwrap_or_default();
             let text = format!("`{name}` in `choices` has no effect: its value in `settings` replaces it.");
@@ -41,18 +41,18 @@ impl Origin {
 
     /// The actions and requests that a plan skips.
     pub fn skipped_in_plan(&self, plan: &Plan, end_us: u64) -> Vec<NoticeRow> {
-        if matches!(self, Origin::BuiltIn) { Vec::new() } else { skipped::in_plan(plan, whole(end_us), Lang::En) }
+        if matches!(self, ScenarioSource::BuiltIn) { Vec::new() } else { skipped::in_plan(plan, whole(end_us), Lang::En) }
     }
 
     /// The same for a reader who performs the lesson's steps.
     pub fn skipped_in_lesson(&self, scenario: &Compiled, end_us: u64) -> Vec<NoticeRow> {
-        if matches!(self, Origin::BuiltIn) { Vec::new() } else { skipped::in_lesson(scenario, whole(end_us), Lang::En) }
+        if matches!(self, ScenarioSource::BuiltIn) { Vec::new() } else { skipped::in_lesson(scenario, whole(end_us), Lang::En) }
     }
 
     /// The actions and requests that a lesson skips, and the further parts that do nothing in its fix.
     pub fn skipped_with_fix(&self, scenario: &Compiled) -> Vec<NoticeRow> {
         let mut rows = self.skipped_in_lesson(scenario, scenario.lesson.end_us);
-        if let Some(fix) = scenario.lesson.fix.as_ref().filter(|_| !matches!(self, Origin::BuiltIn)) {
+        if let Some(fix) = scenario.lesson.fix.as_ref().filter(|_| !matches!(self, ScenarioSource::BuiltIn)) {
             let known = without_effect(scenario);
             let mut own = without_effect(&fix.scenario);
             own.extend(self.skipped_in_lesson(&fix.scenario, fix.scenario.lesson.end_us));
@@ -70,7 +70,7 @@ impl Origin {
 
     /// The diagnostics with their lines, in the order of the file.
     pub fn with_lines(&self, mut all: Vec<Diagnostic>) -> Vec<Diagnostic> {
-        if let Origin::File { name, text, written } = self
+        if let ScenarioSource::File { name, text, written } = self
             && !all.is_empty()
         {
             for diagnostic in &mut all {

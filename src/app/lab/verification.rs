@@ -1,6 +1,6 @@
 //! Verifies a scenario file as `netsplit verify` does, and finds the line of each failure.
 
-use super::file_notices::Origin;
+use super::file_notices::ScenarioSource;
 use super::verified_runs::VerifiedRuns;
 use netsplit_contract::program::is_recording;
 use netsplit_contract::validate::OpenError;
@@ -51,7 +51,7 @@ pub fn verify_file(name: &str, text: &str, options: VerifyOptions) -> Result<Ver
         Ok(read) => read,
         Err(errors) => return Ok(Verification { errors, ..Verification::default() }),
     };
-    let origin = Origin::File { name: name.to_owned(), text: text.to_owned(), written: Box::new(written) };
+    let origin = ScenarioSource::File { name: name.to_owned(), text: text.to_owned(), written: Box::new(written) };
     let mut notices = origin.without_effect(&scenario);
     let mut result = Verification::default();
     let mut flaws = Vec::new();

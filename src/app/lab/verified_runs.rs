@@ -1,6 +1,6 @@
 //! Verifies a scenario with its twin and its fix, for the command line, the page and the npm package.
 
-use super::file_notices::{Origin, harmless_rules, without_effect};
+use super::file_notices::{ScenarioSource, harmless_rules, without_effect};
 use crate::testing::Failure;
 use crate::testing::files::{FileRun, check_condition};
 use netsplit_contract::pair::systems_of;
@@ -27,7 +27,7 @@ pub struct VerifiedRuns {
 
 impl VerifiedRuns {
     /// Plays all runs to their ends.
-    pub fn of(scenario: &Compiled, origin: &Origin) -> Result<VerifiedRuns, OpenError> {
+    pub fn of(scenario: &Compiled, origin: &ScenarioSource) -> Result<VerifiedRuns, OpenError> {
         let own = verify(scenario)?;
         let notices = harmless_rules(scenario, &own);
         let mut runs = VerifiedRuns { own, twin: verify_twin(scenario)?, fix: verify_fix(scenario)?, notices };
@@ -37,8 +37,8 @@ impl VerifiedRuns {
             }
         }
         let written = match origin {
-            Origin::File { written, .. } => Some(&**written),
-            Origin::BuiltIn | Origin::Other => library::find(&scenario.lesson.id),
+            ScenarioSource::File { written, .. } => Some(&**written),
+            ScenarioSource::BuiltIn | ScenarioSource::Other => library::find(&scenario.lesson.id),
         };
         let claims = written.map(conditions).unwrap_or_default();
         let run = toolkit::open(&scenario.plan)?;

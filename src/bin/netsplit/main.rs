@@ -40,7 +40,7 @@ use netsplit_scenario::{self as scenario, Compiled, Diagnostic, library, schema}
 use netsplit_share::{Link, LinkError};
 use netsplit_toolkit as toolkit;
 use netsplit_words::Lang;
-use notices::{Origin, print_notices, without_effect};
+use notices::{ScenarioSource, print_notices, without_effect};
 use output::{Escaping, UntilClosed, json_line, warn};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -220,10 +220,10 @@ fn main() -> ExitCode {
 
 impl Source {
     /// The scenario, with the seed that was asked for. Applies `change` to it before compiling it.
-    fn load_changed(&self, change: impl FnOnce(&mut schema::Scenario)) -> Result<(Compiled, Origin), Failure> {
+    fn load_changed(&self, change: impl FnOnce(&mut schema::Scenario)) -> Result<(Compiled, ScenarioSource), Failure> {
         let path = self.scenario.clone().unwrap_or_default();
         let (mut compiled, origin) = if test::recording::is_in(&path) {
-            (test::recording::load(&path, change)?, Origin::Other)
+            (test::recording::load(&path, change)?, ScenarioSource::Other)
         } else {
             load_changed(&path, change)?
         };
@@ -247,17 +247,17 @@ fn load(path: &Path) -> Result<Compiled, Failure> {
 }
 
 /// Like `load`, but applies `change` to the scenario before compiling it.
-fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Result<(Compiled, Origin), Failure> {
+fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Result<(Compiled, ScenarioSource), Failure> {
     let name: &str = &input::name(path);
     if let Some(built_in) = library::find(name) {
         let mut scenario = built_in.clone();
         change(&mut scenario);
         let compiled = compile(&scenario).map_err(Failure::Unusable)?;
         if scenario == *built_in {
-            return Ok((compiled, Origin::BuiltIn));
+            return Ok((compiled, ScenarioSource::BuiltIn));
         }
-        print_notices(&Origin::Other, without_effect(&compiled));
-        return Ok((compiled, Origin::Other));
+        print_notices(&ScenarioSource::Other, without_effect(&compiled));
+        return Ok((compiled, ScenarioSource::Other));
     }
     let is_file = name.ends_with(".toml") || name.ends_with(".json") || input::is_dash(path) || path.exists();
     if !is_file && link::is_link(name) {
@@ -278,11 +278,11 @@ fn load_changed(path: &Path, change: impl FnOnce(&mut schema::Scenario)) -> Resu
     if saved_run::is_json(&text) {
         let text = saved_run::scenario_text(name, &text)?;
         let (_, compiled) = scenario::file::read_changed(name, &text, change).map_err(Failure::Unusable)?;
-        print_notices(&Origin::Other, without_effect(&compiled));
-        return Ok((compiled, Origin::Other));
+        print_notices(&ScenarioSource::Other, without_effect(&compiled));
+        return Ok((compiled, ScenarioSource::Other));
     }
     let (written, compiled) = scenario::file::read_changed(name, &text, change).map_err(Failure::Unusable)?;
-    let origin = Origin::File { name: name.to_owned(), text, written: Box::new(written) };
+    let origin = ScenarioSource::File { name: name.to_owned(), text, written: Box::new(written) };
     let doubts = origin.unclear_question(&compiled);
     if !doubts.is_empty() {
         return Err(Failure::Unusable(doubts));

@@ -4,9 +4,9 @@ use super::warn;
 use netsplit_scenario::Compiled;
 use netsplit_shared_views::notices::NoticeRow;
 
-pub(super) use netsplit_lab::file_notices::{Origin, at_fix, without_effect};
+pub(super) use netsplit_lab::file_notices::{ScenarioSource, at_fix, without_effect};
 
-pub(super) fn print_notices(origin: &Origin, rows: Vec<NoticeRow>) {
+pub(super) fn print_notices(origin: &ScenarioSource, rows: Vec<NoticeRow>) {
     origin.located(rows).iter().for_each(warn);
 }
 

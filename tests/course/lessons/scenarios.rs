@@ -4,7 +4,7 @@ use crate::support::cases::scenario_sample;
 use crate::support::scenarios::is_walkthrough;
 use netsplit_base::Note;
 use netsplit_contract::inspect::{FieldKind, FieldValue, NodeView, SystemInfo};
-use netsplit_lab::file_notices::Origin;
+use netsplit_lab::file_notices::ScenarioSource;
 use netsplit_lab::verified_runs::VerifiedRuns;
 use netsplit_scenario::schema::Scenario;
 use netsplit_scenario::{self as scenario, Compiled, Diagnostic, library, toml};
@@ -94,7 +94,7 @@ fn every_scenario_meets_its_expectations_and_leaves_time_to_predict() {
     let mut too_soon = Vec::new();
     for scenario in native() {
         let compiled = compiled(scenario);
-        let VerifiedRuns { own: report, twin, fix, notices } = VerifiedRuns::of(&compiled, &Origin::BuiltIn).unwrap();
+        let VerifiedRuns { own: report, twin, fix, notices } = VerifiedRuns::of(&compiled, &ScenarioSource::BuiltIn).unwrap();
         assert!(notices.is_empty(), "{}: {notices:#?}", scenario.id);
         for other in twin.iter().chain(&fix) {
             assert!(other.passed(), "the twin or the fix of {}: {other:#?}", scenario.id);

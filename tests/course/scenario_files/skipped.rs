@@ -2,7 +2,7 @@
 
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::NodeStatus;
-use netsplit_lab::file_notices::Origin;
+use netsplit_lab::file_notices::ScenarioSource;
 use netsplit_lab::inspect::settings::RunSettings;
 use netsplit_lab::playback::{Goals, Playback};
 use netsplit_lab::verified_runs::VerifiedRuns;
@@ -155,7 +155,7 @@ fn a_redrive_or_a_fix_without_its_cause_is_named() {
 fn a_limit_at_which_a_node_stops_fails_the_verification() {
     let traffic = "generator = { from = '10 ms', until = '2 s', every = '20 ms to 40 ms', keys = 1, mix = { put = 1, get = 3 } }";
     let doubling = scenario("clock", &format!("settings.versions = 1\nmutants = ['tick_on_read']\n{traffic}"));
-    let found = VerifiedRuns::of(&doubling, &Origin::BuiltIn).unwrap().own.flaws;
+    let found = VerifiedRuns::of(&doubling, &ScenarioSource::BuiltIn).unwrap().own.flaws;
     assert!(matches!(&found[..], [one] if one.message.contains("limit of 2000 siblings")), "{found:#?}");
 }
 

@@ -16,7 +16,7 @@ use netsplit_words as words;
 use serde::Serialize;
 
 /// The most events that are played ahead for the notices about a plan. The page waits for them.
-const REHEARSED_EVENTS: u64 = 100_000;
+const DRY_RUN_EVENTS: u64 = 100_000;
 
 /// The settings and broken rules of a run: which it offers, which the reader has changed, and which have no effect.
 #[derive(Clone, Copy)]
@@ -81,11 +81,11 @@ impl<'a> RunSettings<'a> {
         let mut rows = notices(&plan, lang);
         let skipped = match self.run.run_kind().scenario() {
             Some(scenario) if scenario.plan == plan => {
-                let whole_lesson = Extent { until_us: scenario.lesson.end_us, is_end: true, events: REHEARSED_EVENTS };
+                let whole_lesson = Extent { until_us: scenario.lesson.end_us, is_end: true, events: DRY_RUN_EVENTS };
                 skipped::in_lesson(scenario, whole_lesson, lang)
             }
             _ => {
-                let endless = Extent { until_us: u64::MAX, is_end: false, events: REHEARSED_EVENTS };
+                let endless = Extent { until_us: u64::MAX, is_end: false, events: DRY_RUN_EVENTS };
                 skipped::in_plan(&plan, endless, lang)
             }
         };

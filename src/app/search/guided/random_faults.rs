@@ -100,15 +100,15 @@ pub fn tolerated_kinds(run: &dyn Run, plan: &Plan) -> Vec<Kind> {
 /// Draws faults of these kinds, from the player's moment up to a time. They depend only on the run so far, and so on its seed.
 /// Each ends by that time, except for wrong clocks and traitors.
 pub fn draw(player: &Player, plan: &Plan, kinds: &[Kind], until_us: u64) -> RandomFaults {
-    let mut rehearsal = Rehearsal::new(player, plan, kinds, until_us);
+    let mut planner = FaultPlanner::new(player, plan, kinds, until_us);
     let from_us = player.moment().at_us;
     if from_us < until_us && !kinds.is_empty() {
-        let rounds = rehearsal.draws.range(ROUNDS_MAX / 2, ROUNDS_MAX);
+        let rounds = planner.draws.range(ROUNDS_MAX / 2, ROUNDS_MAX);
         for round in 1..=rounds {
-            rehearsal.play_round(from_us + (until_us - from_us) * round / rounds);
+            planner.play_round(from_us + (until_us - from_us) * round / rounds);
         }
     }
-    rehearsal.faults
+    planner.faults
 }
 
 /// What all properties of a run survive together.
@@ -171,7 +171,7 @@ struct Unproven {
 }
 
 /// The copy of the run, and the faults that are still to come.
-struct Rehearsal<'a> {
+struct FaultPlanner<'a> {
     plan: &'a Plan,
     player: Player,
     until_us: u64,
@@ -189,14 +189,14 @@ struct Rehearsal<'a> {
     faults: RandomFaults,
 }
 
-impl<'a> Rehearsal<'a> {
-    fn new(player: &Player, plan: &'a Plan, kinds: &[Kind], until_us: u64) -> Rehearsal<'a> {
+impl<'a> FaultPlanner<'a> {
+    fn new(player: &Player, plan: &'a Plan, kinds: &[Kind], until_us: u64) -> FaultPlanner<'a> {
         let run = player.run();
         let mut draws = Sequence::new(plan.seed, Purpose::Nemesis, player.position() ^ until_us);
         let limits = Limits::of(run, plan);
         let pace_us = nemesis::pace_us(run, plan, &mut draws).max((until_us - player.moment().at_us) / PACES_MAX);
         let faults = FAULTS.into_iter().chain([Fault::CrashMany]).chain(BACKGROUND);
-        let mut rehearsal = Rehearsal {
+        let mut planner = FaultPlanner {
             plan,
             player: player.clone(),
             until_us,
@@ -211,8 +211,8 @@ impl<'a> Rehearsal<'a> {
             next_number: plan.interventions.iter().map(|done| done.n.saturating_add(1)).max().unwrap_or(0),
             faults: RandomFaults { actions: Vec::new(), counts: Default::default() },
         };
-        rehearsal.player.set_checking(false);
-        rehearsal
+        planner.player.set_checking(false);
+        planner
     }
 
     /// A round begins with a bad network or slow disks. Besides its tactics, it waits for one key event with an outage. It also has

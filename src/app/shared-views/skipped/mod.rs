@@ -2,8 +2,8 @@
 //! [`notices`](super::notices) about its settings.
 
 mod channels;
+mod dry_run;
 mod node_faults;
-mod rehearsal;
 
 use super::notices::NoticeRow;
 use super::sentences::action_title;
@@ -64,7 +64,7 @@ pub fn in_plan(plan: &Plan, extent: Extent, lang: Lang) -> Vec<NoticeRow> {
     if has_code(plan) {
         return Vec::new();
     }
-    rehearsal::notices(plan, extent, lang)
+    dry_run::notices(plan, extent, lang)
 }
 
 /// Like [`in_plan`], for a reader who performs a lesson's steps or a challenge's solution.
@@ -77,7 +77,7 @@ pub fn in_lesson(scenario: &Compiled, extent: Extent, lang: Lang) -> Vec<NoticeR
     let Some((plan, steps)) = skipped_steps(solution.as_ref().unwrap_or(scenario), extent.events, lang) else {
         return Vec::new();
     };
-    let mut rows = rehearsal::notices(&plan, extent, lang);
+    let mut rows = dry_run::notices(&plan, extent, lang);
     if scenario.plan.interventions.is_empty() {
         for row in rows.iter_mut().filter(|row| row.path.starts_with("plan.actions")) {
             row.path = list.to_owned();

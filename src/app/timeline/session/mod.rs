@@ -2,20 +2,20 @@
 
 mod branch_tree;
 mod editor;
-mod event_log;
 mod graft;
 mod guide;
 mod jobs;
 mod progress;
+mod recorded_events;
 mod retimed;
 mod trial;
 
 pub use branch_tree::BranchTree;
 pub use editor::{BranchEditor, new_cut};
-pub use event_log::{Before, EventLog};
 pub use graft::Graft;
 pub use guide::{Guide, NextMove};
 pub use progress::LessonProgress;
+pub use recorded_events::{Before, RecordedEvents};
 pub use trial::{Place, Trial};
 
 use crate::branch::{BranchId, Tree};
@@ -259,8 +259,8 @@ impl Session {
     // ---- readers and editors
 
     /// The recorded events of the current branch.
-    pub fn log(&self) -> EventLog<'_> {
-        EventLog { session: self }
+    pub fn log(&self) -> RecordedEvents<'_> {
+        RecordedEvents { session: self }
     }
 
     /// All branches, for reading.

@@ -3,17 +3,17 @@
 mod answer;
 mod folding;
 pub(super) mod measured;
-mod narrator;
 pub(super) mod surprise;
 mod teller;
+mod transcript;
 
-use self::narrator::Narrator;
 use self::surprise::Surprise;
 use self::teller::Teller;
+use self::transcript::Transcript;
 use super::convert::To;
 use super::files::SingleFile;
 use super::memory::{self, Gauge};
-use super::notices::{Origin, at_fix, mention_steps, print_notices};
+use super::notices::{ScenarioSource, at_fix, mention_steps, print_notices};
 use super::output::counted;
 use super::overrides::{self, setting};
 use super::{Done, Failure, Language, Source, duration, json_line, pair, runs, seconds, warn};
@@ -118,15 +118,15 @@ impl Arguments {
         self.until.unwrap_or(scenario.lesson.end_us)
     }
 
-    /// Prints a lesson's question and the answer about a starting point. Returns the narrator, unless the output is JSON.
-    fn begin(&self, plan: &Plan, lesson: Option<&Compiled>, out: &mut impl Write) -> Result<Option<Narrator>, Failure> {
+    /// Prints a lesson's question and the answer about a starting point. Returns the transcript, unless the output is JSON.
+    fn begin(&self, plan: &Plan, lesson: Option<&Compiled>, out: &mut impl Write) -> Result<Option<Transcript>, Failure> {
         if let Some((label, question)) =
             lesson.and_then(|lesson| narration::question(self.lang.lang, lesson)).filter(|_| !self.json)
         {
             write_labeled(label, &question, out)?;
         }
         answer::write(plan, self, out)?;
-        Ok((!self.json).then(|| Narrator::new(self.lang.lang, plan, self.folds())))
+        Ok((!self.json).then(|| Transcript::new(self.lang.lang, plan, self.folds())))
     }
 
     /// Opens a link and begins to seek to `--until` or the link's moment. From the start of a lesson file it goes on to the end.
@@ -135,7 +135,7 @@ impl Arguments {
         self.save(&link.plan, lesson.or_else(|| library::find(link.scenario.as_deref()?)), link.cursor.at_us)?;
         if link.scenario.is_none() {
             let idle = notices(&link.plan, Lang::En).into_iter().filter(|row| row.name != Some("behaviour"));
-            print_notices(&Origin::Other, idle.collect());
+            print_notices(&ScenarioSource::Other, idle.collect());
         }
         if let Some(until_us) = self.until {
             old_version(&link.plan, self.lang.lang).iter().for_each(|notice| warn(&notice.text));
@@ -246,7 +246,7 @@ impl Arguments {
 /// A scenario with the command line's overrides.
 struct Loaded {
     scenario: Compiled,
-    origin: Origin,
+    origin: ScenarioSource,
     /// The scenario as it is written.
     story: Option<Scenario>,
 }
@@ -323,14 +323,14 @@ fn run_once(loaded: &Loaded, arguments: &Arguments, out: &mut impl Write) -> Pla
 fn play(scenario: &Compiled, lesson: Option<&Compiled>, end_us: u64, arguments: &Arguments, out: &mut impl Write) -> Played {
     let (mut run, lang) = (netsplit_toolkit::open(&scenario.plan)?, arguments.lang.lang);
     let mut teller = Teller::new(lang, &*run, &scenario.plan, end_us);
-    let mut narrator = arguments.begin(&scenario.plan, lesson, out)?;
+    let mut transcript = arguments.begin(&scenario.plan, lesson, out)?;
     let mut gauge = Gauge::new();
     while run.next_due_us().is_some_and(|due| due <= end_us) {
         if run.executed().is_multiple_of(64) && gauge.is_low() {
             return Err(too_long(&gauge, run.now_us()));
         }
         teller.step(&mut *run);
-        teller.tell(&*run, arguments.level(), narrator.as_mut(), out)?;
+        teller.tell(&*run, arguments.level(), transcript.as_mut(), out)?;
     }
     run.advance_to(end_us);
     let status = teller.monitor.status(&*run, RunSide::First, lang);
@@ -338,7 +338,7 @@ fn play(scenario: &Compiled, lesson: Option<&Compiled>, end_us: u64, arguments: 
     let verdicts = Vec::from_iter(run.verdicts().iter().map(|verdict| teller.row_context.verdict(verdict, &index)));
     let summary = summary(scenario, &*run, end_us, lang);
     let surprise = Surprise::find(&arguments.expected_in_plan(scenario), &*run, &scenario.plan, &[RunSide::First]);
-    let Some(narrator) = narrator else {
+    let Some(transcript) = transcript else {
         write_json(&verdicts, status.as_ref(), out)?;
         json_line(out, "summary", &summary)?;
         return Ok(surprise);
@@ -346,7 +346,7 @@ fn play(scenario: &Compiled, lesson: Option<&Compiled>, end_us: u64, arguments: 
     let mut ending = Vec::new();
     write_results(&verdicts, status.as_ref(), &*run, arguments, &mut ending)?;
     write_conclusion(lesson, &scenario.plan, &summary, lang, &mut ending)?;
-    narrator.finish(&[&*run], end_us, &ending, out)?;
+    transcript.finish(&[&*run], end_us, &ending, out)?;
     Ok(surprise)
 }
 
@@ -409,7 +409,7 @@ fn follow(link: &Link, lesson: Option<&Scenario>, arguments: &Arguments, out: &m
     if link.scenario.is_none() {
         let cursor = playback.cursor();
         let played = Extent { until_us: cursor.at_us, is_end: false, events: cursor.event + 1 };
-        print_notices(&Origin::Other, skipped::in_plan(&link.plan, played, Lang::En));
+        print_notices(&ScenarioSource::Other, skipped::in_plan(&link.plan, played, Lang::En));
     }
     let provenance = playback.run().provenance();
     if let Some(keeps) = provenance.as_ref().and_then(|found| found.keeps.as_ref()) {
@@ -437,15 +437,15 @@ fn report(
 ) -> Done {
     finish_seek(playback)?;
     let (plan, cursor, lang) = (playback.run().session().plan(), playback.cursor(), arguments.lang.lang);
-    let mut narrator = arguments.begin(&plan, lesson, out)?;
-    if let Some(narrator) = narrator.as_mut().filter(|_| plan.second.is_some()) {
-        narrator.prefixes = RunSide::BOTH.map(|which| playback.run().labels().run_name(which) + ": ");
+    let mut transcript = arguments.begin(&plan, lesson, out)?;
+    if let Some(transcript) = transcript.as_mut().filter(|_| plan.second.is_some()) {
+        transcript.prefixes = RunSide::BOTH.map(|which| playback.run().labels().run_name(which) + ": ");
     }
-    if let Some(narrator) = narrator.as_mut().filter(|_| arguments.folds() && !plan.interventions.is_empty()) {
+    if let Some(transcript) = transcript.as_mut().filter(|_| arguments.folds() && !plan.interventions.is_empty()) {
         let mut gauge = Gauge::new();
-        narrator.heed(playback.key_moments(&mut |_| gauge.is_low()).unwrap_or_default());
+        transcript.heed(playback.key_moments(&mut |_| gauge.is_low()).unwrap_or_default());
     }
-    write_events(playback, &plan, arguments.level(), narrator.as_mut(), out)?;
+    write_events(playback, &plan, arguments.level(), transcript.as_mut(), out)?;
     let both = RunPair::of(playback.run()).row();
     let statuses = statuses(playback, &plan, lang)?;
     let summary = Summary {
@@ -459,7 +459,7 @@ fn report(
         consistency: standings(playback.run().session().run(), lang),
         difference: both.as_ref().and_then(|both| both.difference.clone()),
     };
-    let Some(narrator) = narrator else {
+    let Some(transcript) = transcript else {
         match &both {
             Some(both) => pair::write_json(playback, both, &statuses, out)?,
             None => write_json(&playback.run().checks().verdicts(), statuses[0].as_ref(), out)?,
@@ -478,7 +478,7 @@ fn report(
         )?,
     }
     write_conclusion(lesson, &plan, &summary, lang, &mut ending)?;
-    Ok(narrator.finish(&parts(playback, &plan), cursor.at_us, &ending, out)?)
+    Ok(transcript.finish(&parts(playback, &plan), cursor.at_us, &ending, out)?)
 }
 
 /// The status of each run at the cursor. Only a playground's timeline records outages, so this plays the plan again.
@@ -492,25 +492,25 @@ fn statuses(playback: &Playback, plan: &Plan, lang: Lang) -> Result<Vec<Option<S
     Ok(plan.runs().iter().map(|which| monitor.status(playback.run().session().whole(), *which, lang)).collect())
 }
 
-/// Prints the events up to the cursor, as JSON if there is no narrator.
+/// Prints the events up to the cursor, as JSON if there is no transcript.
 fn write_events(
     playback: &mut Playback,
     plan: &Plan,
     level: Level,
-    mut narrator: Option<&mut Narrator>,
+    mut transcript: Option<&mut Transcript>,
     out: &mut impl Write,
 ) -> Done {
     // The trace has no clocks, so a second session follows the events.
     let has_clocks = parts(playback, plan).into_iter().any(narration::has_clocks);
     let mut follower = has_clocks.then(|| session(plan.clone())).transpose()?;
     for n in 0..playback.cursor().event {
-        if let Some(narrator) = narrator.as_deref_mut()
-            && needs_no_words(playback, plan, n, narrator, out)?
+        if let Some(transcript) = transcript.as_deref_mut()
+            && needs_no_words(playback, plan, n, transcript, out)?
         {
             continue;
         }
         for row in playback.run_mut().events(n..n + 1).iter().filter(|row| row.level <= level) {
-            let Some(narrator) = narrator.as_deref_mut() else {
+            let Some(transcript) = transcript.as_deref_mut() else {
                 json_line(out, "event", row)?;
                 continue;
             };
@@ -522,25 +522,25 @@ fn write_events(
                 follower.seek(row.n + 1);
                 follower.part(row.id.which())
             });
-            narrator.results_before(&parts(playback, plan), row.at_us, out)?;
-            narrator.event(row, sentences, after, out)?;
+            transcript.results_before(&parts(playback, plan), row.at_us, out)?;
+            transcript.event(row, sentences, after, out)?;
         }
     }
     Ok(())
 }
 
-/// Lets the narrator count an event whose sentence would be folded away. False if the event must be told.
+/// Lets the transcript count an event whose sentence would be folded away. False if the event must be told.
 fn needs_no_words(
     playback: &Playback,
     plan: &Plan,
     n: u64,
-    narrator: &mut Narrator,
+    transcript: &mut Transcript,
     out: &mut impl Write,
 ) -> std::io::Result<bool> {
     let session = playback.run().session();
     let is_difference = session.log().difference().is_some_and(|difference| difference.position == n);
-    let Some(event) = session.log().event(n).filter(|_| !is_difference && !narrator.is_key(n)) else { return Ok(false) };
-    narrator.only_counts(&parts(playback, plan), &event, &session.log().notes(n), out)
+    let Some(event) = session.log().event(n).filter(|_| !is_difference && !transcript.is_key(n)) else { return Ok(false) };
+    transcript.only_counts(&parts(playback, plan), &event, &session.log().notes(n), out)
 }
 
 fn parts<'a>(playback: &'a Playback, plan: &Plan) -> Vec<&'a dyn Run> {

@@ -1,6 +1,6 @@
 //! Puts a run's events into words while it plays, without keeping them.
 
-use super::narrator::Narrator;
+use super::transcript::Transcript;
 use crate::json_line;
 use netsplit_base::{EventId, Level, Note};
 use netsplit_contract::inspect::NodeBefore;
@@ -57,25 +57,25 @@ impl Teller {
         self.before = before.map(|node| NodeBefore { last_write: run.last_write(node.id), node, request: None });
     }
 
-    /// Prints the last event, as JSON if there is no narrator.
+    /// Prints the last event, as JSON if there is no transcript.
     pub(super) fn tell(
         &mut self,
         run: &dyn Run,
         level: Level,
-        mut narrator: Option<&mut Narrator>,
+        mut transcript: Option<&mut Transcript>,
         out: &mut impl Write,
     ) -> std::io::Result<()> {
         let Some(event) = self.event else { return Ok(()) };
         let n = self.events_seen;
         self.events_seen += 1;
-        if narrator.is_none() {
+        if transcript.is_none() {
             self.indexes.insert(event.id, n);
         }
         if event.class().level > level && self.notes.iter().all(|note| note.kind.level > level) {
             return Ok(());
         }
-        if let Some(narrator) = narrator.as_deref_mut()
-            && narrator.only_counts(&[run], &event, &self.notes, out)?
+        if let Some(transcript) = transcript.as_deref_mut()
+            && transcript.only_counts(&[run], &event, &self.notes, out)?
         {
             return Ok(());
         }
@@ -89,15 +89,15 @@ impl Teller {
         let explanations = self.row_context.explanations(run, &event);
         let mut row = self.row_context.event(n, &event, about);
         row.explain(&explanations);
-        let Some(narrator) = narrator else { return json_line(out, "event", &row) };
+        let Some(transcript) = transcript else { return json_line(out, "event", &row) };
         let sentences = if level == Level::Everything {
             let own = self.row_context.sentences(&event, about).into_iter().map(|(_, text)| text);
             own.chain(explanations.into_iter().map(|note| note.text)).collect()
         } else {
             row.lines(level).into_iter().map(str::to_owned).collect()
         };
-        narrator.results_before(&[run], row.at_us, out)?;
-        narrator.event(&row, sentences, Some(run), out)
+        transcript.results_before(&[run], row.at_us, out)?;
+        transcript.event(&row, sentences, Some(run), out)
     }
 }
 

@@ -10,7 +10,7 @@ mod paint;
 #[cfg(test)]
 mod tests;
 
-pub use paint::{draw_break, draw_island, draw_level_crack, tint};
+pub use paint::{draw_break, draw_cut_off, draw_level_crack, tint};
 
 use crate::arrangement::Panel;
 use crate::geometry::{self, Area, Point};
@@ -171,7 +171,7 @@ impl Rift {
         for (n, ground) in self.grounds.iter().enumerate() {
             let Some(crack) = &ground.crack else { continue };
             for pair in crack.corners.windows(2) {
-                let half = pair[0].half_width * paint::CORE + 2.0;
+                let half = pair[0].half_width * paint::DARK_PART + 2.0;
                 for at in [pair[0].at, pair[0].at.towards(pair[1].at, 0.5)] {
                     let is_hidden = self.grounds[..n].iter().any(|above| geometry::inside(at, &above.outline));
                     if ground.frame.nearest(at) == at && !is_hidden {

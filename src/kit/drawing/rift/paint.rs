@@ -12,7 +12,7 @@ use crate::scene::{Anchor, Dash, Role, Scene, Shape};
 use netsplit_words as words;
 
 /// The fraction of a crack's width that is dark.
-pub(super) const CORE: f64 = 0.42;
+pub(super) const DARK_PART: f64 = 0.42;
 /// The hue of a side that has a majority.
 const WORKING: Role = Role::Epoch(1);
 /// The places that a label tries, as fractions of its side's home: the corners, the edges, and then the inside.
@@ -39,7 +39,7 @@ pub fn draw_level_crack(scene: &mut Scene, gap: Area) {
 }
 
 /// Draws a crack all around a node that cannot leave its place, as on a map or in a table. A square area stands for a circle.
-pub fn draw_island(scene: &mut Scene, actors: Actors<'_>, area: Area) {
+pub fn draw_cut_off(scene: &mut Scene, actors: Actors<'_>, area: Area) {
     const REACHES: [f64; 6] = [0.0, 5.0, 1.0, 4.0, -1.0, 6.0];
     let mut points = outline(area);
     for (point, reach) in points.iter_mut().zip(REACHES.into_iter().cycle()) {
@@ -153,8 +153,8 @@ fn draw_crack(scene: &mut Scene, actors: Actors<'_>, ground: &Ground) {
         }
         return;
     }
-    let core = if is_pointed_at(actors) { 1.5 * CORE } else { CORE };
-    let [gap, dark] = [1.0, core].map(|fraction| clipped(crack.outline(fraction), ground.frame));
+    let dark_part = if is_pointed_at(actors) { 1.5 * DARK_PART } else { DARK_PART };
+    let [gap, dark] = [1.0, dark_part].map(|fraction| clipped(crack.outline(fraction), ground.frame));
     if dark.is_empty() {
         return;
     }

@@ -49,7 +49,7 @@ pub(super) fn draw_letters(ground: &mut Scene, sheet: &mut Sheet, diagram: &Diag
         };
         let is_cut_off = sides[..] != [largest];
         if is_cut_off {
-            rift::draw_island(ground, diagram.actors(), body.whole().inset(-2.0));
+            rift::draw_cut_off(ground, diagram.actors(), body.whole().inset(-2.0));
         }
         let has_room = diagram.actors().options.draft.is_some() && body.whole().height >= LETTERED_HEIGHT;
         if !is_cut_off && all.len() > LETTERED_UP_TO && !has_room {

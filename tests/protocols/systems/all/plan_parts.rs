@@ -4,7 +4,7 @@ use crate::support::lab::lab_at;
 use crate::support::scenarios::{from_toml, plan_of};
 use netsplit_base::RunSide;
 use netsplit_base::time::SECOND;
-use netsplit_lab::file_notices::Origin;
+use netsplit_lab::file_notices::ScenarioSource;
 use netsplit_lab::inspect::availability::Availability;
 use netsplit_lab::inspect::settings::RunSettings;
 use netsplit_lab::playback::Playback;
@@ -23,7 +23,7 @@ fn asks(system: &str, servers: u16, ask: &str) -> String {
 
 fn notices(text: &str) -> String {
     let (written, compiled) = file::read("test.toml", text).expect("it opens");
-    let origin = Origin::File { name: "test.toml".into(), text: text.into(), written: Box::new(written) };
+    let origin = ScenarioSource::File { name: "test.toml".into(), text: text.into(), written: Box::new(written) };
     origin.without_effect(&compiled).into_iter().map(|row| format!("{}: {}", row.path, row.text)).collect()
 }
 

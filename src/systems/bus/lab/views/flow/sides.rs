@@ -54,7 +54,7 @@ impl Sides {
         }
         for (_, node) in separated_nodes(&self.all) {
             if let Some((_, area)) = self.boxes.iter().find(|(own, _)| *own == node) {
-                rift::draw_island(ground, frame.actors(), area.inset(-2.0));
+                rift::draw_cut_off(ground, frame.actors(), area.inset(-2.0));
             }
         }
     }

@@ -62,7 +62,7 @@ pub(super) fn draw_links(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) 
     for (_, node) in separated_nodes(&frame.actors().sides(frame.input.run)) {
         if !frame.world.plan().cluster.is_client(node) {
             let reach = layout.radius + 5.0;
-            rift::draw_island(sheet.scene(), frame.actors(), Area::around(layout.center(node), reach, reach));
+            rift::draw_cut_off(sheet.scene(), frame.actors(), Area::around(layout.center(node), reach, reach));
         }
     }
     let center = layout.center(COORDINATOR);

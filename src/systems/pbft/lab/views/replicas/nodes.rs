@@ -211,7 +211,7 @@ fn area_around(frame: &Frame<'_>, layout: &Layout, node: NodeId) -> Option<Area>
 pub(super) fn draw_sides(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
     for (_, node) in separated_nodes(&story.sides) {
         if let Some(area) = area_around(frame, layout, node) {
-            rift::draw_island(sheet.scene(), frame.actors, area);
+            rift::draw_cut_off(sheet.scene(), frame.actors, area);
         }
     }
 }

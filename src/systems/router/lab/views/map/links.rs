@@ -46,7 +46,7 @@ pub(super) fn draw_sides(sheet: &mut Sheet, frame: &Frame<'_>) {
         let reach = spot.radius + ISLAND;
         let is_dns = node == frame.input.traffic.dns;
         let island = if is_dns { frame.stage.dns.area.inset(-ISLAND) } else { Area::around(spot.center, reach, reach) };
-        rift::draw_island(sheet.scene(), frame.input.actors(), island);
+        rift::draw_cut_off(sheet.scene(), frame.input.actors(), island);
     }
 }
 

@@ -36,11 +36,11 @@ impl Before {
 
 /// The events that were recorded on the current branch, with their notes, marks, spans and violations.
 #[derive(Clone, Copy)]
-pub struct EventLog<'a> {
+pub struct RecordedEvents<'a> {
     pub(crate) session: &'a Session,
 }
 
-impl<'a> EventLog<'a> {
+impl<'a> RecordedEvents<'a> {
     /// The number of events and notes with a key before a position.
     pub fn count(self, key: &str, node: Option<NodeId>, position: u64) -> u32 {
         self.session.tree.count(self.session.here.branch, key, node, position)
@@ -111,12 +111,12 @@ impl<'a> EventLog<'a> {
         found
     }
 
-    /// The index of an event on the current branch, by its id. `None` too in a dropped part: see [`EventLog::locate`].
+    /// The index of an event on the current branch, by its id. `None` too in a dropped part: see [`RecordedEvents::locate`].
     pub fn find(self, id: EventId) -> Option<u64> {
         self.session.tree.find(self.session.here.branch, id)
     }
 
-    /// The part of the trace that holds an event: what to [`recall`](Session::recall) before [`find`](EventLog::find) if that
+    /// The part of the trace that holds an event: what to [`recall`](Session::recall) before [`find`](RecordedEvents::find) if that
     /// part was dropped.
     pub fn locate(self, id: EventId) -> Option<Range<u64>> {
         self.session.tree.locate(self.session.here.branch, id).map(|(range, _)| range)
@@ -226,7 +226,7 @@ impl Session {
         }
     }
 
-    /// Brings back dropped parts of the trace, by replay. Until then [`event`](EventLog::event) answers `None` there.
+    /// Brings back dropped parts of the trace, by replay. Until then [`event`](RecordedEvents::event) answers `None` there.
     pub fn recall(&mut self, range: Range<u64>) {
         self.tree.recall(self.here.branch, range);
     }

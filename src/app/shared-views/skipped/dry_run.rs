@@ -28,7 +28,7 @@ struct Fate {
     notice: Option<NoticeRow>,
 }
 
-struct Rehearsal<'a> {
+struct DryRun<'a> {
     plan: &'a Plan,
     lang: Lang,
     player: Player,
@@ -54,7 +54,7 @@ pub(super) fn notices(plan: &Plan, extent: Extent, lang: Lang) -> Vec<NoticeRow>
     run.set_checking(false);
     let items = Item::all(plan);
     let heals_us = items.iter().filter(|item| matches!(item.action, Action::Heal(_))).map(|item| item.at_us).collect();
-    let mut rehearsal = Rehearsal {
+    let mut dry_run = DryRun {
         plan,
         lang,
         unused_rules: UnusedRules::new(plan, &*run),
@@ -68,21 +68,21 @@ pub(super) fn notices(plan: &Plan, extent: Extent, lang: Lang) -> Vec<NoticeRow>
         heals_us,
         awaits_generator: plan.workload.generator.is_some(),
     };
-    let is_over = rehearsal.play(extent) && extent.is_end;
+    let is_over = dry_run.play(extent) && extent.is_end;
     let mut rows = Vec::new();
-    for fates in &rehearsal.fates {
+    for fates in &dry_run.fates {
         if fates.iter().all(|fate| fate.event.is_none() || fate.notice.is_some()) {
             rows.extend(fates.iter().find_map(|fate| fate.notice.clone()));
         }
     }
     if is_over {
-        rehearsal.add_unfinished(extent.until_us, &mut rows);
-        rehearsal.add_unused_rules(&mut rows);
+        dry_run.add_unfinished(extent.until_us, &mut rows);
+        dry_run.add_unused_rules(&mut rows);
     }
     rows
 }
 
-impl Rehearsal<'_> {
+impl DryRun<'_> {
     /// True if the whole time was played.
     fn play(&mut self, extent: Extent) -> bool {
         while let Some(next_us) = self.player.next_us(&self.plan.interventions).filter(|next_us| *next_us <= extent.until_us) {

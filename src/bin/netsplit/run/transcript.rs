@@ -20,7 +20,7 @@ const OTHER_LINES: usize = 3;
 /// The number of latest operations among which those that still wait are told.
 const SEARCHED_MAX: usize = 10_000;
 
-pub(super) struct Narrator {
+pub(super) struct Transcript {
     lang: Lang,
     /// `None` if every line is printed, and at once.
     folding: Option<Folding>,
@@ -36,14 +36,14 @@ pub(super) struct Narrator {
     moments: BTreeMap<u64, KeyMoment>,
 }
 
-impl Narrator {
-    pub(super) fn new(lang: Lang, plan: &Plan, folds: bool) -> Narrator {
+impl Transcript {
+    pub(super) fn new(lang: Lang, plan: &Plan, folds: bool) -> Transcript {
         let by_hand = plan.interventions.iter().filter_map(|done| match done.action {
             Action::Request { client, .. } => Some((client, done.at.at_us)),
             _ => None,
         });
         let planned = plan.workload.operations.iter().map(|planned| (planned.client, planned.at_us)).chain(by_hand).collect();
-        Narrator {
+        Transcript {
             lang,
             folding: folds.then(Folding::default),
             prefixes: Default::default(),
