@@ -1156,13 +1156,13 @@ export type Id = string;
 
 /** A published outage or test. */
 export interface Incident {
-  /** An account of what happened. */
+  /** What happened. */
   report: string;
   /** The publisher and title of the original report. */
   source: string;
-  /** The original's address, which starts with `https://`; may be empty. */
+  /** The original's address. */
   url: string;
-  /** The parts of the incident that the model lacks. */
+  /** What the model leaves out. */
   leaves_out: string;
 }
 
@@ -2798,9 +2798,9 @@ export interface Target {
 export interface TaskMessage {
   /** The request's type and fields. */
   request: string;
-  /** The reply's fields; may be empty. */
+  /** The reply's fields. */
   reply: string;
-  /** The request's meaning; may be empty. */
+  /** The request's meaning. */
   text: string;
 }
 
