@@ -167,7 +167,8 @@ test("while it plays, a sentence that comes within two seconds is spoken later, 
   // What the run tells keeps out of the way, and time passes when it is let.
   await page.evaluate(() => {
     const { app } = document.querySelector("netsplit-lab");
-    app.caption.follow = () => {};
+    const follow = app.caption.follow.bind(app.caption);
+    app.caption.follow = (cued) => /^(one|two|three|four)$/.test(cued.caption?.text) && follow(cued);
     app.time.play();
   });
   await page.clock.pauseAt(new Date(Date.now() + 3_600_000));
