@@ -140,7 +140,10 @@ export class Finder {
     const least = SCORE_MIN * Math.max(...hits.map(({ score }) => score));
     const isNamed = ({ entry, rank }: Hit) => rank.length > 0 || entry.kind === "playground";
     const scored = hits.filter((hit) => !isNamed(hit) && hit.score >= least).sort(bestFirst);
-    const best = withoutRepeatedTerms([...hits.filter(isNamed), ...scored.slice(0, SCORED_MAX)].sort(bestFirst));
+    // Entries that come last must not crowd out the others.
+    const first = scored.filter((hit) => !hit.comesLast).slice(0, SCORED_MAX);
+    const last = scored.slice(0, SCORED_MAX).filter((hit) => hit.comesLast);
+    const best = withoutRepeatedTerms([...hits.filter(isNamed), ...first, ...last].sort(bestFirst));
     return [...best.filter((hit) => !hit.comesLast), ...best.filter((hit) => hit.comesLast)];
   }
 

@@ -126,7 +126,7 @@ test("a word matches only the start of a word, and a short word only itself", ()
   for (const [query, id, other] of [
     ["CAP", "rpc/no-cap", "backoff cap"],
     ["CAP", "router/herd", "capa"],
-    ["AP", "raft/ae-always-truncates", "appen"],
+    ["AP", "raft/ae-always-truncates", "appe"],
   ]) {
     assert.ok(!english.search(query).includes(id), query);
     assert.ok(english.search(other).includes(id), other);
