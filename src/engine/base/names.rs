@@ -7,10 +7,17 @@ pub fn plain(name: &str) -> String {
 
 /// Whether a list has a name. It runs at compile time.
 pub const fn is_listed(name: &str, list: &[&str]) -> bool {
-    match list {
-        [] => false,
-        [first, rest @ ..] => is_same(first, name) || is_listed(name, rest),
+    let mut index = 0;
+    while index < list.len() && !is_same(list[index], name) {
+        index += 1;
     }
+    index < list.len()
+}
+
+/// The name itself. In a constant, a name that the list lacks is a compile error.
+pub const fn listed<'a>(name: &'a str, list: &[&str]) -> &'a str {
+    assert!(is_listed(name, list), "the list has no such name");
+    name
 }
 
 /// Whether two names are equal. It runs at compile time, where `==` on strings is not available.

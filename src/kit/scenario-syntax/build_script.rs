@@ -15,8 +15,12 @@ pub fn gather() {
     let lab = folder.join("lab");
     let mut free_play = files(&lab, "toml");
     free_play.retain(|file| FREE_PLAY.iter().any(|name| file.ends_with(name)));
+    let lessons = scenarios(&files(&folder.join("scenarios"), "toml"));
+    let free_play = scenarios(&free_play);
+    let ids = Vec::from_iter(lessons.iter().chain(&free_play).map(|scenario| &scenario.id));
     let constants = [
-        format!("SCENARIOS: &[u8] = {}", packed("scenarios", &files(&folder.join("scenarios"), "toml"))),
+        format!("SCENARIO_IDS: &[&str] = &{ids:?}"),
+        format!("SCENARIOS: &[u8] = {}", packed("scenarios", &lessons)),
         format!("FREE_PLAY: &[u8] = {}", packed("free-play", &free_play)),
         format!("CARDS: &str = {}", text(&lab.join("cards.txt"))),
         format!("TEMPLATE: &str = {}", text(&lab.join("template.toml"))),
@@ -25,13 +29,18 @@ pub fn gather() {
     write("files.rs", constants.map(|constant| format!("pub(super) const {constant};\n")).concat().as_bytes());
 }
 
-/// Writes the blob of some scenario files, and returns an expression for it.
-fn packed(name: &str, files: &[PathBuf]) -> String {
+/// The scenarios in some files. If any is broken, the build stops after all errors are reported.
+fn scenarios(files: &[PathBuf]) -> Vec<schema::Scenario> {
     let scenarios = Vec::from_iter(files.iter().filter_map(|file| scenario(file)));
     if scenarios.len() < files.len() {
         process::exit(1);
     }
-    write(name, &postcard::to_allocvec(&scenarios).unwrap_or_else(|error| stop(&error.to_string())));
+    scenarios
+}
+
+/// Writes the blob of some scenarios, and returns an expression for it.
+fn packed(name: &str, scenarios: &[schema::Scenario]) -> String {
+    write(name, &postcard::to_allocvec(scenarios).unwrap_or_else(|error| stop(&error.to_string())));
     format!("include_bytes!({name:?})")
 }
 

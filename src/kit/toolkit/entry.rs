@@ -14,6 +14,7 @@ use crate::replicated::majorities::{LogEnd, Majorities};
 use crate::service::Service;
 use crate::topology::Topology;
 use crate::view::{Tab, View, ViewInput};
+use netsplit_base::names::is_listed;
 use netsplit_base::{Level, NodeId, Note, NoteKind, Side};
 use netsplit_contract::corrections::Correction;
 use netsplit_contract::inspect::{NodeView, SystemInfo};
@@ -141,6 +142,36 @@ impl Entry {
             playground: Playground::NONE,
             pictures: Pictures::NONE,
             narration: Narration::NONE,
+        }
+    }
+
+    /// Panics if the entry names a scenario that is not among these ids. In a constant, that is a compile error.
+    pub const fn check_scenarios(&self, ids: &[&str]) {
+        assert!(self.template.is_empty() || is_listed(self.template, ids), "`template` names an unknown scenario");
+        let mut index = 0;
+        while index < self.unlisted.len() {
+            assert!(is_listed(self.unlisted[index], ids), "`unlisted` names an unknown scenario");
+            index += 1;
+        }
+        let mut index = 0;
+        while index < self.other_categories.len() {
+            assert!(is_listed(self.other_categories[index].0, ids), "`other_categories` names an unknown scenario");
+            index += 1;
+        }
+        let mut index = 0;
+        while index < self.harm_scenarios.len() {
+            assert!(is_listed(self.harm_scenarios[index].1, ids), "`harm_scenarios` names an unknown scenario");
+            index += 1;
+        }
+    }
+
+    /// Panics if the entry names a verb that is not among these. In a constant, that is a compile error.
+    pub const fn check_verbs(&self, verbs: &[&str]) {
+        assert!(self.usual_verb.is_empty() || is_listed(self.usual_verb, verbs), "`usual_verb` names an unknown verb");
+        let mut index = 0;
+        while index < self.numbers.len() {
+            assert!(is_listed(self.numbers[index].0, verbs), "`numbers` names an unknown verb");
+            index += 1;
         }
     }
 
@@ -309,6 +340,9 @@ pub struct Category {
     /// Whether the section has scenarios with broken rules. The catalog lists them in either case.
     pub broken_rules: bool,
 }
+
+/// The section about nodes that lie. Systems that do not depend on each other have scenarios in it.
+pub const BYZANTINE_CATEGORY: Category = Category { id: "byzantine", broken_rules: true };
 
 /// A numeric argument of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

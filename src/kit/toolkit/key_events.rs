@@ -7,13 +7,13 @@ use netsplit_sim::trace::Event;
 /// A kind of key event. If several kinds fit one event, the first in the system's list counts.
 #[derive(Clone, Copy, Debug)]
 pub struct KeyEventKind {
-    /// The key of the note that reports it. The note's sentence is the caption, which says what happened.
-    pub note: &'static str,
+    /// The note that reports it. The note's sentence is the caption, which says what happened.
+    pub note: &'static NoteKind,
     /// The key of the callout, which says what that means. It may use the note's arguments. Events with the same callout are
     /// repeats of each other.
     pub meaning: &'static str,
     /// The note's argument that names the node at which the callout points, unless that is the event's own node.
-    pub subject: Option<&'static str>,
+    pub subject: Option<Argument>,
     /// The id of a shape at which the callout points instead, in the views that have it.
     pub shape: fn(&Occurrence<'_>) -> Option<String>,
     /// Whether equal events at about the same time share the callout. Its `{who}` then lists their nodes, and `{many}` counts them.
@@ -26,6 +26,10 @@ pub struct KeyEventKind {
     /// told only once needs a condition that only one note meets.
     pub applies: fn(&Occurrence<'_>) -> bool,
 }
+
+/// The name of an argument that certain notes have. Declare it as a constant, so that the compiler checks the name.
+#[derive(Clone, Copy, Debug)]
+pub struct Argument(&'static str);
 
 /// A note, with the run just after its event.
 pub struct Occurrence<'a> {
@@ -40,7 +44,7 @@ pub struct Occurrence<'a> {
 impl KeyEventKind {
     pub const fn new(note: &'static NoteKind, meaning: &'static str) -> KeyEventKind {
         KeyEventKind {
-            note: note.key,
+            note,
             meaning,
             subject: None,
             shape: |_| None,
@@ -51,8 +55,9 @@ impl KeyEventKind {
         }
     }
 
+    /// In a static, an argument that the note lacks is a compile error.
     pub const fn about(self, argument: &'static str) -> KeyEventKind {
-        KeyEventKind { subject: Some(argument), ..self }
+        KeyEventKind { subject: Some(Argument::of(&[self.note], argument)), ..self }
     }
 
     pub const fn for_each(self, argument: &'static str) -> KeyEventKind {
@@ -76,15 +81,31 @@ impl KeyEventKind {
     }
 }
 
+impl Argument {
+    /// Panics if one of the kinds has no argument with this name.
+    pub const fn of(kinds: &[&NoteKind], name: &'static str) -> Argument {
+        let mut index = 0;
+        while index < kinds.len() {
+            assert!(kinds[index].position_of(name).is_some(), "the note has no argument with this name");
+            index += 1;
+        }
+        Argument(name)
+    }
+
+    pub fn name(self) -> &'static str {
+        self.0
+    }
+}
+
 impl Occurrence<'_> {
-    /// The note's argument with this name.
-    pub fn number(&self, name: &str) -> Option<u64> {
-        self.note.arg(name)
+    /// The value of an argument, if the note has it.
+    pub fn number(&self, argument: Argument) -> Option<u64> {
+        self.note.arg(argument.name())
     }
 
     /// The same for an argument that is a node.
-    pub fn named(&self, name: &str) -> Option<NodeId> {
-        Some(NodeId(self.number(name)? as u16))
+    pub fn named(&self, argument: Argument) -> Option<NodeId> {
+        Some(NodeId(self.number(argument)? as u16))
     }
 }
 

@@ -31,7 +31,7 @@ pub mod timeouts;
 pub mod topology;
 pub mod view;
 
-pub use entry::{Category, DefaultValue, Entry, Narration, Number, Pictures, Playground, Summary, VALUE};
+pub use entry::{BYZANTINE_CATEGORY, Category, DefaultValue, Entry, Narration, Number, Pictures, Playground, Summary, VALUE};
 pub use registry::{
     caption_facts, design_notices, entries, entry, is_always_told, is_close_up, is_failure, is_left_out, is_refusal, judged_by,
     known_ids, linked, listed_choice, narration_of, pictures_of, playground_of, program_facts, question, service_at, side_of,

@@ -37,6 +37,7 @@ pub struct Cards(pub &'static str);
 impl Linked for Cards {}
 
 /// Declares a system's rows of the linked table, from its `ENTRY`, its `words.rs`, and the files that its build script has gathered.
+/// An entry that names an unknown scenario does not compile.
 #[macro_export]
 macro_rules! rows {
     () => {
@@ -47,6 +48,8 @@ macro_rules! rows {
             mod files {
                 include!(concat!(env!("OUT_DIR"), "/files.rs"));
             }
+
+            const _: () = super::ENTRY.check_scenarios(files::SCENARIO_IDS);
 
             pub static PACKAGE: Package =
                 Package { entry: &super::ENTRY, scenarios: files::SCENARIOS, free_play: files::FREE_PLAY };

@@ -358,9 +358,9 @@ fn every_key_event_is_a_note_with_a_short_callout_that_uses_its_arguments() {
         let events = entry.narration.key_events;
         assert!(!events.is_empty(), "{}", entry.id);
         for listed in events {
-            let kind = kinds().find(|kind| kind.key == listed.note).expect(listed.note);
+            let kind = kinds().find(|kind| kind.key == listed.note.key).expect(listed.note.key);
             let mut known: BTreeSet<&str> = kind.args.iter().map(|(name, _)| *name).collect();
-            assert!(listed.subject.is_none_or(|name| known.contains(name)), "{}", listed.note);
+            assert!(listed.subject.is_none_or(|argument| known.contains(argument.name())), "{}", listed.note.key);
             known.extend(if listed.is_shared || listed.is_per_subject { &["who", "many"][..] } else { &["me"] });
             for earlier in listed.follows {
                 assert!(events.iter().any(|other| other.meaning == *earlier), "{earlier}");
@@ -369,7 +369,7 @@ fn every_key_event_is_a_note_with_a_short_callout_that_uses_its_arguments() {
                 let title = format!("{}.title", listed.meaning);
                 assert!(places(word(lang, &title)).is_subset(&known), "{title}");
                 let template = word(lang, listed.meaning);
-                assert!(places(template).is_subset(&known), "{}: {template}", listed.note);
+                assert!(places(template).is_subset(&known), "{}: {template}", listed.note.key);
                 assert!(template.chars().count() <= longest(lang), "{template}");
             }
         }

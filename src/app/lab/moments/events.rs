@@ -25,8 +25,8 @@ impl<'a> MomentWriter<'a> {
     /// The event's row, with the sentence of its note.
     pub(crate) fn caption_of(&self, key_event: &KeyEvent) -> Option<EventRow> {
         let mut row = EventRow { is_major: true, ..self.run.event_log().row(key_event.position - 1)? };
-        let alike = Vec::from_iter((0..row.notes.len()).filter(|index| row.notes[*index].key == key_event.kind.note));
-        if row.key != key_event.kind.note || alike.len() > 1 {
+        let alike = Vec::from_iter((0..row.notes.len()).filter(|index| row.notes[*index].key == key_event.kind.note.key));
+        if row.key != key_event.kind.note.key || alike.len() > 1 {
             let index = *alike.get(key_event.nth)?;
             let has_own_line = row.has_own_line(index, Level::Everything);
             let note = &row.notes[index];

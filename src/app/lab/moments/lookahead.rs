@@ -169,7 +169,7 @@ impl Lookahead {
                 continue;
             }
             let mut found: Option<KeyEvent> = None;
-            for (nth, note) in notes.iter().filter(|note| note.kind.key == kind.note).enumerate() {
+            for (nth, note) in notes.iter().filter(|note| note.kind.key == kind.note.key).enumerate() {
                 let occurrence = Occurrence { run, event, node, note, action: self.action.as_ref() };
                 if !(kind.applies)(&occurrence) {
                     continue;
@@ -233,7 +233,7 @@ impl Lookahead {
 }
 
 fn subject_of(kind: &KeyEventKind, occurrence: &Occurrence<'_>) -> NodeId {
-    kind.subject.and_then(|name| occurrence.named(name)).unwrap_or(occurrence.node)
+    kind.subject.and_then(|argument| occurrence.named(argument)).unwrap_or(occurrence.node)
 }
 
 impl KeyEvent {

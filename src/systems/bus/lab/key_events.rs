@@ -4,7 +4,9 @@ use crate::EventBus;
 use crate::core::notes;
 use crate::journal::itinerary::Place;
 use netsplit_contract::system::CheckedWorld;
-use netsplit_toolkit::key_events::{KeyEventKind, Occurrence};
+use netsplit_toolkit::key_events::{Argument, KeyEventKind, Occurrence};
+
+const ORDER: Argument = Argument::of(&[&notes::CHARGES], "order");
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new(&notes::CHARGES, "bus.meaning.charged-again").when(has_charged_before),
@@ -19,7 +21,7 @@ pub(super) static EVENTS: &[KeyEventKind] = &[
 /// Whether the consumer has already saved an effect of the event that placed the note's order.
 fn has_charged_before(occurrence: &Occurrence<'_>) -> bool {
     let Some(live) = CheckedWorld::<EventBus>::of(occurrence.run) else { return false };
-    let Some(order) = occurrence.number("order") else { return false };
+    let Some(order) = occurrence.number(ORDER) else { return false };
     let checks = live.checks();
     let Some(placed) = checks.ledger.traces_of(order as u32).next() else { return false };
     let stays = checks.itineraries.stays.of(occurrence.node, order as u32);

@@ -101,6 +101,8 @@ pub static ENTRY: Entry = Entry {
     ..Entry::new("bus", info, live::<EventBus>)
 };
 
+const _: () = ENTRY.check_verbs(requests::VERBS);
+
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 const BEHAVIOUR: u32 = 2;
 /// Changes in behavior since earlier versions.

@@ -116,6 +116,8 @@ pub static ENTRY: Entry = Entry {
     ..Entry::new("clock", info, live::<Clocks>)
 };
 
+const _: () = ENTRY.check_verbs(VERBS);
+
 /// The behavior version. It rises with every correction that changes a run.
 pub const BEHAVIOUR: u32 = 7;
 /// Behavior that differs from earlier versions.

@@ -69,6 +69,8 @@ pub static ENTRY: Entry = Entry {
     ..Entry::new("commit", info, live::<TwoPhaseCommit>)
 };
 
+const _: () = ENTRY.check_verbs(requests::VERBS);
+
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 const BEHAVIOUR: u32 = 1;
 

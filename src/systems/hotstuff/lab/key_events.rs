@@ -1,9 +1,12 @@
 //! The events at which the playground slows down.
 
 use crate::core::notes;
-use netsplit_toolkit::key_events::{KeyEventKind, Occurrence, has_reader_acted};
+use netsplit_toolkit::key_events::{Argument, KeyEventKind, Occurrence, has_reader_acted};
 
 const TIMEOUT: &[&str] = &["hotstuff.meaning.timeout"];
+
+const VIEW: Argument = Argument::of(&[&notes::PROPOSES, &notes::PROPOSES_EMPTY], "view");
+const PARENT: Argument = Argument::of(&[&notes::PROPOSES, &notes::PROPOSES_EMPTY], "parent");
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new(&notes::TIMES_OUT, "hotstuff.meaning.timeout").shared(),
@@ -14,5 +17,5 @@ pub(super) static EVENTS: &[KeyEventKind] = &[
 
 /// Whether a proposal follows views without a certified block. If too few replicas time out, the old leader just goes on.
 fn skips_views(proposal: &Occurrence<'_>) -> bool {
-    proposal.number("view") > proposal.number("parent").map(|parent| parent + 1)
+    proposal.number(VIEW) > proposal.number(PARENT).map(|parent| parent + 1)
 }

@@ -34,7 +34,7 @@ use netsplit_sim::traitor::{Lie, LieKind};
 use netsplit_toolkit::replicated::requests;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
-use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, live, tabs};
+use netsplit_toolkit::{BYZANTINE_CATEGORY, Entry, Narration, Pictures, Playground, live, tabs};
 use std::sync::OnceLock;
 
 netsplit_toolkit::rows!();
@@ -45,14 +45,14 @@ netsplit_base::link![rows::ENGLISH];
 pub static ENTRY: Entry = Entry {
     corrections: &[Correction { since: 2, mutant: None, settings: &[(KEPT_BEHAVIOUR, 1)], concerns: Correction::all }],
     records: Record::KINDS,
-    reuses: &["pbft"],
+    reuses: &[netsplit_pbft::ENTRY.id],
     rules: include_str!("../core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
     judged_by,
     quorum_rules: &[rule!(quorum)],
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
-    shelf: Category { id: "byzantine", broken_rules: true },
+    shelf: BYZANTINE_CATEGORY,
     teaching_order: 10,
     template: "hotstuff/three-blocks",
     usual_verb: "put",
@@ -62,6 +62,8 @@ pub static ENTRY: Entry = Entry {
     narration: Narration { key_events: key_events::EVENTS, ..Narration::NONE },
     ..Entry::new("hotstuff", Replica::info, live::<HotStuff>)
 };
+
+const _: () = ENTRY.check_verbs(requests::VERBS);
 
 /// The shared checks know only the shared notes, so the protocol adds its own.
 fn judged_by(property: &str) -> Option<Judged> {

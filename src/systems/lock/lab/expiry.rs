@@ -1,17 +1,21 @@
 //! Finds the one event at which the expiry of a lock is told.
 
+use super::core::notes;
 use super::core::role::Role;
 use super::journal::history::{End, Grant};
 use super::journal::leases::Belief;
 use super::{Locks, service};
 use netsplit_base::{NodeId, sorted};
 use netsplit_contract::system::CheckedWorld;
-use netsplit_toolkit::key_events::Occurrence;
+use netsplit_toolkit::key_events::{Argument, Occurrence};
 use netsplit_toolkit::service::{Probe, ServiceState};
+
+const CLIENT: Argument = Argument::of(&[&notes::STORES, &notes::REVOKES], "client");
+const KEY: Argument = Argument::of(&[&notes::STORES, &notes::HOLDS, &notes::ACCEPTS], "key");
 
 /// The holds of the note's lock, oldest first.
 pub(super) fn holds<'a>(live: &'a CheckedWorld<Locks>, occurrence: &Occurrence<'_>) -> Vec<&'a Belief> {
-    live.checks().leases().beliefs().filter(|hold| Some(hold.key.into()) == occurrence.number("key")).collect()
+    live.checks().leases().beliefs().filter(|hold| Some(hold.key.into()) == occurrence.number(KEY)).collect()
 }
 
 /// Whether a hold has run out in the lock service. A release counts once it has arrived anywhere.
@@ -24,7 +28,7 @@ pub(super) fn has_expired(live: &CheckedWorld<Locks>, hold: &Belief, now_us: u64
 pub(super) fn ends_a_hold(revocation: &Occurrence<'_>) -> bool {
     let Some(live) = CheckedWorld::<Locks>::of(revocation.run) else { return false };
     let mut grants = live.checks().history.service.grants.all();
-    grants.retain(|grant| Some(grant.token.client) == revocation.named("client"));
+    grants.retain(|grant| Some(grant.token.client) == revocation.named(CLIENT));
     grants.iter().any(|grant| grant.end == End::Expiry && grant.until_us == revocation.event.at_us)
 }
 
@@ -32,7 +36,7 @@ pub(super) fn ends_a_hold(revocation: &Occurrence<'_>) -> bool {
 /// The expiry itself has no event, because a node keeps an expired key until another one replaces it.
 pub(super) fn has_freed_the_lock(store: &Occurrence<'_>) -> bool {
     let Some(live) = CheckedWorld::<Locks>::of(store.run) else { return false };
-    let (Some(hold), Some(client)) = (holds(live, store).pop(), store.named("client")) else { return false };
+    let (Some(hold), Some(client)) = (holds(live, store).pop(), store.named(CLIENT)) else { return false };
     let probe = Probe::new(store.run, live, store.event.at_us);
     if hold.until_us > probe.now_us || !has_expired(live, hold, probe.now_us) || keys_since_expiry(live, hold) != Some(1) {
         return false;

@@ -7,13 +7,17 @@ use crate::core::notes;
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_raft::core::notes as raft_notes;
-use netsplit_toolkit::key_events::{KeyEventKind, Occurrence};
+use netsplit_toolkit::key_events::{Argument, KeyEventKind, Occurrence};
+
+const CLIENT: Argument = Argument::of(&[&notes::ACCEPTS], "client");
+const FENCE: Argument = Argument::of(&[&notes::REJECTS], "fence");
+const GREATEST: Argument = Argument::of(&[&notes::REJECTS], "greatest");
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new(&notes::STORES, "lock.meaning.expired").when(expiry::has_freed_the_lock),
     KeyEventKind::new(&notes::REVOKES, "lock.meaning.lease-expired").about("client").when(expiry::ends_a_hold),
     KeyEventKind::new(&notes::HOLDS, "lock.meaning.next-holder").when(follows_silent_holder),
-    KeyEventKind::new(&notes::REJECTS, "lock.meaning.rejected").when(|write| write.number("fence") < write.number("greatest")),
+    KeyEventKind::new(&notes::REJECTS, "lock.meaning.rejected").when(|write| write.number(FENCE) < write.number(GREATEST)),
     KeyEventKind::new(&notes::ACCEPTS, "lock.meaning.accepted-late").when(|write| is_harmless(write) && fence(write) > 0),
     KeyEventKind::new(&notes::ACCEPTS, "lock.meaning.unfenced").when(is_harmless),
     KeyEventKind::new(&notes::ACCEPTS, "lock.meaning.overtaken").when(overtakes_a_write),
@@ -51,7 +55,7 @@ fn is_harmless(occurrence: &Occurrence<'_>) -> bool {
 fn is_from_former_holder(occurrence: &Occurrence<'_>) -> bool {
     let Some(live) = CheckedWorld::<Locks>::of(occurrence.run) else { return false };
     let mut holds = live.checks().leases().beliefs().filter(|hold| hold.until_us > occurrence.event.at_us);
-    !holds.any(|hold| Some(hold.client) == occurrence.named("client"))
+    !holds.any(|hold| Some(hold.client) == occurrence.named(CLIENT))
 }
 
 /// Whether the holder has written while the write of a former holder of that lock is still on its way.
@@ -59,7 +63,7 @@ fn overtakes_a_write(occurrence: &Occurrence<'_>) -> bool {
     let Some(live) = CheckedWorld::<Locks>::of(occurrence.run) else { return false };
     let world = live.world();
     let mut former = expiry::holds(live, occurrence);
-    former.retain(|hold| hold.until_us <= occurrence.event.at_us && Some(hold.client) != occurrence.named("client"));
+    former.retain(|hold| hold.until_us <= occurrence.event.at_us && Some(hold.client) != occurrence.named(CLIENT));
     let is_older =
         |message: &Message| matches!(message, Message::Write { token, .. } if former.iter().any(|hold| hold.token == *token));
     !is_from_former_holder(occurrence) && world.kernel().flights().filter_map(|(slot, _)| world.payload(slot)).any(is_older)

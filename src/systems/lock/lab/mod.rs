@@ -66,7 +66,7 @@ const WORK_MS: Number = Number { key: "lock.ask.work", usual: DefaultValue::Is(1
 pub static ENTRY: Entry = Entry {
     corrections: CORRECTIONS,
     records: self::core::message::Record::KINDS,
-    base: Some("raft"),
+    base: Some(netsplit_raft::ENTRY.id),
     rules: include_str!("../core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
@@ -102,6 +102,8 @@ pub static ENTRY: Entry = Entry {
     },
     ..Entry::new("lock", info, live::<Locks>)
 };
+
+const _: () = ENTRY.check_verbs(VERBS);
 
 /// Only Redlock's client compares owners before it releases a lock.
 fn rule_of(run: &dyn Run, _: &Event, note: &Note) -> Option<&'static str> {

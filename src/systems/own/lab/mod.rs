@@ -117,6 +117,8 @@ pub static ENTRY: Entry = Entry {
     ..Entry::new(ID, info, live::<Own>)
 };
 
+const _: () = ENTRY.check_verbs(requests::VERBS);
+
 /// Servers that run the user's code, with their services and clients.
 #[derive(Clone, Debug)]
 pub struct Own {

@@ -55,7 +55,7 @@ netsplit_base::link![rows::ENGLISH];
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
     records: Record::KINDS,
-    reuses: &["raft"],
+    reuses: &[raft::ENTRY.id],
     rules: include_str!("../core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
@@ -82,6 +82,8 @@ pub static ENTRY: Entry = Entry {
     narration: Narration { key_events: key_events::EVENTS, caption_facts: captions::facts, ..Narration::NONE },
     ..Entry::new("paxos", info, live::<Paxos>)
 };
+
+const _: () = ENTRY.check_verbs(netsplit_toolkit::replicated::requests::VERBS);
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 const BEHAVIOUR: u32 = 2;

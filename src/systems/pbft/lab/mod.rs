@@ -36,7 +36,7 @@ use netsplit_sim::traitor::{Lie, LieKind, TraitorAct};
 use netsplit_toolkit::replicated::requests;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
-use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, live, tabs};
+use netsplit_toolkit::{BYZANTINE_CATEGORY, Entry, Narration, Pictures, Playground, live, tabs};
 use std::sync::OnceLock;
 
 netsplit_toolkit::rows!();
@@ -56,7 +56,7 @@ pub static ENTRY: Entry = Entry {
     judged_by,
     quorum_rules: &[rule!(quorum)],
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
-    shelf: Category { id: "byzantine", broken_rules: true },
+    shelf: BYZANTINE_CATEGORY,
     teaching_order: 10,
     template: "pbft/silent-primary",
     usual_verb: "put",
@@ -70,6 +70,8 @@ pub static ENTRY: Entry = Entry {
     },
     ..Entry::new("pbft", Replica::info, live::<Pbft>)
 };
+
+const _: () = ENTRY.check_verbs(requests::VERBS);
 
 /// The shared checks know only the shared notes, so the protocol adds its own.
 fn judged_by(property: &str) -> Option<Judged> {

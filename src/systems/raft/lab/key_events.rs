@@ -4,11 +4,19 @@ use super::core::Role;
 use super::{Raft, members};
 use crate::core::notes;
 use netsplit_contract::system::CheckedWorld;
-use netsplit_toolkit::key_events::{KeyEventKind, Occurrence};
+use netsplit_toolkit::key_events::{Argument, KeyEventKind, Occurrence};
 use netsplit_toolkit::service::Probe;
 
 /// The number of latest operations among which a newer write is searched.
 const OPERATIONS_MAX: usize = 16;
+
+const CANDIDATE: Argument =
+    Argument::of(&[&notes::VOTE_REFUSED_LOG, &notes::PRE_VOTE_REFUSED_LOG, &notes::PRE_VOTE_REFUSED_LEADER], "candidate");
+const CLIENT: Argument = Argument::of(&[&notes::PROPOSES], "client");
+const FOLLOWER: Argument = Argument::of(&[&notes::SENDS_SNAPSHOT], "follower");
+const INDEX: Argument = Argument::of(&[&notes::PROPOSES, &notes::SENDS_SNAPSHOT], "index");
+const ITS_LAST_INDEX: Argument = Argument::of(&[&notes::VOTE_REFUSED_LOG, &notes::PRE_VOTE_REFUSED_LOG], "its_last_index");
+const OLD_TERM: Argument = Argument::of(&[&notes::STEPS_DOWN_TERM], "old_term");
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new(&notes::TRUNCATES, "raft.meaning.deleted").at(deleted_entry).shared(),
@@ -30,23 +38,23 @@ fn deleted_entry(occurrence: &Occurrence<'_>) -> Option<String> {
 }
 
 fn new_entry(occurrence: &Occurrence<'_>) -> Option<String> {
-    Some(format!("entry:{}:{}", occurrence.node.0, occurrence.number("index")?))
+    Some(format!("entry:{}:{}", occurrence.node.0, occurrence.number(INDEX)?))
 }
 
 /// Whether the note's candidate still stands for election, with the log that its request has described.
 fn is_undecided(occurrence: &Occurrence<'_>) -> bool {
     let Some(live) = CheckedWorld::<Raft>::of(occurrence.run) else { return false };
-    let Some(id) = occurrence.named("candidate") else { return false };
+    let Some(id) = occurrence.named(CANDIDATE) else { return false };
     let Some(server) = members::servers(live.world()).nth(id.index()) else { return false };
     let is_candidate = matches!(server.role(), Role::Candidate { .. } | Role::PreCandidate { .. });
-    is_candidate && occurrence.number("its_last_index").is_none_or(|index| index == server.log().last_index())
+    is_candidate && occurrence.number(ITS_LAST_INDEX).is_none_or(|index| index == server.log().last_index())
 }
 
 /// Whether a server that steps down was a leader. A candidate has no entry of its own term.
 fn has_led(occurrence: &Occurrence<'_>) -> bool {
     let Some(live) = CheckedWorld::<Raft>::of(occurrence.run) else { return false };
     let Some(server) = members::servers(live.world()).nth(occurrence.node.index()) else { return false };
-    let Some(old_term) = occurrence.number("old_term") else { return false };
+    let Some(old_term) = occurrence.number(OLD_TERM) else { return false };
     let log = server.log();
     // The message that deposed it may have appended entries of the new term.
     let mut terms = (1..=log.last_index()).rev().map_while(|index| log.term(index));
@@ -56,7 +64,7 @@ fn has_led(occurrence: &Occurrence<'_>) -> bool {
 /// Whether the leader appends a retried request after a later write has been acknowledged. An old value then seems to win.
 fn is_overtaken(occurrence: &Occurrence<'_>) -> bool {
     let Some(live) = CheckedWorld::<Raft>::of(occurrence.run) else { return false };
-    let Some(client) = occurrence.named("client") else { return false };
+    let Some(client) = occurrence.named(CLIENT) else { return false };
     let outstanding = live.world().core(client).as_client().and_then(|client| client.outstanding());
     if outstanding.is_none_or(|request| request.retries == 0) {
         return false;
@@ -71,7 +79,7 @@ fn is_overtaken(occurrence: &Occurrence<'_>) -> bool {
 fn helps_follower(occurrence: &Occurrence<'_>) -> bool {
     let Some(live) = CheckedWorld::<Raft>::of(occurrence.run) else { return false };
     let probe = Probe::new(occurrence.run, live, occurrence.event.at_us);
-    let Some(id) = occurrence.named("follower") else { return false };
+    let Some(id) = occurrence.named(FOLLOWER) else { return false };
     let Some(follower) = members::servers(live.world()).nth(id.index()) else { return false };
-    probe.reaches(occurrence.node, id) && Some(follower.log().last_index()) < occurrence.number("index")
+    probe.reaches(occurrence.node, id) && Some(follower.log().last_index()) < occurrence.number(INDEX)
 }

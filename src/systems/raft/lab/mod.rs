@@ -57,7 +57,7 @@ use netsplit_toolkit::replicated::text::{answer_text, op_text};
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::timeouts::{self, Configs};
 use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
-use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, live, tabs};
+use netsplit_toolkit::{BYZANTINE_CATEGORY, Category, Entry, Narration, Pictures, Playground, live, tabs};
 use std::sync::{Arc, OnceLock};
 
 netsplit_toolkit::rows!();
@@ -79,7 +79,7 @@ pub static ENTRY: Entry = Entry {
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     shelf: Category { id: "agree", broken_rules: false },
     teaching_order: 1,
-    other_categories: &[("raft/two-faced-server", "byzantine")],
+    other_categories: &[("raft/two-faced-server", BYZANTINE_CATEGORY.id)],
     unlisted: &["raft/leader-crash", "raft/write-at-risk", "raft/first-election"],
     template: "raft/leader-crash",
     usual_verb: "put",
@@ -126,6 +126,8 @@ pub static ENTRY: Entry = Entry {
     },
     ..Entry::new("raft", info, live::<Raft>)
 };
+
+const _: () = ENTRY.check_verbs(VERBS);
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 4;

@@ -6,7 +6,10 @@ use crate::core::notes;
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_router::core::notes as router_notes;
-use netsplit_toolkit::key_events::{KeyEventKind, Occurrence, has_reader_acted};
+use netsplit_toolkit::key_events::{Argument, KeyEventKind, Occurrence, has_reader_acted};
+
+const PEER: Argument = Argument::of(&[&notes::RESENDS], "peer");
+const REGION: Argument = Argument::of(&[&router_notes::TAKES_OUT], "region");
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new(&router_notes::FINDS_NONE_HEALTHY, "router.meaning.none-healthy").about("region"),
@@ -19,11 +22,11 @@ pub(super) static EVENTS: &[KeyEventKind] = &[
 
 fn leaves_the_answers(occurrence: &Occurrence<'_>) -> bool {
     let Some(live) = CheckedWorld::<GlobalTable>::of(occurrence.run) else { return false };
-    occurrence.named("region").is_some_and(|region| dropped_regions(live.world()).contains(&region))
+    occurrence.named(REGION).is_some_and(|region| dropped_regions(live.world()).contains(&region))
 }
 
 /// After a repair, a retry ends the backlog.
 fn has_obstacle(occurrence: &Occurrence<'_>) -> bool {
-    let peer = occurrence.named("peer").and_then(|peer| occurrence.run.status(peer));
+    let peer = occurrence.named(PEER).and_then(|peer| occurrence.run.status(peer));
     !occurrence.run.cuts().is_empty() || peer != Some(NodeStatus::Running)
 }

@@ -65,8 +65,8 @@ netsplit_base::link![rows::ENGLISH];
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
     records: Record::KINDS,
-    base: Some("router"),
-    reuses: &["raft"],
+    base: Some(router::ENTRY.id),
+    reuses: &[raft::ENTRY.id],
     rules: include_str!("../core/rules.rs"),
     says: checks::notes::ALL,
     words: words::TEXTS,
@@ -104,6 +104,8 @@ pub static ENTRY: Entry = Entry {
     },
     ..Entry::new("region", info, live::<GlobalTable>)
 };
+
+const _: () = ENTRY.check_verbs(requests::VERBS);
 
 /// The users have no client of Raft, so all of Raft's notes belong to the regions.
 fn side_of(kind: &NoteKind) -> Side {

@@ -10,7 +10,7 @@ use netsplit_base::Note;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_sim::trace::Event;
-use netsplit_toolkit::key_events::{KeyEventKind, Occurrence};
+use netsplit_toolkit::key_events::{Argument, KeyEventKind, Occurrence};
 use netsplit_toolkit::service::Probe;
 use netsplit_words::render::Arg;
 use netsplit_words::{CaptionFacts, Lang};
@@ -22,6 +22,11 @@ const CHANGED_ANSWER: &[&str] = &[
     "router.meaning.put-back",
     "router.meaning.put-back-connected",
 ];
+
+const CHECKERS: Argument = Argument::of(&[&notes::TAKES_OUT, &notes::PUTS_BACK], "checkers");
+const OF: Argument = Argument::of(&[&notes::CHECK_FAILS], "of");
+const PERCENT: Argument = Argument::of(&[&notes::MOVE], "percent");
+const REGION: Argument = Argument::of(&[&notes::CHECK_FAILS, &notes::TAKES_OUT, &notes::PUTS_BACK], "region");
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new(&notes::CHECK_FAILS, "router.meaning.suspected")
@@ -49,14 +54,14 @@ pub(super) static EVENTS: &[KeyEventKind] = &[
 
 /// The region that the note names.
 fn region_of(occurrence: &Occurrence<'_>) -> Option<RegionTraffic> {
-    traffic_of(occurrence.run)?.regions.into_iter().find(|region| Some(region.node) == occurrence.named("region"))
+    traffic_of(occurrence.run)?.regions.into_iter().find(|region| Some(region.node) == occurrence.named(REGION))
 }
 
 /// Whether no other failed check of this region counts toward a checker's threshold.
 fn is_first_failure(check: &Occurrence<'_>) -> bool {
     let Some(live) = CheckedWorld::<Router>::of(check.run) else { return false };
     let config = live.world().deployment().config();
-    let Some(region) = check.named("region").and_then(|node| config.region_at(node)) else { return false };
+    let Some(region) = check.named(REGION).and_then(|node| config.region_at(node)) else { return false };
     let probe = Probe::new(check.run, live, check.event.at_us);
     let mut failures = 0;
     for node in probe.running(&probe.servers()) {
@@ -70,7 +75,7 @@ fn is_first_failure(check: &Occurrence<'_>) -> bool {
 
 /// Whether a failed check leaves its region in DNS for now. A checker may also begin to doubt a region that DNS has dropped already.
 fn is_still_offered(check: &Occurrence<'_>) -> bool {
-    check.number("of") > Some(1) && region_of(check).is_some_and(|region| region.is_healthy && !region.is_drained)
+    check.number(OF) > Some(1) && region_of(check).is_some_and(|region| region.is_healthy && !region.is_drained)
 }
 
 fn lacks_fallback(occurrence: &Occurrence<'_>) -> bool {
@@ -84,7 +89,7 @@ fn has_record(occurrence: &Occurrence<'_>) -> bool {
 
 fn stay_cause(occurrence: &Occurrence<'_>) -> Option<Cause> {
     let live = CheckedWorld::<Router>::of(occurrence.run)?;
-    let region = live.world().deployment().config().region_at(occurrence.named("region")?)?;
+    let region = live.world().deployment().config().region_at(occurrence.named(REGION)?)?;
     stay::longest(&Probe::new(occurrence.run, live, occurrence.event.at_us), live.world(), Regions::only(region))
 }
 
@@ -100,12 +105,12 @@ fn keeps_connections(occurrence: &Occurrence<'_>) -> bool {
 
 /// The map draws the traffic of the last full second, so it does not yet show the first users that move.
 fn is_under_way(occurrence: &Occurrence<'_>) -> bool {
-    occurrence.number("percent") >= Some(40)
+    occurrence.number(PERCENT) >= Some(40)
 }
 
 /// Adds the number of votes needed to the caption of a change in DNS.
 pub(super) fn caption_facts(run: &dyn Run, _: &Event, note: &Note, _: Lang) -> Option<CaptionFacts> {
-    let voters = note.kind.args.iter().position(|(name, _)| *name == "checkers")?;
-    let needed = votes_needed(run, note.args[voters] as u32)?;
+    let voters = note.arg(CHECKERS.name())?;
+    let needed = votes_needed(run, voters as u32)?;
     Some(CaptionFacts { form: "needed", args: vec![("needed", Arg::Number(needed.into()))] })
 }

@@ -91,6 +91,8 @@ pub static ENTRY: Entry = Entry {
     ..Entry::new("router", info, live::<Router>)
 };
 
+const _: () = ENTRY.check_verbs(VERBS);
+
 /// A place as the list of choices spells it: `Virginia` for `us-east-1`.
 pub fn listed_choice(word: &str) -> Option<&'static str> {
     Some(self::core::places::PLACES[usize::from(self::core::places::named(word)?)].name)

@@ -26,7 +26,7 @@ use crate::core::message::{Ask, Balance, Message, Request, Timer};
 use crate::core::notes;
 use crate::core::queue::Order;
 use crate::core::role::Role;
-use crate::core::rules::{MUTANTS, Rules};
+use crate::core::rules::{self, MUTANTS, Rules};
 use crate::show::{describe, describe_node, request_text, response_text};
 use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence, mix};
@@ -66,12 +66,12 @@ pub static ENTRY: Entry = Entry {
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     teaching_order: 6,
     harm_scenarios: &[
-        ("late_reply_ignored", "rpc/slow-server"),
-        ("no_cancel", "rpc/slow-server"),
-        ("ignores_deadline", "rpc/metastable"),
-        ("no_budget", "rpc/token-budget"),
-        ("no_dead_letters", "rpc/head-of-the-line"),
-        ("hedges_free", "rpc/hedge-storm"),
+        (id_of(rules::Mutant::LateReplyIgnored), "rpc/slow-server"),
+        (id_of(rules::Mutant::NoCancel), "rpc/slow-server"),
+        (id_of(rules::Mutant::IgnoresDeadline), "rpc/metastable"),
+        (id_of(rules::Mutant::NoBudget), "rpc/token-budget"),
+        (id_of(rules::Mutant::NoDeadLetters), "rpc/head-of-the-line"),
+        (id_of(rules::Mutant::HedgesFree), "rpc/hedge-storm"),
     ],
     template: "rpc/first-call",
     usual_verb: "charge",
@@ -91,6 +91,12 @@ pub static ENTRY: Entry = Entry {
     },
     ..Entry::new("rpc", info, live::<Calls>)
 };
+
+const _: () = ENTRY.check_verbs(VERBS);
+
+const fn id_of(mutant: rules::Mutant) -> &'static str {
+    MUTANTS[mutant as usize].id
+}
 
 /// Version of the behavior: bumped whenever a pinned fingerprint changes.
 pub const BEHAVIOUR: u32 = 5;

@@ -107,6 +107,8 @@ pub static ENTRY: Entry = Entry {
     ..Entry::new("store", info, live::<Store>)
 };
 
+const _: () = ENTRY.check_verbs(Op::VERBS);
+
 const QUORUM: Number = Number { key: "store.ask.quorum", usual: DefaultValue::Is(0) };
 const AMOUNT: Number = Number { key: "store.ask.amount", usual: DefaultValue::Is(1) };
 const FIELD: Number = Number { key: "store.ask.field", usual: DefaultValue::Is(1) };

@@ -88,8 +88,12 @@ const OPTIONAL: [PropertyId; 6] = [
 ];
 
 /// The violations that only say that something had not arrived in the end.
-const TOO_LATE: [&str; 4] =
-    ["own.values-spread.violated", "own.counter-total.violated", "own.final.differ", "judge.kafka.lost-at-end"];
+const TOO_LATE: [&str; 4] = [
+    notes::VALUES_SPREAD_VIOLATED.key,
+    notes::COUNTER_TOTAL_VIOLATED.key,
+    notes::FINAL_DIFFER.key,
+    netsplit_judge::notes::LOST_AT_END.key,
+];
 
 /// The ids of [`OPTIONAL`].
 pub(super) fn optional() -> [&'static str; OPTIONAL.len()] {

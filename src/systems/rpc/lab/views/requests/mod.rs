@@ -12,6 +12,7 @@ mod calls;
 mod clients;
 mod diagram;
 mod figures;
+mod note_keys;
 mod reader;
 mod request_ids;
 mod stage;

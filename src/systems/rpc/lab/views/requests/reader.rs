@@ -1,7 +1,7 @@
 //! Reads an [`Episode`] from the trace. Events do not carry their messages, so the notes of the sender say what each one holds.
 
 use super::calls::{Arrow, AttemptEnd, Call, Charge, Content, Episode, Job, JobResult, Origin, Phase, PhaseKind, Remark};
-use super::{Source, request_ids};
+use super::{Source, note_keys, request_ids};
 use crate::core::message::{Ask, CallId, Message};
 use crate::core::role::Role;
 use netsplit_base::{NodeId, Note, sorted};
@@ -12,22 +12,22 @@ use netsplit_toolkit::past::{Fate, Flight};
 
 /// The notes that become remarks, and the keys of the remarks.
 const REMARKS: &[(&str, &str)] = &[
-    ("rpc.replays", "remark.known"),
-    ("rpc.joins", "remark.in-progress"),
-    ("rpc.turns-away", "remark.overloaded"),
-    ("rpc.refuses", "remark.invalid"),
-    ("rpc.refuses-payload", "remark.reused"),
-    ("rpc.has-changed", "remark.conflict"),
-    ("rpc.drops", "remark.expired"),
-    ("rpc.stops", "remark.canceled"),
-    ("rpc.sets-aside", "remark.dead-letter"),
-    ("rpc.redrives", "remark.redriven"),
-    ("rpc.forgets", "remark.forgotten"),
-    ("rpc.has-forgotten", "remark.forgotten"),
-    ("rpc.hears-too-late", "remark.ignored"),
-    ("rpc.hears-nothing", "remark.ignored"),
-    ("rpc.has-no-budget", "remark.no-budget"),
-    ("rpc.keeps-back", "breaker.open"),
+    (note_keys::REPLAYS, "remark.known"),
+    (note_keys::JOINS, "remark.in-progress"),
+    (note_keys::TURNS_AWAY, "remark.overloaded"),
+    (note_keys::REFUSES, "remark.invalid"),
+    (note_keys::REFUSES_PAYLOAD, "remark.reused"),
+    (note_keys::HAS_CHANGED, "remark.conflict"),
+    (note_keys::DROPS, "remark.expired"),
+    (note_keys::STOPS, "remark.canceled"),
+    (note_keys::SETS_ASIDE, "remark.dead-letter"),
+    (note_keys::REDRIVES, "remark.redriven"),
+    (note_keys::FORGETS, "remark.forgotten"),
+    (note_keys::HAS_FORGOTTEN, "remark.forgotten"),
+    (note_keys::HEARS_TOO_LATE, "remark.ignored"),
+    (note_keys::HEARS_NOTHING, "remark.ignored"),
+    (note_keys::HAS_NO_BUDGET, "remark.no-budget"),
+    (note_keys::KEEPS_BACK, "breaker.open"),
 ];
 
 /// A call as its caller numbers it. The caller is a client or a middle tier.
@@ -118,7 +118,7 @@ impl Reader {
             if node == worker {
                 self.worker_note(note);
             }
-            self.episode.late_replies += usize::from(note.kind.key == "rpc.hears-too-late");
+            self.episode.late_replies += usize::from(note.kind.key == note_keys::HEARS_TOO_LATE);
             let remark = REMARKS.iter().find(|(kind, _)| *kind == note.kind.key);
             self.episode.remarks.extend(remark.map(|(_, key)| Remark { node, at_us: event.at_us, key }));
         }
@@ -143,21 +143,21 @@ impl Reader {
         let [n, second, third, ..] = note.args;
         let call = (self.node, n);
         match note.kind.key {
-            "rpc.hedges" => self.is_hedging = true,
-            "rpc.asks" => {
+            note_keys::HEDGES => self.is_hedging = true,
+            note_keys::ASKS => {
                 let content = if std::mem::take(&mut self.is_hedging) { Content::Hedge } else { Content::Attempt };
                 self.send(call, self.origin(call, second), content);
                 self.begin_phase(call, PhaseKind::Attempt(second, AttemptEnd::None));
             }
-            "rpc.backs-off" => self.begin_phase(call, PhaseKind::Backoff(second)),
-            "rpc.is-held" => self.begin_phase(call, PhaseKind::Held),
-            "rpc.joins-call" => self.begin_phase(call, PhaseKind::Joined(second)),
-            "rpc.times-out" => self.end_attempt(call, second, AttemptEnd::Timeout(third)),
-            "rpc.is-turned-away" | "rpc.is-refused" | "rpc.hears-of-change" => {
+            note_keys::BACKS_OFF => self.begin_phase(call, PhaseKind::Backoff(second)),
+            note_keys::IS_HELD => self.begin_phase(call, PhaseKind::Held),
+            note_keys::JOINS_CALL => self.begin_phase(call, PhaseKind::Joined(second)),
+            note_keys::TIMES_OUT => self.end_attempt(call, second, AttemptEnd::Timeout(third)),
+            note_keys::IS_TURNED_AWAY | note_keys::IS_REFUSED | note_keys::HEARS_OF_CHANGE => {
                 self.end_attempt(call, second, AttemptEnd::Rejected)
             }
-            "rpc.succeeds" => self.pass_back(call, Content::Result(second)),
-            "rpc.fails" | "rpc.gives-up" => {
+            note_keys::SUCCEEDS => self.pass_back(call, Content::Result(second)),
+            note_keys::FAILS | note_keys::GIVES_UP => {
                 self.send(call, self.origin(call, second), Content::Cancellation);
                 self.pass_back(call, Content::Rejection);
             }
@@ -192,11 +192,16 @@ impl Reader {
         let incoming = (NodeId(caller as u16), n);
         let origin = self.origin(incoming, attempt);
         match note.kind.key {
-            "rpc.passes-on" => {
+            note_keys::PASSES_ON => {
                 self.forwarded.extend(origin.map(|origin| Forwarded { own: (self.node, fourth), incoming, origin }))
             }
-            "rpc.replays" => self.send(incoming, origin, Content::SavedResult(fourth)),
-            "rpc.turns-away" | "rpc.stays-away" | "rpc.stays-aside" | "rpc.refuses" | "rpc.refuses-payload" | "rpc.is-at-it" => {
+            note_keys::REPLAYS => self.send(incoming, origin, Content::SavedResult(fourth)),
+            note_keys::TURNS_AWAY
+            | note_keys::STAYS_AWAY
+            | note_keys::STAYS_ASIDE
+            | note_keys::REFUSES
+            | note_keys::REFUSES_PAYLOAD
+            | note_keys::IS_AT_IT => {
                 self.send(incoming, origin, Content::Rejection);
             }
             _ => {}
@@ -211,34 +216,34 @@ impl Reader {
         let job = origin.map(|origin| Job { origin, from_us: self.at_us, to_us: None, result: JobResult::None });
         let latest = self.episode.jobs.last().map(|job| job.origin).filter(|job| origin.is_some_and(|its| its.call == job.call));
         match note.kind.key {
-            "rpc.queues" => self.episode.waits.extend(job),
-            "rpc.drops" | "rpc.turns-away" => self.end_waits(|waiting| Some(waiting) == origin, 1),
-            "rpc.starts" | "rpc.starts-late" => {
+            note_keys::QUEUES => self.episode.waits.extend(job),
+            note_keys::DROPS | note_keys::TURNS_AWAY => self.end_waits(|waiting| Some(waiting) == origin, 1),
+            note_keys::STARTS | note_keys::STARTS_LATE => {
                 self.end_waits(|waiting| origin.is_some_and(|origin| origin.call == waiting.call), 1);
                 self.episode.jobs.extend(job);
             }
-            "rpc.stops" => {
+            note_keys::STOPS => {
                 self.end_waits(|waiting| origin.is_some_and(|origin| origin.call == waiting.call), usize::MAX);
                 if latest.is_some() {
                     self.end_job(JobResult::None);
                 }
             }
-            "rpc.charges" => {
+            note_keys::CHARGES => {
                 let amount = self.charge(latest, third as u32, value);
                 self.end_job(JobResult::Charged(amount));
                 self.send(incoming, latest, Content::Result(value));
             }
-            "rpc.reads" => {
+            note_keys::READS => {
                 self.end_job(JobResult::Read);
                 self.send(incoming, latest, Content::Result(value));
             }
-            "rpc.work-fails" => self.end_job(JobResult::Failed),
-            "rpc.has-changed" => {
+            note_keys::WORK_FAILS => self.end_job(JobResult::Failed),
+            note_keys::HAS_CHANGED => {
                 self.end_job(JobResult::Failed);
                 self.send(incoming, latest, Content::Rejection);
             }
-            "rpc.sets-aside" => self.send(incoming, latest, Content::Rejection),
-            "rpc.redrives" | "rpc.nothing-to-redrive" => self.answer_redrive(caller),
+            note_keys::SETS_ASIDE => self.send(incoming, latest, Content::Rejection),
+            note_keys::REDRIVES | note_keys::NOTHING_TO_REDRIVE => self.answer_redrive(caller),
             _ => {}
         }
     }

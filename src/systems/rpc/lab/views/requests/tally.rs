@@ -1,6 +1,6 @@
 //! Many calls, reduced to times and outcomes. All times are microseconds of the run.
 
-use super::Source;
+use super::{Source, note_keys};
 use crate::core::message::Message;
 use netsplit_base::{NodeId, Note};
 use netsplit_node::{Class, Message as _, Outcome};
@@ -131,14 +131,14 @@ impl Tally {
         let [first, second, ..] = note.args;
         let Some(own) = event.node().and_then(|node| callers.get_mut(node.index())) else { return };
         match note.kind.key {
-            "rpc.asks" => {
+            note_keys::ASKS => {
                 // An update's write follows the reply to its read, without any failure in between.
                 let is_first_write = second == 2 && notes == 1 && event.kind == EventKind::Delivered;
                 own.sent.push(Sent { event: event.id.n(), call: first, is_retry: second > 1 && !is_first_write, counted: None });
             }
-            "rpc.breaker-opens" | "rpc.breaker-reopens" => self.set_breaker(own, event.at_us, true),
-            "rpc.breaker-half-opens" => self.set_breaker(own, event.at_us, false),
-            "rpc.turns-away" | "rpc.drops" | "rpc.refuses" | "rpc.has-changed" => {
+            note_keys::BREAKER_OPENS | note_keys::BREAKER_REOPENS => self.set_breaker(own, event.at_us, true),
+            note_keys::BREAKER_HALF_OPENS => self.set_breaker(own, event.at_us, false),
+            note_keys::TURNS_AWAY | note_keys::DROPS | note_keys::REFUSES | note_keys::HAS_CHANGED => {
                 let latest = callers.get(first as usize).into_iter().flat_map(|caller| caller.sent.iter().rev());
                 let mut arrivals = latest.filter(|sent| sent.call == second).filter_map(|sent| sent.counted);
                 if let Some(index) = arrivals.find(|index| self.attempts[*index].fate == AttemptFate::Accepted) {
