@@ -40,6 +40,7 @@ static INFO: SystemInfo = SystemInfo {
     fields: &[],
     role_specs: &[PASSER],
     field_specs: &[],
+    message_fields: &[],
 };
 
 #[derive(Clone)]

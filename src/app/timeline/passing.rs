@@ -66,5 +66,5 @@ impl Scope {
 }
 
 fn is_unprompted(run: &dyn Run, field: &str) -> bool {
-    byzantine::is_conviction(field) || run.info().is_unprompted(field)
+    byzantine::is_unprompted(field) || run.info().is_unprompted(field)
 }

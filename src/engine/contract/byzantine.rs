@@ -1,22 +1,34 @@
 //! What the layers above the world see of a traitor: its behavior, its turn, and the evidence against it.
 
+use super::fields::{FieldFact, FieldSpec};
 use super::inspect::NodeView;
 use super::stored::Stored;
 use netsplit_base::{EventId, NodeId, Note};
 use netsplit_sim::traitor::{Behavior, LieKind};
 
-/// The keys of the yes-or-no fields that only traitors have: that the node is one, that honest nodes hold evidence against it,
-/// and that it has a draft.
-pub(crate) const FIELDS: [&str; 3] = ["traitor.field.traitor", "traitor.field.convicted", "traitor.field.has-turn"];
+crate::node_fields! {
+    /// The fields that only traitors have.
+    pub(crate) const FIELDS;
+    /// Whether the node is a traitor.
+    TRAITOR = "traitor.field.traitor", Bool;
+    /// Whether honest nodes hold evidence against it.
+    CONVICTED = "traitor.field.convicted", Bool, [Unprompted];
+    /// Whether it has a draft.
+    HAS_TURN = "traitor.field.has-turn", Bool;
+}
 
 /// Whether a predicate's name for a field is one of those that only traitors have.
 pub fn is_field(name: &str) -> bool {
-    FIELDS.iter().any(|key| key.strip_prefix("traitor.field.") == Some(name))
+    field_named(name).is_some()
 }
 
-/// Whether a predicate's name for a field is that of the conviction, which events at other nodes bring about.
-pub fn is_conviction(name: &str) -> bool {
-    name == "convicted"
+/// Whether a predicate's name is that of a traitor's field that events at other nodes can change.
+pub fn is_unprompted(name: &str) -> bool {
+    field_named(name).is_some_and(|spec| spec.facts.iter().any(|fact| matches!(fact, FieldFact::Unprompted)))
+}
+
+fn field_named(name: &str) -> Option<&'static FieldSpec> {
+    FIELDS.iter().copied().find(|spec| spec.key.strip_prefix("traitor.field.") == Some(name))
 }
 
 /// What a message asserts, in short.

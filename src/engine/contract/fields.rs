@@ -1,12 +1,12 @@
 //! What a system declares about the fields of its nodes, beyond their values at one moment. Conditions need it: a test must not
 //! ask for a value that a field can never have, and a wait must know what can change while nothing happens at the node.
 
-use super::inspect::{FieldKind, FieldValue, NodeView, SystemInfo};
+use super::inspect::{Field, FieldKind, FieldValue, NodeView, SystemInfo};
 use super::requirements::{Condition, Subject};
 use super::stored;
 use netsplit_sim::plan::Plan;
 
-/// The declaration of a node's field. [`node_fields!`](crate::node_fields) writes these.
+/// The declaration of a field of a node or a message. [`node_fields!`](crate::node_fields) writes these.
 #[derive(Clone, Copy, Debug)]
 pub struct FieldSpec {
     /// Key in the catalog, e.g. `raft.field.term`; the last part is the name that conditions use.
@@ -73,6 +73,10 @@ pub enum FieldMeaning {
     UserErrors,
     /// The number of messages between all servers.
     ServerMessages,
+    /// A short text that stands beneath the node, or in the label of the message.
+    Stamp,
+    /// The number of entries that a message carries.
+    BatchSize,
 }
 
 /// The key that stands for all fields such as `stored.x`.
@@ -143,9 +147,14 @@ impl FieldSpec {
 impl NodeView {
     /// The value of the node's field with this meaning, among the fields that its system declares.
     pub fn value_meaning(&self, meaning: FieldMeaning, specs: &[&FieldSpec]) -> Option<&FieldValue> {
-        let spec = specs.iter().find(|spec| spec.means(meaning))?;
-        self.fields.iter().find(|field| field.key == spec.key).map(|field| &field.value)
+        value_meaning(&self.fields, meaning, specs)
     }
+}
+
+/// The value with this meaning among the fields of a node or a message, given their declarations.
+pub fn value_meaning<'a>(fields: &'a [Field], meaning: FieldMeaning, specs: &[&FieldSpec]) -> Option<&'a FieldValue> {
+    let spec = specs.iter().find(|spec| spec.means(meaning))?;
+    fields.iter().find(|field| field.key == spec.key).map(|field| &field.value)
 }
 
 /// The questions about a field, by its name in conditions.

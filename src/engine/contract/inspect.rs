@@ -393,6 +393,8 @@ pub struct SystemInfo {
     pub role_specs: &'static [RoleSpec],
     /// The declarations of those fields.
     pub field_specs: &'static [&'static FieldSpec],
+    /// The declarations of those fields of its messages that shared code reads.
+    pub message_fields: &'static [&'static FieldSpec],
     /// The system's guarantees under faults.
     pub promises: Promises,
 }

@@ -194,7 +194,7 @@ impl Painter<'_> {
         let strength = if is_clear { flight.strength } else { flight.strength * BEHIND_TEXT };
         let Flight { message, hue, .. } = *flight;
         self.labels.sheet.faded(strength, &mut |sheet| {
-            for depth in (1..words::batch_size(message).min(STACKED)).rev().map(|n| 3.5 * n as f64) {
+            for depth in (1..words::batch_size(message, &self.actors.names).min(STACKED)).rev().map(|n| 3.5 * n as f64) {
                 sheet.push(Shape::circle(area.middle().by(depth, -depth), RADIUS).filled(Role::Paper).outlined(hue, 1.5));
             }
             self.actors.draw_message(sheet, message, area.middle(), flight.radius(), hue);

@@ -3,7 +3,7 @@
 use super::render::{self, Arg, capital, fill, fill_counts};
 use super::{Lang, Names, format, operations, own_key, text, word};
 use netsplit_base::{EventId, NodeId};
-use netsplit_contract::fields::FieldMeaning;
+use netsplit_contract::fields::{FieldMeaning, FieldSpec, value_meaning};
 use netsplit_contract::inspect::{EntryState, EntryView, Field, FieldValue, Fill, LinkView, MessageView, NodeStatus, NodeView};
 use netsplit_sim::trace::{Event, EventKind};
 
@@ -175,7 +175,7 @@ pub fn node_remarks(lang: Lang, node: &NodeView, names: &Names) -> Vec<String> {
         remarks.push(words("node.queue", &[("waiting", Arg::Number(waiting as u64)), ("most", Arg::Number(most as u64))]));
     }
     remarks.extend(client_remarks(lang, node, names));
-    remarks.extend(stamp(&node.fields));
+    remarks.extend(stamp(&node.fields, names.fields));
     if node.wall_skew_us.unsigned_abs() >= 1_000 {
         remarks.push(render::signed_duration(lang, node.wall_skew_us));
     }
@@ -198,10 +198,10 @@ pub fn voter_count(node: &NodeView, names: &Names) -> u64 {
     }
 }
 
-/// The number of entries that a message carries, by its field `batch`; 1 without that field.
-pub fn batch_size(message: &MessageView) -> u64 {
-    match message.fields.iter().find(|field| field.key.ends_with(".batch")) {
-        Some(Field { value: FieldValue::Int(size), .. }) => size.unsigned_abs(),
+/// The number of entries that a message carries, or 1 if no field says so.
+pub fn batch_size(message: &MessageView, names: &Names) -> u64 {
+    match value_meaning(&message.fields, FieldMeaning::BatchSize, names.message_fields) {
+        Some(FieldValue::Int(size)) => size.unsigned_abs(),
         _ => 1,
     }
 }
@@ -259,7 +259,7 @@ pub fn message_short(lang: Lang, message: &MessageView, names: &Names) -> String
     if let Some(n) = message.epoch.filter(|&n| n > 0) {
         short.push_str(&format!(" {n}"));
     }
-    if let Some(stamp) = stamp(&message.fields) {
+    if let Some(stamp) = stamp(&message.fields, names.message_fields) {
         short.push_str(&format!(" {stamp}"));
     }
     if message.count > 1 {
@@ -268,11 +268,10 @@ pub fn message_short(lang: Lang, message: &MessageView, names: &Names) -> String
     short
 }
 
-/// The `stamp` field of a node or message, if it is short enough for a label.
-pub fn stamp(fields: &[Field]) -> Option<String> {
+/// The stamp of a node or message, if it is short enough for a label.
+pub fn stamp(fields: &[Field], specs: &[&FieldSpec]) -> Option<String> {
     const LONGEST: usize = 44;
-    let stamp = fields.iter().find(|field| field.key.ends_with(".stamp"))?;
-    match &stamp.value {
+    match value_meaning(fields, FieldMeaning::Stamp, specs)? {
         FieldValue::Data(data) if !data.is_empty() && data.chars().count() <= LONGEST => Some(data.clone()),
         _ => None,
     }
@@ -287,7 +286,7 @@ pub fn message_label(lang: Lang, message: &MessageView, names: &Names) -> String
     ];
     let mut parts = vec![fill(word(lang, "message.label"), &args)];
     parts.extend(message.epoch.map(|n| epoch(lang, names.system, n)));
-    let size = batch_size(message);
+    let size = batch_size(message, names);
     parts.extend((size > 1).then(|| format(lang, "message.batch", &[("n", &size.to_string())])));
     let flag = |set: bool, key: &str| set.then(|| word(lang, key).to_owned());
     parts.extend(flag(message.copy, "message.copy"));

@@ -47,6 +47,8 @@ pub struct Names {
     pub timers: &'static [&'static str],
     /// The declarations of the fields of the system's nodes.
     pub fields: &'static [&'static FieldSpec],
+    /// The declarations of the fields of its messages.
+    pub message_fields: &'static [&'static FieldSpec],
     /// The node names.
     pub nodes: NodeNames,
 }
@@ -60,6 +62,7 @@ impl Names {
             messages: info.messages,
             timers: info.timers,
             fields: info.field_specs,
+            message_fields: info.message_fields,
             nodes: cluster.into(),
         }
     }

@@ -151,6 +151,7 @@ impl Moment {
             messages: KINDS,
             timers: &["election", "heartbeat"],
             fields: netsplit_raft::info().field_specs,
+            message_fields: netsplit_raft::info().message_fields,
             nodes: self.cluster.into(),
         }
     }

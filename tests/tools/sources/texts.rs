@@ -29,6 +29,7 @@ fn names() -> Names {
         messages: KINDS,
         timers: &["check quorum"],
         fields: netsplit_raft::info().field_specs,
+        message_fields: netsplit_raft::info().message_fields,
         nodes: cluster.into(),
     }
 }

@@ -63,7 +63,7 @@ fn add_votes_and_state(remarks: &mut Vec<Remark>, frame: &Frame<'_>, node: &Node
         }
         remarks.push(Remark { role: Role::Ink, bold: true, wordings });
     }
-    let stamp = words::stamp(&node.fields);
+    let stamp = words::stamp(&node.fields, frame.names.fields);
     for text in state(frame, node) {
         let is_votes = Some(&text) == votes.as_ref();
         let is_stamp = Some(&text) == stamp.as_ref();

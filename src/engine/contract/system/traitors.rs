@@ -1,7 +1,7 @@
 //! Describes a world's traitors and their drafts in the terms of its system.
 
 use super::System;
-use crate::byzantine::{Choice, FIELDS, Turn};
+use crate::byzantine::{CONVICTED, Choice, HAS_TURN, TRAITOR, Turn};
 use crate::inspect::{Field, FieldValue, field};
 use netsplit_base::{NodeId, Note};
 use netsplit_node::Message;
@@ -12,8 +12,11 @@ use netsplit_sim::world::MessageOf;
 /// The fields that a node has as a traitor; none if it is honest.
 pub(super) fn fields<S: System>(world: &World<S>, checks: &S::Checks, node: NodeId) -> Vec<Field> {
     let Some(traitor) = world.traitor(node) else { return Vec::new() };
-    let values = [true, S::conviction(checks, node).is_some(), !traitor.drafts.is_empty()];
-    FIELDS.into_iter().zip(values).map(|(key, value)| field(key, FieldValue::Bool(value))).collect()
+    vec![
+        field(TRAITOR.key, FieldValue::Bool(true)),
+        field(CONVICTED.key, FieldValue::Bool(S::conviction(checks, node).is_some())),
+        field(HAS_TURN.key, FieldValue::Bool(!traitor.drafts.is_empty())),
+    ]
 }
 
 /// The note about the draft that a traitor sent last; `None` unless labels show what each receiver was told.

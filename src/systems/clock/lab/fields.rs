@@ -35,7 +35,7 @@ node_fields! {
     AFTER = "clock.field.after", Nodes, [Unprompted, OnlyIf(WITH_PARTIAL_ORDER)];
     CONCURRENT = "clock.field.concurrent", Nodes, [Unprompted, OnlyIf(WITH_PARTIAL_ORDER)];
     ABOVE = "clock.field.above", Nodes, [Unprompted, OnlyIf(WITH_TOTAL_ORDER)];
-    STAMP = "clock.field.stamp", Data, [Timed, MadeOf(STAMPED_VALUES)];
+    STAMP = "clock.field.stamp", Data, [Timed, MadeOf(STAMPED_VALUES), Means(FieldMeaning::Stamp)];
     DELIVERED = "clock.field.delivered", Int;
     DELIVERED_OF = "clock.field.delivered-of", Data, [Vector, Means(FieldMeaning::Clock)];
     NEWEST = "clock.field.newest", Data, [MadeOf(STAMPED_VALUES)];

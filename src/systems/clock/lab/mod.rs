@@ -367,6 +367,7 @@ pub fn info() -> &'static SystemInfo {
         views: tabs!(ENTRY, [CLUSTER, SPACE_TIME]),
         promises: tolerance::PROMISES,
         notes: notes::ALL,
+        message_fields: &[fields::STAMP],
         ..SystemInfo::of_nodes(roles::ALL, &[fields::ALL])
     })
 }

@@ -1,7 +1,7 @@
 //! The fields of the nodes. A replica also has those of a Raft server.
 
-use netsplit_contract::fields::STORED_KEY;
 use netsplit_contract::fields::TextPart::{self, Number, Sign, Word};
+use netsplit_contract::fields::{FieldMeaning, STORED_KEY};
 use netsplit_contract::node_fields;
 use netsplit_contract::requirements::Condition;
 
@@ -19,7 +19,7 @@ node_fields! {
     HOLDER = "lock.field.holder", Node, [Timed];
     LEFT = "lock.field.left", Duration;
     FENCE = "lock.field.fence", Int;
-    STAMP = "lock.field.stamp", Data, [Timed, MadeOf(LOCKS_AND_OWNERS)];
+    STAMP = "lock.field.stamp", Data, [Timed, MadeOf(LOCKS_AND_OWNERS), Means(FieldMeaning::Stamp)];
     ACCEPTED = "lock.field.accepted", Int;
     REJECTED = "lock.field.rejected", Int;
     ASKS_ABOUT = "lock.field.asks-about", Node, [OnlyIf(WITH_SEQUENCERS)];

@@ -326,6 +326,7 @@ pub fn info() -> &'static SystemInfo {
         views: tabs!(ENTRY, [CLUSTER, SPACE_TIME, HISTORY]),
         promises: tolerance::PROMISES,
         notes: Vec::leak([notes::ALL, netsplit_raft::core::notes::basic()].concat()),
+        message_fields: [&[fields::STAMP], netsplit_raft::fields::OF_MESSAGES].concat().leak(),
         ..SystemInfo::of_nodes(roles::ALL, &[fields::ALL, EPOCH_AND_LOG, netsplit_raft::fields::OF_SERVERS])
     })
 }

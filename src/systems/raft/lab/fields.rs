@@ -62,3 +62,9 @@ node_fields! {
     SILENT = "raft.field.silent", Node, [Means(FieldMeaning::SilentServer)];
     BACKS_OFF = "raft.field.backs-off", Bool, [Means(FieldMeaning::BacksOff)];
 }
+
+node_fields! {
+    /// The fields of messages that shared code reads, also in the systems that run on Raft.
+    pub const OF_MESSAGES;
+    BATCH = "raft.field.batch", Int, [Means(FieldMeaning::BatchSize)];
+}

@@ -341,6 +341,7 @@ pub fn info() -> &'static SystemInfo {
         views: tabs!(ENTRY, [CLUSTER, SPACE_TIME, HISTORY]),
         promises: tolerance::PROMISES,
         notes: notes::ALL,
+        message_fields: fields::OF_MESSAGES,
         ..SystemInfo::of_nodes(
             roles::ALL,
             &[EPOCH_AND_LOG, fields::OF_SERVERS, fields::OF_FEATURES, fields::OF_CLIENTS_AND_STORES],

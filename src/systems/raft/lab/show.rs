@@ -333,7 +333,7 @@ pub fn describe(message: &Message) -> Description {
             add("raft.field.prev-term", int(*prev_term));
             add(fields::COMMIT_INDEX.key, int(*commit));
             if entries.len() > 1 {
-                add("raft.field.batch", int(entries.len() as u64));
+                add(fields::BATCH.key, int(entries.len() as u64));
             } else if entries.iter().any(|entry| matches!(entry.command, Command::Configuration { .. })) {
                 add(fields::CONFIGURATION_INDEX.key, int(prev_index + 1));
             }

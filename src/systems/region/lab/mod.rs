@@ -271,6 +271,7 @@ fn info() -> &'static SystemInfo {
         views: tabs!(ENTRY, [HISTORY, SPACE_TIME, CLUSTER]),
         promises: Promises { recovery: Some(Recovery { verb: "put", args: &[1], after_us: 3 * SECOND }), ..Promises::default() },
         notes: Vec::leak([core::notes::ALL, show::labels::ALL, core::ROUTER_NOTES, raft::core::notes::basic()].concat()),
+        message_fields: raft::fields::OF_MESSAGES,
         ..SystemInfo::of_nodes(
             roles::ALL,
             &[&[EPOCH], fields::ALL, &[netsplit_router::fields::HEALTHY, netsplit_router::fields::CHECKS]],

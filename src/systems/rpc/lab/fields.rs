@@ -1,7 +1,7 @@
 //! The fields of the nodes.
 
-use netsplit_contract::fields::STORED_KEY;
 use netsplit_contract::fields::TextPart::{self, Number, Sign, Word};
+use netsplit_contract::fields::{FieldMeaning, STORED_KEY};
 use netsplit_contract::node_fields;
 use netsplit_contract::requirements::Condition;
 
@@ -31,7 +31,7 @@ node_fields! {
     SET_ASIDE = "rpc.field.set-aside", Int;
     DEAD_LETTER = "rpc.field.dead-letter", Data, [MadeOf(CALLS)];
     VALUE = "rpc.field.value", Int;
-    STAMP = "rpc.field.stamp", Data, [MadeOf(CALLS)];
+    STAMP = "rpc.field.stamp", Data, [MadeOf(CALLS), Means(FieldMeaning::Stamp)];
     OPEN = "rpc.field.open", Int;
     ATTEMPTS = "rpc.field.attempts", Int;
     OK = "rpc.field.ok", Int;
