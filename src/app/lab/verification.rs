@@ -2,12 +2,11 @@
 
 use super::file_notices::ScenarioSource;
 use super::verified_runs::VerifiedRuns;
-use netsplit_contract::program::is_recording;
 use netsplit_contract::validate::OpenError;
 use netsplit_scenario::exercise::early_ends;
 use netsplit_scenario::{Compiled, Diagnostic, Expectation, Report, file, toml, verify};
 use netsplit_sim::plan::Plan;
-use netsplit_toolkit::runs_programs;
+use netsplit_toolkit::{is_recording, runs_programs};
 use serde::{Deserialize, Serialize};
 
 /// What a verification may do.

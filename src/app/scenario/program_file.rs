@@ -6,28 +6,27 @@ use netsplit_contract::program_file::{FILE, ProgramFile, name_in};
 use netsplit_json::Value;
 use netsplit_sim::plan::{Cluster, Plan};
 use netsplit_sim::resize::resized;
-use netsplit_toolkit::{open, playground_of, runs_programs};
+use netsplit_toolkit::{entry, open, playground_of};
 
 /// The version of the inputs and answers that this lab speaks.
 const VERSION: u64 = 1;
 
-/// The plan with this file on its servers. It gets Raft's checks if the file asks for them. The playground that has no file yet
+/// The plan with this file on its servers. It gets the checks that the file asks for. The playground that has no file yet
 /// also takes the file's workload and number of servers. This runs the file's code.
 pub fn with_file(plan: &Plan, name: &str, file: &dyn ProgramFile) -> Result<Plan, Diagnostic> {
-    if !runs_programs(&plan.system) {
+    let Some(file_design) = entry(&plan.system).and_then(|entry| entry.file_design) else {
         return Err(Diagnostic::at(FILE, format!("the servers of {} run no program", plan.system), "open `own/play`"));
-    }
+    };
     let description = describe(file)?;
     let mut design = design_of(plan).unwrap_or_default();
     if let Some(table) = design.as_object_mut() {
         table.shift_remove("code");
     }
     design[FILE] = name.into();
-    if description["raft"].as_bool() == Some(true) {
-        design["raft"] = true.into();
-    }
+    (file_design.add_checks)(&mut design, &description);
     if name_in(plan).as_deref() != Some("") {
-        check_workload(&design, &description)?;
+        let planned = design["workload"].as_str().unwrap_or(file_design.default_workload);
+        check_workload(&plan.system, planned, &description)?;
         return Ok(Plan { design: Some(design.to_string()), ..plan.clone() });
     }
     design["workload"] = description["workload"].clone();
@@ -70,12 +69,11 @@ fn wrong_key(description: &Value, key: &str, hint: String) -> Diagnostic {
     )
 }
 
-fn check_workload(design: &Value, description: &Value) -> Result<(), Diagnostic> {
-    let planned = design["workload"].as_str().unwrap_or("echo");
+fn check_workload(system: &str, planned: &str, description: &Value) -> Result<(), Diagnostic> {
     let answered = description["workload"].as_str().unwrap_or_default();
     if planned == answered {
         return Ok(());
     }
     let message = format!("the program answers the workload `{answered}`, but this run has `{planned}`");
-    Err(Diagnostic::at(FILE, message, "open `own/play`, which takes the program's workload"))
+    Err(Diagnostic::at(FILE, message, format!("open `{system}/play`, which takes the program's workload")))
 }

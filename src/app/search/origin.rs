@@ -1,7 +1,7 @@
 //! The moment of a run at which a search begins.
 
 use super::goal::{Goal, GoalMonitor};
-use netsplit_contract::program::{is_recording, unchangeable};
+use netsplit_contract::program::unchangeable;
 use netsplit_contract::validate::OpenError;
 use netsplit_sim::plan::{Moment, Plan};
 use netsplit_timeline::player::Player;
@@ -25,7 +25,7 @@ pub(crate) struct Origin {
 impl Origin {
     /// Plays a plan up to a moment.
     pub(crate) fn new(plan: &Plan, from: Moment, goal: &Goal) -> Result<Origin, OpenError> {
-        if is_recording(plan) {
+        if toolkit::is_recording(plan) {
             return Err(unchangeable());
         }
         let (mut player, mut monitor) = (Player::new(toolkit::open(plan)?), GoalMonitor::new(goal));

@@ -41,6 +41,7 @@ static INFO: SystemInfo = SystemInfo {
     role_specs: &[PASSER],
     field_specs: &[],
     message_fields: &[],
+    replays_recordings: false,
 };
 
 #[derive(Clone)]

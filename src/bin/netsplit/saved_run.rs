@@ -2,10 +2,10 @@
 
 use super::programs;
 use netsplit_base::time::SECOND;
-use netsplit_contract::program::is_recording;
 use netsplit_scenario::{Diagnostic, write};
 use netsplit_share::SavedRun;
 use netsplit_sim::plan::Plan;
+use netsplit_toolkit::is_recording;
 
 /// A saved run has no end, so it is played this long after its last action, fault or written request.
 const AFTERMATH_US: u64 = 10 * SECOND;

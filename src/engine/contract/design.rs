@@ -1,5 +1,6 @@
 //! The limits of a plan's design. Its content is the business of the system.
 
+use super::inspect::SystemInfo;
 use super::pair::part;
 use super::program::is_recording;
 use super::run::Run;
@@ -19,10 +20,10 @@ const DEPTH_MAX: usize = 32;
 pub const NO_DESIGN: &str = "no-design";
 
 /// Checks that the plan's design, if it has one, is a JSON object within the limits.
-pub fn check(plan: &Plan) -> Result<(), OpenError> {
+pub fn check(plan: &Plan, info: &SystemInfo) -> Result<(), OpenError> {
     let Some(design) = &plan.design else { return Ok(()) };
     let error = |message: String, hint: String| Err(OpenError::new("design", "bad-design", message, hint));
-    let length_max = if is_recording(plan) { RECORDING_LENGTH_MAX } else { LENGTH_MAX };
+    let length_max = if is_recording(plan, info) { RECORDING_LENGTH_MAX } else { LENGTH_MAX };
     if design.len() > length_max {
         return error(format!("the design has {} bytes as JSON", design.len()), format!("at most {length_max}"));
     }

@@ -395,6 +395,8 @@ pub struct SystemInfo {
     pub field_specs: &'static [&'static FieldSpec],
     /// The declarations of those fields of its messages that shared code reads.
     pub message_fields: &'static [&'static FieldSpec],
+    /// Whether its design can be a [recording](crate::program::is_recording) of external programs.
+    pub replays_recordings: bool,
     /// The system's guarantees under faults.
     pub promises: Promises,
 }

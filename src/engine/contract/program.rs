@@ -1,5 +1,6 @@
 //! Nodes that run the user's code. The lab has no interpreter of its own: it asks the [`Engine`] of its thread.
 
+use super::inspect::SystemInfo;
 use super::validate::OpenError;
 use netsplit_json::{Value, has_string_at, json};
 use netsplit_sim::plan::Plan;
@@ -98,10 +99,10 @@ impl<'a> ProgramInfo<'a> {
 /// The key of a recording in a design.
 pub const RECORDING: &str = "recording";
 
-/// Whether a plan's design has a recording of external programs. The plan then needs no engine, and cannot be changed.
-pub fn is_recording(plan: &Plan) -> bool {
+/// Whether a plan of this system has a recording of external programs. The plan then needs no engine, and cannot be changed.
+pub fn is_recording(plan: &Plan, info: &SystemInfo) -> bool {
     // A recording can have many megabytes, so the design is not parsed.
-    plan.system == "own" && plan.design.as_ref().is_some_and(|design| has_string_at(design, RECORDING))
+    info.replays_recordings && plan.design.as_ref().is_some_and(|design| has_string_at(design, RECORDING))
 }
 
 /// The error for a change to a recording, or a search in it.

@@ -2,6 +2,7 @@
 
 use super::program::{Program, design_of};
 use netsplit_base::NodeId;
+use netsplit_json::Value;
 use netsplit_sim::plan::Plan;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -25,6 +26,15 @@ pub trait ProgramFile {
     fn check_invariants(&self, _shown: &[(NodeId, &str)]) -> Result<(), String> {
         Ok(())
     }
+}
+
+/// What a system declares about the design of a plan whose servers run a file.
+#[derive(Debug)]
+pub struct FileDesign {
+    /// The workload of a design that names none.
+    pub default_workload: &'static str,
+    /// Adds to a design the checks that a file asks for in its answer to `describe`.
+    pub add_checks: fn(design: &mut Value, description: &Value),
 }
 
 type NamedFile = (String, Rc<dyn ProgramFile>);

@@ -68,7 +68,7 @@ pub fn check_operations<R>(
 /// Validates the design, cluster, settings, broken rules, network, workload, clocks, disks and faults of a plan.
 pub fn check(plan: &Plan, info: &SystemInfo) -> Result<(), OpenError> {
     let error = |place: &str, message: &str, hint: &str| Err(OpenError::new(place, "bad-value", message, hint));
-    super::design::check(plan)?;
+    super::design::check(plan, info)?;
     if plan.cluster.servers == 0 {
         return error("cluster.servers", "a cluster needs a server", "at least 1");
     }

@@ -18,6 +18,7 @@ use netsplit_base::names::is_listed;
 use netsplit_base::{Level, NodeId, Note, NoteKind, Side};
 use netsplit_contract::corrections::Correction;
 use netsplit_contract::inspect::{NodeView, SystemInfo};
+use netsplit_contract::program_file::FileDesign;
 use netsplit_contract::run::Run;
 use netsplit_contract::validate::OpenError;
 use netsplit_contract::violation::Judged;
@@ -55,6 +56,8 @@ pub struct Entry {
     pub runs_programs: bool,
     /// The output and state of that code.
     pub program_facts: fn(&dyn Run) -> Option<&dyn ProgramFacts>,
+    /// The design for a compiled program, if its servers can run one.
+    pub file_design: Option<&'static FileDesign>,
     /// Whether the key of a request is any word, so that `k03` never meant `k3`.
     pub keys_are_words: bool,
     /// The number of servers that a plan's settings and design call for. `None` if the user chooses it, or if the design is invalid.
@@ -120,6 +123,7 @@ impl Entry {
             words: &[],
             runs_programs: false,
             program_facts: |_| None,
+            file_design: None,
             keys_are_words: false,
             servers: |_| None,
             uses_setting: |_, _, _| true,

@@ -64,6 +64,11 @@ pub fn runs_programs(system: &str) -> bool {
     entry(system).is_some_and(|entry| entry.runs_programs)
 }
 
+/// Whether a plan replays a recording of external programs.
+pub fn is_recording(plan: &Plan) -> bool {
+    info(&plan.system).is_some_and(|info| program::is_recording(plan, info))
+}
+
 /// The mode of a run, if its system has modes.
 pub fn mode_of(run: &dyn Run) -> Option<&'static controls::Mode> {
     (entry(run.info().id)?.mode)(run)
@@ -150,7 +155,7 @@ fn open_single(entry: &Entry, plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
 }
 
 fn open_pair(entry: &Entry, plan: &Plan) -> Result<Box<dyn Run>, OpenError> {
-    if program::is_recording(plan) {
+    if is_recording(plan) {
         return Err(program::unchangeable());
     }
     let first = open_single(entry, &plan.alone(RunSide::First))?;

@@ -9,6 +9,9 @@ use std::rc::Rc;
 
 /// A run with a program, at its present.
 pub trait ProgramFacts {
+    /// The note that a server makes when its code shows that it has started an election.
+    fn campaign_note(&self) -> &'static NoteKind;
+
     /// The note that a server makes when its code shows a vote.
     fn vote_note(&self) -> &'static NoteKind;
 

@@ -1,6 +1,6 @@
 //! The sizes of a cluster that the settings and the design allow.
 
-use super::{entry, naming, open};
+use super::{entry, info, naming, open};
 use netsplit_contract::design;
 use netsplit_contract::validate::MAX_NODES;
 use netsplit_sim::naming::NodeNames;
@@ -10,7 +10,7 @@ use netsplit_sim::resize::{renumbered, resized};
 /// The number of servers that a plan calls for; `None` if the user chooses it, or if the design is invalid. In a pair, the first
 /// run that calls for a number decides.
 pub fn servers_for(plan: &Plan) -> Option<u16> {
-    design::check(plan).ok()?;
+    design::check(plan, info(&plan.system)?).ok()?;
     let mut runs = plan.runs().iter().map(|which| plan.alone(*which));
     runs.find_map(|alone| (entry(&alone.system)?.servers)(&alone))
 }

@@ -282,8 +282,8 @@ const NAME_SYSTEMS: [&str; 9] = [
 ];
 
 /// Words that only look like the name of a system, each with its module: a control, the texts about the user's own code, a kind of
-/// fault, of label and of mark, a placeholder, and a key of a design.
-const NAMESAKES: [(&str, &str); 8] = [
+/// fault, of label and of mark, and a placeholder.
+const NAMESAKES: [(&str, &str); 7] = [
     ("toolkit::playground", "clock"),
     ("toolkit::programs", "own"),
     ("scenario::library", "clock"),
@@ -291,7 +291,6 @@ const NAMESAKES: [(&str, &str); 8] = [
     ("shared_views::cluster::conflict", "clock"),
     ("lab::inspect::time_bar", "commit"),
     ("shared_views::history::transactions", "own"),
-    ("scenario::program_file", "raft"),
 ];
 
 /// The systems that a source names before its tests: by a path, or by a string that is an id or begins with one.

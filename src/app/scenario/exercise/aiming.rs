@@ -154,9 +154,8 @@ fn is_cut(planned: &PlannedAction) -> bool {
 
 /// The sign of the events that set off an aim.
 fn sign(trigger: Trigger, run: &dyn Run) -> Option<u64> {
-    let mut notes = run.info().notes.iter();
     match trigger {
-        Trigger::Campaigned => notes.find(|kind| matches!(kind.role, Some((b'C', _)))).map(|kind| sign_of(kind)),
+        Trigger::Campaigned => program_facts(run).map(|facts| sign_of(facts.campaign_note())),
         Trigger::Voted => program_facts(run).map(|facts| sign_of(facts.vote_note())),
         Trigger::Elected => Some(ELECTION),
         Trigger::Committed => Some(COMMIT),

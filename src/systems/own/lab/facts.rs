@@ -45,6 +45,10 @@ impl Facts {
 }
 
 impl ProgramFacts for Facts {
+    fn campaign_note(&self) -> &'static NoteKind {
+        &crate::core::server_notes::CAMPAIGNS
+    }
+
     fn vote_note(&self) -> &'static NoteKind {
         &crate::core::server_notes::VOTES
     }

@@ -101,6 +101,7 @@ pub static ENTRY: Entry = Entry {
     words: words::TEXTS,
     runs_programs: true,
     program_facts: facts::of,
+    file_design: Some(&setup::FILE_DESIGN),
     mode: requests::mode,
     judged_by: checks::judged_by,
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
@@ -276,7 +277,7 @@ impl System for Own {
             return Err(OpenError::new("settings.closed_loop", "bad-value", message, "remove this setting"));
         }
         let mut own = Own::idle(plan)?;
-        if program::is_recording(plan) {
+        if program::is_recording(plan, info()) {
             own.recording = Some(Rc::new(Recording::read(plan, &own.design)?));
             return Ok(own);
         }
@@ -360,6 +361,7 @@ fn info() -> &'static SystemInfo {
         verbs: requests::VERBS,
         views: tabs!(ENTRY, [CLUSTER, SPACE_TIME, HISTORY]),
         notes: [core::server_notes::ALL, core::notes::ALL].concat().leak(),
+        replays_recordings: true,
         ..SystemInfo::of_nodes(roles::ALL, &[&[EPOCH], fields::TOTALS])
     })
 }

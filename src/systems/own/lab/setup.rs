@@ -3,9 +3,9 @@
 use super::core::design::{Design, ServiceKind, Topology, Workload};
 use super::core::policy::Policy;
 use super::recording::overload;
-use super::{checks, driver, options};
+use super::{checks, driver, info, options};
 use netsplit_contract::program::{RECORDING, TEST, TestTerms, design_of, is_recording};
-use netsplit_contract::program_file::FILE;
+use netsplit_contract::program_file::{FILE, FileDesign};
 use netsplit_contract::validate::OpenError;
 use netsplit_json::Value;
 use netsplit_judge::Isolation;
@@ -32,10 +32,13 @@ const KEYS: &[&str] = &[
     TEST,
 ];
 
+pub(super) static FILE_DESIGN: FileDesign =
+    FileDesign { default_workload: Workload::NAMES[Workload::Echo as usize], add_checks: add_raft_checks };
+
 /// The design of a plan, its isolation levels and its code. A plan without a design has the workload `echo` and empty code.
 pub(super) fn read(plan: &Plan) -> Result<(Design, Isolation, String), OpenError> {
     let mut json = design_of(plan).unwrap_or_default();
-    if let Some(table) = json.as_object_mut().filter(|_| is_recording(plan)) {
+    if let Some(table) = json.as_object_mut().filter(|_| is_recording(plan, info())) {
         table.swap_remove(RECORDING);
         for key in overload::KEYS {
             table.swap_remove(key);
@@ -55,6 +58,13 @@ pub(super) fn read(plan: &Plan) -> Result<(Design, Isolation, String), OpenError
     let (servers, policy) = (servers(plan, services.len() as u16)?, policy(&json, plan)?);
     let (clients, seed, is_raft) = (plan.cluster.clients, plan.seed, is_raft(&json, workload)?);
     Ok((Design { workload, services, topology, servers, clients, seed, is_raft, options, policy }, levels, code.to_owned()))
+}
+
+/// Turns on Raft's checks if a program file's description asks for them.
+fn add_raft_checks(design: &mut Value, description: &Value) {
+    if description["raft"].as_bool() == Some(true) {
+        design["raft"] = true.into();
+    }
 }
 
 fn has_file(design: &Value) -> Result<bool, OpenError> {
@@ -79,7 +89,7 @@ fn is_raft(design: &Value, workload: Workload) -> Result<bool, OpenError> {
 
 /// The terms of the test to which a plan belongs, if any.
 pub(super) fn test(plan: &Plan) -> Result<Option<TestTerms>, OpenError> {
-    let design = design_of(plan).filter(|_| !is_recording(plan)).unwrap_or_default();
+    let design = design_of(plan).filter(|_| !is_recording(plan, info())).unwrap_or_default();
     let Some(terms) = design.get(TEST) else { return Ok(None) };
     let terms = TestTerms::read(terms).ok_or_else(|| error(TEST, "invalid value", "remove it; an exercise's test sets it"))?;
     let optional = checks::optional();
@@ -127,7 +137,7 @@ fn services(list: &Value) -> Result<Vec<ServiceKind>, OpenError> {
 
 /// The number of servers that are left for the code.
 fn servers(plan: &Plan, services: u16) -> Result<u16, OpenError> {
-    let most = if is_recording(plan) { driver::SERVERS_MAX } else { SERVERS_MAX };
+    let most = if is_recording(plan, info()) { driver::SERVERS_MAX } else { SERVERS_MAX };
     plan.cluster.servers.checked_sub(services).filter(|servers| (1..=most).contains(servers)).ok_or_else(|| {
         let message = format!("the code runs on 1 to {most} servers, and each service takes one more");
         OpenError::new("cluster.servers", "bad-value", message, format!("from {} to {}", 1 + services, most + services))
