@@ -1,6 +1,8 @@
 //! Sessions and playbacks of a plan.
 
-use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::playback::{self, Playback};
+use netsplit_scenario::Compiled;
+use netsplit_share::Origin;
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::{Config, Session};
 use netsplit_toolkit as toolkit;
@@ -21,7 +23,24 @@ pub(crate) fn session_at(plan: Plan, at_us: u64) -> Session {
 /// A playback in English, without goals, that plays 33 µs of the run in a millisecond.
 #[track_caller]
 pub(crate) fn lab_of(plan: Plan) -> Playback {
-    Playback::new(session_of(plan), Lang::En, Goals::default(), 33.0)
+    stored(session_of(plan), Lang::En, 33.0)
+}
+
+/// The playback of a plan that was stored without an origin, so that free play and famous failures are recognized.
+pub(crate) fn stored(session: Session, lang: Lang, speed: f64) -> Playback {
+    let origin = Origin::default().kind(&session.plan(), None);
+    let mut lab = playback::open(session, lang, None, origin);
+    assert!(lab.set_speed(speed));
+    lab
+}
+
+/// Like [`stored`], with the scenario for that plan.
+pub(crate) fn stored_with(session: Session, lang: Lang, scenario: Compiled) -> Playback {
+    if !scenario.is_only_playground() {
+        return Playback::of_lesson(session, lang, scenario);
+    }
+    let origin = Origin::default().kind(&session.plan(), Some(&scenario));
+    playback::open(session, lang, Some(scenario), origin)
 }
 
 #[track_caller]

@@ -5,9 +5,11 @@ use super::compile::Compiled;
 use super::lesson::Lesson;
 use super::origin_kind::OriginKind;
 use super::schema::{self, FixPlan, Scenario};
+use netsplit_base::NodeId;
 use netsplit_contract::program::TestTerms;
 use netsplit_scenario_syntax::schema::Table;
-use netsplit_sim::plan::Plan;
+use netsplit_sim::plan::{Cluster, Plan};
+use netsplit_sim::resize::resized;
 use netsplit_timeline::predicate::Predicate;
 use serde::{Deserialize, Serialize};
 
@@ -92,7 +94,7 @@ pub(super) fn changed(mut plan: schema::Plan, fix: FixPlan) -> schema::Plan {
 }
 
 /// Whether two plans have the same nodes, network, workload and faults. Settings, rules and the user's actions may differ.
-pub(super) fn has_same_script(a: &Plan, b: &Plan) -> bool {
+fn has_same_script(a: &Plan, b: &Plan) -> bool {
     let script =
         |plan: &Plan| Plan { settings: Vec::new(), mutants: Vec::new(), interventions: Vec::new(), second: None, ..plan.clone() };
     a.second.is_some() == b.second.is_some() && a.other_system() == b.other_system() && script(a) == script(b)
@@ -103,7 +105,28 @@ pub(super) fn is_same_plan(a: &Plan, b: &Plan) -> bool {
     has_same_script(a, b) && changes(a, b).is_empty()
 }
 
+/// Like [`has_same_script`], for any number of servers.
+fn has_same_script_at_any_size(original: &Plan, plan: &Plan) -> bool {
+    let cluster = Cluster { servers: plan.cluster.servers, ..original.cluster };
+    cluster.nodes() <= NodeId::MAX_NODES && has_same_script(&resized(original, cluster), plan)
+}
+
 impl Compiled {
+    /// Whether a change, such as a moved switch, has made the fix's plan of this lesson's. If the fix has nodes, operations or
+    /// faults of its own, then those are enough, with any settings or size.
+    pub(super) fn is_fixed_by(&self, plan: &Plan) -> bool {
+        let Some(fix) = &self.lesson.fix else { return false };
+        let fixed = &fix.scenario.plan;
+        let only_fix = |matches: fn(&Plan, &Plan) -> bool| matches(fixed, plan) && !matches(&self.plan, plan);
+        is_same_plan(fixed, plan) || only_fix(has_same_script) || only_fix(has_same_script_at_any_size)
+    }
+
+    /// Like [`for_run`](Compiled::for_run), for a changed plan of this lesson.
+    pub fn for_plan(self, plan: &Plan) -> Compiled {
+        let origin = OriginKind::in_lesson(&self, plan);
+        self.for_run(plan, &origin)
+    }
+
     /// The scenario that describes a run. That is the fix's for the fix. Otherwise it is this one, with the steps for the
     /// position of its switches, or with the length of the exercise's test.
     pub fn for_run(mut self, plan: &Plan, origin: &OriginKind) -> Compiled {

@@ -12,7 +12,7 @@ use netsplit_words::Lang;
 use std::sync::LazyLock;
 
 /// A system's free play.
-#[derive(Clone)]
+#[derive(Clone, Debug)]
 pub struct FreePlay {
     /// Its number among those that the system has released, from 0 for the oldest. Links store it.
     pub edition: u32,

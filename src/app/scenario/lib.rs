@@ -11,7 +11,7 @@
 //! - `exercise`: tests the reader's code, and shrinks a run that fails;
 //! - `free_play`: each system's run without a lesson;
 //! - `famous_failure`: the scripted runs of a playground;
-//! - `guess`: recognizes a run whose plan arrives without an origin;
+//! - `origin_kind`: what a run is, such as a lesson's fix or free play;
 //! - `program_file`: fits a plan to a compiled program;
 //! - `overrides` and `written_action`: a program's changes to a plan, and its actions, in the words of scenario files;
 //! - [`write`](mod@write): a run as a scenario file.
@@ -30,7 +30,6 @@ pub mod famous_failure;
 pub mod file;
 mod fix;
 pub mod free_play;
-pub mod guess;
 pub mod interview;
 pub mod lesson;
 pub mod library;

@@ -4,8 +4,9 @@ use super::{Done, Failure, duration, load_changed, programs};
 use netsplit_lab::playback::{Goals, Playback};
 use netsplit_scenario::schema::Scenario;
 use netsplit_scenario::verify::{ends_us, with_steps};
-use netsplit_scenario::{Diagnostic, file, library, write};
-use netsplit_share::{Link, link_text};
+use netsplit_scenario::{Diagnostic, OriginKind, file, library, write};
+use netsplit_share::link::{Attachments, OLD_LINKS};
+use netsplit_share::{Link, Origin, link_text};
 use netsplit_timeline::Session;
 use netsplit_words::Lang;
 use std::io::Write;
@@ -34,7 +35,7 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         let solution = scenario.solution().ok_or_else(missing)?;
         (with_steps(&solution)?, ends_us(&solution)?)
     } else {
-        (scenario.plan, scenario.lesson.start_us)
+        (scenario.plan.clone(), scenario.lesson.start_us)
     };
     let session = Session::open(plan, Default::default(), netsplit_toolkit::open)?;
     let mut playback = Playback::new(session, Lang::En, Goals::default(), 1.0);
@@ -46,10 +47,11 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
         playback.seek_time(at_us);
         playback.work(&mut |_| false);
     }
-    let packed = match arguments.scenario.to_str().and_then(library::find) {
-        Some(built_in) => playback.run_mut().link(Some(&built_in.id)).pack()?,
-        None => playback.run_mut().link(None).pack_with(Some(&write::lesson(&story)))?,
-    };
+    let built_in = arguments.scenario.to_str().and_then(library::find);
+    let lesson = built_in.is_none().then(|| write::lesson(&story));
+    let origin = Some(Origin::default().stating(&OriginKind::in_lesson(&scenario, &plan), &plan));
+    let link = playback.run_mut().link(built_in.map(|built_in| built_in.id.as_str()));
+    let packed = link.pack_all(Attachments { lesson, engine: None, origin })?;
     Ok(writeln!(out, "{}", url(arguments.base.as_deref(), &packed))?)
 }
 
@@ -65,10 +67,18 @@ pub(super) fn is_link(text: &str) -> bool {
     fragment.strip_prefix('v').and_then(|rest| rest.split_once('.')).is_some_and(|(version, _)| version.parse::<u32>().is_ok())
 }
 
-/// Reads a link that the command line can replay, and the lesson that it carries if that is not built in.
-pub(super) fn read(text: &str) -> Result<(Link, Option<Scenario>), Failure> {
-    let (link, lesson) = Link::unpack_with_lesson(&link_text::packed_of(text)?)?;
+/// A link with what it carries.
+pub(super) struct ReadLink {
+    pub(super) link: Link,
+    /// Its lesson, if that is not built in.
+    pub(super) lesson: Option<Scenario>,
+    pub(super) origin: Origin,
+}
+
+/// Reads a link that the command line can replay.
+pub(super) fn read(text: &str) -> Result<ReadLink, Failure> {
+    let (link, Attachments { lesson, origin, .. }) = Link::unpack_by(&link_text::packed_of(text)?, Some(OLD_LINKS))?;
     programs::refuse(&link.plan)?;
     let lesson = lesson.map(|text| file::read("the link's lesson", &text)).transpose().map_err(Failure::Unusable)?;
-    Ok((link, lesson.map(|(scenario, _)| scenario)))
+    Ok(ReadLink { link, lesson: lesson.map(|(scenario, _)| scenario), origin: origin.unwrap_or_default() })
 }

@@ -37,7 +37,7 @@ mod yaml;
 use clap::{Args, Parser, Subcommand};
 use netsplit_contract::validate::OpenError;
 use netsplit_scenario::{self as scenario, Compiled, Diagnostic, library, schema};
-use netsplit_share::{Link, LinkError};
+use netsplit_share::LinkError;
 use netsplit_toolkit as toolkit;
 use netsplit_words::Lang;
 use notices::{ScenarioSource, print_notices, without_effect};
@@ -233,7 +233,7 @@ impl Source {
     }
 
     /// The link, if one was given, and the lesson that it carries.
-    fn link(&self) -> Result<Option<(Link, Option<schema::Scenario>)>, Failure> {
+    fn link(&self) -> Result<Option<link::ReadLink>, Failure> {
         match self.link.as_deref() {
             Some("-") => link::read(&input::text(Path::new("-"), input::Kind::Scenario)?).map(Some),
             text => text.map(link::read).transpose(),

@@ -1,5 +1,6 @@
 //! `netsplit svg`: the picture of a moment.
 
+use super::link::ReadLink;
 use super::selection::shape_id;
 use super::{Done, Failure, Language, Source, duration};
 use netsplit_drawing::layout::ViewOptions;
@@ -8,7 +9,7 @@ use netsplit_drawing::svg::to_svg;
 use netsplit_lab::given::StartingPoint;
 use netsplit_lab::inspect::system::SystemGuide;
 use netsplit_lab::lesson::walkthrough::Walkthrough;
-use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::playback::{self, Playback};
 use netsplit_scenario::Diagnostic;
 use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::verify::{ends_us, with_steps};
@@ -59,8 +60,12 @@ pub(super) struct Arguments {
 
 pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let mut asks_only = arguments.source.link.as_deref().is_some_and(hides_answers);
-    let (plan, start, mut own_view, scenario) = match arguments.source.link()? {
-        Some((link, lesson)) => {
+    let read = arguments.source.link()?;
+    let is_link = read.is_some();
+    // A scenario file stores no origin.
+    let origin = read.as_ref().map(|read| read.origin.clone()).unwrap_or_default();
+    let (plan, start, mut own_view, scenario) = match read {
+        Some(ReadLink { link, lesson, .. }) => {
             asks_only |= lesson.as_ref().is_some_and(|own| own.hide_answers);
             old_version(&link.plan, arguments.lang.lang).iter().for_each(|notice| super::warn(&notice.text));
             (link.plan, Err(link.cursor), lesson.map(|own| own.view).filter(|view| !view.is_empty()), None)
@@ -83,9 +88,15 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let (session, lang) =
         (Session::open(plan, Default::default(), netsplit_toolkit::open).map_err(Failure::from)?, arguments.lang.lang);
     let mut playback = match scenario {
-        Some(scenario) => Playback::of_lesson(session, lang, scenario),
-        None => Playback::new(session, lang, Goals::default(), PACE as f64),
+        Some(scenario) if !scenario.is_only_playground() => Playback::of_lesson(session, lang, scenario),
+        playground => {
+            let kind = origin.kind(&session.plan(), playground.as_ref());
+            playback::open(session, lang, playground, kind)
+        }
     };
+    if is_link {
+        playback.set_speed(PACE as f64);
+    }
     match arguments.at.map_or(start, Ok) {
         Ok(at_us) => playback.seek_time(at_us),
         Err(moment) => playback.seek_moment(moment),

@@ -11,7 +11,7 @@ use super::panic;
 use super::promises::sliced;
 use js_sys::{Promise, Uint8Array};
 use netsplit_lab::explore::{Dispatcher, Runner};
-use netsplit_scenario::guess;
+use netsplit_scenario::OriginKind;
 use netsplit_search::{Coordinator, Finding, Query};
 use netsplit_shared_views::problem::Problem;
 use netsplit_shared_views::sentences::finding_rows;
@@ -42,6 +42,8 @@ pub struct Exploration {
     /// The id of the built-in lesson that a finding keeps.
     scenario: Option<String>,
     own: Option<Rc<OwnLesson>>,
+    /// The origin that a finding inherits.
+    origin: OriginKind,
     read: Arguments,
 }
 
@@ -140,6 +142,7 @@ impl Exploration {
             lab: Rc::clone(&lab.opened),
             scenario: if keeps_lesson { opened.built_in_id().map(str::to_owned) } else { None },
             own: if keeps_lesson { opened.own.clone() } else { None },
+            origin: opened.playback.run().origin_kind().inherited(),
             read,
         })
     }
@@ -194,8 +197,7 @@ impl Exploration {
     fn open_finding(&self) -> Fallible<Lab> {
         let finding = self.found()?;
         let lesson = lesson_for(self.read, self.scenario.as_deref(), self.own.as_deref())?;
-        let origin = guess::origin_kind(&finding.plan, lesson.as_ref());
-        let mut opened = OpenLab::open(self.read.lang, finding.plan, lesson, self.own.clone(), origin)?;
+        let mut opened = OpenLab::open(self.read.lang, finding.plan, lesson, self.own.clone(), self.origin.clone())?;
         opened.playback.seek_event(finding.position);
         opened.playback.work(&mut |_| false);
         Ok(Lab::from(opened))

@@ -12,9 +12,10 @@ use js_sys::Promise;
 use netsplit_contract::program::unchangeable;
 use netsplit_contract::validate::MAX_NODES;
 use netsplit_lab::board::controls::SystemControls;
+use netsplit_lab::call_rows::RunWithLesson;
 use netsplit_lab::inspect::settings::RunSettings;
 use netsplit_lab::inspect::system::SystemGuide;
-use netsplit_lab::playback::{self, Playback, origin_for_link};
+use netsplit_lab::playback::{self, Playback, stated_origin};
 use netsplit_lab::requests::form::RequestForms;
 use netsplit_scenario::{Compiled, Lesson, OriginKind, free_play, library};
 use netsplit_share::Link;
@@ -130,31 +131,27 @@ impl Lab {
         let seed = read.property(source, "seed", "source")?;
         let (plan, attached) = if is_absent(&plan) { None } else { Some(read.run(&plan, "source.plan")?) }.unzip();
         let Attachments { lesson: text, engine, origin } = attached.unwrap_or_default();
-        let origin = origin.and_then(Origin::inherited);
         let own = text.filter(|_| id.is_none()).map(|text| OwnLesson::read(text, "source.plan")).transpose()?;
-        let (start, lesson, stated) = match (plan, id) {
+        let (start, lesson, kind) = match (plan, id) {
             (None, None) => {
-                let (plan, stated) = plan_of_system(read, source)?;
-                (plan, None, stated)
+                let (plan, kind) = plan_of_system(read, source)?;
+                (plan, None, kind)
             }
             (None, Some(id)) => {
                 let compiled = built_in(read, &id)?;
-                (compiled.plan.clone(), Some(compiled), Some(OriginKind::Plain))
+                (compiled.plan.clone(), Some(compiled), OriginKind::Plain)
             }
             (Some(plan), id) => {
                 let lesson = lesson_for(read, id.as_deref(), own.as_deref())?;
-                (toolkit::sized(plan), lesson, None)
+                let plan = toolkit::sized(plan);
+                let kind = origin.clone().unwrap_or_default().kind(&plan, lesson.as_ref());
+                (plan, lesson, kind)
             }
         };
         let seed = if is_absent(&seed) { start.seed } else { read.seed(&seed, "source.seed")? };
         refuse_other_keys(read, source, &KEYS)?;
-        let stated_for = stated.map(|kind| (kind, start.clone()));
-        let plan = overridden(read, source, Plan { seed, ..start })?;
-        let kind = match stated_for {
-            // A change may turn a lesson's plan into that of its fix.
-            Some((kind, unchanged)) if unchanged == plan => kind,
-            _ => origin.clone().unwrap_or_default().kind(&plan, lesson.as_ref()),
-        };
+        let plan = overridden(read, source, Plan { seed, ..start.clone() })?;
+        let kind = if plan == start { kind } else { kind.after_change(&plan, lesson.as_ref()) };
         let plan = if performs_steps { perform_steps(read, plan, lesson.as_ref(), &kind)? } else { plan };
         OpenLab::open(lang, plan, lesson, own, kind).map(|opened| opened.made_with(engine.as_deref(), origin))
     }
@@ -173,8 +170,8 @@ impl From<OpenLab> for Lab {
     }
 }
 
-/// A system's empty cluster, or its free play with that origin.
-fn plan_of_system(read: Arguments, source: &JsValue) -> Fallible<(Plan, Option<OriginKind>)> {
+/// A system's empty cluster, or its free play.
+fn plan_of_system(read: Arguments, source: &JsValue) -> Fallible<(Plan, OriginKind)> {
     let system = read.property(source, "system", "source")?;
     let choices: Vec<_> = toolkit::entries().map(|entry| (entry.id, entry.id)).collect();
     let system = (!is_absent(&system)).then(|| read.choice(&system, "source.system", &choices)).transpose()?;
@@ -182,10 +179,10 @@ fn plan_of_system(read: Arguments, source: &JsValue) -> Fallible<(Plan, Option<O
     let bad_source = || read.problem("bad-source", "source", &[]);
     let system = system.ok_or_else(bad_source)?;
     if !is_free_play {
-        return Ok((library::empty_cluster(system).ok_or_else(bad_source)?, None));
+        return Ok((library::empty_cluster(system).ok_or_else(bad_source)?, OriginKind::of_empty_cluster(system)));
     }
     let free_play = free_play::of_system(system).next().ok_or_else(bad_source)?;
-    Ok((free_play.scenario.plan.clone(), Some(OriginKind::FreePlay(Box::new(free_play)))))
+    Ok((free_play.scenario.plan.clone(), OriginKind::FreePlay(Box::new(free_play))))
 }
 
 /// The run's own scenario, or the built-in one with this id.
@@ -207,7 +204,7 @@ fn built_in(read: Arguments, id: &str) -> Fallible<Compiled> {
 impl OpenLab {
     fn open_link(read: Arguments, link: Link, own: Option<Rc<OwnLesson>>, origin: &Origin) -> Fallible<OpenLab> {
         let lesson = lesson_for(read, link.scenario.as_deref(), own.as_deref())?;
-        let lesson = lesson.filter(|lesson| own.is_some() || origin.is_fix || lesson.fits(&link.plan));
+        let lesson = lesson.filter(|lesson| own.is_some() || origin.keeps_lesson(lesson, &link.plan));
         let kind = origin.kind(&link.plan, lesson.as_ref());
         let mut opened = OpenLab::open_at(read.lang, link.plan.clone(), lesson, own, kind, 0)?;
         opened.playback.follow(&link);
@@ -337,7 +334,7 @@ fn packed(link: &Link, opened: &OpenLab) -> Fallible<JsValue> {
     let attached = Attachments {
         lesson: opened.own_text().map(str::to_owned),
         engine: run.user_program().engine_version(),
-        origin: origin_for_link(run),
+        origin: Some(stated_origin(run, &link.plan)),
     };
     let packed = link.pack_all(attached).map_err(|error| Problem::of_link("link", &error))?;
     Ok(js_sys::Uint8Array::from(packed.as_slice()).into())
@@ -513,6 +510,15 @@ impl Lab {
     #[wasm_bindgen(unchecked_return_type = "object")]
     pub fn plan(&self) -> JsValue {
         self.get(JsValue::NULL, |opened| opened.saved(opened.playback.run().session().plan()))
+    }
+
+    /// Like `plan()`, for a file. Its `origin` also states what the run is, so change the result of `plan()` instead of this one.
+    #[wasm_bindgen(js_name = savedRun, unchecked_return_type = "object")]
+    pub fn saved_run(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| {
+            let plan = opened.playback.run().session().plan();
+            RunWithLesson { origin: Some(stated_origin(opened.playback.run(), &plan)), ..opened.saved(plan) }
+        })
     }
 
     /// Packs this run and the cursor. `open({link})` replays it to that point and checks that it matches. URLs carry it

@@ -61,7 +61,7 @@ impl Lab {
             plan.set_rules(focus, &own);
             let (cursor, pauses) = (opened.playback.cursor(), opened.playback.pause_on());
             let lesson = lesson_for(read, opened.built_in_id(), opened.own.as_deref())?;
-            let origin = opened.playback.run().origin().unwrap_or_default().kind(&plan, lesson.as_ref());
+            let origin = opened.playback.run().origin_kind().after_change(&plan, lesson.as_ref());
             let mut fresh = OpenLab::open(read.lang, plan, lesson, opened.own.clone(), origin)?;
             fresh.playback.run_mut().set_focus(focus);
             fresh.playback.run_mut().set_origin(opened.playback.run().origin());

@@ -12,7 +12,7 @@ use netsplit_lab::testing::{Case, Conditions, Driver, Environment, Failure, Opti
 use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::program_file::with_file;
 use netsplit_scenario::schema::Action;
-use netsplit_scenario::{guess, library, write};
+use netsplit_scenario::{library, write};
 use netsplit_shared_views::problem::Problem;
 use netsplit_words::Lang;
 use serde::Deserialize;
@@ -103,7 +103,7 @@ impl Simulation {
         let Some(seed) = self.seeds_left.next() else { return answer(Ok(JsValue::NULL)) };
         let plan = self.case.plan(seed);
         let scenario = self.case.scenario();
-        let origin = guess::origin_kind(&plan, scenario.as_ref());
+        let origin = self.case.origin(&plan);
         let opened = OpenLab::open_at(Lang::En, plan, scenario, self.own.clone(), origin, 0);
         answer(opened.map(|opened| Lab::from(opened).into()))
     }

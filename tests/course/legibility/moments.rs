@@ -1,7 +1,7 @@
 //! The key moments of a scenario: its opening, the middle and the end of each step, its ending, the ending of its fix, and each
 //! caption that has a subject.
 
-use crate::support::lab::{seek, session_of};
+use crate::support::lab::{seek, session_of, stored_with};
 use netsplit_lab::playback::{PauseOn, Playback};
 use netsplit_scenario::verify::{ends_us, with_steps};
 use netsplit_scenario::{Compiled, library};
@@ -58,7 +58,7 @@ pub(super) fn follow(lab: &mut Playback, steps: usize) {
 }
 
 pub(super) fn opened(scenario: &Compiled, plan: Plan) -> Playback {
-    Playback::of_lesson(session_of(plan), Lang::En, scenario.clone())
+    stored_with(session_of(plan), Lang::En, scenario.clone())
 }
 
 /// The lab where the page stops after the last step.

@@ -1,6 +1,7 @@
 //! The board of faults and the playground's buttons, against what the run itself reports.
 
 use crate::support::cases::case_count;
+use crate::support::lab::stored;
 use crate::support::swarm::{self, Spec};
 use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence};
@@ -8,7 +9,7 @@ use netsplit_base::time::{MS, SECOND};
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::run::Run;
 use netsplit_lab::board::controls::SystemControls;
-use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::playback::Playback;
 use netsplit_lab::playground::OpenPlayground;
 use netsplit_lab::rows::{FaultBoard, FaultSwitch, Press};
 use netsplit_scenario::library;
@@ -23,7 +24,7 @@ fn plan_of(id: &str) -> Plan {
 
 fn open(plan: Plan) -> Playback {
     let session = Session::open(plan, Config::default(), netsplit_toolkit::open).expect("it opens");
-    let mut lab = Playback::new(session, Lang::En, Goals::default(), 1.0);
+    let mut lab = stored(session, Lang::En, 1.0);
     play(&mut lab, SECOND);
     lab
 }

@@ -1,11 +1,11 @@
 //! Each famous failure shows what it says, within a minute, and ends on the frame that proves it. Its remedy lessens the harm.
 
-use crate::support::lab::{lab_of, seek};
+use crate::support::lab::{lab_of, seek, stored};
 use crate::support::scenes::{assert_shows, texts};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_lab::inspect::availability::Availability;
-use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::playback::Playback;
 use netsplit_lab::playground::OpenPlayground;
 use netsplit_scenario::famous_failure::{famous_failures, run_famous_failure};
 use netsplit_scenario::schema::{FamousFailure, Scenario};
@@ -41,7 +41,7 @@ fn watch(playground: &Scenario, famous_failure: &FamousFailure, with_remedy: boo
     let run = run_famous_failure(playground, famous_failure, with_remedy, Lang::En).expect(&famous_failure.id);
     let pace = library::compiled(&playground.id).expect("it exists").expect("it compiles").lesson.pace_us_per_ms;
     let session = Session::open(run.plan, Config::default(), netsplit_toolkit::open).expect("the plan opens");
-    let mut lab = Playback::new(session, Lang::En, Goals::default(), pace as f64);
+    let mut lab = stored(session, Lang::En, pace as f64);
     assert!(OpenPlayground::of(lab.run()).row().is_some());
     lab.seek_time(run.start_us);
     lab.work(&mut |_| false);

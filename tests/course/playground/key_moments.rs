@@ -2,7 +2,7 @@
 
 use super::random_play::picture;
 use crate::support::cases::case_count;
-use crate::support::lab::{seek, session_of};
+use crate::support::lab::{seek, session_of, stored_with};
 use crate::support::scenarios::built_in;
 use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence};
@@ -28,7 +28,7 @@ struct MadePress {
 pub(super) fn opened(system: &str, plan: Option<Plan>) -> Playback {
     let scenario = built_in(&format!("{system}/play"));
     let start_us = scenario.lesson.start_us;
-    let mut lab = Playback::of_lesson(session_of(plan.unwrap_or(scenario.plan.clone())), Lang::En, scenario);
+    let mut lab = stored_with(session_of(plan.unwrap_or(scenario.plan.clone())), Lang::En, scenario);
     seek(&mut lab, start_us);
     lab
 }

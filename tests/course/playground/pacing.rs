@@ -1,9 +1,10 @@
 //! Playback slows down at decisive events and hurries through waiting, without changing the run.
 
+use crate::support::lab::stored;
 use netsplit_base::NodeId;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
-use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::playback::Playback;
 use netsplit_registry::SYSTEMS;
 use netsplit_scenario::{Compiled, library};
 use netsplit_sim::plan::{Action, Cut, Plan};
@@ -39,7 +40,7 @@ impl Viewer {
         let Compiled { mut plan, lesson } = library::compiled(&format!("{system}/play")).expect(system).expect(system);
         change(&mut plan);
         let session = Session::open(plan, Config::default(), open).expect("the plan opens");
-        let lab = Playback::new(session, Lang::En, Goals::default(), lesson.pace_us_per_ms as f64);
+        let lab = stored(session, Lang::En, lesson.pace_us_per_ms as f64);
         let mut viewer = Viewer { lab, view: lesson.view };
         viewer.seek(lesson.start_us);
         viewer.lab.set_pacing(true);

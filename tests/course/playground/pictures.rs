@@ -1,12 +1,13 @@
 //! A playground's pictures and captions are about the present, and about what the reader has just done.
 
+use crate::support::lab::stored;
 use netsplit_base::NodeId;
 use netsplit_base::time::MS;
 use netsplit_contract::inspect::Fill;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::{Dash, Form, Scene};
 use netsplit_lab::inspect::system::SystemGuide;
-use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::playback::Playback;
 use netsplit_scenario::{Compiled, file, library};
 use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, Cut, Operation, Selector};
 use netsplit_timeline::{Config, Session};
@@ -23,7 +24,7 @@ struct Player {
 impl Player {
     fn new(Compiled { plan, lesson }: Compiled) -> Player {
         let session = Session::open(plan, Config::default(), netsplit_toolkit::open).expect("the plan opens");
-        let lab = Playback::new(session, Lang::En, Goals::default(), lesson.pace_us_per_ms as f64);
+        let lab = stored(session, Lang::En, lesson.pace_us_per_ms as f64);
         let mut player = Player { lab, view: lesson.view };
         player.wait_ms(lesson.start_us / MS);
         player

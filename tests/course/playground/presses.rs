@@ -1,6 +1,7 @@
 //! A press is one thing: in the lab, in a link, in a saved run and in another language.
 
 use crate::support::cases::case_count;
+use crate::support::lab::stored_with;
 use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence};
 use netsplit_lab::moves::MoveOptions;
@@ -21,7 +22,7 @@ pub(crate) fn open(id: &str, plan: Option<Plan>, lang: Lang) -> Playback {
     let start_us = scenario.lesson.start_us;
     let plan = plan.unwrap_or_else(|| scenario.plan.clone());
     let session = Session::open(plan, Config::default(), netsplit_toolkit::open).expect("it opens");
-    let mut lab = Playback::of_lesson(session, lang, scenario);
+    let mut lab = stored_with(session, lang, scenario);
     seek(&mut lab, start_us);
     lab
 }

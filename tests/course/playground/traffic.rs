@@ -1,11 +1,12 @@
 //! The playgrounds: their closed-loop traffic, their controls, and long play.
 
+use crate::support::lab::stored;
 use netsplit_base::NodeId;
 use netsplit_base::time::{MS, SECOND};
 use netsplit_contract::inspect::OperationView;
 use netsplit_lab::inspect::settings::RunSettings;
 use netsplit_lab::inspect::time_bar::TimeBar;
-use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::playback::Playback;
 use netsplit_lab::playground::OpenPlayground;
 use netsplit_registry::SYSTEMS;
 use netsplit_scenario::{Compiled, file, library, verify, write};
@@ -39,7 +40,7 @@ pub(super) fn playground(system: &str) -> Playback {
 /// A plan without its scenario, as a saved run opens.
 fn opened(plan: Plan) -> Playback {
     let pace = scenario(&plan.system).lesson.pace_us_per_ms;
-    Playback::new(session(plan), Lang::En, Goals::default(), pace as f64)
+    stored(session(plan), Lang::En, pace as f64)
 }
 
 fn free_play(system: &str) -> Plan {

@@ -1,8 +1,8 @@
 //! Every system's free play has something to watch and things to try.
 
-use crate::support::lab::session_of;
+use crate::support::lab::{session_of, stored};
 use netsplit_lab::inspect::settings::RunSettings;
-use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::playback::Playback;
 use netsplit_registry::SYSTEMS;
 use netsplit_scenario::{Compiled, file, library};
 use netsplit_sim::plan::{Plan, Workload};
@@ -13,7 +13,7 @@ fn read(path: &str) -> String {
 }
 
 fn lab(plan: Plan, pace: u64) -> Playback {
-    Playback::new(session_of(plan), Lang::En, Goals::default(), pace as f64)
+    stored(session_of(plan), Lang::En, pace as f64)
 }
 
 /// Plays for some seconds on screen, and returns the number of events.

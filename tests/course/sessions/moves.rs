@@ -1,13 +1,13 @@
 //! Moving an action to another time, and sweeping its times. Both are compared with fresh runs of the same plans.
 
 use super::strips::visible_sweep;
-use crate::support::lab::{seek, session_of};
+use crate::support::lab::{seek, session_of, stored};
 use crate::support::scenarios::{built_in, plan_of};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::Status;
 use netsplit_lab::inspect::time_bar::TimeBar;
 use netsplit_lab::moves::{MovableRow, MoveOptions, MovedRow, StretchRow, SweepOptions, SweepRow};
-use netsplit_lab::playback::{Goals, PauseOn, Playback};
+use netsplit_lab::playback::{PauseOn, Playback};
 use netsplit_lab::stage::axis::LessonAxis;
 use netsplit_registry::SYSTEMS;
 use netsplit_scenario::verify::with_steps;
@@ -49,7 +49,7 @@ pub(super) fn completed(scenario: &Compiled) -> Playback {
 
 /// A run without a lesson that has these actions, and is played up to a time.
 fn played(plan: Plan, actions: &[(u64, Action)], end_us: u64) -> Playback {
-    let mut lab = Playback::new(fresh(plan, 0), Lang::En, Goals::default(), 1.0);
+    let mut lab = stored(fresh(plan, 0), Lang::En, 1.0);
     for (at_us, action) in actions {
         seek(&mut lab, *at_us);
         lab.act(action.clone()).expect("the action applies");

@@ -1,10 +1,10 @@
 //! A request of the user: when it goes, from where, and what is told of its way.
 
-use crate::support::lab::{seek, session_of};
+use crate::support::lab::{seek, session_of, stored};
 use crate::support::scenarios::plan_of;
 use netsplit_base::NodeId;
 use netsplit_drawing::layout::ViewOptions;
-use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::playback::Playback;
 use netsplit_lab::requests::form::RequestForms;
 use netsplit_sim::plan::{Action, Cut, Intervention, Operation, Plan};
 use netsplit_toolkit::corrections::as_of;
@@ -15,7 +15,7 @@ const S4: NodeId = NodeId(3);
 const CLIENT: NodeId = NodeId(5);
 
 fn opened(plan: Plan, at_us: u64) -> Playback {
-    let mut lab = Playback::new(session_of(plan), Lang::En, Goals::default(), 100.0);
+    let mut lab = stored(session_of(plan), Lang::En, 100.0);
     seek(&mut lab, at_us);
     lab
 }

@@ -1,7 +1,7 @@
 //! The slides of a played run.
 
 use crate::support::cases::one_in;
-use crate::support::lab::{lab_of, seek, session_of};
+use crate::support::lab::{lab_of, seek, session_of, stored_with};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_lab::given::StartingPoint;
@@ -21,7 +21,7 @@ fn scenario(id: &str) -> Compiled {
 }
 
 fn opened_with(id: &str, plan: Plan) -> Playback {
-    let mut lab = Playback::of_lesson(session_of(plan), Lang::En, scenario(id));
+    let mut lab = stored_with(session_of(plan), Lang::En, scenario(id));
     seek(&mut lab, scenario(id).lesson.start_us);
     lab
 }
@@ -59,7 +59,7 @@ fn after_famous_failures(system: &str) -> Vec<Playback> {
     let mut labs = Vec::new();
     for famous_failure in famous_failures(&playground) {
         let run = run_famous_failure(&playground, famous_failure, false, Lang::En).expect(system);
-        let mut lab = Playback::of_lesson(session_of(run.plan), Lang::En, scenario(&playground.id));
+        let mut lab = stored_with(session_of(run.plan), Lang::En, scenario(&playground.id));
         seek(&mut lab, run.end_us);
         labs.push(lab);
     }

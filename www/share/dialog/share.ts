@@ -50,7 +50,7 @@ export async function openShare(app: App) {
       ${picture(`${name}-${app.look.view}-${event}${examSuffix(app.look.hidesAnswers)}`, () => stillOfRun(app))}
       <h3>${t("File")}</h3>
       <div class="row">
-        ${button(t("Save the run (JSON)"), () => save(`${name}.json`, "application/json", runText({ ...extras, ...lab.plan() })))}
+        ${button(t("Save the run (JSON)"), () => save(`${name}.json`, "application/json", runText({ ...extras, ...lab.savedRun() })))}
         ${app.look.hidesAnswers ? "" : traces(app, lab, name)}
       </div>
       ${isSandboxed() ? html`<p>${t("This frame may block downloads. If nothing is saved, open the link in a tab of its own.")}</p>` : ""}

@@ -12,7 +12,7 @@ mod parts;
 mod rows;
 mod transport;
 
-pub use crate::run::origin::origin_for_link;
+pub use crate::run::origin::stated_origin;
 pub use crate::run::{Goals, OpenRun, Spent};
 pub use crate::stage::Stage;
 pub use opening::open;
@@ -28,7 +28,7 @@ use crate::narrator::NarratorState;
 use crate::requests::progress::RequestProgress;
 use crate::run::SLICE;
 use netsplit_base::Level;
-use netsplit_scenario::{Compiled, OriginKind, guess};
+use netsplit_scenario::{Compiled, OriginKind};
 use netsplit_share::link::Link;
 use netsplit_shared_views::rows::EventRow;
 use netsplit_sim::plan::Moment;
@@ -54,16 +54,14 @@ pub struct Playback {
 }
 
 impl Playback {
-    /// A paused playback of a session without an origin; `speed` is in virtual microseconds per real millisecond.
+    /// A paused playback of a plain run; `speed` is in virtual microseconds per real millisecond. [`open`] takes any origin.
     pub fn new(session: Session, lang: words::Lang, goals: Goals, speed: f64) -> Playback {
-        let origin = guess::origin_kind(&session.plan(), None);
-        Playback::of_run(OpenRun::new(session, lang, goals, origin), speed)
+        Playback::of_run(OpenRun::new(session, lang, goals, OriginKind::Plain), speed)
     }
 
-    /// Plays a scenario's lesson in a session without an origin, whose plan may differ from the scenario's. The cursor stays
-    /// where it is.
+    /// Plays a lesson or its fix in a session whose plan may differ from the scenario's. The cursor stays where it is.
     pub fn of_lesson(session: Session, lang: words::Lang, scenario: Compiled) -> Playback {
-        let origin = if scenario.lesson.is_fix { OriginKind::Fix } else { guess::first_run(&session.plan(), Some(&scenario)) };
+        let origin = OriginKind::of_script(&scenario);
         open(session, lang, Some(scenario), origin)
     }
 

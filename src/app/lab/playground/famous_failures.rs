@@ -3,7 +3,9 @@
 use super::OpenPlayground;
 use crate::run::OpenRun;
 use netsplit_json::to_json;
-use netsplit_scenario::famous_failure::{FamousFailureRun, PlayedFamousFailure, famous_failures, run_famous_failure};
+use netsplit_scenario::famous_failure::{
+    FamousFailureEnding, FamousFailureRun, PlayedFamousFailure, famous_failures, run_famous_failure,
+};
 use netsplit_scenario::{free_play, library};
 use netsplit_share::{Origin, SavedRun};
 use netsplit_shared_views::problem::Problem;
@@ -52,7 +54,8 @@ impl<'a> FamousFailures<'a> {
             .map_err(|wrong| Problem::new(lang, "no-famous-failure", "id", &[("why", &wrong.message)]))?;
         let is_built_in = free_play::playground(&own.system).is_some_and(|built_in| built_in.plan == own);
         let before = if is_built_in { None } else { Some(to_json(&SavedRun::new(own))) };
-        Ok((run, Origin { famous_failure: Some(id.to_owned()), before, ..Origin::default() }))
+        let ending = FamousFailureEnding { has_remedy: with_remedy, actions: run.plan.interventions.len(), at_us: run.end_us };
+        Ok((run, Origin { famous_failure: Some(id.to_owned()), before, ending: Some(ending), ..Origin::default() }))
     }
 
     /// Whether the reader has added nothing to a famous failure.

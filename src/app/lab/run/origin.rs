@@ -4,12 +4,18 @@ use super::OpenRun;
 use netsplit_scenario::OriginKind;
 use netsplit_scenario::famous_failure::PlayedFamousFailure;
 use netsplit_share::Origin;
+use netsplit_sim::plan::Plan;
 
 impl OpenRun {
     /// The part of the run's origin that a changed plan keeps.
     pub fn origin(&self) -> Option<Origin> {
         let opened = || Some(Origin { famous_failure: Some(self.opened_famous_failure()?.id().to_owned()), ..Origin::default() });
         self.origin.clone().or_else(opened)
+    }
+
+    /// What the run was when it opened.
+    pub fn origin_kind(&self) -> &OriginKind {
+        &self.origin_kind
     }
 
     /// Notes the origin that the opened link or plan names.
@@ -24,12 +30,7 @@ impl OpenRun {
     }
 }
 
-/// The origin that a link to the run states, so that its reader need not guess.
-pub fn origin_for_link(run: &OpenRun) -> Option<Origin> {
-    let inherited = run.origin();
-    match &run.origin_kind {
-        OriginKind::Fix => Some(Origin { is_fix: true, ..inherited.unwrap_or_default() }),
-        OriginKind::FreePlay(free_play) => Some(Origin { free_play: Some(free_play.edition), ..inherited.unwrap_or_default() }),
-        OriginKind::FamousFailure(_) | OriginKind::Plain => inherited,
-    }
+/// The origin that a link or a saved run states, so that its reader need not guess. `plan` is that of one of the run's branches.
+pub fn stated_origin(run: &OpenRun, plan: &Plan) -> Origin {
+    run.origin().unwrap_or_default().stating(&run.origin_kind, plan)
 }

@@ -12,7 +12,7 @@ use crate::moments::KeyMomentSearch;
 use crate::run::OpenRun;
 use crate::run::kind::RunKind;
 use netsplit_base::RunSide;
-use netsplit_scenario::{Compiled, Lesson, library};
+use netsplit_scenario::{Compiled, Lesson, OriginKind, library};
 use netsplit_shared_views::problem::Problem;
 use netsplit_shared_views::rows::{EndingRow, ScenarioText, lesson_text};
 use netsplit_sim::plan::Plan;
@@ -92,7 +92,7 @@ fn add_fix(deck: &mut ScriptedDeck, open: &OpenRun, scenario: &Compiled, first: 
     if !first.ending.as_written {
         return None;
     }
-    let fixed = scenario.clone().for_plan(&fix.scenario.plan);
+    let fixed = scenario.clone().for_run(&fix.scenario.plan, &OriginKind::Fix);
     let second = PlayedLesson::of(open, &fixed, &fixed.plan)?;
     let run = Performance::new(open, &fixed, second.plan.clone()).ok()?;
     if first.ending.takeaway != second.ending.takeaway {

@@ -13,6 +13,7 @@ mod walkthrough;
 use crate::inspect::system::SystemGuide;
 use crate::lesson::ending::Ending;
 use crate::moments::MomentWriter;
+use crate::run::origin::stated_origin;
 use crate::run::{OpenRun, Spent};
 use crate::stage::{MomentCallout, Stage, StillFrame};
 use netsplit_drawing::layout::ViewOptions;
@@ -219,9 +220,10 @@ impl PendingDeck {
             Some(lesson) if self.own_lesson.is_none() && !lesson.id.is_empty() => Some(lesson.id.as_str()),
             _ => None,
         };
-        let attached =
-            Attachments { lesson: self.own_lesson.clone(), engine: open.user_program().engine_version(), origin: open.origin() };
-        let link = open.link_without_marks(scenario).pack_all(attached).ok();
+        let link = open.link_without_marks(scenario);
+        let origin = Some(stated_origin(open, &link.plan));
+        let attached = Attachments { lesson: self.own_lesson.clone(), engine: open.user_program().engine_version(), origin };
+        let link = link.pack_all(attached).ok();
         Ok(Slide { title, text, choices, picture, view, at_us: open.session().cursor().moment.at_us, link })
     }
 }

@@ -8,10 +8,10 @@ use super::{Failure, Options, Tested};
 use netsplit_contract::program::with_code;
 use netsplit_contract::program_file::{name_in, set_file};
 use netsplit_contract::validate::MAX_NODES;
-use netsplit_scenario::Compiled;
 use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::overrides::Overrides;
 use netsplit_scenario::program_file::with_file;
+use netsplit_scenario::{Compiled, OriginKind};
 use netsplit_shared_views::notices::notices;
 use netsplit_shared_views::problem::Problem;
 use netsplit_sim::plan::Plan;
@@ -112,6 +112,12 @@ impl Case {
 
     pub fn plan(&self, seed: u64) -> Plan {
         Plan { seed, ..self.plan.clone() }
+    }
+
+    /// What the run of one of this case's plans is.
+    pub fn origin(&self, plan: &Plan) -> OriginKind {
+        let Source { plan: unchanged, scenario, origin, .. } = &self.source;
+        if plan == unchanged { origin.clone() } else { origin.after_change(plan, scenario.as_ref()) }
     }
 
     /// A link may have none.

@@ -3,7 +3,7 @@
 use super::conditions::Condition;
 use super::replay::{end_replay, quietly};
 use super::{Case, Conditions, Failure, Tested, reading, report};
-use crate::playback::{Goals, Playback};
+use crate::playback::{self, Playback};
 use crate::rows::ServiceState;
 use netsplit_base::time::SECOND;
 use netsplit_base::{NodeId, RunSide};
@@ -79,10 +79,10 @@ pub fn duration_us(text: &str) -> Tested<u64> {
 impl Case {
     /// The playback of a session that has one of this case's plans.
     pub fn playback_of(&self, session: Session, lang: Lang) -> Playback {
-        match self.scenario().map(|scenario| scenario.for_plan(&session.plan())) {
-            Some(scenario) => Playback::of_lesson(session, lang, scenario),
-            None => Playback::new(session, lang, Goals::default(), 1.0),
-        }
+        let plan = session.plan();
+        let origin = self.origin(&plan);
+        let scenario = self.scenario().map(|scenario| scenario.for_run(&plan, &origin));
+        playback::open(session, lang, scenario, origin)
     }
 }
 

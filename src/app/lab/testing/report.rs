@@ -8,7 +8,7 @@ mod text;
 use super::replay::quietly;
 use super::{Case, Failure, Tested};
 use crate::inspect::availability::Availability;
-use crate::playback::Playback;
+use crate::playback::{Playback, stated_origin};
 use netsplit_base::{Level, RunSide};
 use netsplit_contract::inspect::Status;
 use netsplit_contract::run::Run;
@@ -106,8 +106,8 @@ impl Case {
     }
 
     fn address(&self, playback: &Playback, link: &Link) -> Tested<String> {
-        let attached =
-            Attachments { lesson: self.own_text(), engine: playback.run.user_program().engine_version(), origin: None };
+        let origin = Some(stated_origin(&playback.run, &link.plan));
+        let attached = Attachments { lesson: self.own_text(), engine: playback.run.user_program().engine_version(), origin };
         let packed = link.pack_all(attached).map_err(|error| Failure::unmet(error.diagnostic.message))?;
         let text = link_text::text_of(&packed);
         let base = self.options.base.as_deref().unwrap_or(LOCAL_LAB);

@@ -3,7 +3,7 @@
 use super::links::with_current_rules;
 use super::{Failure, Tested};
 use netsplit_scenario::diagnostic::nearest;
-use netsplit_scenario::{Compiled, Diagnostic, file, library, toml, write};
+use netsplit_scenario::{Compiled, Diagnostic, OriginKind, file, library, toml, write};
 use netsplit_share::link::{Link, LinkError, OLD_LINKS};
 use netsplit_share::link_text;
 use netsplit_shared_views::notices::old_version;
@@ -24,6 +24,8 @@ pub(super) struct Source {
     pub(super) own_text: Option<String>,
     /// A link is one run, so it has no other seeds.
     pub(super) link: Option<Link>,
+    /// Only a link can be another run than a plain one.
+    pub(super) origin: OriginKind,
 }
 
 impl Source {
@@ -45,7 +47,13 @@ impl Source {
         let Some(compiled) = library::compiled(id) else { return Err(unknown_scenario(id)) };
         let scenario = compiled.map_err(diagnosed)?;
         check_linked(scenario.plan.other_system().unwrap_or_default())?;
-        Ok(Source { plan: Plan { seed: 1, ..scenario.plan.clone() }, scenario: Some(scenario), own_text: None, link: None })
+        Ok(Source {
+            plan: Plan { seed: 1, ..scenario.plan.clone() },
+            scenario: Some(scenario),
+            own_text: None,
+            link: None,
+            origin: OriginKind::Plain,
+        })
     }
 
     fn of_file(text: &str) -> Tested<Source> {
@@ -56,7 +64,13 @@ impl Source {
         let (written, mut scenario) = file::read(FILE, text).map_err(diagnosed)?;
         // An id would select the texts and the address of a built-in scenario.
         scenario.lesson.id.clear();
-        Ok(Source { plan: scenario.plan.clone(), scenario: Some(scenario), own_text: Some(write::lesson(&written)), link: None })
+        Ok(Source {
+            plan: scenario.plan.clone(),
+            scenario: Some(scenario),
+            own_text: Some(write::lesson(&written)),
+            link: None,
+            origin: OriginKind::Plain,
+        })
     }
 
     fn of_link(text: &str) -> Tested<Source> {
@@ -65,12 +79,15 @@ impl Source {
         let (link, attached) = Link::unpack_by(&packed, Some(OLD_LINKS)).map_err(unreadable)?;
         check_linked(&link.plan.system)?;
         check_linked(link.plan.other_system().unwrap_or_default())?;
+        let origin = attached.origin.unwrap_or_default();
         let scenario = match (&attached.lesson, &link.scenario) {
             (Some(text), _) => Source::of_file(text)?.scenario,
-            (None, Some(id)) => Source::built_in(id)?.scenario.filter(|scenario| scenario.fits(&link.plan)),
+            (None, Some(id)) => Source::built_in(id)?.scenario.filter(|scenario| origin.keeps_lesson(scenario, &link.plan)),
             (None, None) => None,
         };
-        Ok(Source { plan: with_current_rules(&link), scenario, own_text: attached.lesson, link: Some(link) })
+        let plan = with_current_rules(&link);
+        let origin = origin.kind(&plan, scenario.as_ref());
+        Ok(Source { plan, scenario, own_text: attached.lesson, link: Some(link), origin })
     }
 
     /// The id of a built-in scenario.

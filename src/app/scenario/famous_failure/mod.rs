@@ -2,7 +2,7 @@
 
 mod played;
 
-pub use played::PlayedFamousFailure;
+pub use played::{FamousFailureEnding, PlayedFamousFailure};
 
 use crate::compile::{Compiled, compile};
 use crate::diagnostic::Diagnostic;

@@ -5,8 +5,19 @@ use crate::schema::{FamousFailure, Remedy, Scenario};
 use crate::{free_play, library};
 use netsplit_sim::plan::{Intervention, Plan};
 use netsplit_words::Lang;
+use serde::{Deserialize, Serialize};
 
-#[derive(Clone)]
+/// What a link or a saved run stores of a famous failure's run, so that its reader need not replay it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FamousFailureEnding {
+    pub has_remedy: bool,
+    /// The number of its actions.
+    pub actions: usize,
+    /// The time of the frame that proves its result.
+    pub at_us: u64,
+}
+
+#[derive(Clone, Debug)]
 pub struct PlayedFamousFailure {
     playground: &'static Scenario,
     famous_failure: &'static FamousFailure,
@@ -17,17 +28,23 @@ pub struct PlayedFamousFailure {
 }
 
 impl PlayedFamousFailure {
-    /// The famous failure with this id, with or without its remedy; `None` if the plan has been changed since.
-    pub fn named(id: &str, plan: &Plan) -> Option<PlayedFamousFailure> {
+    /// The famous failure with this id, whose actions the plan has; `None` if the plan has been changed since. Nothing is replayed.
+    pub fn named(id: &str, ending: FamousFailureEnding, plan: &Plan) -> Option<PlayedFamousFailure> {
         let playground = library::find(&free_play::playground_id(&plan.system))?;
-        let named = famous_failures(playground).iter().find(|famous_failure| famous_failure.id == id)?;
-        Self::among(playground, std::slice::from_ref(named), plan)
+        let famous_failure = famous_failures(playground).iter().find(|famous_failure| famous_failure.id == id)?;
+        let remedy = if ending.has_remedy { Some(famous_failure.remedy.as_ref()?) } else { None };
+        let written = compiled(playground, famous_failure, ending.has_remedy).ok()?.plan;
+        let own = Plan { interventions: plan.interventions.clone(), ..written };
+        if own != *plan || own.interventions.len() != ending.actions {
+            return None;
+        }
+        Some(PlayedFamousFailure { playground, famous_failure, remedy, actions: own.interventions, end_us: ending.at_us })
     }
 
-    /// The one of these famous failures that has exactly this plan.
-    pub(crate) fn among(
+    /// The one of these famous failures that has exactly this plan. It is found by replaying them.
+    pub fn replayed_among(
         playground: &'static Scenario,
-        candidates: &'static [FamousFailure],
+        candidates: &mut dyn Iterator<Item = &'static FamousFailure>,
         plan: &Plan,
     ) -> Option<PlayedFamousFailure> {
         let first_action_us = plan.interventions.first()?.at.at_us;
@@ -68,6 +85,10 @@ impl PlayedFamousFailure {
 
     pub fn id(&self) -> &'static str {
         &self.famous_failure.id
+    }
+
+    pub fn ending(&self) -> FamousFailureEnding {
+        FamousFailureEnding { has_remedy: self.has_remedy(), actions: self.actions.len(), at_us: self.end_us }
     }
 
     pub fn has_remedy(&self) -> bool {

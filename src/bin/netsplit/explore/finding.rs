@@ -3,10 +3,11 @@
 use super::Arguments;
 use crate::files::SingleFile;
 use crate::{Done, Failure, json_line, link, seconds};
-use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::playback::{Goals, Playback, stated_origin};
 use netsplit_scenario::verify::FINDING_PREFIX;
 use netsplit_scenario::{Diagnostic, write};
 use netsplit_search::Finding;
+use netsplit_share::link::Attachments;
 use netsplit_shared_views::sentences::{FindingRow, finding_rows};
 use netsplit_timeline::Session;
 use netsplit_words::Lang;
@@ -43,7 +44,9 @@ fn link_to(finding: &Finding, base: Option<&str>) -> Result<String, Failure> {
     let mut playback = Playback::new(session, Lang::En, Goals::default(), 1.0);
     playback.seek_moment(finding.moment);
     playback.work(&mut |_| false);
-    Ok(link::url(base, &playback.run_mut().link(None).pack()?))
+    let origin = Some(stated_origin(playback.run(), &finding.plan));
+    let packed = playback.run_mut().link(None).pack_all(Attachments { origin, ..Attachments::default() })?;
+    Ok(link::url(base, &packed))
 }
 
 /// Refuses a file for `--save` before the search, so that no finding is lost to a typing error.

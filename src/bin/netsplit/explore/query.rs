@@ -75,7 +75,7 @@ fn start(arguments: &Arguments) -> Result<(Plan, Moment), Failure> {
         }
         None => return Ok((load(&path)?.plan, Moment::default())),
     };
-    let (link, _) = link::read(&text)?;
+    let link = link::read(&text)?.link;
     Ok((link.plan, link.cursor))
 }
 

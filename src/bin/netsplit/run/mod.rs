@@ -12,6 +12,7 @@ use self::teller::Teller;
 use self::transcript::Transcript;
 use super::convert::To;
 use super::files::SingleFile;
+use super::link::ReadLink;
 use super::memory::{self, Gauge};
 use super::notices::{ScenarioSource, at_fix, mention_steps, print_notices};
 use super::output::counted;
@@ -22,14 +23,14 @@ use netsplit_contract::run::Run;
 use netsplit_judge::Model;
 use netsplit_lab::narration;
 use netsplit_lab::pair::RunPair;
-use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::playback::{self, Playback};
 use netsplit_lab::recorder::Recorder;
 use netsplit_lab::rows::DifferenceRow;
 use netsplit_lab::status::{Monitor, Status};
 use netsplit_scenario::schema::Scenario;
 use netsplit_scenario::verify::{Expected, with_steps};
 use netsplit_scenario::{Compiled, Diagnostic, library, write};
-use netsplit_share::Link;
+use netsplit_share::{Link, Origin};
 use netsplit_shared_views::history::{HistoryView, StandingRow};
 use netsplit_shared_views::notices::{notices, old_version};
 use netsplit_shared_views::rows::VerdictRow;
@@ -98,8 +99,15 @@ pub(super) struct Arguments {
 }
 
 impl Arguments {
+    /// Opens the plan of a scenario file, which stores no origin.
     fn open(&self, plan: Plan) -> Result<Playback, Failure> {
-        Ok(Playback::new(session(plan)?, self.lang.lang, Goals::default(), 1.0))
+        self.open_stored(plan, &Origin::default())
+    }
+
+    fn open_stored(&self, plan: Plan, origin: &Origin) -> Result<Playback, Failure> {
+        let session = session(plan)?;
+        let kind = origin.kind(&session.plan(), None);
+        Ok(playback::open(session, self.lang.lang, None, kind))
     }
 
     fn level(&self) -> Level {
@@ -130,8 +138,9 @@ impl Arguments {
     }
 
     /// Opens a link and begins to seek to `--until` or the link's moment. From the start of a lesson file it goes on to the end.
-    fn open_link(&self, link: &Link, lesson: Option<&Scenario>) -> Result<Playback, Failure> {
-        let mut playback = self.open(link.plan.clone())?;
+    fn open_link(&self, ReadLink { link, lesson, origin }: &ReadLink) -> Result<Playback, Failure> {
+        let lesson = lesson.as_ref();
+        let mut playback = self.open_stored(link.plan.clone(), origin)?;
         self.save(&link.plan, lesson.or_else(|| library::find(link.scenario.as_deref()?)), link.cursor.at_us)?;
         if link.scenario.is_none() {
             let idle = notices(&link.plan, Lang::En).into_iter().filter(|row| row.name != Some("behaviour"));
@@ -273,10 +282,10 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     if let Some(to) = arguments.to {
         return trace(to, arguments, out);
     }
-    if let Some((link, lesson)) = arguments.source.link()? {
+    if let Some(read) = arguments.source.link()? {
         return match &arguments.challenge {
-            Some(challenge) => super::challenge::judge(link, challenge, arguments.lang.lang, arguments.json, out),
-            None => follow(&link, lesson.as_ref(), arguments, out),
+            Some(challenge) => super::challenge::judge(read.link, challenge, arguments.lang.lang, arguments.json, out),
+            None => follow(&read, arguments, out),
         };
     }
     let loaded = arguments.load()?;
@@ -353,9 +362,9 @@ fn play(scenario: &Compiled, lesson: Option<&Compiled>, end_us: u64, arguments: 
 /// Plays a run up to its end, its moment or `--until`, and writes its events as a trace.
 fn trace(to: To, arguments: &Arguments, out: &mut impl Write) -> Done {
     let (recorder, surprise) = match arguments.source.link()? {
-        Some((link, lesson)) => {
-            let mut playback = arguments.open_link(&link, lesson.as_ref())?;
-            (record(&mut playback)?, surprise_in(&playback, &expected_by_link(&link, lesson.as_ref())))
+        Some(read) => {
+            let mut playback = arguments.open_link(&read)?;
+            (record(&mut playback)?, surprise_in(&playback, &expected_by_link(&read.link, read.lesson.as_ref())))
         }
         None => {
             let loaded = arguments.load()?;
@@ -400,8 +409,10 @@ pub(super) fn record(playback: &mut Playback) -> Result<Recorder, Failure> {
 }
 
 /// Plays a link's run up to its moment (or `--until`) and checks that it matches the sender's run.
-fn follow(link: &Link, lesson: Option<&Scenario>, arguments: &Arguments, out: &mut impl Write) -> Done {
-    let mut playback = arguments.open_link(link, lesson)?;
+fn follow(read: &ReadLink, arguments: &Arguments, out: &mut impl Write) -> Done {
+    let mut playback = arguments.open_link(read)?;
+    let link = &read.link;
+    let lesson = read.lesson.as_ref();
     let expected = expected_by_link(link, lesson);
     let id = link.scenario.as_deref().or(lesson.map(|lesson| lesson.id.as_str()));
     let lesson = arguments.lesson(lesson.or_else(|| library::find(id?)));

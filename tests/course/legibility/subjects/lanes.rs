@@ -2,7 +2,7 @@
 
 use crate::legibility::decisive::shows;
 use crate::legibility::{WINDOWS, moments, pictures, write_sheet};
-use crate::support::lab::seek;
+use crate::support::lab::{seek, stored};
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::{built_in, from_toml};
 use netsplit_base::{EventId, NodeId};
@@ -10,7 +10,7 @@ use netsplit_contract::inspect::{FieldValue, NodeStatus};
 use netsplit_contract::run::Run;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
-use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::playback::Playback;
 use netsplit_scenario::library;
 use netsplit_sim::fault_counts::FaultKind;
 use netsplit_timeline::Session;
@@ -69,7 +69,7 @@ fn random_faults(servers: &[&str], draws: &mut Draws) -> String {
 fn open(system: &str, plan: &str) -> Playback {
     let text = format!("system = '{system}'\n[plan]\nend = '60 s'\n{plan}");
     let session = Session::open(from_toml(&text).plan, Default::default(), netsplit_toolkit::open);
-    Playback::new(session.expect("it opens"), Lang::En, Goals::default(), 1.0)
+    stored(session.expect("it opens"), Lang::En, 1.0)
 }
 
 /// A plan's picture between two times in milliseconds, with the cursor at the later one.

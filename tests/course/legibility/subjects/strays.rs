@@ -8,7 +8,7 @@ use crate::support::scenarios::{built_in, from_toml};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
 use netsplit_lab::playback::Playback;
-use netsplit_share::link_text;
+use netsplit_share::{Origin, link_text};
 use netsplit_words::Lang;
 
 const PUT: &str = "request = { client = 'client 1', ask = 'put x 1', of = 'S1' }";
@@ -117,7 +117,7 @@ fn a_released_link_loses_its_lesson_only_if_its_requests_do_not_fit() {
     let rows = include_str!("../../../released/b5056cd/links.txt").lines().filter(|line| !line.starts_with('#'));
     let mut unfit = Vec::from_iter(rows.filter_map(|row| {
         let link = link_text::read(row.rsplit_once(' ')?.1).expect("a link");
-        link.scenario.filter(|id| !built_in(id).fits(&link.plan))
+        link.scenario.filter(|id| !Origin::default().keeps_lesson(&built_in(id), &link.plan))
     }));
     unfit.sort();
     unfit.dedup();

@@ -1,6 +1,6 @@
 //! What the page says about a router run agrees with the run, in English and in German.
 
-use crate::support::lab::session_of;
+use crate::support::lab::{session_of, stored};
 use crate::support::runs::{at, run};
 use crate::support::scenarios::built_in;
 use crate::support::scenes::texts;
@@ -11,7 +11,7 @@ use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
 use netsplit_lab::board::controls::SystemControls;
 use netsplit_lab::inspect::time_bar::TimeBar;
-use netsplit_lab::playback::{Goals, Playback};
+use netsplit_lab::playback::Playback;
 use netsplit_lab::requests::form::RequestForms;
 use netsplit_router::ENTRY;
 use netsplit_router::traffic::traffic_of;
@@ -60,7 +60,7 @@ fn switched(mut plan: Plan, commands: &[&str]) -> Plan {
 fn playback(plan: &Plan, until_s: u64, lang: Lang) -> Playback {
     let mut session = session_of(plan.clone());
     session.seek_time(until_s * SECOND);
-    Playback::new(session, lang, Goals::default(), 1.0)
+    stored(session, lang, 1.0)
 }
 
 fn view(id: &str, run: &dyn Run, lang: Lang) -> Scene {
@@ -308,8 +308,7 @@ fn the_time_bar_shows_an_outage_as_the_map_measures_it_also_after_seeking_back()
     for second in [400, 100, 10] {
         session.seek_time(second * SECOND);
     }
-    let overlay =
-        TimeBar::of(Playback::new(session, Lang::En, Goals::default(), 1.0).run()).row().overlay.expect("the router has one");
+    let overlay = TimeBar::of(stored(session, Lang::En, 1.0).run()).row().overlay.expect("the router has one");
     let [unnoticed, cached, left, distrusted] = &overlay.phases[..] else { panic!("{:?}", overlay.phases) };
     assert_eq!(unnoticed.labels[0], format!("DNS has not noticed: {} s", wait.checks_s));
     assert_eq!(cached.labels[0], format!("users still try Virginia: {} s", wait.caches_s));
