@@ -94,7 +94,9 @@ impl Lab {
     ) -> JsValue {
         let cued = self.with(|opened, read| {
             let choices = [("play", Presenting::Play), ("forward", Presenting::Forward), ("back", Presenting::Back)];
-            Ok(opened.playback.narrator().present(read.choice(&way, "way", &choices)?, &context(read, &options)?))
+            let way = read.choice(&way, "way", &choices)?;
+            let mut spent = stopwatch(TICK_MS);
+            Ok(opened.playback.narrator().present(way, &context(read, &options)?, &mut |_| spent()))
         });
         row(&cued.unwrap_or_default())
     }
@@ -107,14 +109,21 @@ impl Lab {
     }
 
     /// Like `tick`, with the stops and the captions of `cue`, and the steps of `present`. It plays no further than `limit_us`.
+    /// `asks_class` replaces the option that `present` got.
     #[wasm_bindgen(unchecked_return_type = "Cued")]
     pub fn advance(
         &self,
         #[wasm_bindgen(unchecked_param_type = "number")] elapsed_ms: JsValue,
         #[wasm_bindgen(unchecked_param_type = "Microseconds")] limit_us: JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "boolean")] asks_class: JsValue,
     ) -> JsValue {
         let limit_us = limit_us.as_f64().map_or(u64::MAX, |limit_us| limit_us as u64);
-        let frame = Frame { elapsed_ms: elapsed_ms.as_f64().unwrap_or(0.0), now_ms: now_ms(), limit_us };
+        let frame = Frame {
+            elapsed_ms: elapsed_ms.as_f64().unwrap_or(0.0),
+            now_ms: now_ms(),
+            limit_us,
+            asks_class: asks_class.is_truthy(),
+        };
         self.get(row(&Cued::default()), |opened| {
             let mut spent = stopwatch(TICK_MS);
             let panic_context = Rc::clone(&opened.panic_context);

@@ -8,6 +8,9 @@ use netsplit_scenario::library;
 use netsplit_words::Lang;
 
 const LESSON: &str = "lock/pause-unfenced";
+/// Its start lies more than one slice of events into the run.
+const LONG_LESSON: &str = "raft/leader-crash";
+const FAR_US: u64 = 20_000_000;
 const FRAME_MS: f64 = 100.0;
 /// No lesson takes as many frames.
 const FRAMES_MAX: usize = 20_000;
@@ -16,15 +19,21 @@ const FRAMES_MAX: usize = 20_000;
 struct Lecture {
     lab: Playback,
     context: Context,
+    /// Whether the time budget of each call is spent after its first slice.
+    is_slow: bool,
 }
 
 impl Lecture {
     fn of(id: &str) -> Lecture {
-        Lecture { lab: open(id, None, Lang::En), context: Context { waits_for_steps: true, ..Context::default() } }
+        Lecture {
+            lab: open(id, None, Lang::En),
+            context: Context { waits_for_steps: true, ..Context::default() },
+            is_slow: false,
+        }
     }
 
     fn present(&mut self, presenting: Presenting) -> Option<Cued> {
-        self.lab.narrator().present(presenting, &self.context)
+        self.lab.narrator().present(presenting, &self.context, &mut |_| self.is_slow)
     }
 
     fn cue(&mut self, cue: Cue) {
@@ -33,8 +42,9 @@ impl Lecture {
 
     fn frame(&mut self) -> Cued {
         self.context.now_ms += FRAME_MS;
-        let frame = Frame { elapsed_ms: FRAME_MS, now_ms: self.context.now_ms, limit_us: self.context.limits.to_us };
-        self.lab.narrator().advance(frame, &mut |_| false)
+        let Context { now_ms, asks_class, .. } = self.context;
+        let frame = Frame { elapsed_ms: FRAME_MS, now_ms, limit_us: self.context.limits.to_us, asks_class };
+        self.lab.narrator().advance(frame, &mut |_| self.is_slow)
     }
 
     /// Plays until the condition holds, and returns the number of frames.
@@ -63,6 +73,25 @@ impl Lecture {
 
     fn actions(&self) -> usize {
         self.lab.run().session().plan().interventions.len()
+    }
+
+    /// Lets the frames finish a seek.
+    fn arrive(&mut self) {
+        assert!(self.lab.cursor().busy, "one slice is too short for the seek");
+        self.watch_until(|lecture| !lecture.lab.cursor().busy);
+    }
+
+    /// Leaves the session without copies of the states around the steps, so that a seek back to them replays the run.
+    fn go_far_ahead(&mut self) {
+        for at_us in [FAR_US, 0, FAR_US] {
+            seek(&mut self.lab, at_us);
+        }
+    }
+
+    /// Performs the next step.
+    fn click(&mut self) {
+        self.present(Presenting::Forward);
+        self.watch();
     }
 
     /// Presses Play, and watches until the first step is done and the rest has begun.
@@ -191,4 +220,82 @@ fn a_hurried_step_stays_within_an_embeds_range() {
     lecture.present(Presenting::Forward);
     lecture.frame();
     assert_eq!(lecture.lab.cursor().at_us, to_us);
+}
+
+#[test]
+fn back_seeks_in_slices_and_arrives_where_one_call_does() {
+    for presses in [1, 2] {
+        let [fast, slow] = [false, true].map(|is_slow| {
+            let mut lecture = Lecture::of(LONG_LESSON);
+            lecture.click();
+            lecture.click();
+            lecture.go_far_ahead();
+            lecture.is_slow = is_slow;
+            for _ in 0..presses {
+                lecture.present(Presenting::Back).expect("a step lies behind");
+            }
+            if is_slow {
+                lecture.arrive();
+            }
+            (lecture.lab.cursor(), lecture.progress())
+        });
+        assert_eq!(slow, fast);
+        assert_eq!(slow.1, ProgressRow { step: 2 - presses, state: StepStatus::Next });
+    }
+}
+
+#[test]
+fn another_seek_replaces_that_of_back() {
+    let mut lecture = Lecture::of(LONG_LESSON);
+    lecture.click();
+    lecture.go_far_ahead();
+    lecture.is_slow = true;
+    lecture.present(Presenting::Back);
+    assert!(lecture.lab.cursor().busy);
+    seek(&mut lecture.lab, 0);
+    lecture.frame();
+    assert_eq!(lecture.lab.cursor().at_us, 0);
+}
+
+#[test]
+fn the_lead_in_seeks_in_slices_and_then_performs() {
+    let mut lecture = Lecture::of(LONG_LESSON);
+    let start_us = lecture.lab.cursor().at_us;
+    seek(&mut lecture.lab, 0);
+    assert!(lecture.lab.set_speed(start_us as f64 / FRAME_MS + 1.0));
+    lecture.is_slow = true;
+    lecture.present(Presenting::Forward);
+    lecture.frame();
+    assert_eq!(lecture.actions(), 0);
+    lecture.arrive();
+    assert_eq!(lecture.lab.cursor().at_us, start_us);
+    lecture.watch();
+    assert_eq!(lecture.progress(), ProgressRow { step: 0, state: StepStatus::Done });
+}
+
+#[test]
+fn a_change_of_presentation_mode_takes_effect_during_play() {
+    for asks_class in [false, true] {
+        let mut lecture = Lecture::of(LESSON);
+        lecture.context.asks_class = !asks_class;
+        lecture.play_to_first_rest();
+        lecture.context.asks_class = asks_class;
+        lecture.watch();
+        assert_eq!(lecture.is_over(), !asks_class);
+    }
+}
+
+#[test]
+fn a_step_in_which_an_embed_ends_has_stalled() {
+    let mut lecture = Lecture::of(LONG_LESSON);
+    lecture.present(Presenting::Play);
+    lecture.watch_until(|lecture| lecture.progress().state == StepStatus::Playing);
+    let step = lecture.progress().step;
+    let to_us = lecture.lab.cursor().at_us + 100;
+    lecture.context.limits = Limits { to_us, ..Limits::default() };
+    lecture.watch_until(|lecture| lecture.lab.cursor().at_us == to_us);
+    // The page does this at the end of the range.
+    lecture.cue(Cue::Pause);
+    seek(&mut lecture.lab, to_us);
+    assert_eq!(lecture.progress(), ProgressRow { step, state: StepStatus::Stalled });
 }

@@ -20,7 +20,7 @@ fn watch(lab: &mut Playback, for_ms: f64) -> Vec<(f64, Caption)> {
     let mut now_ms = 0.0;
     while lab.cursor().playing && now_ms < for_ms {
         now_ms += FRAME_MS;
-        let frame = Frame { elapsed_ms: FRAME_MS, now_ms, limit_us: u64::MAX };
+        let frame = Frame { elapsed_ms: FRAME_MS, now_ms, limit_us: u64::MAX, asks_class: false };
         captions.extend(lab.narrator().advance(frame, &mut |_| false).caption.map(|caption| (now_ms, caption)));
     }
     captions

@@ -132,7 +132,7 @@ export class Presenter {
 
   /** Does one frame's playback. */
   advance(elapsedMs: number) {
-    const cued = this.time.advance(elapsedMs);
+    const cued = this.time.advance(elapsedMs, this.#waitsForClass);
     if (cued) this.#followPress(cued);
   }
 
@@ -156,8 +156,12 @@ export class Presenter {
       ...this.run.embedLimits.options,
       ...this.time.options,
       stays_paused: this.settings.reducedMotion,
-      asks_class: this.asksClass && Boolean(this.run.scenario?.prediction),
+      asks_class: this.#waitsForClass,
     };
+  }
+
+  get #waitsForClass() {
+    return this.asksClass && Boolean(this.run.scenario?.prediction);
   }
 
   /** Without steps, a press goes to the next key event, and no further than the goal or the scenario's end. */

@@ -109,14 +109,15 @@ export class Time {
   /**
    * Hands one frame's time to the lab.
    * @param elapsed milliseconds
+   * @param asksClass whether the performance of all steps waits for a prediction
    */
-  advance(elapsed: number): Cued | undefined {
+  advance(elapsed: number, asksClass = false): Cued | undefined {
     const lab = this.run.need();
     // A lesson may end within the last frame, so that frame is played. With pacing, ever shorter frames would never arrive.
     if (this.#msUntilLimit() <= (this.isPaced ? elapsed : 0)) return void this.#stopAtLimit();
     // A chain of events ends in a pause of its own.
     lab.setPacing(this.isPaced && !this.#nextDue);
-    const cued = lab.advance(Math.min(elapsed, this.#msUntilDue()), this.run.embedLimits.limit_us);
+    const cued = lab.advance(Math.min(elapsed, this.#msUntilDue()), this.run.embedLimits.limit_us, asksClass);
     if (cued.has_moved) this.run.moved(cued);
     this.run.keepPlanIfDue();
     this.follow(cued);

@@ -97,6 +97,8 @@ pub struct Frame {
     pub now_ms: f64,
     /// The end of an embed's time range, beyond which a speed does not take the cursor.
     pub limit_us: u64,
+    /// The present value of [`Context::asks_class`], which may change while steps are performed.
+    pub asks_class: bool,
 }
 
 /// What a [`Narrator`] remembers between calls.
@@ -156,16 +158,17 @@ impl Narrator<'_> {
         self.end_cue()
     }
 
-    /// Follows Play or a clicker through a lesson's steps. `None` if the clicker can go no further in its direction.
-    pub fn present(&mut self, presenting: Presenting, context: &Context) -> Option<Cued> {
+    /// Follows Play or a clicker through a lesson's steps. `None` if the clicker can go no further in its direction. Later
+    /// frames continue a seek for which the time budget is too short.
+    pub fn present(&mut self, presenting: Presenting, context: &Context, spent: Spent<'_>) -> Option<Cued> {
         self.begin_cue(context.now_ms);
         let is_followed = match presenting {
             Presenting::Play => {
-                self.presenter().perform(true, context);
+                self.presenter().perform_all(context);
                 true
             }
             Presenting::Forward => self.presenter().forward(context),
-            Presenting::Back => self.presenter().back(context),
+            Presenting::Back => self.presenter().back(context, spent),
         };
         is_followed.then(|| self.end_cue())
     }

@@ -5,7 +5,7 @@
 use super::stops::Place;
 use super::{Frame, Narrator};
 use crate::inspect::settings::RunSettings;
-use crate::playback::{Playback, Spent};
+use crate::playback::{JobId, JobState, Playback, Spent};
 use crate::press::{Context, Intent};
 use netsplit_base::Level;
 use netsplit_shared_views::problem::Problem;
@@ -73,6 +73,19 @@ pub(super) struct Presentation {
     stop: Option<(Place, ProgressRow)>,
     /// The starts of the steps performed so far, in order.
     starts: Vec<Start>,
+    /// The seek that the next frames continue.
+    seek: Option<(JobId, Destination)>,
+}
+
+/// Where a seek leads, which decides what follows it.
+enum Destination {
+    /// The events before a step's start.
+    StepEvent(Start),
+    /// The time of a step's start, which may be later than its events.
+    StepTime(Start),
+    Opening,
+    /// The lesson's start, at which this performance goes on.
+    LessonStart(Performance),
 }
 
 /// The step that is being performed.
@@ -105,6 +118,14 @@ struct Start {
     step: usize,
     event: u64,
     at_us: u64,
+}
+
+impl Performance {
+    /// Takes over the part of the context that changes while it goes on.
+    fn follow(&mut self, frame: Frame) {
+        self.context.now_ms = frame.now_ms;
+        self.context.asks_class = frame.asks_class;
+    }
 }
 
 impl Presentation {
@@ -140,6 +161,12 @@ impl Presenter<'_> {
         ProgressRow { step, state: if is_playing && !is_waiting { StepStatus::Playing } else { StepStatus::Next } }
     }
 
+    /// Begins to perform all remaining steps, from the end of the seek that is under way.
+    pub(super) fn perform_all(&mut self, context: &Context) {
+        self.continue_seek(&mut |_| false);
+        self.perform(true, context);
+    }
+
     /// Returns false if the step has stalled.
     pub(super) fn forward(&mut self, context: &Context) -> bool {
         if self.progress(context).state == StepStatus::Stalled {
@@ -156,20 +183,26 @@ impl Presenter<'_> {
     }
 
     /// Returns false at the start of the lesson.
-    pub(super) fn back(&mut self, context: &Context) -> bool {
-        let cursor = self.playback.cursor();
+    pub(super) fn back(&mut self, context: &Context, spent: Spent<'_>) -> bool {
+        let here = self.event_and_time_after_seek();
         let starts = &self.state().starts;
-        let is_earlier = |start: &&Start| (start.event, start.at_us) < (cursor.event, cursor.at_us);
+        let is_earlier = |start: &&Start| (start.event, start.at_us) < here;
         if let Some(&start) = starts.iter().rfind(is_earlier) {
-            self.return_to(start);
+            self.return_to(start, spent);
             return true;
         }
         let has_first_start = starts.first().is_some_and(|start| start.step == 0);
-        !has_first_start && self.return_to_opening(context)
+        !has_first_start && self.return_to_opening(context, spent)
     }
 
     /// Does one frame of the performance. Returns false if there is none, so that the frame is an ordinary one.
     pub(super) fn advance(&mut self, frame: Frame, spent: Spent<'_>) -> bool {
+        if let Some((_, Destination::LessonStart(performance))) = &mut self.state().seek {
+            performance.follow(frame);
+        }
+        if self.continue_seek(spent) {
+            return true;
+        }
         if self.state().performance.is_none() {
             return false;
         }
@@ -181,7 +214,7 @@ impl Presenter<'_> {
         if self.state().is_interrupted {
             return false;
         }
-        performance.context.now_ms = frame.now_ms;
+        performance.follow(frame);
         match performance.phase {
             Phase::Resting { left_ms } => self.rest(performance, left_ms - frame.elapsed_ms * self.speedup()),
             Phase::LeadingIn | Phase::Playing => self.play(performance, frame, spent),
@@ -201,7 +234,7 @@ impl Presenter<'_> {
         let leads_in = performance.phase == Phase::LeadingIn;
         for _ in 0..performance.haste {
             if leads_in && self.reaches_start(frame, &performance.context) {
-                return self.perform_at_start(&performance);
+                return self.seek_lesson_start(performance, spent);
             }
             self.narrator().play_frame(frame, spent);
             if !self.narrator().may_play_again(frame) {
@@ -215,11 +248,15 @@ impl Presenter<'_> {
             self.narrator().pause();
             self.playback.narrator.cued.has_paused = true;
         }
+        // The page pauses at the end of an embed's range, so the step gets no further.
+        if self.playback.transport.playing && self.playback.cursor().at_us >= frame.limit_us {
+            self.note_stop(performance.step, StepStatus::Stalled);
+        }
         self.continue_or_stop(performance);
     }
 
     /// Begins the next step. If it `goes_on`, the later ones follow.
-    pub(super) fn perform(&mut self, goes_on: bool, context: &Context) {
+    fn perform(&mut self, goes_on: bool, context: &Context) {
         self.pause();
         self.state().is_interrupted = false;
         let step = match self.stop_at_cursor() {
@@ -250,11 +287,13 @@ impl Presenter<'_> {
         self.continue_or_stop(Performance { step, phase, goes_on, haste: 1, limit_us, context: context.clone() });
     }
 
-    fn perform_at_start(&mut self, performance: &Performance) {
-        let Performance { goes_on, context, .. } = performance;
+    fn seek_lesson_start(&mut self, performance: Performance, spent: Spent<'_>) {
         self.playback.transport.playing = false;
-        self.playback.narrator.cued.has_moved = true;
-        self.seek_time(self.start_us(context));
+        let job = self.playback.seek_time(self.start_us(&performance.context));
+        self.seek(job, Destination::LessonStart(performance), spent);
+    }
+
+    fn perform_at_start(&mut self, Performance { goes_on, context, .. }: &Performance) {
         self.narrator().tell_latest(Level::Story);
         if self.playback.cursor().at_us < context.limits.to_us {
             self.perform(*goes_on, context);
@@ -282,23 +321,32 @@ impl Presenter<'_> {
         self.state().performance = Some(performance);
     }
 
-    fn return_to(&mut self, Start { step, event, at_us }: Start) {
+    fn return_to(&mut self, start: Start, spent: Spent<'_>) {
         self.pause();
-        self.playback.seek_event(event);
-        self.playback.work(&mut |_| false);
+        let job = self.playback.seek_event(start.event);
+        self.seek(job, Destination::StepEvent(start), spent);
+    }
+
+    /// Goes on from the events before a step's start to its time.
+    fn return_to_time(&mut self, start: Start, spent: Spent<'_>) {
         // A seek to a time includes the actions at that time.
-        let has_action = self.script().iter().any(|done| done.at.at_us == at_us);
-        let before_us = at_us.saturating_sub(u64::from(has_action));
-        if self.playback.cursor().at_us < before_us {
-            self.seek_time(before_us);
+        let has_action = self.script().iter().any(|done| done.at.at_us == start.at_us);
+        let before_us = start.at_us.saturating_sub(u64::from(has_action));
+        if self.playback.cursor().at_us >= before_us {
+            return self.wait_before(start.step);
         }
+        let job = self.playback.seek_time(before_us);
+        self.seek(job, Destination::StepTime(start), spent);
+    }
+
+    fn wait_before(&mut self, step: usize) {
         self.note_stop(step, StepStatus::Next);
         self.narrator().tell_latest(Level::Everything);
         self.narrator().tell_picture();
     }
 
     /// Serves a lesson that was begun elsewhere, such as before a reload. Returns false if the cursor is at its opening.
-    fn return_to_opening(&mut self, context: &Context) -> bool {
+    fn return_to_opening(&mut self, context: &Context, spent: Spent<'_>) -> bool {
         let start_us = self.start_us(context);
         let has_action = self.script().first().is_some_and(|done| done.at.at_us == start_us);
         let opening_us = context.limits.nearest(start_us.saturating_sub(u64::from(has_action)));
@@ -306,8 +354,8 @@ impl Presenter<'_> {
             return false;
         }
         self.pause();
-        self.seek_time(opening_us);
-        self.narrator().tell_latest(Level::Story);
+        let job = self.playback.seek_time(opening_us);
+        self.seek(job, Destination::Opening, spent);
         true
     }
 
@@ -318,10 +366,47 @@ impl Presenter<'_> {
         self.playback.narrator.cued.has_moved = true;
     }
 
-    /// It blocks, because the seek replays only from the nearest checkpoint of a lesson.
-    fn seek_time(&mut self, at_us: u64) {
-        self.playback.seek_time(at_us);
-        self.playback.work(&mut |_| false);
+    /// Works on a seek that has just begun. Later frames continue it if the time budget runs out.
+    fn seek(&mut self, job: JobId, destination: Destination, spent: Spent<'_>) {
+        self.state().seek = Some((job, destination));
+        self.continue_seek(spent);
+    }
+
+    /// Returns false if no seek is under way. One that another call has replaced is forgotten.
+    fn continue_seek(&mut self, spent: Spent<'_>) -> bool {
+        let Some((job, destination)) = self.state().seek.take() else { return false };
+        if !self.is_working(job) {
+            return false;
+        }
+        self.playback.work(spent);
+        self.playback.narrator.cued.has_moved = true;
+        if self.is_working(job) {
+            self.state().seek = Some((job, destination));
+            return true;
+        }
+        match destination {
+            Destination::StepEvent(start) => self.return_to_time(start, spent),
+            Destination::StepTime(start) => self.wait_before(start.step),
+            Destination::Opening => self.narrator().tell_latest(Level::Story),
+            Destination::LessonStart(performance) => self.perform_at_start(&performance),
+        }
+        true
+    }
+
+    fn is_working(&self, job: JobId) -> bool {
+        matches!(self.playback.job(job), JobState::Working)
+    }
+
+    /// The cursor's event and time, or those of the step's start to which it is on its way.
+    fn event_and_time_after_seek(&self) -> (u64, u64) {
+        if let Some((job, Destination::StepEvent(start) | Destination::StepTime(start))) =
+            &self.playback.narrator.presentation.seek
+            && self.is_working(*job)
+        {
+            return (start.event, start.at_us);
+        }
+        let cursor = self.playback.cursor();
+        (cursor.event, cursor.at_us)
     }
 
     /// Remembers the cursor as a step's start, unless the step has begun earlier.
