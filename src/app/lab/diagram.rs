@@ -1,6 +1,7 @@
 //! The space-time diagram of a playback, kept up to date as the run advances.
 
 use crate::playback::Playback;
+use crate::program::output::ProgramMessage;
 use crate::stage::Stage;
 use crate::stage::chips::Chips;
 use netsplit_base::{EventId, NodeId};
@@ -185,6 +186,12 @@ pub struct SpaceTime<'a> {
 }
 
 impl SpaceTime<'_> {
+    /// A played message of a program, by its own id or by that of a shape: `message:ID`, `edge:N`, or `event:N` for its delivery
+    /// or loss.
+    pub fn program_message(&self, id: &str) -> Option<ProgramMessage> {
+        self.playback.run.user_program().message(id, self.playback.space_time.as_ref().map(|live| live.graph()))
+    }
+
     /// Reads at most `budget` new events into the diagram, and into its branch comparison if there is one.
     pub fn follow(&mut self, budget: u32) -> Read {
         let mut live = self.take();

@@ -36,7 +36,7 @@ pub(super) fn write_json(
     out: &mut impl Write,
 ) -> io::Result<()> {
     for (run, row) in RunSide::BOTH.into_iter().zip(&pair.runs) {
-        for row in playback.with_focus(run, |lab| lab.run().checks().verdicts()) {
+        for row in playback.run().with_focus(run, || playback.run().checks().verdicts()) {
             json_line(out, "verdict", &Of { run, row })?;
         }
         if let Some(row) = &statuses[run.index()] {
@@ -59,7 +59,7 @@ pub(super) fn write_text(
 ) -> io::Result<()> {
     for (which, run) in RunSide::BOTH.into_iter().zip(&pair.runs) {
         writeln!(out, "\n{}", format!("{}: {}", run.name, run.about).trim_end())?;
-        let verdicts = playback.with_focus(which, |lab| lab.run().checks().verdicts());
+        let verdicts = playback.run().with_focus(which, || playback.run().checks().verdicts());
         write_results(&verdicts, statuses[which.index()].as_ref(), playback.run().session().part(which), arguments, out)?;
     }
     write_table(pair, |figure| !figure.is_cost(), out)?;

@@ -295,7 +295,7 @@ impl OpenLab {
     }
 
     pub(super) fn problem(&self, error: &timeline::Error) -> Problem {
-        self.playback.problem(error)
+        self.playback.run().problem(error)
     }
 }
 

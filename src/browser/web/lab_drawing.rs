@@ -206,7 +206,7 @@ impl OpenLab {
             if both {
                 lab.stage().side_by_side(view, &options, &|half| draw(lab, half))
             } else {
-                lab.with_focus(run, |lab| draw(lab, &options))
+                lab.run().with_focus(run, || draw(lab, &options))
             }
         };
         let scene = if there { self.playback.comparison().on_other(draw).flatten() } else { draw(&mut self.playback) };

@@ -5,7 +5,7 @@ use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab};
 use super::tools::read_lesson;
 use netsplit_lab::call_rows::{RunWithLesson, ScenarioFile};
-use netsplit_lab::rows::LessonForm;
+use netsplit_lab::rows::{LessonForm, MadeLesson};
 use netsplit_lab::verification::{VerifyOptions, verify_file};
 use netsplit_scenario::schema::Scenario;
 use netsplit_scenario::{Compiled, Diagnostic, file, library, write};
@@ -85,7 +85,7 @@ impl Lab {
         answer(self.with(|opened, read| {
             let form: LessonForm = if is_absent(&form) { LessonForm::default() } else { read.data(&form, "form")? };
             opened.playback.settle();
-            Ok(row(&opened.playback.make_lesson(&form)?))
+            Ok(row(&MadeLesson::of(&opened.playback, &form)?))
         }))
     }
 
@@ -96,7 +96,7 @@ impl Lab {
             let form: Option<LessonForm> = if is_absent(&form) { None } else { Some(read.data(&form, "form")?) };
             let own = opened.own.clone().ok_or_else(|| Problem::new(read.lang, "lesson-not-open", "", &[]))?;
             opened.playback.settle();
-            Ok(row(&opened.playback.revise_lesson(&own.scenario, form.as_ref())?))
+            Ok(row(&MadeLesson::revised(opened.playback.run(), &own.scenario, form.as_ref())?))
         }))
     }
 

@@ -86,11 +86,11 @@ impl OpenLab {
     pub(super) fn on_branch<T>(&mut self, read: Arguments, options: &JsValue, work: impl FnOnce(&Playback) -> T) -> Fallible<T> {
         let run = self.run_in(read, options)?;
         if !read.flag_or_not(&read.property(options, "there", "options")?, "options.there")? {
-            return Ok(self.playback.with_focus(run, work));
+            return Ok(self.playback.run().with_focus(run, || work(&self.playback)));
         }
         self.playback
             .comparison()
-            .on_other(|lab| lab.with_focus(run, work))
+            .on_other(|lab| lab.run().with_focus(run, || work(lab)))
             .ok_or_else(|| read.problem("bad-choice", "options.there", &[("choices", "false")]))
     }
 }

@@ -50,7 +50,8 @@ impl Lab {
     #[wasm_bindgen(js_name = verdictsOf, unchecked_return_type = "VerdictRow[]")]
     pub fn verdicts_of(&self, #[wasm_bindgen(unchecked_param_type = "Which")] run: JsValue) -> JsValue {
         self.list(|opened, read| {
-            Ok(opened.playback.with_focus(opened.which(read, &run, "run")?, |lab| row(&lab.run().checks().verdicts())))
+            let open = opened.playback.run();
+            Ok(open.with_focus(opened.which(read, &run, "run")?, || row(&open.checks().verdicts())))
         })
     }
 }

@@ -52,6 +52,6 @@ impl Lab {
     /// A played message with its body and line, by its id, `message:ID`, `edge:N` or `event:N`; null if there is none, or no program.
     #[wasm_bindgen(js_name = programMessage, unchecked_return_type = "ProgramMessage | null")]
     pub fn program_message(&self, #[wasm_bindgen(unchecked_param_type = "string")] id: JsValue) -> JsValue {
-        self.get(JsValue::NULL, |opened| opened.playback.program_message(&id.as_string()?))
+        self.get(JsValue::NULL, |opened| opened.playback.space_time().program_message(&id.as_string()?))
     }
 }

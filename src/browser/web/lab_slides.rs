@@ -37,7 +37,7 @@ impl Lab {
         let begun = self.with(|opened, read| {
             let signal = read.signal(&options)?;
             let listener = progress_listener(read, &options)?;
-            let pending = opened.playback.slides_begin(&deck_options(opened, read, &options)?)?;
+            let pending = PendingDeck::new(opened.playback.run(), &deck_options(opened, read, &options)?)?;
             Ok(DeckJob { pending, signal, listener })
         });
         let lab = Rc::clone(&self.opened);

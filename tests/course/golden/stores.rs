@@ -31,7 +31,7 @@ fn played(plan: Plan) -> Playback {
 }
 
 fn stage(lab: &Playback, run: RunSide, options: &ViewOptions) -> Scene {
-    lab.with_focus(run, |lab| lab.scene("cluster", options)).expect("every system has this view")
+    lab.run().with_focus(run, || lab.scene("cluster", options)).expect("every system has this view")
 }
 
 fn bold_texts(scene: &Scene) -> Vec<&str> {
@@ -53,7 +53,7 @@ fn seven_requests() -> Playback {
 fn shown(lab: &Playback, width: f64, height: f64) -> [Vec<u32>; 2] {
     let page =
         |lab: &Playback| lab.stage().history(Model::Linearizable).page(Position::Evidence, &ViewOptions::sized(width, height));
-    RunSide::BOTH.map(|run| lab.with_focus(run, page).shown.iter().map(|operation| operation.index).collect())
+    RunSide::BOTH.map(|run| lab.run().with_focus(run, || page(lab)).shown.iter().map(|operation| operation.index).collect())
 }
 
 #[test]
@@ -187,7 +187,7 @@ fn both_histories_show_the_same_requests_with_the_stale_read() {
     }
     let page =
         |lab: &Playback| lab.stage().history(Model::Linearizable).page(Position::Evidence, &ViewOptions::sized(380.0, 86.0));
-    assert_eq!(lab.with_focus(RunSide::Second, page).caption, "2 of the evidence's 3 operations");
+    assert_eq!(lab.run().with_focus(RunSide::Second, || page(&lab)).caption, "2 of the evidence's 3 operations");
 }
 
 #[test]

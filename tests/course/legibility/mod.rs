@@ -62,7 +62,7 @@ fn pictures(lab: &Playback, lesson: &Lesson, window: &Window, lang: Lang) -> Vec
     };
     let options = ViewOptions { lang, span, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
     let runs = RunSide::BOTH.into_iter().take(1 + usize::from(lab.run().is_pair()));
-    runs.map(|run| lab.with_focus(run, |lab| lab.scene(&lesson.view, &options)).expect("the view exists")).collect()
+    runs.map(|run| lab.run().with_focus(run, || lab.scene(&lesson.view, &options)).expect("the view exists")).collect()
 }
 
 /// A picture that is too small to read still has finite coordinates.

@@ -133,7 +133,7 @@ fn assert_repair_and_undo(lab: &mut Playback, plan: &Plan) {
     press_quick(lab, "repair");
     for &which in plan.runs() {
         assert!(is_healthy(lab.run().session().part(which)), "{before:?}");
-        assert_eq!(lab.with_focus(which, lines), [""; 0]);
+        assert_eq!(lab.run().with_focus(which, || lines(lab)), [""; 0]);
     }
     assert!(switches(lab).iter().all(|switch| !switch.on));
     assert!(board(lab).sliders.iter().all(|slider| slider.chosen == 0));

@@ -7,19 +7,24 @@ use crate::support::lab::seek;
 use netsplit_base::NodeId;
 use netsplit_base::time::{MS, SECOND};
 use netsplit_lab::playback::Playback;
-use netsplit_lab::rows::{DeckOptions, LessonForm};
+use netsplit_lab::rows::{Deck, DeckOptions, LessonForm, MadeLesson};
 
 const FREE_AGAIN: &str = "The lock is free again";
 const LEASE_EXPIRES: &str = "A lease expires";
 
 fn slide_titles(lab: &Playback) -> Vec<String> {
-    lab.slides(&DeckOptions::default()).expect("the run has slides").slides.into_iter().map(|slide| slide.title).collect()
+    Deck::of(lab.run(), &DeckOptions::default())
+        .expect("the run has slides")
+        .slides
+        .into_iter()
+        .map(|slide| slide.title)
+        .collect()
 }
 
 /// The number of slides with a title, which is also that of a made lesson's steps.
 fn times_told(lab: &Playback, title: &str) -> usize {
     let count = slide_titles(lab).iter().filter(|known| *known == title).count();
-    let stops = lab.make_lesson(&LessonForm::default()).expect("the run makes a lesson").stops;
+    let stops = MadeLesson::of(lab, &LessonForm::default()).expect("the run makes a lesson").stops;
     assert_eq!(stops.iter().filter(|stop| stop.name == title).count(), count, "{stops:?}");
     count
 }

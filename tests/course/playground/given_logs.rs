@@ -14,7 +14,7 @@ use netsplit_drawing::scene::Scene;
 use netsplit_lab::given::StartingPoint;
 use netsplit_lab::playback::Playback;
 use netsplit_lab::playground::OpenPlayground;
-use netsplit_lab::rows::LessonForm;
+use netsplit_lab::rows::{LessonForm, MadeLesson};
 use netsplit_raft::Raft;
 use netsplit_raft::core::Server;
 use netsplit_scenario::{file, write};
@@ -401,7 +401,7 @@ fn the_form_a_saved_file_and_a_made_lesson_keep_logs_and_names() {
         seek(&mut lab, 800_000);
         lab.act(Action::Crash(NodeId(0))).unwrap();
         seek(&mut lab, 2_000_000);
-        let made = from_toml(&lab.make_lesson(&LessonForm::default()).unwrap().file).plan;
+        let made = from_toml(&MadeLesson::of(&lab, &LessonForm::default()).unwrap().file).plan;
         assert_eq!((made.design, made.nodes), (plan.design, plan.nodes));
     }
 }

@@ -9,7 +9,7 @@ use netsplit_base::random::{Purpose, Sequence};
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_lab::moments::{KeyMoment, MomentKind};
 use netsplit_lab::playback::Playback;
-use netsplit_lab::rows::{DeckOptions, FaultSwitch, LessonForm};
+use netsplit_lab::rows::{Deck, DeckOptions, FaultSwitch, LessonForm, MadeLesson};
 use netsplit_share::Link;
 use netsplit_sim::plan::{Action, Cut, Moment, Plan};
 use netsplit_words::Lang;
@@ -97,7 +97,7 @@ fn play(lab: &mut Playback, draws: &mut Sequence) -> Vec<MadePress> {
 }
 
 fn presses_of(lab: &Playback) -> Vec<KeyMoment> {
-    let mut moments = lab.key_moments(&mut |_| false).expect("the run can be played again");
+    let mut moments = KeyMoment::up_to_cursor(lab.run(), &mut |_| false).expect("the run can be played again");
     moments.retain(|moment| matches!(moment.kind, MomentKind::Press { .. }));
     moments
 }
@@ -184,7 +184,7 @@ fn check_presses(lab: &mut Playback, made: &[MadePress], moments: &[KeyMoment], 
 }
 
 fn check_slides(lab: &Playback, moments: &[KeyMoment], case: &str) {
-    let deck = lab.slides(&DeckOptions::default()).expect("the run has slides");
+    let deck = Deck::of(lab.run(), &DeckOptions::default()).expect("the run has slides");
     let mut shown = Vec::new();
     for slide in &deck.slides {
         let link = Link::unpack(slide.link.as_deref().expect("the run fits a link")).expect("the link is whole");
@@ -258,7 +258,7 @@ fn a_made_lesson_names_its_steps_after_its_moments_unless_the_author_does() {
     wait(&mut lab, 12_000);
     let mut form = LessonForm::default();
     form.names = vec![String::new(), "Who notices?".to_owned()];
-    let lesson = lab.make_lesson(&form).expect("the run makes a lesson");
+    let lesson = MadeLesson::of(&lab, &form).expect("the run makes a lesson");
     let names = Vec::from_iter(lesson.stops.iter().map(|stop| stop.name.as_str()));
     assert_eq!(names[..3], ["Crash S1", "Who notices?", "A new leader"]);
 }
@@ -271,7 +271,7 @@ fn the_caption_of_a_repair_has_only_its_changes() {
     wait(&mut lab, 100);
     press(&mut lab, "repair");
     wait(&mut lab, 100);
-    let stops = lab.make_lesson(&LessonForm::default()).expect("the run makes a lesson").stops;
+    let stops = MadeLesson::of(&lab, &LessonForm::default()).expect("the run makes a lesson").stops;
     assert!(stops.iter().any(|stop| stop.caption == "Everything is repaired. S3 resumes. S2 restarts."), "{stops:?}");
 }
 
@@ -283,7 +283,7 @@ fn the_slides_of_a_regions_errors_show_them_begin_and_end() {
     wait(&mut lab, 8_000);
     press(&mut lab, "repair");
     wait(&mut lab, 8_000);
-    let deck = lab.slides(&DeckOptions::default()).expect("the run has slides");
+    let deck = Deck::of(lab.run(), &DeckOptions::default()).expect("the run has slides");
     let shows_errors = |title: &str| {
         let slide = deck.slides.iter().find(|slide| slide.title == title).expect(title);
         slide.picture.svg.contains("of requests")

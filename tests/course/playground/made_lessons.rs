@@ -8,7 +8,7 @@ use netsplit_base::random::{Purpose, Sequence};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_lab::inspect::availability::Availability;
 use netsplit_lab::playback::Playback;
-use netsplit_lab::rows::LessonForm;
+use netsplit_lab::rows::{LessonForm, MadeLesson};
 use netsplit_lab::verification::{VerifyOptions, verify_file};
 use netsplit_scenario::schema::Prediction;
 use netsplit_scenario::verify::ends_us;
@@ -66,7 +66,7 @@ fn follow(file: &str) -> Playback {
 }
 
 fn assert_becomes_lesson(mut author: Playback, case: &str) {
-    let made = author.make_lesson(&LessonForm::default());
+    let made = MadeLesson::of(&author, &LessonForm::default());
     let made = made.unwrap_or_else(|problem| panic!("{case}: {problem:?}\n{:?}", author.run().session().plan().interventions));
     let file = made.file.clone();
     let result = verify_file("", &file, VerifyOptions::default()).expect(case);
@@ -93,7 +93,7 @@ fn assert_becomes_lesson(mut author: Playback, case: &str) {
         assert!(made.stops.iter().any(|stop| span.contains(&stop.at_us)), "{case}: {outage:?}\n{file}");
         assert!(kept.iter().any(|it| it.from_us == outage.from_us), "{case}: {outage:?} in {kept:?}");
     }
-    let reopened = reader.revise_lesson(&file::read("", &file).unwrap().0, None).expect(case);
+    let reopened = MadeLesson::revised(reader.run(), &file::read("", &file).unwrap().0, None).expect(case);
     assert_eq!((reopened.file, reopened.stops, reopened.differs), (file, made.stops, false), "{case}");
 }
 
@@ -140,7 +140,7 @@ fn store_after_two_crashes() -> Playback {
 
 #[test]
 fn the_file_names_nodes_as_the_page_does_and_expects_the_ending() {
-    let file = store_after_two_crashes().make_lesson(&LessonForm::default()).unwrap().file;
+    let file = MadeLesson::of(&store_after_two_crashes(), &LessonForm::default()).unwrap().file;
     assert!(file.contains(r#"{ text = "Crash R2", do = { crash = "R2" }, until"#), "{file}");
     assert!(file.contains("CP: The request of client 2") && !file.contains("AP: AP:"), "{file}");
     let milder = file.replace(r#"crash = "R3""#, r#"restart = "R2""#);
@@ -155,7 +155,7 @@ fn a_partition_that_is_built_up_at_one_moment_is_named_by_its_result() {
         let row = lab.run().board().fault_board(None).unwrap().rows.into_iter().find(|row| row.name == "Cut off").unwrap();
         lab.act_all(row.switches[node].press.actions.clone()).unwrap();
     }
-    let steps = lab.make_lesson(&LessonForm::default()).unwrap().steps;
+    let steps = MadeLesson::of(&lab, &LessonForm::default()).unwrap().steps;
     assert!(steps.len() == 1 && steps[0].text == "Cut off S1 and S2", "{steps:?}");
 }
 
@@ -164,7 +164,7 @@ fn each_step_and_the_ending_keep_their_views() {
     let mut form = LessonForm::default();
     form.views = vec!["history".to_owned(), "cluster".to_owned()];
     form.view = "space-time".to_owned();
-    let file = store_after_two_crashes().make_lesson(&form).unwrap().file;
+    let file = MadeLesson::of(&store_after_two_crashes(), &form).unwrap().file;
     assert_eq!(from_toml(&file).lesson.view, "history");
     assert!(file.contains(r#"view = "cluster""#), "{file}");
     assert_eq!(follow(&file).story().unwrap().view, "space-time");
@@ -180,7 +180,7 @@ fn typed_text_stays_text() {
     form.captions = vec![text.clone()];
     form.steps = vec![" ".to_owned(), text.clone()];
     form.prediction = Some(Prediction { question: text.clone(), answers: vec![text.clone(); 2], right: 2 });
-    let file = store_after_two_crashes().make_lesson(&form).unwrap().file;
+    let file = MadeLesson::of(&store_after_two_crashes(), &form).unwrap().file;
     let lesson = from_toml(&file).lesson;
     let prediction = lesson.prediction.unwrap();
     let caption = open(&file).story().unwrap().caption.unwrap();
@@ -197,15 +197,15 @@ fn actions_that_become_no_steps_are_named() {
     let form = LessonForm::default();
     let mut lab = store_after_two_crashes();
     seek(&mut lab, 2_000_000);
-    assert_eq!(lab.make_lesson(&form).unwrap().left_out, ["Crash R3 at 2.500 s"]);
+    assert_eq!(MadeLesson::of(&lab, &form).unwrap().left_out, ["Crash R3 at 2.500 s"]);
     lab.act(Action::Redraw(7)).unwrap();
-    assert!(lab.make_lesson(&form).unwrap_err().message.contains("New random numbers, set 7 at 2.000 s"));
+    assert!(MadeLesson::of(&lab, &form).unwrap_err().message.contains("New random numbers, set 7 at 2.000 s"));
 
     let mut lab = lab_of(plan_of("raft/play"));
-    assert_eq!(lab.make_lesson(&form).unwrap_err().code, "lesson-empty");
+    assert_eq!(MadeLesson::of(&lab, &form).unwrap_err().code, "lesson-empty");
     lab.act(Action::Cut(Cut::Isolate(NodeId(0)))).unwrap();
     wait(&mut lab, 1_000);
-    assert!(lab.make_lesson(&form).unwrap_err().message.contains("Isolate S1"));
+    assert!(MadeLesson::of(&lab, &form).unwrap_err().message.contains("Isolate S1"));
 }
 
 #[test]
@@ -236,7 +236,7 @@ fn the_lesson_stops_where_playback_dwelt_and_names_the_outage() {
         dwelt.extend(lab.pacing().callout.map(|callout| (lab.cursor().event, callout)));
     }
     dwelt.dedup();
-    let made = lab.make_lesson(&LessonForm::default()).unwrap();
+    let made = MadeLesson::of(&lab, &LessonForm::default()).unwrap();
     assert!(dwelt.len() > 1 && made.steps.len() == 1, "{dwelt:?}");
     for (event, callout) in &dwelt {
         assert!(made.stops.iter().any(|stop| stop.event == *event && stop.caption.ends_with(callout)), "{callout} {made:?}");
@@ -252,7 +252,7 @@ fn a_caption_without_a_key_moment_has_the_whole_card() {
     let mut lab = lab_at(plan_of("lock/play"), 3_000_000);
     lab.act(Action::Crash(NodeId(4))).unwrap();
     seek(&mut lab, 9_000_000);
-    let made = lab.make_lesson(&LessonForm::default()).unwrap();
+    let made = MadeLesson::of(&lab, &LessonForm::default()).unwrap();
     let card = Availability::of(lab.run()).service(RunSide::First).unwrap();
     assert!(card.reason.starts_with("It "), "{}", card.reason);
     assert_eq!(made.stops.last().unwrap().caption, card.text());
@@ -260,13 +260,13 @@ fn a_caption_without_a_key_moment_has_the_whole_card() {
 
 #[test]
 fn a_reader_with_another_run_is_not_told_the_authors_outage() {
-    let made = store_after_two_crashes().make_lesson(&LessonForm::default()).unwrap();
+    let made = MadeLesson::of(&store_after_two_crashes(), &LessonForm::default()).unwrap();
     let mut reader = follow(&made.file);
     seek(&mut reader, 3_999_000);
     reader.act(Action::Crash(NodeId(0))).unwrap();
     wait(&mut reader, 2_000);
     assert!(!reader.story().unwrap().ending.unwrap().as_written);
-    assert!(reader.revise_lesson(&file::read("", &made.file).unwrap().0, None).unwrap().differs);
+    assert!(MadeLesson::revised(reader.run(), &file::read("", &made.file).unwrap().0, None).unwrap().differs);
 }
 
 #[test]
@@ -274,7 +274,7 @@ fn a_lesson_on_clocks_has_no_clients_and_tells_both_sides() {
     let mut lab = lab_at(plan_of("clock/play"), 1_000_001);
     lab.act(Action::Cut(Cut::Isolate(NodeId(0)))).unwrap();
     wait(&mut lab, 3_000_000);
-    let made = lab.make_lesson(&LessonForm::default()).unwrap();
+    let made = MadeLesson::of(&lab, &LessonForm::default()).unwrap();
     let told = format!("{} {} {:?}", made.question, made.expected, made.stops).to_lowercase();
     assert!(!told.contains("client") && !told.contains("service"), "{told}");
     assert!(
@@ -287,13 +287,13 @@ fn a_lesson_on_clocks_has_no_clients_and_tells_both_sides() {
 fn each_typed_line_of_an_explanation_is_a_paragraph() {
     let mut form = LessonForm::default();
     form.explanation = "1. R1 crashes.\r\n2. R2 crashes.\n\n\nOne is left.".to_owned();
-    let made = store_after_two_crashes().make_lesson(&form).unwrap();
+    let made = MadeLesson::of(&store_after_two_crashes(), &form).unwrap();
     assert_eq!(made.explanation, "1. R1 crashes.\n\n2. R2 crashes.\n\nOne is left.");
 
     let mut written = file::read("", &made.file).unwrap().0;
     written.happened = "An editor has\nwrapped this line.".to_owned();
     form.explanation.clone_from(&written.happened);
-    assert_eq!(open(&made.file).revise_lesson(&written, Some(&form)).unwrap().explanation, written.happened);
+    assert_eq!(MadeLesson::revised(open(&made.file).run(), &written, Some(&form)).unwrap().explanation, written.happened);
 }
 
 #[test]
@@ -302,21 +302,21 @@ fn a_revision_changes_only_what_was_typed() {
     form.title = "Two crahses".to_owned();
     form.captions = vec!["The quorum is {R1, R2}.".to_owned()];
     form.explanation = "One is left.\n\nThat is too few.".to_owned();
-    let made = store_after_two_crashes().make_lesson(&form).unwrap();
+    let made = MadeLesson::of(&store_after_two_crashes(), &form).unwrap();
     let mut written = file::read("", &made.file).unwrap().0;
     written.about = "Added in an editor.".to_owned();
     written.story.as_mut().unwrap().captions[1] = "It is {time}.".to_owned();
 
     let lab = open(&made.file);
-    let reopened = lab.revise_lesson(&written, None).unwrap();
+    let reopened = MadeLesson::revised(lab.run(), &written, None).unwrap();
     assert_eq!((&reopened.explanation, &reopened.stops[0].caption), (&form.explanation, &form.captions[0]));
     assert!(reopened.file.contains(&written.about) && !reopened.differs);
     form.title = "Two crashes".to_owned();
     form.captions = reopened.stops.into_iter().map(|stop| stop.caption).collect();
-    assert_eq!(lab.revise_lesson(&written, Some(&form)).unwrap().file, reopened.file.replace("crahses", "crashes"));
+    assert_eq!(MadeLesson::revised(lab.run(), &written, Some(&form)).unwrap().file, reopened.file.replace("crahses", "crashes"));
 
     form.captions[1] = "By {time}, only {R3} is left.".to_owned();
-    assert!(lab.revise_lesson(&written, Some(&form)).unwrap().file.contains("By {time}, only {{R3} is left."));
+    assert!(MadeLesson::revised(lab.run(), &written, Some(&form)).unwrap().file.contains("By {time}, only {{R3} is left."));
     written.happened = "Rewritten in an editor.".to_owned();
-    assert_eq!(lab.revise_lesson(&written, None).unwrap().explanation, written.happened);
+    assert_eq!(MadeLesson::revised(lab.run(), &written, None).unwrap().explanation, written.happened);
 }

@@ -102,7 +102,7 @@ fn each_run_equals_its_plan_alone_after_seeks_and_undo() {
     lab.undo().unwrap();
     lab.settle();
     seek(&mut lab, 3 * SECOND);
-    assert_eq!(RunSide::BOTH.map(|which| lab.with_focus(which, |lab| lab.run().inspector().node_counts()).down), [0, 0]);
+    assert_eq!(RunSide::BOTH.map(|which| lab.run().with_focus(which, || lab.run().inspector().node_counts()).down), [0, 0]);
     assert_each_equals_its_plan_alone(&mut lab);
 }
 

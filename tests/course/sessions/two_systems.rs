@@ -55,7 +55,7 @@ fn played(plan: Plan, until_us: u64) -> Playback {
 }
 
 fn figure(lab: &Playback, run: RunSide, id: &str) -> Option<u64> {
-    lab.with_focus(run, |lab| Tallies::of(lab.run()).figures()).into_iter().find(|figure| figure.id == id).unwrap().value
+    lab.run().with_focus(run, || Tallies::of(lab.run()).figures()).into_iter().find(|figure| figure.id == id).unwrap().value
 }
 
 /// The sentences of one run, without its name.
@@ -86,8 +86,8 @@ fn each_run_has_the_events_and_sentences_that_it_has_alone() {
             let mut alone = played(toolkit::alone(&plan, run), 2 * SECOND);
             assert_eq!(pair.run().session().part(run).run_fingerprint(), alone.run().session().fingerprint());
             assert_eq!(sentences(&mut pair, run), sentences(&mut alone, RunSide::First));
-            assert_eq!(pair.with_focus(run, |lab| lab.run().inspector().nodes()), alone.run().inspector().nodes());
-            assert_eq!(pair.with_focus(run, |lab| SystemGuide::of(lab.run()).rules()), SystemGuide::of(alone.run()).rules());
+            assert_eq!(pair.run().with_focus(run, || pair.run().inspector().nodes()), alone.run().inspector().nodes());
+            assert_eq!(pair.run().with_focus(run, || SystemGuide::of(pair.run()).rules()), SystemGuide::of(alone.run()).rules());
         }
         assert_eq!(pair.stage().summaries().iter().map(|run| &*run.title).collect::<Vec<_>>(), ["Raft", "CP store"]);
     }
@@ -199,7 +199,7 @@ fn the_tally_counts_messages_and_time_per_decision() {
     assert_eq!(figure(&lab, RunSide::Second, "messages"), Some(0));
     assert_eq!(figure(&lab, RunSide::Second, "decision-time"), Some(9_000));
 
-    let [first, second] = RunSide::BOTH.map(|run| lab.with_focus(run, |lab| Tallies::of(lab.run()).figures()));
+    let [first, second] = RunSide::BOTH.map(|run| lab.run().with_focus(run, || Tallies::of(lab.run()).figures()));
     assert!(first.iter().map(|figure| figure.id).eq(second.iter().map(|figure| figure.id)));
     assert_eq!(RunSide::BOTH.map(|run| figure(&lab, run, "stale-reads")), [None, Some(0)]);
     seek(&mut lab, SECOND / 2);
@@ -210,7 +210,8 @@ fn the_tally_counts_messages_and_time_per_decision() {
 #[test]
 fn answers_are_compared_only_while_both_systems_get_the_same_requests() {
     let generated = played(compiled(&text("", "").replace("put = 1", "put = 1, get = 1")).plan, 2 * SECOND);
-    let [first, second] = RunSide::BOTH.map(|run| generated.with_focus(run, |lab| lab.run().inspector().operations(100)));
+    let [first, second] =
+        RunSide::BOTH.map(|run| generated.run().with_focus(run, || generated.run().inspector().operations(100)));
     assert!(first.iter().zip(&second).any(|(a, b)| a.request == b.request && a.response != b.response));
     assert_eq!(RunPair::of(generated.run()).row().unwrap().difference, None);
 
@@ -231,7 +232,8 @@ fn raft_and_multi_paxos_get_the_same_requests_and_need_one_round_trip_for_each()
         text("", "").replace("store", "paxos").replace("\"cp\"", "\"multi\"").replace("put = 1", "put = 1, get = 1, cas = 1");
     let lab = played(compiled(&text).plan, 3 * SECOND);
     let asked = |run| {
-        lab.with_focus(run, |lab| lab.run().inspector().operations(100))
+        lab.run()
+            .with_focus(run, || lab.run().inspector().operations(100))
             .into_iter()
             .map(|row| (row.invoked_us, row.request, row.response))
     };
@@ -243,7 +245,7 @@ fn raft_and_multi_paxos_get_the_same_requests_and_need_one_round_trip_for_each()
 fn a_view_of_one_system_says_that_the_other_lacks_it() {
     let lab = played(compiled(&text("view = \"replicas\"", "")).plan, 2 * SECOND);
     let label =
-        |run, view| lab.with_focus(run, |lab| lab.scene(view, &ViewOptions::sized(600.0, 400.0))).map(|scene| scene.label);
+        |run, view| lab.run().with_focus(run, || lab.scene(view, &ViewOptions::sized(600.0, 400.0))).map(|scene| scene.label);
     assert_eq!(label(RunSide::Second, "log").unwrap(), "CP has no view \"Log\".");
     assert_eq!(label(RunSide::First, "replicas").unwrap(), "Raft has no view \"Replicas\".");
     assert!(!label(RunSide::First, "log").unwrap().contains("no view") && label(RunSide::First, "map").is_none());

@@ -6,7 +6,7 @@ use crate::support::scenarios::from_toml;
 use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence};
 use netsplit_json::{Value, json};
-use netsplit_lab::rows::LessonForm;
+use netsplit_lab::rows::{LessonForm, MadeLesson};
 use netsplit_lab::verification::{VerifyOptions, verify_file};
 use netsplit_scenario::verify;
 use netsplit_sim::plan::{Action, Cut};
@@ -31,7 +31,7 @@ fn random_faults_become_a_lesson_whose_code_runs_only_on_request() {
             let at_us = lab.cursor().at_us + draws.range(1, 300_000);
             seek(&mut lab, at_us);
         }
-        let file = lab.make_lesson(&LessonForm::default()).unwrap().file;
+        let file = MadeLesson::of(&lab, &LessonForm::default()).unwrap().file;
         assert_eq!(verify(&from_toml(&file)).unwrap().fingerprint, lab.run().session().fingerprint(), "{file}");
         assert_eq!(verify_file("", &file, VerifyOptions::default()).unwrap().skipped, Some("code"));
         let result = verify_file("", &file, VerifyOptions { run_code: true, max_events: None }).unwrap();

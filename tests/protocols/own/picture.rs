@@ -127,11 +127,11 @@ fn a_click_on_a_lost_message_leads_to_its_line_and_moment() {
     let scene = lab.scene("cluster", &options).unwrap();
     let lost = scene.targets().into_iter().find(|target| target.label.contains("to n2, lost")).unwrap();
     assert_eq!(scene.hit(lost.x + lost.width / 2.0, lost.y + lost.height / 2.0), Some(&*lost.id));
-    let message = lab.program_message(&lost.id).unwrap();
+    let message = lab.space_time().program_message(&lost.id).unwrap();
     assert_eq!((message.line, &*message.body), (Some(6), r#"{"type":"gossip","value":7}"#));
     let event = lab.run().event_log().fate(message.id).unwrap().event;
     assert_eq!(event.text, "gossip {value: 7} from n0 cannot reach n2 because the link is cut.");
-    assert_eq!(lab.program_message(&format!("event:{}", event.n)).as_ref(), Some(&message));
+    assert_eq!(lab.space_time().program_message(&format!("event:{}", event.n)).as_ref(), Some(&message));
     seek(&mut lab, 3_000_000);
     let is_drawn =
         |selected| lab.scene("cluster", &ViewOptions { selected, ..options.clone() }).unwrap().find(&lost.id).is_some();
@@ -139,9 +139,9 @@ fn a_click_on_a_lost_message_leads_to_its_line_and_moment() {
     seek(&mut lab, 0);
     let mark = TimeBar::of(lab.run()).row().overlay.unwrap().phases.remove(0);
     assert_eq!((Some(mark.from_us), &*mark.labels[0]), (message.lost_us, "7 is lost"));
-    assert_eq!(lab.program_message(&lost.id), Some(message));
+    assert_eq!(lab.space_time().program_message(&lost.id), Some(message));
     for id in ["", "node:0", "event:0", "event:99999", "edge:0", "message:n0>n1#999", "message:n900>n901#0"] {
-        assert_eq!(lab.program_message(id), None, "{id}");
+        assert_eq!(lab.space_time().program_message(id), None, "{id}");
     }
 }
 

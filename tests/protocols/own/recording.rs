@@ -191,7 +191,7 @@ fn a_message_to_oneself_crosses_the_network() {
     assert_all_succeed(&driver);
     assert_replays(&driver);
     assert!(driver.run().operations(usize::MAX).iter().all(|it| it.returned_us >= Some(it.invoked_us + 30 * MS)));
-    assert_eq!(playback(&driver, SECOND).program_message("n0>n0#0").unwrap().r#type, "later");
+    assert_eq!(playback(&driver, SECOND).space_time().program_message("n0>n0#0").unwrap().r#type, "later");
 }
 
 #[test]
@@ -267,11 +267,11 @@ fn a_replay_shows_bodies_and_the_log_up_to_the_cursor() {
     let log = |at: &Playback, node| {
         Vec::from_iter(at.run().user_program().log(Some(node)).lines.into_iter().rev().map(|line| line.text))
     };
-    let end = playback(&driver, 2 * SECOND);
+    let mut end = playback(&driver, 2 * SECOND);
     assert_eq!(log(&playback(&driver, MS), "n0"), ["init"]);
     assert_eq!(log(&end, "n0")[..2], ["last words", "echo"]);
     assert_eq!((log(&end, "n1")[0].as_str(), log(&end, "n1")[1].chars().count()), ("[…]", 1_003));
-    assert_eq!(end.program_message("n0>n1#0").unwrap().body, body);
+    assert_eq!(end.space_time().program_message("n0>n1#0").unwrap().body, body);
     assert_eq!(end.run().session().plan().interventions, []);
 }
 

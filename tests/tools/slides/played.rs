@@ -7,7 +7,7 @@ use netsplit_drawing::layout::ViewOptions;
 use netsplit_lab::given::StartingPoint;
 use netsplit_lab::inspect::availability::Availability;
 use netsplit_lab::playback::Playback;
-use netsplit_lab::rows::{Deck, DeckOptions, Slide};
+use netsplit_lab::rows::{Deck, DeckOptions, PendingDeck, Slide};
 use netsplit_scenario::famous_failure::{famous_failures, run_famous_failure};
 use netsplit_scenario::{Compiled, file, library};
 use netsplit_share::Link;
@@ -96,7 +96,7 @@ fn a_description_counts_only_peers_as_servers_and_names_only_real_leaders() {
 }
 
 fn deck_of(lab: &Playback) -> Deck {
-    lab.slides(&DeckOptions::default()).expect("the run has slides")
+    Deck::of(lab.run(), &DeckOptions::default()).expect("the run has slides")
 }
 
 fn titles(deck: &Deck) -> Vec<&str> {
@@ -170,7 +170,7 @@ fn neither_slices_nor_cursor_nor_speed_change_a_deck() {
     let whole = deck_of(&lab);
     seek(&mut lab, 5);
     lab.set_speed(50_000.0);
-    let mut pending = lab.slides_begin(&DeckOptions::default()).expect("the run has slides");
+    let mut pending = PendingDeck::new(lab.run(), &DeckOptions::default()).expect("the run has slides");
     let mut slices = 0;
     while !pending.work(&mut |_| true).expect("the view exists") {
         slices += 1;
@@ -190,9 +190,9 @@ fn a_long_run_lists_its_moments_and_a_range_has_those_within_it() {
     }
     let long = deck_of(&lab);
     assert_eq!((long.count, long.slides.len()), (64, 0));
-    let part = lab.slides(&between(long.moments_us[3], long.moments_us[4])).expect("the range has slides");
+    let part = Deck::of(lab.run(), &between(long.moments_us[3], long.moments_us[4])).expect("the range has slides");
     assert_eq!(part.moments_us[1..part.slides.len() - 1], long.moments_us[3..=4]);
-    assert_eq!(lab.slides(&between(2, 1)).expect_err("the range is empty").code, "no-slides");
+    assert_eq!(Deck::of(lab.run(), &between(2, 1)).expect_err("the range is empty").code, "no-slides");
 }
 
 #[test]
@@ -230,7 +230,7 @@ fn hidden_answers_leave_only_the_question_about_given_logs() {
     lab.hide_answers(true);
     let mut options = DeckOptions::default();
     options.view = Some("cluster".to_owned());
-    let deck = lab.slides(&options).expect("a deck");
+    let deck = Deck::of(lab.run(), &options).expect("a deck");
     assert_eq!((deck.count, deck.slides[0].view.as_str()), (1, "log"));
 }
 
@@ -239,7 +239,7 @@ fn the_history_is_judged_by_the_chosen_model() {
     let mut options = DeckOptions::default();
     options.view = Some("history".to_owned());
     options.model = Some(netsplit_judge::Model::Causal);
-    let deck = played("raft").slides(&options).expect("a deck");
+    let deck = Deck::of(played("raft").run(), &options).expect("a deck");
     let last = &deck.slides[deck.count - 1].picture.description;
     assert!(last.contains("Causally consistent"), "{last}");
 }

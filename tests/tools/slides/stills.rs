@@ -12,7 +12,7 @@ use netsplit_lab::inspect::system::SystemGuide;
 use netsplit_lab::lesson::walkthrough::Walkthrough;
 use netsplit_lab::pair::RunPair;
 use netsplit_lab::playback::Playback;
-use netsplit_lab::rows::DeckOptions;
+use netsplit_lab::rows::{Deck, DeckOptions};
 use netsplit_lab::stills::{Still, StillCaption};
 use netsplit_scenario::verify::ends_us;
 use netsplit_words::Lang;
@@ -154,7 +154,7 @@ fn every_view_names_a_lessons_outcome_at_its_ending_and_a_failed_check_later() {
 
 #[test]
 fn the_slides_of_a_remedy_show_its_outcome_and_no_violation_beside_its_point() {
-    let deck = opened("lock/pause-unfenced", 0).slides(&DeckOptions::default()).unwrap();
+    let deck = Deck::of(opened("lock/pause-unfenced", 0).run(), &DeckOptions::default()).unwrap();
     let last = written(&deck.slides[deck.count - 1].picture);
     assert!(last.contains("Stale write rejected") && !last.contains("iolated"), "{last}");
 }

@@ -6,7 +6,7 @@ use crate::support::scenarios::{built_in, from_toml};
 use netsplit_base::NodeId;
 use netsplit_lab::lesson::walkthrough::Walkthrough;
 use netsplit_lab::playback::Playback;
-use netsplit_lab::rows::{Deck, DeckOptions, LessonForm, Slide};
+use netsplit_lab::rows::{Deck, DeckOptions, LessonForm, MadeLesson, PendingDeck, Slide};
 use netsplit_scenario::compile::Compiled;
 use netsplit_scenario::library;
 use netsplit_share::Link;
@@ -28,7 +28,7 @@ fn open(id: &str, lang: Lang) -> Playback {
 }
 
 fn deck_of(lab: &Playback) -> Deck {
-    lab.slides(&DeckOptions::default()).unwrap()
+    Deck::of(lab.run(), &DeckOptions::default()).unwrap()
 }
 
 fn titles(deck: &Deck) -> Vec<&str> {
@@ -164,7 +164,7 @@ fn the_slides_of_a_made_lesson_are_named_after_what_they_show() {
     seek(&mut lab, crash_us + 2_000_000);
     let mut form = LessonForm::default();
     form.view = "cluster".to_owned();
-    let made = lab.make_lesson(&form).unwrap();
+    let made = MadeLesson::of(&lab, &form).unwrap();
     let scenario = from_toml(&made.file);
     let deck = deck_of(&open_with(scenario.clone(), scenario.plan, Lang::En));
     assert!(made.stops.len() > 2 && deck.slides.len() > made.stops.len());
@@ -174,14 +174,14 @@ fn the_slides_of_a_made_lesson_are_named_after_what_they_show() {
 #[test]
 fn a_deck_that_is_made_in_slices_is_the_same() {
     let lab = open(LESSON, Lang::En);
-    let mut pending = lab.slides_begin(&DeckOptions::default()).unwrap();
+    let mut pending = PendingDeck::new(lab.run(), &DeckOptions::default()).unwrap();
     while !pending.work(&mut |_| true).unwrap() {}
     assert!(*pending.deck() == deck_of(&lab));
 }
 
 #[test]
 fn a_lesson_with_a_search_asks_for_that_first() {
-    let refusal = open("raft/search-for-two-leaders", Lang::En).slides(&DeckOptions::default()).unwrap_err();
+    let refusal = Deck::of(open("raft/search-for-two-leaders", Lang::En).run(), &DeckOptions::default()).unwrap_err();
     assert_eq!(refusal.code, "slides-need-search");
 }
 
@@ -189,7 +189,7 @@ fn a_lesson_with_a_search_asks_for_that_first() {
 fn every_scenario_gives_a_deck_or_says_why_not() {
     for scenario in scenario_sample(25, library::all()) {
         for lang in [Lang::En, Lang::De] {
-            match open(&scenario.id, lang).slides(&DeckOptions::default()) {
+            match Deck::of(open(&scenario.id, lang).run(), &DeckOptions::default()) {
                 Ok(deck) if scenario.steps.is_empty() => assert!(deck.count > 0, "{}", scenario.id),
                 Ok(deck) => check_story(&scenario.id, &deck),
                 Err(refusal) => assert!(scenario.steps.is_empty() && !refusal.message.is_empty(), "{}", scenario.id),

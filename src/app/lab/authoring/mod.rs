@@ -11,6 +11,7 @@ pub use form::{LessonForm, MadeLesson, MadeStep, MadeStop};
 
 use crate::given::StartingPoint;
 use crate::inspect::availability::Availability;
+use crate::playback::Playback;
 use crate::run::OpenRun;
 use netsplit_base::RunSide;
 use netsplit_contract::inspect::Status;
@@ -27,18 +28,22 @@ use netsplit_toolkit::given::{Answers, GivenAnswer};
 use netsplit_words::{self as words, render};
 use stops::Account;
 
-/// A lesson whose steps are the user's actions, and which ends at the cursor's time. It plays at about the author's speed.
-pub(crate) fn make(open: &OpenRun, form: &LessonForm, speed: f64) -> Result<MadeLesson, Problem> {
-    made_lesson(open, form, speed).map_err(|obstacle| lesson_problem(open, obstacle))
-}
-
-pub(crate) fn revise(open: &OpenRun, written: &Scenario, form: Option<&LessonForm>) -> Result<MadeLesson, Problem> {
-    let mut scenario = written.clone();
-    if let Some(form) = form {
-        form.write_texts(&mut scenario);
-        scenario.hide_answers = open.hides_answers();
+impl MadeLesson {
+    /// A lesson whose steps are the user's actions, and which ends at the cursor's time. It plays at about the author's speed.
+    pub fn of(playback: &Playback, form: &LessonForm) -> Result<MadeLesson, Problem> {
+        let open = playback.run();
+        made_lesson(open, form, playback.transport.speed).map_err(|obstacle| lesson_problem(open, obstacle))
     }
-    revised_lesson(open, scenario).map_err(|obstacle| lesson_problem(open, obstacle))
+
+    /// The open lesson, given as it is written, with the form's texts or else its own. Its run, stops and views stay.
+    pub fn revised(open: &OpenRun, written: &Scenario, form: Option<&LessonForm>) -> Result<MadeLesson, Problem> {
+        let mut scenario = written.clone();
+        if let Some(form) = form {
+            form.write_texts(&mut scenario);
+            scenario.hide_answers = open.hides_answers();
+        }
+        revised_lesson(open, scenario).map_err(|obstacle| lesson_problem(open, obstacle))
+    }
 }
 
 fn lesson_problem(open: &OpenRun, obstacle: Obstacle) -> Problem {

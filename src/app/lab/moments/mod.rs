@@ -20,6 +20,7 @@ pub(crate) use lookahead::{KeyEvent, Lookahead};
 pub(crate) use presses::press_length;
 pub(crate) use search::KeyMomentSearch;
 
+use crate::run::{OpenRun, Spent};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_sim::plan::Moment;
 use std::ops::Range;
@@ -82,6 +83,11 @@ impl Part {
 }
 
 impl KeyMoment {
+    /// The key moments from the start up to the cursor's time; `None` if the time budget ran out first.
+    pub fn up_to_cursor(run: &OpenRun, spent: Spent<'_>) -> Option<Vec<KeyMoment>> {
+        KeyMomentSearch::new(run, Moment::default(), run.session().cursor().moment.at_us).ok()?.work(spent)
+    }
+
     pub(crate) fn is_press(&self) -> bool {
         matches!(self.kind, MomentKind::Press { .. })
     }

@@ -184,19 +184,19 @@ impl Presser<'_> {
     pub fn act_everywhere(&mut self, actions: Vec<Action>) -> Result<Acted, Problem> {
         let (here, there) = if self.playback.run.session().compared().is_some() {
             let ActedInBoth { here, there } =
-                self.playback.comparison().act_in_both(actions).map_err(|error| self.playback.problem(&error))?;
+                self.playback.comparison().act_in_both(actions).map_err(|error| self.playback.run.problem(&error))?;
             (here, Some(there))
         } else {
             (self.playback.act_and_complete(actions), None)
         };
         let (done, refused) = match here {
             Ok(done) => (done, None),
-            Err(error) if matches!(there, Some(Ok(_))) => (Vec::new(), Some(self.playback.problem(&error).message)),
-            Err(error) => return Err(self.playback.problem(&error)),
+            Err(error) if matches!(there, Some(Ok(_))) => (Vec::new(), Some(self.playback.run.problem(&error).message)),
+            Err(error) => return Err(self.playback.run.problem(&error)),
         };
         let there = there.map(|there| match there {
             Ok(acted) => ActedThere { branched: acted.iter().any(|acted| acted.branched), refused: None },
-            Err(error) => ActedThere { branched: false, refused: Some(self.playback.problem(&error).message) },
+            Err(error) => ActedThere { branched: false, refused: Some(self.playback.run.problem(&error).message) },
         });
         Ok(Acted {
             done: done.len(),

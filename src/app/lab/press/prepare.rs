@@ -71,11 +71,11 @@ impl Presser<'_> {
 
     /// A press is done if the world accepts one of its actions, on the current or the compared branch.
     fn check_actions(&mut self, actions: &[Action]) -> Result<(), Problem> {
-        self.playback.comparison().catch_up().map_err(|error| self.playback.problem(&error))?;
+        self.playback.comparison().catch_up().map_err(|error| self.playback.run.problem(&error))?;
         let Some(refusal) = first_refusal(&self.playback.run, actions) else { return Ok(()) };
         match self.playback.comparison().on_other(|other| first_refusal(&other.run, actions)) {
             Some(None) => Ok(()),
-            _ => Err(self.playback.problem(&refusal)),
+            _ => Err(self.playback.run.problem(&refusal)),
         }
     }
 
@@ -99,7 +99,7 @@ impl Presser<'_> {
 
     fn check_undo(&mut self, context: &Context) -> Result<(), Problem> {
         if self.playback.run.interventions().is_empty() {
-            return Err(self.playback.problem(&Error::NothingToUndo));
+            return Err(self.playback.run.problem(&Error::NothingToUndo));
         }
         if !self.can_undo(&context.limits) {
             return Err(self.refusal("embed-forbids"));
@@ -107,7 +107,7 @@ impl Presser<'_> {
         if self.playback.moves().to_undo().is_some() {
             Ok(())
         } else {
-            self.playback.comparison().catch_up().map_err(|error| self.playback.problem(&error))
+            self.playback.comparison().catch_up().map_err(|error| self.playback.run.problem(&error))
         }
     }
 
@@ -118,9 +118,9 @@ impl Presser<'_> {
             return Err(self.refusal("embed-forbids"));
         }
         if self.playback.run.session().lesson().extra_actions().0.is_empty() {
-            return Err(self.playback.problem(&Error::NothingToUndo));
+            return Err(self.playback.run.problem(&Error::NothingToUndo));
         }
-        self.playback.comparison().catch_up().map_err(|error| self.playback.problem(&error))
+        self.playback.comparison().catch_up().map_err(|error| self.playback.run.problem(&error))
     }
 
     /// Running a famous failure is costly, so one that the playground lists is not run.

@@ -31,7 +31,7 @@ impl Presser<'_> {
     pub(super) fn press_undo(&mut self) -> Result<Pressed, Problem> {
         let moved = self.last_moved();
         let before = self.before_undo();
-        self.playback.undo().map_err(|error| self.playback.problem(&error))?;
+        self.playback.undo().map_err(|error| self.playback.run.problem(&error))?;
         let Some((moved, was_us)) = moved else { return Ok(self.tell_undo(self.undone_caption(before))) };
         let at = words::time(self.playback.run.lang(), was_us);
         Ok(self.tell_undo(words::format(self.playback.run.lang(), "press.move-undone", &[("action", &moved.name), ("at", &at)])))
@@ -39,7 +39,7 @@ impl Presser<'_> {
 
     pub(super) fn press_undo_experiment(&mut self) -> Result<Pressed, Problem> {
         let before = self.before_undo();
-        self.playback.experiment().undo().map_err(|error| self.playback.problem(&error))?;
+        self.playback.experiment().undo().map_err(|error| self.playback.run.problem(&error))?;
         self.playback.narrator().pause();
         Ok(self.tell_undo(self.undone_caption(before)))
     }

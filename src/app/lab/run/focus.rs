@@ -26,7 +26,7 @@ impl OpenRun {
     }
 
     /// Calls `read` with the focus on one run, then restores the focus.
-    pub(crate) fn with_focus<T>(&self, which: RunSide, read: impl FnOnce() -> T) -> T {
+    pub fn with_focus<T>(&self, which: RunSide, read: impl FnOnce() -> T) -> T {
         let focus = self.focus();
         self.session.set_focus(which);
         let result = read();

@@ -22,6 +22,7 @@ use netsplit_base::RunSide;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_scenario::{Compiled, Lesson, OriginKind};
 use netsplit_share::Origin;
+use netsplit_shared_views::problem::Problem;
 use netsplit_shared_views::rows::RowContext;
 use netsplit_sim::plan::{Intervention, Plan};
 use netsplit_timeline::steps::Steps;
@@ -119,6 +120,12 @@ impl OpenRun {
     /// The first run, and the second if there is one.
     pub(crate) fn sides(&self) -> &'static [RunSide] {
         &RunSide::BOTH[..self.plans.len()]
+    }
+
+    /// An error of the session in the reader's language.
+    pub fn problem(&self, error: &netsplit_timeline::Error) -> Problem {
+        let context = self.row_context();
+        Problem::of_session(context.lang, error, &context.names)
     }
 
     pub(crate) fn lang(&self) -> words::Lang {

@@ -132,8 +132,18 @@ pub struct PendingDeck {
     deck: Deck,
 }
 
+impl Deck {
+    /// The slides of a run, which stays as it is.
+    pub fn of(open: &OpenRun, options: &DeckOptions) -> Result<Deck, Problem> {
+        let mut pending = PendingDeck::new(open, options)?;
+        while !pending.work(&mut |_| false)? {}
+        Ok(pending.deck)
+    }
+}
+
 impl PendingDeck {
-    pub(crate) fn new(open: &OpenRun, options: &DeckOptions) -> Result<PendingDeck, Problem> {
+    /// Like [`Deck::of`], for a caller that works in slices.
+    pub fn new(open: &OpenRun, options: &DeckOptions) -> Result<PendingDeck, Problem> {
         let range_us = options.from_us.unwrap_or(0)..=options.to_us.unwrap_or(u64::MAX);
         if range_us.is_empty() {
             return Err(no_slides(open));
@@ -151,11 +161,6 @@ impl PendingDeck {
         let model = options.model.unwrap_or(Model::Linearizable);
         let own_lesson = options.own_lesson.clone();
         Ok(PendingDeck { storyboard, range_us, model, own_lesson, chosen: None, deck: Deck::default() })
-    }
-
-    pub(crate) fn finish(mut self) -> Result<Deck, Problem> {
-        while !self.work(&mut |_| false)? {}
-        Ok(self.deck)
     }
 
     /// The deck so far. Its `count` is 0 until the moments are found.

@@ -21,6 +21,7 @@ use super::{Done, Failure, Language, Source, duration, json_line, pair, runs, se
 use netsplit_base::{EventId, Level, RunSide};
 use netsplit_contract::run::Run;
 use netsplit_judge::Model;
+use netsplit_lab::moments::KeyMoment;
 use netsplit_lab::narration;
 use netsplit_lab::pair::RunPair;
 use netsplit_lab::playback::{self, Playback};
@@ -454,7 +455,7 @@ fn report(
     }
     if let Some(transcript) = transcript.as_mut().filter(|_| arguments.folds() && !plan.interventions.is_empty()) {
         let mut gauge = Gauge::new();
-        transcript.heed(playback.key_moments(&mut |_| gauge.is_low()).unwrap_or_default());
+        transcript.heed(KeyMoment::up_to_cursor(playback.run(), &mut |_| gauge.is_low()).unwrap_or_default());
     }
     write_events(playback, &plan, arguments.level(), transcript.as_mut(), out)?;
     let both = RunPair::of(playback.run()).row();

@@ -100,7 +100,7 @@ fn blocks_have_pins_only_where_replicas_can_differ_and_name_their_jobs_for_the_f
 fn the_messages_of_a_decision_follow_each_protocols_formula() {
     for n in [4, 9, 31] {
         let lab = lab_from("hotstuff", n, &format!("{PAYMENT}\nsecond = {{ system = \"pbft\" }}"), 280);
-        let [hotstuff, pbft] = RunSide::BOTH.map(|run| lab.with_focus(run, |lab| legible(lab, "cluster")));
+        let [hotstuff, pbft] = RunSide::BOTH.map(|run| lab.run().with_focus(run, || legible(&lab, "cluster")));
         assert!(shows(&hotstuff, &format!("{} messages per decision", 8 * (n - 1)), false), "{n}");
         assert!(shows(&hotstuff, &format!("{0} × Proposal {0} × Vote", 4 * (n - 1)), false), "{n}");
         assert!(shows(&pbft, &format!("{} × PREPARE {} × COMMIT", (n - 1) * (n - 1), n * (n - 1)), false), "{n}");

@@ -46,7 +46,7 @@ fn opened(servers: u16, seed: u64, rest: &str) -> Playback {
 
 fn picture(lab: &Playback, run: RunSide, (width, height): (f64, f64), lang: Lang) -> Scene {
     let options = ViewOptions { lang, ..ViewOptions::sized(width, height) };
-    lab.with_focus(run, |lab| lab.scene("slots", &options)).expect("the view exists")
+    lab.run().with_focus(run, || lab.scene("slots", &options)).expect("the view exists")
 }
 
 fn slots_at(lab: &mut Playback, at_ms: u64) -> Scene {

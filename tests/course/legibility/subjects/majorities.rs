@@ -243,7 +243,7 @@ fn logs_are_drawn_in_pairs_and_for_both_faces_of_a_traitor() {
     let (mut twins, mut sheet) = (Playback::new(session, Lang::En, Goals::default(), 1.0), Vec::new());
     seek(&mut twins, 2_000_000);
     for window in &WINDOWS {
-        let second = |lab: &Playback| lab.with_focus(RunSide::Second, |lab| picture(lab, window.of_pair, Lang::En));
+        let second = |lab: &Playback| lab.run().with_focus(RunSide::Second, || picture(lab, window.of_pair, Lang::En));
         sheet.extend([picture(&two_faced, window.whole, Lang::En), second(&rivals), second(&twins)]);
     }
     write_sheet("logs.pairs", &sheet);

@@ -180,7 +180,7 @@ impl Reader {
     /// Checks the title and the meaning of each key event against its picture, and the card beside every moment.
     fn read_moments(&mut self, lab: &mut Playback) {
         let mut expired_holds = BTreeSet::new();
-        for moment in lab.key_moments(&mut |_| false).expect("the run can be played again") {
+        for moment in KeyMoment::up_to_cursor(lab.run(), &mut |_| false).expect("the run can be played again") {
             lab.seek_moment(moment.shown);
             lab.work(&mut |_| false);
             self.look(lab, false);
