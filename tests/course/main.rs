@@ -2,6 +2,7 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
+mod algorithms;
 mod golden;
 mod legibility;
 mod lessons;

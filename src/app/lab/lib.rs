@@ -14,6 +14,7 @@
 // The unit tests need crates that are only built natively.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
+pub mod algorithm;
 mod authoring;
 pub mod board;
 pub mod branches;

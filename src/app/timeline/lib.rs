@@ -20,6 +20,7 @@
 pub mod branch;
 pub mod causal_graph;
 pub mod compare;
+pub mod decisions;
 pub mod halving;
 pub mod moving;
 pub mod outages;

@@ -79,6 +79,11 @@ impl Player {
         self.run.set_checking(on);
     }
 
+    /// Lets the cores report their decisions as further notes.
+    pub(super) fn report_decisions(&mut self) {
+        self.run.report_decisions();
+    }
+
     /// When the next step will execute something, microseconds: an event, or an intervention of the script. `None` if no more
     /// events are pending.
     pub fn next_us(&self, script: &[Intervention]) -> Option<u64> {

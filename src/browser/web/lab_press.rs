@@ -227,6 +227,9 @@ fn read_cue(read: Arguments, cue: &JsValue, options: &JsValue) -> Fallible<Cue> 
         "reset" => Cue::Reset,
         "play" => Cue::Play,
         "resume" => Cue::Resume,
+        "play-to-event" => {
+            Cue::PlayToEvent(read.whole(&read.property(options, "event", "options")?, "options.event", u64::MAX)?)
+        }
         "play-on" => Cue::PlayOn,
         "hurry" => Cue::Hurry,
         "pause" => Cue::Pause,

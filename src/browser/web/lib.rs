@@ -30,6 +30,7 @@ pub mod history_file;
 #[cfg(feature = "tools")]
 pub mod interview;
 pub mod lab;
+pub mod lab_algorithm;
 mod lab_board;
 mod lab_branches;
 mod lab_compare;

@@ -171,6 +171,28 @@ export interface ActiveFault {
   repair: Press;
 }
 
+/** A system's algorithm under a run's settings and broken rules. */
+export interface AlgorithmRow {
+  system: string;
+  /** The first screen. */
+  handlers: Array<HandlerRow>;
+  /** The lines of rarer features, and those that can be broken but need another setting. */
+  folded: Array<HandlerRow>;
+}
+
+/** All that the page loads for one system's algorithm, apart from the functions' code. */
+export interface AlgorithmTexts {
+  /** Pairs of a key and its text. */
+  texts: Array<[string, string]>;
+  sources: Array<{
+    line: string;
+    /** The functions that run it. Each is `FILE#NAME`, with a path from the system's `core/`. */
+    rust: Array<string>;
+    /** The translated citation. */
+    paper: string;
+  }>;
+}
+
 /** A kind of request that clients accept. */
 export interface Ask {
   /** The operation, such as `put`. */
@@ -240,6 +262,15 @@ export interface Branch {
     /** True if the action had no effect because its target was missing. */
     missed: boolean;
   }>;
+}
+
+/** A broken version of a line. */
+export interface BrokenLineRow {
+  /** The id of the broken rule. */
+  mutant: string;
+  text: string;
+  /** Whether it replaces the right line in this run. */
+  is_on: boolean;
 }
 
 /** The sentence below the picture. */
@@ -523,6 +554,27 @@ export interface CutRow {
   cut: Cut;
   /** The accessible label. */
   spoken: string;
+}
+
+/** An event, and the line that has decided it. */
+export interface DecisionRow {
+  event: EventRow;
+  /** The earlier event that has caused it. */
+  cause: EventRow | null;
+  /** The lit line; null if no line decides the event, as with a crash. */
+  line: LineRow | null;
+  /** The ids of the other lines that took part. */
+  marked: Array<string>;
+  /** The name of the deciding node; empty if the event happened at none. */
+  node_name: string;
+  /** The node, the values and the outcome. Without a line, it is the event's sentence. */
+  text: string;
+  /** A second sentence; may be empty. */
+  detail: string;
+  /** Whether a broken version of the line has decided, instead of the right one. */
+  is_broken: boolean;
+  /** For a violation, the index of the first event in which the right line would have decided otherwise. */
+  first_deviation: number | null;
 }
 
 /** The slides of a run. */
@@ -992,6 +1044,20 @@ export interface FindingStep {
   node: NodeId | null;
 }
 
+/** The decision that the reader wants to see. */
+export type Followed = "caption" | {
+  "event": number;
+} | {
+  "node": NodeId;
+} | {
+  "line": {
+    id: string;
+    from: number;
+  };
+} | {
+  "violation": string;
+};
+
 /** The form for a system's starting point: given logs, or a given diagram. */
 export interface Given {
   /** The form's heading. */
@@ -1047,6 +1113,12 @@ export interface GroupRow {
   name: string;
   /** Its members. */
   nodes: Array<NodeId>;
+}
+
+/** A heading with its lines. */
+export interface HandlerRow {
+  text: string;
+  lines: Array<LineRow>;
 }
 
 /** What Help explains about a system. */
@@ -1293,6 +1365,16 @@ export interface Lie {
   behavior: string | null;
   /** A sentence that explains it. */
   about: string;
+}
+
+/** A line of pseudocode. */
+export interface LineRow {
+  id: string;
+  /** The right line. */
+  text: string;
+  /** Whether the settings that it needs are on. */
+  is_in_use: boolean;
+  broken: Array<BrokenLineRow>;
 }
 
 /** A directed link with an active fault. */
@@ -2863,7 +2945,7 @@ export interface TickResult {
   /** Number of events executed. */
   events: number;
   /** The reason, if playback paused by itself. */
-  paused_by: "violation" | "step" | "goal" | "quiet" | "turn" | null;
+  paused_by: "violation" | "step" | "goal" | "quiet" | "turn" | "event" | null;
   /** True if the reason for the pause is on the compared branch. */
   paused_there: boolean;
   /** True if the time budget ran out before the cursor reached its target. */
@@ -3098,6 +3180,13 @@ export interface Turn {
     /** The truth, every lie that applies, and silence. */
     choices: Array<Choice>;
   }>;
+}
+
+/** An event that a line will decide. */
+export interface UseRow {
+  /** The event's index. */
+  n: number;
+  at_us: Microseconds;
 }
 
 /** A property and its verdict at the cursor. */

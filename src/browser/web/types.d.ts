@@ -144,8 +144,9 @@ export interface PressOptions {
 }
 export type Cue =
   | number | "reset" | "play" | "resume" | "play-on" | "pause" | "before-step" | "stepped" | "quiet" | "story" | "everything"
-  | "picture" | "linked-moment" | "violation" | "new-violation" | "skip-violations" | "retell" | "hurry" | "end-performance";
-export interface CueOptions extends PressOptions { property?: string | undefined; text?: string | undefined }
+  | "picture" | "linked-moment" | "violation" | "new-violation" | "skip-violations" | "retell" | "hurry" | "end-performance"
+  | "play-to-event";
+export interface CueOptions extends PressOptions { property?: string | undefined; text?: string | undefined; event?: number }
 /** `event` is an index, and `property` names a violation at the cursor. The other fields are those of `Caption`. */
 export interface PageCaption {
   text: string;

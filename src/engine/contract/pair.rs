@@ -236,6 +236,10 @@ impl Run for Pair {
         self.runs.iter_mut().for_each(|run| run.set_checking(on));
     }
 
+    fn report_decisions(&mut self) {
+        self.runs.iter_mut().for_each(|run| run.report_decisions());
+    }
+
     fn accepts(&self, action: &Action) -> Result<(), Refusal> {
         self.runs[1].accepts(action).or_else(|_| self.runs[0].accepts(action))
     }

@@ -165,6 +165,8 @@ pub trait Run {
     fn fired(&self) -> FaultCounts {
         FaultCounts::default()
     }
+    /// Lets the cores report their [decisions](netsplit_node::Effects::decision) as further notes. A clone of this run does not.
+    fn report_decisions(&mut self) {}
 
     // ---- Optional: checks ----
 

@@ -14,7 +14,7 @@ pub mod mutants;
 
 pub use macros::kind_number;
 
-use netsplit_base::{Encode, Encoder, LocalTime, NodeId, Note, OpId, WriteId};
+use netsplit_base::{Encode, Encoder, LocalTime, NodeId, Note, NoteKind, OpId, WriteId};
 use std::convert::Infallible;
 use std::fmt::Debug;
 
@@ -286,11 +286,13 @@ pub enum Effect<C: Core> {
 pub struct Effects<C: Core> {
     list: Vec<Effect<C>>,
     next_write: u32,
+    /// Whether [`Effects::decision`] adds its note.
+    wants_decisions: bool,
 }
 
 impl<C: Core> Default for Effects<C> {
     fn default() -> Self {
-        Effects { list: Vec::new(), next_write: 0 }
+        Effects { list: Vec::new(), next_write: 0, wants_decisions: false }
     }
 }
 
@@ -303,7 +305,7 @@ impl<C: Core> Effects<C> {
 
     /// An empty list for a nested core that shares this one's disk. Pass it to [`Effects::adopt`] afterward.
     pub fn inside<I: Core>(&self) -> Effects<I> {
-        Effects { list: Vec::new(), next_write: self.next_write }
+        Effects { list: Vec::new(), next_write: self.next_write, wants_decisions: self.wants_decisions }
     }
 
     /// Takes over a nested core's effects, in order. Its replies are dropped because it has no workload of its own. A timer that
@@ -388,6 +390,26 @@ impl<C: Core> Effects<C> {
     /// Explains a decision to the user.
     pub fn note(&mut self, note: Note) {
         self.add(|| Effect::Note(note));
+    }
+
+    /// Reports the operands of a decision, for the algorithm beside the picture. The note is in no trace and has no sentence. It is
+    /// made only in a replay that asks for it.
+    #[inline]
+    pub fn decision<const K: usize>(&mut self, kind: &'static NoteKind, operands: [u64; K]) {
+        if self.wants_decisions {
+            self.note(Note::new(kind, operands));
+        }
+    }
+
+    /// Whether anybody reads the decisions. A core asks before it works out operands that take time.
+    #[inline]
+    pub fn wants_decisions(&self) -> bool {
+        self.wants_decisions
+    }
+
+    /// Makes every later [`decision`](Effects::decision) a note.
+    pub fn report_decisions(&mut self) {
+        self.wants_decisions = true;
     }
 
     /// Reports a broken invariant and halts the node.

@@ -1,5 +1,6 @@
 //! The one description of a system for the lab: its identity and rules, and three optional groups.
 
+use crate::algorithm::Algorithm;
 use crate::board::BoardSpec;
 use crate::controls::{Board, CommandGroup, Fault, Mode, Overlay, Prefill};
 use crate::diagram::DrawCluster;
@@ -47,6 +48,8 @@ pub struct Entry {
     pub reuses: &'static [&'static str],
     /// The source text of `core/rules.rs`, from which the page shows excerpts.
     pub rules: &'static str,
+    /// Its pseudocode, which the page shows beside the picture.
+    pub algorithm: Algorithm,
     /// The note kinds that are not in [`SystemInfo::notes`], mainly those of verdicts. A test checks that each has a text.
     pub says: &'static [&'static NoteKind],
     /// The system's English texts, for programs that list them. The lab reads them from the catalog.
@@ -119,6 +122,7 @@ impl Entry {
             base: None,
             reuses: &[],
             rules: "",
+            algorithm: Algorithm::NONE,
             says: &[],
             words: &[],
             runs_programs: false,

@@ -5,6 +5,7 @@
 // The unit tests need crates that are only built natively.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
+pub mod algorithm;
 pub mod attention;
 pub mod board;
 pub mod controls;

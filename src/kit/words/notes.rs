@@ -46,7 +46,8 @@ pub fn fill_note(lang: Lang, template: &str, note: &Note, node: Option<NodeId>, 
     capital_unless_name(fill_arguments(lang, template, note, node, names), names)
 }
 
-fn fill_arguments(lang: Lang, template: &str, note: &Note, node: Option<NodeId>, names: &Names) -> String {
+/// Like [`fill_note`], for a part of a sentence.
+pub fn fill_arguments(lang: Lang, template: &str, note: &Note, node: Option<NodeId>, names: &Names) -> String {
     let mut args: Vec<(&str, Arg)> = note
         .kind
         .args

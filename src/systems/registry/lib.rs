@@ -4,9 +4,9 @@
 use netsplit_toolkit::Entry;
 use netsplit_toolkit::registry::SystemIds;
 
-/// Declares the lists of systems from their ids, features and crates.
+/// Declares the lists of systems from their ids, features, crates, and the modules of their algorithms.
 macro_rules! register {
-    ($($system:ident if $feature:literal = $krate:ident,)+) => {
+    ($($system:ident if $feature:literal = $krate:ident $(with $algorithm:ident)?,)+) => {
         $(#[cfg(feature = $feature)] use $krate as $system;)+
 
         /// All systems, in catalog order.
@@ -24,6 +24,10 @@ macro_rules! register {
                 #[cfg(feature = $feature)] $system::rows::ENGLISH,
                 #[cfg(feature = $feature)] $system::rows::CARDS,
             )+
+            $($(
+                #[cfg(feature = $feature)] $system::$algorithm::TEXTS,
+                #[cfg(feature = $feature)] $system::$algorithm::SOURCES,
+            )?)+
             $(#[cfg(all(feature = $feature, feature = "translations"))] $system::rows::TRANSLATIONS,)+
             #[cfg(feature = "translations")] netsplit_words::lang::TRANSLATIONS,
             #[cfg(feature = "raft")] raft::given::QUESTION,
@@ -34,18 +38,18 @@ macro_rules! register {
 }
 
 register! {
-    raft if "raft" = netsplit_raft,
-    clock if "clock" = netsplit_clock,
-    lock if "lock" = netsplit_lock,
-    rpc if "rpc" = netsplit_rpc,
-    router if "router" = netsplit_router,
-    store if "store" = netsplit_store,
-    region if "region" = netsplit_region,
-    paxos if "paxos" = netsplit_paxos,
-    commit if "commit" = netsplit_commit,
-    pbft if "pbft" = netsplit_pbft,
-    hotstuff if "hotstuff" = netsplit_hotstuff,
-    bus if "bus" = netsplit_bus,
+    raft if "raft" = netsplit_raft with algorithm,
+    clock if "clock" = netsplit_clock with algorithm,
+    lock if "lock" = netsplit_lock with algorithm,
+    rpc if "rpc" = netsplit_rpc with algorithm,
+    router if "router" = netsplit_router with algorithm,
+    store if "store" = netsplit_store with algorithm,
+    region if "region" = netsplit_region with algorithm,
+    paxos if "paxos" = netsplit_paxos with algorithm,
+    commit if "commit" = netsplit_commit with algorithm,
+    pbft if "pbft" = netsplit_pbft with algorithm,
+    hotstuff if "hotstuff" = netsplit_hotstuff with algorithm,
+    bus if "bus" = netsplit_bus with algorithm,
     own if "own" = netsplit_own,
 }
 

@@ -95,6 +95,8 @@ fn declarations() -> String {
         shared_views::help { HelpText }
         shared_views::history { CheckRow, Page, Report }
         shared_views::trace_report { FileRow }
+        lab::algorithm { AlgorithmRow, DecisionRow, Followed, UseRow }
+        lab::algorithm::texts { AlgorithmTexts }
         lab::compare { ComparedRow }
         lab::branches::divergence { DivergenceRow }
         lab::narrator { ProgressRow, StopsRow }

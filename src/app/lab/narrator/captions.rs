@@ -49,7 +49,7 @@ pub struct PageCaption {
 /// The caption that the page shows, and what decides when it gives way.
 #[derive(Default)]
 pub(super) struct Captions {
-    current: Caption,
+    pub(super) current: Caption,
     /// Whether the page has yet to get it.
     is_new: bool,
     /// Whether it tells the reader's own action.

@@ -30,6 +30,8 @@ pub enum Cue {
     Resume,
     /// Plays until the step with this index is done. One past the last step means the goal.
     PlayToStep(usize),
+    /// Plays until the event with this index has happened, and tells it.
+    PlayToEvent(u64),
     /// Plays on after a turn. A lesson stops at the end of its open step.
     PlayOn,
     /// Plays a long way to a walkthrough's next stop faster.
@@ -111,6 +113,12 @@ pub(crate) struct NarratorState {
     cued: Cued,
 }
 
+impl NarratorState {
+    pub(crate) fn caption(&self) -> &Caption {
+        &self.captions.current
+    }
+}
+
 /// Plays a run for a reader: it owns the caption, decides where playback stops, and performs a lesson's steps.
 pub struct Narrator<'a> {
     pub(crate) playback: &'a mut Playback,
@@ -128,6 +136,10 @@ impl Narrator<'_> {
                 self.resume(context);
             }
             Cue::PlayToStep(step) => self.play_until(Some(step), context),
+            Cue::PlayToEvent(n) => {
+                self.play_until(None, context);
+                self.playback.transport.stop_position = Some(n.saturating_add(1));
+            }
             Cue::PlayOn => self.play_until(self.open_step(), context),
             Cue::Hurry => self.hurry_to_stop(),
             Cue::Pause => {

@@ -83,6 +83,7 @@ impl Narrator<'_> {
 
     pub(super) fn resume(&mut self, context: &Context) {
         self.playback.narrator.cued.has_resumed = true;
+        self.playback.transport.stop_position = None;
         if self.playback.waits_for_turn() {
             self.playback.narrator.cued.asks_turn = true;
             return;
@@ -236,6 +237,8 @@ impl Narrator<'_> {
             self.say(words::format(self.playback.run.lang(), "playback.fails-there", &[("branch", &branch)]));
         } else if reason == PausedBy::Violation {
             self.tell_violation(None, None);
+        } else if reason == PausedBy::Event {
+            self.tell_latest(Level::Everything);
         } else if reason == PausedBy::Quiet {
             self.tell_quiet();
         }

@@ -268,6 +268,7 @@ impl Playback {
 
     /// Keeps a preview, finishes a job left by `start_job` and drops any other. Call this before moving the cursor directly.
     pub(crate) fn halt(&mut self) {
+        self.transport.stop_position = None;
         self.mover().keep();
         self.settle();
         self.drop_job();

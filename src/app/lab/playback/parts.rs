@@ -1,5 +1,6 @@
 //! The types that borrow a [`Playback`].
 
+use crate::algorithm::AlgorithmReader;
 use crate::compare::Comparison;
 use crate::diagram::SpaceTime;
 use crate::experiment::Experiment;
@@ -36,6 +37,11 @@ impl Playback {
             is_still: false,
             callout: self.pacer().and_then(|pacer| pacer.callout.as_ref()),
         }
+    }
+
+    /// The algorithm beside the picture.
+    pub fn algorithm(&self) -> AlgorithmReader<'_> {
+        AlgorithmReader::new(&self.run, self.narrator.caption(), self.transport.playing)
     }
 
     /// The reader's presses.

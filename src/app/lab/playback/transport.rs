@@ -44,6 +44,8 @@ pub enum PausedBy {
     Quiet,
     /// A traitor's draft waits for the user.
     Turn,
+    /// The event to which the reader has asked to play has happened.
+    Event,
 }
 
 /// The conditions that pause playback.
@@ -83,6 +85,8 @@ pub(crate) struct Transport {
     /// Real milliseconds since the last event was played.
     pub(super) waited_ms: f64,
     pub(crate) pause_on: PauseOn,
+    /// The number of events after which playback pauses. An action or a seek cancels that.
+    pub(crate) stop_position: Option<u64>,
     pub(super) job: Option<JobId>,
     /// The job that `start_job` left unfinished, for `settle` to finish.
     pub(super) begun: Option<JobId>,
@@ -103,6 +107,7 @@ impl Transport {
             by_event: false,
             waited_ms: 0.0,
             pause_on: PauseOn::default(),
+            stop_position: None,
             job: None,
             begun: None,
             following: None,
@@ -127,6 +132,7 @@ impl Transport {
         let advance_us = elapsed_ms * self.speed + f64::from(cursor.fraction_ppm) / 1e6;
         let until_us = if self.by_event { u64::MAX } else { cursor.moment.at_us.saturating_add(advance_us as u64).min(limit_us) };
         let slice = if self.by_event { 1 } else { SLICE };
+        let position_max = position_max.min(self.stop_position.unwrap_or(u64::MAX));
         let mut row = TickRow { moved: true, ..TickRow::default() };
         run.session_mut().play_begin(until_us);
         loop {
@@ -171,12 +177,16 @@ impl Transport {
             }
             break;
         }
+        if self.stop_position.take_if(|position| *position <= run.session().cursor().position).is_some() {
+            row.paused_by.get_or_insert(PausedBy::Event);
+        }
         self.playing &= row.paused_by.is_none();
         row
     }
 
     /// Gives an id to the job that the session has just begun.
     pub(crate) fn begin(&mut self) -> JobId {
+        self.stop_position = None;
         self.jobs += 1;
         let id = JobId(self.jobs);
         self.job = Some(id);

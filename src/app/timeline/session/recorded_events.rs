@@ -2,6 +2,7 @@
 
 use super::Session;
 use crate::branch::BranchId;
+use crate::decisions::DecisionReplay;
 use crate::outages::ServiceChange;
 use crate::player::{Player, Stepped};
 use crate::spans::Span;
@@ -52,11 +53,23 @@ impl<'a> RecordedEvents<'a> {
         if index >= self.event_count() {
             return None;
         }
-        let near = self.session.here.recent.iter().filter(|player| player.position() <= index);
-        let far = self.session.tree.checkpoint(self.session.here.branch, |player| player.position() <= index);
-        let player = near.chain(far).max_by_key(|player| player.position())?.clone();
+        let player = self.nearest_player(index)?.clone();
         let which = self.event(index).map_or(self.session.focus(), |event| event.id.which());
         Some(Before { player, script: self.session.tree.branch(self.session.here.branch).script.clone(), index, which })
+    }
+
+    /// The last world that is kept from before the event with this index.
+    fn nearest_player(self, index: u64) -> Option<&'a Player> {
+        let here = &self.session.here;
+        let near = here.recent.iter().chain([&here.player]).filter(|player| player.position() <= index);
+        let far = self.session.tree.checkpoint(here.branch, |player| player.position() <= index);
+        near.chain(far).max_by_key(|player| player.position())
+    }
+
+    /// The events from this index on, with the decisions of their cores. They go on beyond what has been played.
+    pub fn decisions_from(self, index: u64) -> Option<DecisionReplay<'a>> {
+        let script = &self.session.tree.branch(self.session.here.branch).script;
+        Some(DecisionReplay::new(self.nearest_player(index)?.clone(), script, index))
     }
 
     /// Number of events executed on the current branch.

@@ -457,6 +457,10 @@ impl<S: System> Run for CheckedWorld<S> {
         self.checking = on;
     }
 
+    fn report_decisions(&mut self) {
+        self.world.report_decisions();
+    }
+
     fn nodes(&self) -> Vec<NodeView> {
         self.node_views(Detail::Whole)
     }

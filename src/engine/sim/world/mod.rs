@@ -253,6 +253,11 @@ impl<C: Core> Clone for Scratch<C> {
 }
 
 impl<D: Deployment> World<D> {
+    /// Lets the cores report their [decisions](Effects::decision) as further notes. A clone of this world does not.
+    pub fn report_decisions(&mut self) {
+        self.scratch.effects.report_decisions();
+    }
+
     /// The world of a plan before its first event. Every node's start is scheduled for time zero.
     pub fn new(plan: Arc<Plan>, deployment: D) -> World<D> {
         let timers = <<D::Node as Core>::Timer as TimerName>::NAMES.len();

@@ -1,5 +1,6 @@
 //! The system in the lab: its deployment, its settings and its entry in the registry.
 
+pub mod algorithm;
 pub(crate) mod board;
 #[allow(unreachable_pub)]
 pub(crate) mod checks;
@@ -57,6 +58,7 @@ pub static ENTRY: Entry = Entry {
     corrections: CORRECTIONS,
     records: Record::KINDS,
     rules: include_str!("../core/rules.rs"),
+    algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,
     keys_are_words: true,

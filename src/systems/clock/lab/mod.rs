@@ -6,6 +6,7 @@
 //! `versions`, `truetime`, `sync` let the nodes do something else, one at a time. With none, processes carry Lamport's clock and
 //! a vector. `wall` takes the logical part out of `hybrid`: the journal then has the only timestamps, the wall clocks' readings.
 
+pub mod algorithm;
 pub(crate) mod board;
 pub mod checks;
 pub(crate) mod fields;
@@ -70,6 +71,7 @@ pub static ENTRY: Entry = Entry {
     corrections: CORRECTIONS,
     records: self::core::message::Record::KINDS,
     rules: include_str!("../core/rules.rs"),
+    algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,
     servers: given::servers,

@@ -1,5 +1,6 @@
 //! The system in the lab: its deployment, its settings and its entry in the registry.
 
+pub mod algorithm;
 pub(crate) mod board;
 #[allow(unreachable_pub)]
 pub(crate) mod checks;
@@ -46,6 +47,7 @@ netsplit_base::link![rows::ENGLISH];
 pub static ENTRY: Entry = Entry {
     records: Record::KINDS,
     rules: include_str!("../core/rules.rs"),
+    algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,
     uses_setting: |run, node, _| node != COORDINATOR && !run.cluster().is_client(node),

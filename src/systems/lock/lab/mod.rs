@@ -2,6 +2,7 @@
 //!
 //! In the catalog, the setting `raft` chooses the variant, and the resource is the last server.
 
+pub mod algorithm;
 pub(crate) mod board;
 pub mod checks;
 pub(crate) mod expiry;
@@ -68,6 +69,7 @@ pub static ENTRY: Entry = Entry {
     records: self::core::message::Record::KINDS,
     base: Some(netsplit_raft::ENTRY.id),
     rules: include_str!("../core/rules.rs"),
+    algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,
     note_needs: note_needs::ALL,

@@ -1,5 +1,6 @@
 //! The system in the lab: its deployment, its settings and its entry in the registry.
 
+pub mod algorithm;
 pub(crate) mod board;
 pub(crate) mod captions;
 #[allow(unreachable_pub)]
@@ -57,6 +58,7 @@ pub static ENTRY: Entry = Entry {
     records: Record::KINDS,
     reuses: &[raft::ENTRY.id],
     rules: include_str!("../core/rules.rs"),
+    algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,
     uses_setting: controls::uses_setting,

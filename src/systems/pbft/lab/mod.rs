@@ -1,5 +1,6 @@
 //! The system in the lab: its deployment, its settings and its entry in the registry.
 
+pub mod algorithm;
 pub(crate) mod board;
 pub(crate) mod fields;
 pub(crate) mod key_events;
@@ -51,6 +52,7 @@ pub static ENTRY: Entry = Entry {
     ],
     records: Record::KINDS,
     rules: include_str!("../core/rules.rs"),
+    algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,
     judged_by,

@@ -7,7 +7,7 @@ use super::role::Role;
 use super::rules::Rules;
 use super::server::Server;
 use super::sessions::Session;
-use super::{notes, quorum};
+use super::{decisions, notes, quorum};
 use netsplit_base::{NodeId, Note, OpId};
 use netsplit_node::Effects;
 use netsplit_replicated::machine::Op;
@@ -35,6 +35,16 @@ impl Server {
         let membership = &self.configurations.latest.membership;
         let index = quorum::reached(rules, membership, self.id, has);
         let counts = self.log.term(index).is_some_and(|term| rules.commits_by_counting(term, self.hard.term));
+        if out.wants_decisions() {
+            let next = self.commit_index + 1;
+            let entry_term = self.log.term(index).unwrap_or_default();
+            if index >= next && entry_term != self.hard.term {
+                out.decision(&decisions::FINDS_OLD_ENTRY, [index, entry_term, self.hard.term, counts.into()]);
+            } else if index < next && !membership.is_joint() {
+                let count = membership.voters.iter().filter(|voter| has(*voter) >= next).count();
+                out.decision(&decisions::AWAITS_COPIES, [next, count as u64, membership.voters.len() as u64]);
+            }
+        }
         if index <= self.commit_index || !counts {
             let count = membership.voters.len();
             if count > FEW {
@@ -59,6 +69,9 @@ impl Server {
     pub(super) fn learn_commit(&mut self, leader_commit: Index, last_verified: Index, out: &mut Effects<Node>) -> bool {
         let last_index = self.log.last_index();
         let index = self.config.rules.follower_commit(self.commit_index, leader_commit, last_verified, last_index);
+        if index != self.commit_index {
+            out.decision(&decisions::MOVES_COMMIT, [index, self.commit_index, leader_commit, last_verified]);
+        }
         if index > last_index {
             out.violation(Note::new(&notes::COMMIT_BEYOND_LOG, [index, last_index]));
             return false;
@@ -91,7 +104,11 @@ impl Server {
 
     fn apply(&mut self, index: Index, client: NodeId, seq: u32, op: &Op, out: &mut Effects<Node>) {
         let known = self.sessions.get(client);
-        if op.needs_session() && self.config.rules.is_duplicate(known.map(|session| session.seq), seq) {
+        let skips = op.needs_session() && self.config.rules.is_duplicate(known.map(|session| session.seq), seq);
+        if let Some(latest) = known.filter(|latest| op.needs_session() && seq <= latest.seq) {
+            out.decision(&decisions::COMPARES_REQUESTS, [client.0.into(), seq.into(), latest.seq.into(), skips.into()]);
+        }
+        if skips {
             out.note(Note::new(&notes::SKIPS_DUPLICATE, [index, client.0 as u64, seq as u64]));
             if self.is_leader() {
                 self.answer_again(client, seq, out);

@@ -3,6 +3,7 @@
 //! A server compacts only what earlier events applied, so the checkers have seen every entry before a snapshot replaces it.
 
 use super::configurations::Configurations;
+use super::decisions;
 use super::entry::{Index, Term};
 use super::message::Message;
 use super::node::Node;
@@ -111,6 +112,8 @@ impl Server {
             let mut sending = Sending { to, snapshot: snapshot.clone(), received: 0, waited: 0, silent: 0 };
             sending.send(self.hard.term, self.config.snapshot_chunk_items, out);
             leader.snapshots.push(sending);
+        } else if progress.next_index <= snapshot.header.index {
+            out.decision(&decisions::WITHHOLDS_SNAPSHOT, [progress.next_index, snapshot.header.index]);
         }
     }
 

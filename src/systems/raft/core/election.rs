@@ -6,7 +6,7 @@ use super::node::{Node, Timer};
 use super::role::{Leader, Role, Votes};
 use super::rules::{LogEnd, Refusal};
 use super::server::Server;
-use super::{notes, quorum};
+use super::{decisions, notes, quorum};
 use netsplit_base::{NodeId, Note};
 use netsplit_node::Effects;
 
@@ -183,8 +183,24 @@ impl Server {
         if log.term > self.hard.term && !self.membership().is_member(candidate) {
             return None;
         }
-        let silent_us = if self.is_leader() { 0 } else { self.now_us.saturating_sub(self.waiting_since_us) };
-        self.config.rules.leader_bars_election(self.leader(), silent_us, self.config.election_timeout_us_min, candidate)
+        self.config.rules.leader_bars_election(self.leader(), self.silent_us(), self.config.election_timeout_us_min, candidate)
+    }
+
+    /// The time since it has heard from its leader.
+    fn silent_us(&self) -> u64 {
+        if self.is_leader() { 0 } else { self.now_us.saturating_sub(self.waiting_since_us) }
+    }
+
+    fn report_loyalty(&self, leader: NodeId, refuses: bool, out: &mut Effects<Node>) {
+        if leader != self.id || !refuses {
+            let timeout_us = self.config.election_timeout_us_min;
+            out.decision(&decisions::PROTECTS_LEADER, [leader.0.into(), self.silent_us(), timeout_us, refuses.into()]);
+        }
+    }
+
+    fn report_logs(&self, log: LogEnd, refuses: bool, out: &mut Effects<Node>) {
+        let own = self.log_end();
+        out.decision(&decisions::COMPARES_LOGS, [log.term, log.index, own.term, own.index, refuses.into()]);
     }
 
     /// Would it vote for `from` in `term`? Answers without changing anything: neither its vote nor its timer.
@@ -194,12 +210,15 @@ impl Server {
             return false;
         }
         if let Some(leader) = self.barring_leader(from, log) {
+            self.report_loyalty(leader, true, out);
             out.note(Note::new(&notes::PRE_VOTE_REFUSED_LEADER, [from.0 as u64, leader.0 as u64, term]));
             return false;
         }
         // The vote of a term that has not begun is still free.
         let own = self.log_end();
-        if self.config.rules.grant_vote(None, from, log, own).is_err() {
+        let refuses = self.config.rules.grant_vote(None, from, log, own).is_err();
+        self.report_logs(log, refuses, out);
+        if refuses {
             let args = [from.0 as u64, log.term, log.index, own.term, own.index];
             out.note(Note::new(&notes::PRE_VOTE_REFUSED_LOG, args));
             return false;
@@ -213,10 +232,15 @@ impl Server {
         let protects = self.config.rules.protects_leader(self.config.check_quorum, self.membership().is_voter(from));
         let note = match self.barring_leader(from, log) {
             Some(leader) if protects && term > self.hard.term => {
+                self.report_loyalty(leader, true, out);
                 Note::new(&notes::VOTE_REFUSED_LEADER, [from.0 as u64, leader.0 as u64, term])
             }
             _ if self.is_bound_by_lease() && term >= self.hard.term => {
                 Note::new(&notes::VOTE_REFUSED_LEASE, [from.0 as u64, term])
+            }
+            Some(leader) if term > self.hard.term && (self.config.check_quorum || !self.membership().is_voter(from)) => {
+                self.report_loyalty(leader, false, out);
+                return false;
             }
             _ => return false,
         };
@@ -236,6 +260,7 @@ impl Server {
         let own = self.log_end();
         match rules.grant_vote(self.hard.voted_for, from, log, own) {
             Ok(()) => {
+                self.report_logs(log, false, out);
                 out.note(Note::new(&notes::GRANTS_VOTE, [from.0 as u64, term]));
                 self.hard.voted_for = Some(from);
                 if !self.is_leader() {
@@ -248,6 +273,7 @@ impl Server {
                 false
             }
             Err(Refusal::LogBehind) => {
+                self.report_logs(log, true, out);
                 let args = [from.0 as u64, log.term, log.index, own.term, own.index];
                 out.note(Note::new(&notes::VOTE_REFUSED_LOG, args));
                 false
@@ -276,6 +302,7 @@ impl Server {
         }
         match self.role {
             Role::Candidate { .. } if granted => {
+                self.report_old_reply(term, out);
                 self.tally(from);
                 self.note_vote(from, out);
                 self.settle_election(out);
@@ -318,9 +345,21 @@ impl Server {
         out.note(Note::new(&notes::COUNTS_VOTE, args));
     }
 
+    fn report_tally(&self, out: &mut Effects<Node>) {
+        let (kind, votes) = match &self.role {
+            Role::PreCandidate { votes } => (&decisions::TALLIES_PRE_VOTES, votes),
+            Role::Candidate { votes } => (&decisions::TALLIES, votes),
+            Role::Follower { .. } | Role::Leader(_) => return,
+        };
+        if out.wants_decisions() && !self.membership().is_joint() {
+            out.decision(kind, [votes.granted.len() as u64, self.voters().len() as u64, self.has_won(votes).into()]);
+        }
+    }
+
     /// Goes on to the next role if the votes are a majority.
     fn settle_election(&mut self, out: &mut Effects<Node>) {
         let voters = self.membership().voter_count_for_note();
+        self.report_tally(out);
         match &self.role {
             Role::PreCandidate { votes } if self.has_won(votes) => {
                 let args = [self.hard.term + 1, votes.granted.for_note(&self.servers), votes.counted as u64, voters];
@@ -354,6 +393,13 @@ impl Server {
             false => out.note(Note::new(&notes::IGNORES_HIGHER_TERM, [from.0 as u64, term, self.hard.term])),
         }
         true
+    }
+
+    /// Reports that it counts a reply, if that is of an earlier term.
+    pub(super) fn report_old_reply(&self, term: Term, out: &mut Effects<Node>) {
+        if term < self.hard.term {
+            out.decision(&decisions::COUNTS_OLD_REPLY, [term, self.hard.term]);
+        }
     }
 
     /// Becomes a follower in a later term, of which it heard from `from` (paper 5.1).

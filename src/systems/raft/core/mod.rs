@@ -27,6 +27,7 @@ pub mod client;
 mod compaction;
 pub mod config;
 mod configurations;
+pub(crate) mod decisions;
 pub mod election;
 pub mod entry;
 pub mod log;

@@ -3,10 +3,10 @@
 use super::entry::{Entries, Index, Term};
 use super::message::Message;
 use super::node::{Node, Timer};
-use super::notes;
 use super::progress::{Progress, ProgressState, Rejected};
 use super::role::Role;
 use super::server::Server;
+use super::{decisions, notes};
 use netsplit_base::{NodeId, Note};
 use netsplit_node::Effects;
 
@@ -75,6 +75,7 @@ impl Server {
             return;
         }
         out.set_timer(Timer::Heartbeat, self.config.heartbeat_us, self.config.heartbeat_us);
+        out.decision(&decisions::SENDS_HEARTBEATS, [self.hard.term]);
         self.send_heartbeats(out);
         self.transfer_heartbeat(out);
         self.change_heartbeat();
@@ -160,6 +161,7 @@ impl Server {
         match &mut self.role {
             Role::Leader(leader) if current => {
                 leader.heard.insert(from);
+                self.report_old_reply(term, out);
                 true
             }
             _ => {
@@ -190,7 +192,11 @@ impl Server {
             append.entries = append.entries.iter().skip(covered as usize).copied().collect();
         }
         let found = self.log.term(append.prev_index);
-        if !self.config.rules.logs_agree_at(append.prev_term, found) {
+        let refuses = !self.config.rules.logs_agree_at(append.prev_term, found);
+        if let Some(own) = found {
+            out.decision(&decisions::COMPARES_PREVIOUS, [append.prev_index, own, append.prev_term, refuses.into()]);
+        }
+        if refuses {
             out.note(match found {
                 None => Note::new(&notes::REFUSES_GAP, [leader, append.prev_index, self.log.last_index()]),
                 Some(own) => Note::new(&notes::REFUSES_CONFLICT, [leader, append.prev_index, append.prev_term, own]),
@@ -208,6 +214,7 @@ impl Server {
     pub(super) fn accept(&mut self, from: NodeId, verified: Index, out: &mut Effects<Node>) {
         let rules = self.config.rules;
         let match_index = rules.acknowledged_index(verified, self.log.last_index());
+        out.decision(&decisions::CONFIRMS, [match_index, verified]);
         let after = self.after_writes(match_index, out).filter(|_| rules.ack_waits_for_disk());
         out.send_after(from, Message::AppendEntriesAccepted { term: self.hard.term, match_index }, after);
     }
@@ -231,6 +238,7 @@ impl Server {
         let (leader, term) = (from.0 as u64, self.hard.term);
         match &self.role {
             Role::Follower { leader: Some(known) } if *known == from => {
+                out.decision(&decisions::HEARS_LEADER, [leader]);
                 self.reset_election_timer(out);
                 return true;
             }
@@ -259,6 +267,9 @@ impl Server {
         let known_committed = self.commit_index.max(self.last_applied);
         if let Some(first) = cut {
             let leader = from.0 as u64;
+            if let (Some(own), Some(new)) = (self.log.term(first), append.entries.get((first - prev_index - 1) as usize)) {
+                out.decision(&decisions::DELETES, [first, own, new.term]);
+            }
             if first <= known_committed {
                 out.violation(Note::new(&notes::TRUNCATES_COMMITTED, [leader, first, known_committed]));
                 return false;

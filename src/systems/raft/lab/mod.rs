@@ -1,6 +1,7 @@
 //! The system in the lab: its deployment, its settings and its entry in the registry.
 
 pub(crate) mod actions;
+pub mod algorithm;
 pub(crate) mod board;
 pub mod captions;
 pub mod checks;
@@ -69,6 +70,7 @@ pub static ENTRY: Entry = Entry {
     corrections: CORRECTIONS,
     records: Record::KINDS,
     rules: include_str!("../core/rules.rs"),
+    algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,
     uses_setting: |run, node, _| !run.cluster().is_client(node),

@@ -1,6 +1,7 @@
 //! The system in the lab: its deployment, its settings and its entry in the registry.
 
 #[allow(unreachable_pub)]
+pub mod algorithm;
 pub(crate) mod checks;
 pub(crate) mod controls;
 pub(crate) mod fields;
@@ -68,6 +69,7 @@ pub static ENTRY: Entry = Entry {
     base: Some(router::ENTRY.id),
     reuses: &[raft::ENTRY.id],
     rules: include_str!("../core/rules.rs"),
+    algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,
     uses_setting: controls::uses_setting,

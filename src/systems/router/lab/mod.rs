@@ -1,5 +1,6 @@
 //! The system in the lab: its deployment, its settings and its entry in the registry.
 
+pub mod algorithm;
 pub mod checks;
 pub(crate) mod conditions;
 pub mod controls;
@@ -61,6 +62,7 @@ pub static ENTRY: Entry = Entry {
     corrections: CORRECTIONS,
     records: Record::KINDS,
     rules: include_str!("../core/rules.rs"),
+    algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,
     uses_setting: controls::uses_setting,

@@ -1,5 +1,6 @@
 //! The system in the lab: its deployment, its settings and its entry in the registry.
 
+pub mod algorithm;
 pub(crate) mod board;
 pub mod checks;
 pub(crate) mod fields;
@@ -59,6 +60,7 @@ pub static ENTRY: Entry = Entry {
     corrections: CORRECTIONS,
     records: self::core::message::Record::KINDS,
     rules: include_str!("../core/rules.rs"),
+    algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,
     note_needs: note_needs::ALL,

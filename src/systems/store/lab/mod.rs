@@ -2,6 +2,7 @@
 //!
 //! In the catalog, the setting `mode` chooses the store.
 
+pub mod algorithm;
 pub(crate) mod board;
 pub mod checks;
 pub(crate) mod continents;
@@ -61,6 +62,7 @@ pub static ENTRY: Entry = Entry {
     corrections: &[Correction { since: 2, mutant: None, settings: &[(KEPT_BEHAVIOUR, 1)], concerns: setup::has_spare_replicas }],
     records: RECORDS,
     rules: include_str!("../core/rules.rs"),
+    algorithm: algorithm::ALGORITHM,
     says: join!(label::ALL, checks::cp::notes::ALL, checks::ap::notes::ALL),
     words: words::TEXTS,
     note_needs: note_needs::ALL,

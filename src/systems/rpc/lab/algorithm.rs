@@ -1,0 +1,9 @@
+//! The pseudocode that the page shows beside the picture.
+
+use super::SETTINGS;
+use crate::core::rules::MUTANTS;
+use netsplit_toolkit::algorithm;
+
+algorithm! {
+    system: "rpc", settings: SETTINGS, mutants: MUTANTS;
+}

@@ -1,0 +1,9 @@
+//! The pseudocode that the page shows beside the picture.
+
+use super::setup::SETTINGS;
+use crate::core::rules::MUTANTS;
+use netsplit_toolkit::algorithm;
+
+algorithm! {
+    system: "store", settings: SETTINGS, mutants: MUTANTS;
+}
