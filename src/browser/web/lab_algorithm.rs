@@ -53,12 +53,10 @@ impl Lab {
         found.unwrap_or(JsValue::NULL)
     }
 
-    /// The id of the line that an event before the cursor lights. It needs no texts.
-    #[wasm_bindgen(js_name = lineOf, unchecked_return_type = "string | null")]
-    pub fn line_of(&self, #[wasm_bindgen(unchecked_param_type = "number")] event: JsValue) -> JsValue {
-        let found =
-            self.with(|opened, read| Ok(row(&opened.playback.algorithm().line_of(read.whole(&event, "event", u64::MAX)?))));
-        found.unwrap_or(JsValue::NULL)
+    /// The id of the line that each of these events lights, or null. It needs no texts.
+    #[wasm_bindgen(js_name = linesOf, unchecked_return_type = "(string | null)[]")]
+    pub fn lines_of(&self, #[wasm_bindgen(unchecked_param_type = "number[]")] events: JsValue) -> JsValue {
+        self.list(|opened, read| Ok(row(&opened.playback.algorithm().lines_of(&read.data::<Vec<u64>>(&events, "events")?))))
     }
 
     /// The next event that a line decides if the reader does nothing; null if none comes soon. The cue `play-to-event` plays to it.

@@ -38,6 +38,8 @@ struct PaintOptions {
     #[serde(default)]
     hover: Option<String>,
     #[serde(default)]
+    deciding: Option<NodeId>,
+    #[serde(default)]
     focus: Option<String>,
     #[serde(default)]
     islands: Option<Vec<Vec<NodeId>>>,
@@ -241,6 +243,7 @@ pub(super) fn view_options(read: Arguments, options: &JsValue, naming: Naming) -
         height: options.height,
         selected: options.selected,
         hover: options.hover,
+        deciding: options.deciding,
         focus: options.focus,
         draft: options.islands,
         cut_line: match options.cut_line.as_deref() {

@@ -567,6 +567,8 @@ export interface DecisionRow {
   marked: Array<string>;
   /** The name of the deciding node; empty if the event happened at none. */
   node_name: string;
+  /** That node's hue in the picture, 1 to 4. */
+  hue: number | null;
   /** The node, the values and the outcome. Without a line, it is the event's sentence. */
   text: string;
   /** A second sentence; may be empty. */

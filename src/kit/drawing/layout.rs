@@ -109,6 +109,8 @@ pub struct ViewOptions {
     pub hover: Option<String>,
     /// Id of the shape that has the keyboard's focus.
     pub focus: Option<String>,
+    /// The node whose line of the algorithm is lit. It gets a ring.
+    pub deciding: Option<NodeId>,
     /// The sides of a partition that the user is still drawing.
     pub draft: Option<Vec<Vec<NodeId>>>,
     /// Two points of the line along which the user drew the latest partition, as fractions (0 to 1) of width and height.

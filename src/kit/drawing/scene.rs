@@ -36,6 +36,11 @@ impl Role {
     pub fn epoch(epoch: u64) -> Role {
         Role::Epoch((epoch.wrapping_sub(1) % 4) as u8)
     }
+
+    /// The number of an epoch's hue, 1 to 4, as the page's styles count them.
+    pub fn hue(self) -> Option<u8> {
+        if let Role::Epoch(index) = self { Some(index + 1) } else { None }
+    }
 }
 
 /// A line's dash pattern.

@@ -293,7 +293,9 @@ function notice(app: App, tell: Tell) {
     const { branch, event } = lab.cursor();
     const onward = at.run === app.run.n && at.branch === branch && event > at.event;
     const rows = onward ? lab.recentEvents("story", EVENTS_MAX).filter((row) => row.n >= at.event) : [];
-    for (const { n, at_us, kind, key, node, text } of rows) tell("event", { event: { n, at_us, kind, key, node, text } });
+    const lines = lab.linesOf(rows.map(({ n }) => n));
+    for (const [index, { n, at_us, kind, key, node, text }] of rows.entries())
+      tell("event", { event: { n, at_us, kind, key, node, text, line: lines[index] ?? null } });
     const before = statuses;
     statuses = statusesOf(app);
     for (const verdict of at.run === app.run.n ? app.run.verdicts() : [])

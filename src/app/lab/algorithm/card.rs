@@ -1,7 +1,8 @@
 //! Puts a decision into words, from the operands that its core has reported.
 
-use super::AlgorithmReader;
 use super::lines::LineRow;
+use super::search::WINDOW;
+use super::{AlgorithmReader, hue_of};
 use netsplit_base::{NodeId, Note, sorted};
 use netsplit_shared_views::rows::{EventRow, RowContext};
 use netsplit_timeline::decisions::Reported;
@@ -22,6 +23,8 @@ pub struct DecisionRow {
     pub marked: Vec<&'static str>,
     /// The name of the deciding node; empty if the event happened at none.
     pub node_name: String,
+    /// That node's hue in the picture, 1 to 4.
+    pub hue: Option<u8>,
     /// The node, the values and the outcome. Without a line, it is the event's sentence.
     pub text: String,
     /// A second sentence; may be empty.
@@ -40,10 +43,22 @@ struct Wording<'a> {
 }
 
 impl AlgorithmReader<'_> {
-    /// The id of the line that the event with this index lights. It needs no texts.
-    pub fn line_of(&self, n: u64) -> Option<&'static str> {
-        let decisions = self.listing.decisions(&self.reported(n)?.notes);
-        Some(self.lit_line(&decisions, &self.run.event_log().row(n)?)?.id)
+    /// The id of the line that each of these events lights. It needs no texts, and is quickest for ascending indexes.
+    pub fn lines_of(&self, events: &[u64]) -> Vec<Option<&'static str>> {
+        let mut lines = Vec::new();
+        for near in events.chunk_by(|earlier, later| earlier < later && later - earlier < WINDOW) {
+            let end = near[near.len() - 1].saturating_add(1).min(self.position());
+            let reports = Vec::from_iter(self.replay(near[0]..end).filter(|reported| near.contains(&reported.n)));
+            for &n in near {
+                lines.push(reports.iter().find(|reported| reported.n == n).and_then(|reported| self.line_of(reported)));
+            }
+        }
+        lines
+    }
+
+    fn line_of(&self, reported: &Reported) -> Option<&'static str> {
+        let decisions = self.listing.decisions(&reported.notes);
+        Some(self.lit_line(&decisions, &self.run.event_log().row(reported.n)?)?.id)
     }
 
     /// The card of an event, with the `wanted` line or else the one that the event lights.
@@ -56,6 +71,7 @@ impl AlgorithmReader<'_> {
             line: None,
             marked: Vec::new(),
             node_name: event.node.map(|node| self.run.labels().node_name(node)).unwrap_or_default(),
+            hue: event.node.and_then(|node| hue_of(self.run, node).hue()),
             text: event.text.clone(),
             detail: String::new(),
             is_broken: false,

@@ -15,6 +15,7 @@ use crate::narrator::Caption;
 use crate::playground::famous_failures::FamousFailures;
 use crate::run::OpenRun;
 use netsplit_base::{Level, NodeId};
+use netsplit_drawing::scene::Role;
 use netsplit_timeline::decisions::Reported;
 use netsplit_toolkit::algorithm::{Line, Listing};
 use serde::Deserialize;
@@ -37,6 +38,12 @@ pub enum Followed {
     Line { id: String, from: u64 },
     /// The broken line behind the violation of this property.
     Violation(String),
+}
+
+/// The color of a node at the cursor: that of its epoch, or else the first hue.
+pub(crate) fn hue_of(run: &OpenRun, node: NodeId) -> Role {
+    let epoch = run.session().run().node(node).and_then(|view| view.epoch);
+    Role::epoch(epoch.unwrap_or_default().max(1))
 }
 
 /// Reads the algorithm of the focused run at the cursor. It keeps nothing, so it is right after every seek and undo.

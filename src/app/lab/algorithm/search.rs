@@ -9,7 +9,7 @@ use std::ops::Range;
 /// The greatest number of events that one search looks at: about 50 ms in the page.
 const EVENTS_MAX: u64 = 50_000;
 /// A search into the past replays this many events at a time. It is the usual gap between checkpoints.
-const WINDOW: u64 = 4_096;
+pub(super) const WINDOW: u64 = 4_096;
 /// How far a search looks into the future, in virtual microseconds.
 const AHEAD_US: u64 = 600_000_000;
 
@@ -87,9 +87,10 @@ impl AlgorithmReader<'_> {
     }
 
     /// The focused run's events in a range of indexes.
-    fn replay(&self, range: Range<u64>) -> impl Iterator<Item = Reported> {
-        let events = self.run.session().log().decisions_from(range.start).into_iter().flatten();
+    pub(super) fn replay(&self, range: Range<u64>) -> impl Iterator<Item = Reported> {
+        let replay = if range.is_empty() { None } else { self.run.session().log().decisions_from(range.start) };
+        let events = replay.into_iter().flatten();
         let focus = self.run.focus();
-        events.take((range.end - range.start) as usize).filter(move |reported| reported.event.id.which() == focus)
+        events.take(range.end.saturating_sub(range.start) as usize).filter(move |reported| reported.event.id.which() == focus)
     }
 }

@@ -12,6 +12,7 @@ pub mod summary;
 pub(crate) use callouts::MomentCallout;
 pub(crate) use still::StillFrame;
 
+use crate::algorithm::hue_of;
 use crate::given::StartingPoint;
 use crate::inspect::system::SystemGuide;
 use crate::lesson::walkthrough::Walkthrough;
@@ -26,6 +27,7 @@ use netsplit_drawing::annotation::annotate;
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::layout::{Naming, ViewOptions};
 use netsplit_drawing::scene::{Role, Scene, Shape};
+use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::text::shortened;
 use netsplit_judge::Model;
 use netsplit_shared_views::history::{HistoryView, Position};
@@ -123,8 +125,13 @@ impl<'a> Stage<'a> {
     /// The picture without the lesson's caption.
     pub fn bare_scene(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
         let span = options.span.or_else(|| LessonAxis::of(self).default_span(view));
-        let options = &ViewOptions { span, ..options.clone() };
+        // The deciding node is found by its id.
+        let naming = if options.deciding.is_some() && options.naming == Naming::None { Naming::Ids } else { options.naming };
+        let options = &ViewOptions { span, naming, ..options.clone() };
         let mut scene = self.view_scene(view, options)?;
+        if let Some(node) = options.deciding {
+            annotation::ring(&mut scene, &Selectable::Node(node).id(), hue_of(self.run, node));
+        }
         if options.naming == Naming::Full
             && let Some(fault) = Chips::of(self).shared_fault_text()
         {

@@ -15,6 +15,9 @@ const RING_PADDING: f64 = 9.0;
 /// The least width and height of a frame, pixels.
 const SIDE_MIN: f64 = 24.0;
 const STROKE: f64 = 2.5;
+/// The space between a circle and its halo, as a part of its radius, and in pixels at least and at most.
+const HALO_PADDING: (f64, f64, f64) = (0.4, 6.0, 15.0);
+const HALO_OPACITY: f64 = 0.14;
 /// The opacity of the paper that covers all but the subjects. The rest stays legible, because a stop may compare with it.
 const VEIL_OPACITY: f64 = 0.55;
 
@@ -23,6 +26,21 @@ pub fn mark(scene: &mut Scene, subjects: &[String]) {
     for frame in frames_of(scene, subjects, |scene, shape| frame_around(scene, shape, PADDING)) {
         scene.push(rounded(frame, 12.0).outlined(Role::Ink, STROKE));
     }
+}
+
+/// Puts a halo behind the shape with this id, so that it crosses no badge or label.
+pub fn ring(scene: &mut Scene, id: &str, hue: Role) {
+    let Some(index) = scene.shapes.iter().position(|shape| shape.id.as_deref() == Some(id)) else { return };
+    let halo = if let Form::Circle { center, radius } = scene.shapes[index].form {
+        let (part, least, most) = HALO_PADDING;
+        Shape::circle(center, radius + (radius * part).clamp(least, most))
+    } else if let Some(frame) = frame_around(scene, &scene.shapes[index], PADDING) {
+        rounded(frame, 12.0)
+    } else {
+        return;
+    };
+    scene.shapes.insert(index, halo.clone().outlined(hue, STROKE));
+    scene.shapes.insert(index, halo.filled(hue).faded(HALO_OPACITY));
 }
 
 /// Dims all of the picture but the subjects. Fading each shape instead would let the lines beneath the nodes show through.

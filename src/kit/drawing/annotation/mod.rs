@@ -7,7 +7,7 @@ mod at_stop;
 mod frames;
 
 pub use at_stop::{add_in_band, band_height, over, subject_area};
-pub use frames::{dim_around, mark};
+pub use frames::{dim_around, mark, ring};
 
 use crate::callout::{self, Callout};
 use crate::geometry::{Area, Point};
