@@ -78,7 +78,7 @@ function modulesFor(systems, mainSystems) {
 function isNeeded(path, systems, modules) {
   const [, module] = /^modules\/([a-z]+)/.exec(path) ?? [];
   if (module) return modules.includes(module);
-  const [, system] = /^data\/pictures\/([a-z]+)-/.exec(path) ?? [];
+  const [, system] = /^data\/(?:pictures|algorithms)\/([a-z]+)[-.]/.exec(path) ?? [];
   if (system) return systems.includes(system);
   return !LEFT_OUT.test(path) && (!CODE.files.test(path) || systems.includes(CODE.system));
 }
@@ -88,7 +88,7 @@ function isNeeded(path, systems, modules) {
  * @param {string} path @param {string[]} modules @param {(path: string) => Buffer} read
  */
 function textsOf(path, modules, read) {
-  const texts = { page: {}, lab: {}, rules: {} };
+  const texts = { page: {}, lab: {} };
   for (const module of modules) {
     const own = JSON.parse(String(read(`modules/${module}.${path.split("/").pop()}`)));
     for (const part of Object.keys(texts)) Object.assign(texts[part], own[part]);

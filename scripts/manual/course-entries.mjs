@@ -1,7 +1,6 @@
 // Writes what the search finds in the course, for each language: scenarios, playgrounds, glossary terms and interview questions.
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { siteLab } from "../site/site-lab.mjs";
 
 /** @typedef {import("../../www/course/search/entries.ts").Entry} Entry */
 
@@ -14,11 +13,12 @@ const readJson = (/** @type {string} */ path) => JSON.parse(readFileSync(path, "
 /** Terms and questions have no address of their own. @param {string} text */
 const searchFor = (text) => ({ file: LAB, id: `scenarios?${new URLSearchParams({ search: text })}` });
 
-/** @param {string} root the repository @param {string} site the folder that is published, with its wasm and languages */
-export async function writeCourseEntries(root, site) {
-  const texts = readdirSync(join(site, "data/words")).map((name) => `data/words/${name}`);
-  const paths = ["netsplit.js", "netsplit_bg.wasm", ...texts];
-  const { lab, languages } = await siteLab(new Map(paths.map((path) => [path, readFileSync(join(site, path))])));
+/**
+ * @param {string} root the repository
+ * @param {string} site the folder that is published, with its languages
+ * @param {import("../site/site-lab.mjs").SiteLab} full the full module
+ */
+export function writeCourseEntries(root, site, { lab, languages }) {
   mkdirSync(join(site, "data/search"), { recursive: true });
   for (const lang of languages) {
     const pageTexts = lang === "en" ? {} : readJson(join(site, `data/words/${lang}.json`)).page;

@@ -8,11 +8,13 @@ import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { writeCourseEntries } from "../manual/course-entries.mjs";
 import { writeManual } from "../manual/index.mjs";
+import { writeAlgorithms } from "./algorithms.mjs";
 import { scriptWithTexts } from "./classic-script.mjs";
 import { ENGINE_DEFINE, ENGINE_PACKAGES, ENGINE_PATH, ENGINE_WASM } from "./engine.mjs";
 import { SHORT } from "./esbuild-options.mjs";
 import { buildFuel } from "./fuel.mjs";
 import { crateLicenses, packageLicenses } from "./licenses.mjs";
+import { siteLab } from "./site-lab.mjs";
 import { textsIn } from "./texts.mjs";
 import { TYPEFACE_PACKAGE, typeface } from "./typeface.mjs";
 import { addStart } from "./wasm/glue.mjs";
@@ -140,6 +142,7 @@ for (const [name, path] of Object.entries({
 
 /** The style sheets that are not inlined, by their published names in `styles/`. */
 const SHEETS = {
+  algorithm: "views/algorithm/algorithm.css",
   code: "course/code-editor/workbench.css",
   drag: "views/time-bar/flags/flags.css",
   "embed-lab": "entries/embed/lab.css",
@@ -185,7 +188,14 @@ writeFileSync(join(site, "lab/crate-licenses.txt"), crateLicenses(join(www, ".."
 // A language is one file: the page's texts, and those of every system.
 for (const file of readdirSync(join(www, "data/words")))
   writeFileSync(join(site, "data/words", file), JSON.stringify(textsIn(join(www, ".."), basename(file, ".json"))));
-await writeCourseEntries(join(www, ".."), site);
+const labFiles = [
+  "netsplit.js",
+  "netsplit_bg.wasm",
+  ...readdirSync(join(site, "data/words")).map((name) => `data/words/${name}`),
+];
+const full = await siteLab(new Map(labFiles.map((path) => [path, readFileSync(join(site, path))])));
+writeCourseEntries(join(www, ".."), site, full);
+writeAlgorithms(join(www, ".."), site, full);
 
 const hash = createHash("sha256").update(readFileSync(join(site, "netsplit_bg.wasm")));
 for (const name of Object.values(PAGES)) hash.update(bundleOf(name).file);

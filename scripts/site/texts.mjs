@@ -12,15 +12,15 @@ import { join } from "node:path";
  */
 export function textsIn(root, lang, systems = readdirSync(join(root, "src/systems")), owners = systems) {
   const { page } = JSON.parse(readFileSync(join(root, "www/data/words", `${lang}.json`), "utf8"));
-  const texts = { page, lab: {}, rules: {} };
+  const texts = { page, lab: {} };
   const crates = ["kit/words", ...systems.map((system) => `systems/${system}/lab`)];
   for (const file of crates.map((crate) => join(root, "src", crate, `words.${lang}.json`)).filter(existsSync)) {
-    const { lab, rules } = JSON.parse(readFileSync(file, "utf8"));
-    // Only a scenario's keys begin with a system and a slash. Only the full module has the interview questions.
-    const isOfModule = (key) => (/^\w+\//.test(key) ? owners.includes(key.split("/")[0]) : !key.startsWith("interview."));
+    const { lab } = JSON.parse(readFileSync(file, "utf8"));
+    // Only a scenario's keys begin with a system and a slash. Only the full module has the interview questions, and the
+    // algorithms' texts have files of their own.
+    const isOfModule = (key) => (/^\w+\//.test(key) ? owners.includes(key.split("/")[0]) : !/^(interview|algorithm)\./.test(key));
     const isNeeded = ([key]) => owners === systems || isOfModule(key);
     Object.assign(texts.lab, Object.fromEntries(Object.entries(lab).filter(isNeeded)));
-    Object.assign(texts.rules, rules);
   }
   return texts;
 }

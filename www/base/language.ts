@@ -3,8 +3,7 @@
  * `data/words/<code>.json`, which is loaded on demand:
  *
  * - `page`: the page's texts, keyed by their English version;
- * - `lab`: the lab's sentences by their keys, and the scenarios' texts; they are handed on to the lab;
- * - `rules`: the descriptions of the protocols' rules.
+ * - `lab`: the lab's sentences by their keys, and the scenarios' texts; they are handed on to the lab.
  *
  * Importing modules run only after the initial language has loaded.
  */
@@ -15,12 +14,12 @@ import { fetchFile } from "./download/files.ts";
 import { firstModule, type Module } from "./download/modules.ts";
 import { stored } from "./preferences.ts";
 
-type Texts = { page: Record<string, string>; lab: Record<string, string>; rules: Record<string, string>; isPart?: boolean };
+type Texts = { page: Record<string, string>; lab: Record<string, string>; isPart?: boolean };
 
 /** Languages by their native names. */
 export const LANGUAGES = { en: "English", de: "Deutsch" } as Record<Lang, string>;
 
-const ENGLISH = { page: {}, lab: {}, rules: {} };
+const ENGLISH = { page: {}, lab: {} };
 
 let code: Lang = "en";
 let texts: Texts = ENGLISH;
@@ -30,8 +29,6 @@ export const language = () => code;
 
 /** The translations to pass to the lab. */
 export const labTexts = () => texts.lab;
-/** Translated rule descriptions, by rule name. */
-export const ruleTexts = () => texts.rules;
 
 /** The texts that a small module needs, or all. */
 async function textsIn(wanted: Lang, module: Module): Promise<Texts> {
@@ -47,7 +44,7 @@ export async function addTexts(module: Module) {
     throw error instanceof DownloadError ? error : new DownloadError("network");
   });
   // A change of language may have loaded all texts meanwhile.
-  if (texts.isPart) texts = { ...more, lab: { ...texts.lab, ...more.lab }, rules: { ...texts.rules, ...more.rules } };
+  if (texts.isPart) texts = { ...more, lab: { ...texts.lab, ...more.lab } };
 }
 
 /**

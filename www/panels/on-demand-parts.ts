@@ -5,5 +5,4 @@ import "./details/events.ts";
 import "./details/messages.ts";
 import "./details/properties.ts";
 import "./details/faults.ts";
-import "./details/rules.ts";
 import "./settings/settings.ts";

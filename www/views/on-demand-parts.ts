@@ -8,5 +8,4 @@ import "./time-bar/branch-tree.ts";
 export { openJump } from "./actions/clock-jump.ts";
 export { openPatternEditor } from "./actions/pattern-editor.ts";
 export { openTraitor } from "./actions/traitor.ts";
-export { openWhy } from "./caption/why.ts";
 export { resumeComparison } from "./two-branches/compare.ts";

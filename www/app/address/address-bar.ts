@@ -66,7 +66,7 @@ export class AddressBar {
     const shown = this.run.scenario?.hides_answers ? "1" : null;
     return formatLook(location.search, {
       view: this.look.view === this.run.scenario?.view ? null : this.look.view,
-      tab: this.look.tab,
+      tab: this.look.isPanelUnasked ? null : this.look.tab,
       level: this.look.level === "story" ? null : this.look.level,
       theme: theme === "system" ? null : theme,
       filter: this.look.filter || null,

@@ -50,7 +50,7 @@ export const SEED_MAX = 2n ** 64n - 1n;
 const LOOKS: Record<string, string[]> = {
   // The available views depend on the run.
   view: [],
-  tab: ["inspect", "events", "properties", "faults", "rules", "settings", "messages", "code"],
+  tab: ["algorithm", "inspect", "events", "properties", "faults", "settings", "messages", "code"],
   level: ["story", "protocol", "everything"],
   filter: [],
   theme: ["light", "dark"],
@@ -122,8 +122,10 @@ export function parseLook(search: string, elsewhere: string[] = []): { look: Loo
     present: null,
   };
   const problems: Problem[] = [];
-  for (const [name, value] of new URLSearchParams(search)) {
+  for (const [name, written] of new URLSearchParams(search)) {
     if (elsewhere.includes(name)) continue;
+    // Shared links may have this other name of the tab.
+    const value = name === "tab" && written === "rules" ? "algorithm" : written;
     const known = Object.hasOwn(LOOKS, name) ? LOOKS[name] : undefined;
     if (!known) problems.push({ name });
     // A language tag may include a region: `de-AT`.

@@ -89,6 +89,13 @@ export class Presenter {
     else this.time.play(byHost);
   }
 
+  /** Performs a lesson's steps, even where the story offers them to the reader. */
+  playAllSteps() {
+    if (this.#search) this.#search.play();
+    else if (this.hasSteps) this.#present("play");
+    else this.time.play();
+  }
+
   togglePlay() {
     if (this.run.playing) this.time.pauseForReader();
     else this.play();

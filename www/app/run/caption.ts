@@ -19,7 +19,7 @@ export const dated = (text: string, at_us: number, now_us: number, superseded = 
     ? t("At {time}: {sentence}", { time: time(at_us), sentence: text })
     : text;
 
-const isPhone = () =>
+export const isPhone = () =>
   matchMedia("(width < 560px)").matches && !document.documentElement.matches("[data-embed]:not([data-figure])");
 
 export const waitingText = () => t("The servers wait until you press Run.");

@@ -1,16 +1,19 @@
 /** View state: view, selection, panel, and the partition being edited. */
 
 import type { Settings } from "../../base/preferences.ts";
-import type { Level, PaintOptions, SpaceTimeLook, SpaceTimeSource, ViewName, Which } from "../../netsplit.js";
+import type { EventRow, Followed, Level, PaintOptions, SpaceTimeLook, SpaceTimeSource, ViewName, Which } from "../../netsplit.js";
 import { followSheet } from "../address/back-button.ts";
 import type { Frames } from "../frames.ts";
-import type { Captions } from "./caption.ts";
+import { type Captions, isPhone } from "./caption.ts";
 import type { OpenRun, Verdict } from "./run.ts";
 import type { Time } from "./time.ts";
 import { Viewport } from "./viewport.ts";
 
 export type CodeTab = "code" | "task" | "api" | "console";
-export type Tab = "messages" | "inspect" | "events" | "properties" | "faults" | "rules" | "settings";
+export type Tab = "messages" | "algorithm" | "inspect" | "events" | "properties" | "faults" | "settings";
+
+/** What the algorithm's card shows instead of the caption's event: a line, the line of a broken rule, or the answer to *Why?*. */
+export type Pin = { line: string } | { rule: string } | { why: Followed; since_ms: number };
 
 /** Whether a tab of the panel shows states, events or verdicts. */
 export const tellsAnswers = (tab: Tab | null) => tab === "inspect" || tab === "events" || tab === "properties";
@@ -32,6 +35,9 @@ export const isPickable = (id: string | null): id is `pick:${string}` => id?.sta
 /** In a narrow window or an embed, a panel that opened by itself would hide the task before it is read. */
 const hasRoomForPanel = () => innerWidth >= 768 && !document.documentElement.hasAttribute("data-embed");
 
+/** The window's width from which a playground opens with its algorithm. */
+const ALGORITHM_WIDTH_MIN = 1600;
+
 export class Look {
   view: ViewName = "cluster";
   /** Set in an embed without tabs, where the reader could not return from another view. */
@@ -48,7 +54,16 @@ export class Look {
   /** The stage's view state. */
   viewport = new Viewport();
   tab: Tab | null = null;
-  lastTab: Tab = "events";
+  lastTab: Tab = "algorithm";
+  /** Whether a playground has opened the panel, and the reader has not chosen a tab since. */
+  isPanelUnasked = false;
+  /** Whether the reader has closed the panel. A playground then leaves it closed. */
+  #hasClosedPanel = false;
+  pin: Pin | null = null;
+  /** The node whose line of the algorithm is lit. */
+  deciding: number | null = null;
+  /** Whether the lit line takes the place of a phone's caption. */
+  showsLitLine = false;
   /** Whether the panel takes the focus when it opens. */
   tabFocus = true;
   /** How much detail the list of events shows. */
@@ -205,12 +220,77 @@ export class Look {
 
   /** @param focus whether to focus the panel */
   openPanel(tab: Tab | null, focus = true) {
+    this.#hasClosedPanel ||= this.tab === "algorithm" && tab === null && focus;
+    this.isPanelUnasked = false;
     this.tab = tab;
     this.tabFocus = focus;
     if (tab) this.lastTab = tab;
     // A panel that opens by itself is no step of the reader's.
     if (!tab || (focus && !hasRoomForPanel())) followSheet("panel", tab && (() => this.openPanel(null)));
     this.frames.changed("panel");
+  }
+
+  /** Shows the algorithm, unless it is on screen already. */
+  openAlgorithm(focus = true) {
+    const isShown = Boolean(document.querySelector("netsplit-algorithm")?.clientHeight);
+    if (!isShown || this.isPanelUnasked) this.openPanel("algorithm", focus);
+  }
+
+  /** Answers *Why?* with the line that has decided. */
+  explain(why: Followed) {
+    this.#askWhy(why);
+    const hasNoRoom = isPhone() && this.tab === null && this.run.lab?.hasAlgorithm();
+    if (hasNoRoom && !this.showsLitLine) this.showLitLine(true);
+    else this.openAlgorithm();
+  }
+
+  /** The same for an event, which may belong to the other run of a pair. */
+  explainEvent({ id, n }: EventRow) {
+    if (this.run.isPair) this.focusOn(id.startsWith("second:") ? "second" : "first");
+    this.explain({ event: n });
+  }
+
+  /** Goes to the event with this index, and shows its line. */
+  async lookUpDecision(n: number) {
+    await this.time.lookUp(n + 1);
+    this.#askWhy({ event: n });
+  }
+
+  #askWhy(why: Followed) {
+    this.setPin({ why, since_ms: performance.now() });
+  }
+
+  /** Leads to the line that the focused run's first broken rule replaces. */
+  showBrokenLine() {
+    const [rule] = this.run.system?.broken ?? [];
+    if (rule) this.setPin({ rule: rule.id });
+    this.openAlgorithm();
+  }
+
+  setPin(pin: Pin | null) {
+    this.pin = pin;
+    this.frames.changed("look");
+  }
+
+  setDeciding(node: number | null) {
+    if (this.deciding === node) return;
+    this.deciding = node;
+    this.frames.changed("look");
+  }
+
+  showLitLine(on: boolean) {
+    this.showsLitLine = on;
+    this.frames.changed("panel");
+  }
+
+  /** Opens the algorithm beside a playground in a wide window, and closes it for the next run of another kind. */
+  followPlayground() {
+    const hasRoom = innerWidth >= ALGORITHM_WIDTH_MIN && hasRoomForPanel() && !this.settings.values.present;
+    const isWanted = hasRoom && this.run.playground !== null && this.run.need().hasAlgorithm();
+    if (!isWanted && this.isPanelUnasked) this.openPanel(null, false);
+    if (!isWanted || this.tab !== null || this.#hasClosedPanel) return;
+    this.openPanel("algorithm", false);
+    this.isPanelUnasked = true;
   }
 
   /** Opens the list of messages for a challenge that is solved there, and closes it for the next run. */
@@ -225,7 +305,7 @@ export class Look {
   followProgram() {
     const scenario = this.run.program && (this.run.scenario?.id || this.run.scenario?.title || "");
     if (this.run.recording) this.lastTab = "inspect";
-    if (scenario !== null && scenario !== this.#programOf) this.openPanel(null);
+    if (scenario !== null && scenario !== this.#programOf) this.openPanel(null, false);
     this.#programOf = scenario;
   }
 
@@ -256,7 +336,9 @@ export class Look {
   }
 
   togglePanel() {
-    this.openPanel(this.tab ? null : this.lastTab);
+    const lacksLastTab = this.lastTab === "algorithm" && this.run.lab?.hasAlgorithm() === false;
+    if (this.tab) this.openPanel(null);
+    else this.openPanel(lacksLastTab ? "events" : this.lastTab);
   }
 
   /** Starts or updates the partition being edited. */

@@ -3,7 +3,7 @@
 import { t } from "../../base/language.ts";
 import { tracked } from "../../base/settled.ts";
 import { list } from "../../base/words.ts";
-import type { MutantRow, Plan, Pressed, SetupControl } from "../../netsplit.js";
+import type { Plan, Pressed, SetupControl } from "../../netsplit.js";
 import type { Parts } from "../app.ts";
 import { variantOf, withVariant } from "./second-run.ts";
 
@@ -38,10 +38,14 @@ export function restart(app: App, plan: Plan, said: string, saves = true): boole
  * Replays a changed plan up to the cursor, so that the scenario's steps stay done.
  * @returns false after reporting an error
  */
-export async function replayWith(app: App, plan: Plan, change: string) {
-  const { at_us, playing } = app.run.need().cursor();
+export function replayWith(app: App, plan: Plan, change: string) {
   const hasActed = app.actions.doneUntil(Infinity).length > 0;
   const said = hasActed ? t("{change}. Your actions were replayed with this setting.", { change }) : `${change}.`;
+  return replay(app, plan, said);
+}
+
+async function replay(app: App, plan: Plan, said: string) {
+  const { at_us, playing } = app.run.need().cursor();
   const wasFinished = app.run.need().goal();
   if (!replace(app, plan, said)) return false;
   const { lab } = app;
@@ -84,16 +88,9 @@ async function seekGoal(app: App, from_us: number, longest_us: number) {
     await app.time.seekTime(from_us + Math.ceil(longest_us / parts));
 }
 
-/** Restarts the run with these broken rules and the same user actions. */
-function setRules(app: App, mutants: string[], said: string) {
-  runAgain(app, withVariant(app.run.need().plan(), app.run.focus, { mutants }), said);
-}
-
-/** Turns a broken rule on or off. */
-export function toggleRule(app: App, { id, name: rule, on }: MutantRow) {
-  const others = variantOf(app.run.need().plan(), app.run.focus).mutants.filter((each) => each !== id);
-  if (on) setRules(app, others, t('The run restarts without the broken rule "{rule}".', { rule }));
-  else setRules(app, [...others, id], t('The run restarts with the broken rule "{rule}".', { rule }));
+/** Like `replayWith`, with these broken rules in the focused run. */
+export function replayWithRules(app: App, mutants: string[], said: string) {
+  return replay(app, withVariant(app.run.need().plan(), app.run.focus, { mutants }), said);
 }
 
 /** Plays the same faults and user actions from the start, with no rule broken. */

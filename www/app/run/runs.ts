@@ -212,10 +212,11 @@ export class Runs {
     };
     this.app.run.provenance = lab.provenance();
     this.app.run.hasSharedActions = this.app.run.provenance !== null && Boolean(currentBranchOf(lab)?.interventions.length);
-    this.app.look.selected = this.app.look.hovered = null;
+    this.app.look.selected = this.app.look.hovered = this.app.look.pin = null;
     if (this.app.look.cut) this.app.look.endCut();
     this.app.look.viewport.reset();
     this.app.look.followProgram();
+    this.app.look.followPlayground();
     // A setting may have changed the mode, and with it the views.
     this.app.look.view = this.app.run.views.includes(scenario.view) ? scenario.view : (this.app.run.views[0] ?? "cluster");
     this.app.look.applyHiding(hidesAnswers);
@@ -438,7 +439,9 @@ function untold(lab: Lab, kind: RunKind): ScenarioText {
     question: t("What happens in this run?"),
     sentences:
       texts?.about ??
-      t("This run is not part of a scenario. Play it, send requests and add faults. Rules and settings are under Details."),
+      t(
+        "This run is not part of a scenario. Play it, send requests and add faults. The algorithm and the settings are under Details.",
+      ),
     looks_for: "",
     steps: [],
     prediction: null,

@@ -198,6 +198,14 @@ export class Time {
     this.#start(n);
   }
 
+  /** Plays until the event with this index has happened. A lesson's due step still stops playback before that. */
+  playToEvent(event: number) {
+    if (this.run.needsRun()) return;
+    this.pause();
+    this.follow(this.run.need().cue("play-to-event", { ...this.options, event }));
+    this.frames.changed("moment");
+  }
+
   pause() {
     this.#cue("pause");
   }

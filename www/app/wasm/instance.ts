@@ -18,6 +18,7 @@ import type {
   HistoryFile,
   HistoryOptions,
   Lab,
+  Lang,
   PanicReport,
   ProgramFile,
   Result,
@@ -97,6 +98,11 @@ export class Instance {
   learn() {
     const code = language();
     if (code !== "en") this.#guard(() => this.#glue.addLanguage(code, labTexts()));
+  }
+
+  /** Passes the texts of a system's algorithm to the wasm. */
+  learnAlgorithm(lang: Lang, texts: Record<string, string>) {
+    this.#guard(() => this.#glue.learnAlgorithm(lang, texts));
   }
 
   /** Sets the engine for the runs that are opened from now on. */

@@ -11,7 +11,7 @@ import { bytesOf, fetchFile, hasOwnSize } from "../../base/download/files.ts";
 import { firstModule, isFullStored, type Module } from "../../base/download/modules.ts";
 import { addTexts, language } from "../../base/language.ts";
 import { tracked } from "../../base/settled.ts";
-import type { Course, Lab, ScenarioCard } from "../../netsplit.js";
+import type { Course, Lab, Lang, ScenarioCard } from "../../netsplit.js";
 import type { CompiledFile } from "../engine/compiled/file.ts";
 import type { QuickJsEngine } from "../engine/engine.ts";
 import { type Basics, Instance, type LessonReader, type OnTrap, type Tools } from "./instance.ts";
@@ -91,6 +91,11 @@ export class Wasm {
     for (const instance of this.#instances) instance.learn();
     if (this.tools) this.#catalogue = null;
     else if (this.#small.size > 0) this.#catalogue = await fetchCatalogue().catch(() => this.#catalogue);
+  }
+
+  /** Passes the texts of a system's algorithm to the instance in which a lab lives. */
+  learnAlgorithm(lab: Lab, lang: Lang, texts: Record<string, string>) {
+    (this.#smallOwnerOf(lab) ?? this.#instance)?.learnAlgorithm(lang, texts);
   }
 
   get #instances() {

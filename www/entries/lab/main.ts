@@ -26,7 +26,7 @@ import { followLessons } from "../../course/system-tabs/load.ts";
 import { panelParts, playground } from "../../panels/on-demand.ts";
 import { shareParts, trials } from "../../share/on-demand.ts";
 import { listenToDrops } from "../../share/open-file/drops.ts";
-import { diagrams, flags, viewParts } from "../../views/on-demand.ts";
+import { algorithm, diagrams, flags, viewParts } from "../../views/on-demand.ts";
 import { offerSecondView } from "../../views/stage/second-view.ts";
 import { dialogs } from "../common/on-demand.ts";
 import { connectRegions } from "../common/regions.ts";
@@ -45,6 +45,7 @@ const THE_REST = [
   branchRestorer,
   searches,
   viewParts,
+  algorithm,
   diagrams,
   flags,
   shareParts,

@@ -7,7 +7,7 @@ type Hashes = Record<string, string>;
 const LIST = "files.json";
 /** Everything that the lab needs besides a wasm module. Other files are cached on first use. */
 const NEEDED =
-  /^(index\.html|embed\.html|netsplit\.js|figure\.js|lab\/.*\.(js|wasm)|styles\/.*|data\/(words|course|search)\/.*)$/;
+  /^(index\.html|embed\.html|netsplit\.js|figure\.js|lab\/.*\.(js|wasm)|styles\/.*|data\/(words|course|search|algorithms)\/.*)$/;
 export const isNeededByLab = (path: string) => NEEDED.test(path);
 /** Empty entries below this path record the tabs and frames that run this version. */
 const CLIENTS = "clients/";

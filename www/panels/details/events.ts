@@ -14,7 +14,6 @@ import { requestFrame } from "../../base/settled.ts";
 import { count, time } from "../../base/words.ts";
 import type { EventRow, Lab } from "../../netsplit.js";
 import { hasReason } from "../../views/caption/reason.ts";
-import { openWhy } from "../../views/caption/why.ts";
 import { FilterChoice } from "./event-filter-choice.ts";
 import { EventFind, marked } from "./event-find.ts";
 import { last, Reading, Slices } from "./event-reading.ts";
@@ -325,7 +324,11 @@ class Events extends TabPart<"run" | "time" | "look" | "explorer"> {
       ),
       now &&
         hasReason(row) &&
-        h("button", { type: "button", class: "why", key: `why ${row.id}`, onclick: () => openWhy(this.app, row) }, t("Why?")),
+        h(
+          "button",
+          { type: "button", class: "why", key: `why ${row.id}`, onclick: () => this.app.look.explainEvent(row) },
+          t("Why?"),
+        ),
     );
   }
 

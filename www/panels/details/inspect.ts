@@ -19,7 +19,6 @@ import { linkActions, linkOf, toldLink } from "../../views/actions/link-actions.
 import { groupActions, messageActions, messageName, nodeActions, severalOf } from "../../views/actions/node-actions.ts";
 import { namesOf } from "../../views/actions/several.ts";
 import { hasReason } from "../../views/caption/reason.ts";
-import { openWhy } from "../../views/caption/why.ts";
 import type { Stage } from "../../views/stage/stage.ts";
 import { misbehaviorProof, secondFace } from "../../views/stage/traitor-facts.ts";
 import { openNodeSettings, settingsOf } from "../settings/settings.ts";
@@ -111,7 +110,9 @@ class Inspect extends TabPart<
   #drawLatest(event?: EventRow) {
     redraw(this.#latest, event ?? null, () => {
       if (!event) return [];
-      const why = hasReason(event) ? button(t("Why?"), () => openWhy(this.app, event), { class: "quiet", key: "why" }) : null;
+      const why = hasReason(event)
+        ? button(t("Why?"), () => this.app.look.explainEvent(event), { class: "quiet", key: "why" })
+        : null;
       return [fragment([eventLine(event), why])];
     });
   }

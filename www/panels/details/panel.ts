@@ -8,6 +8,7 @@ import { t } from "../../base/language.ts";
 import { icon } from "../../ui/icons.ts";
 import { fragment } from "../../ui/templates.ts";
 import { hasFaultsTab } from "../../views/actions/fault-offers.ts";
+import { algorithm } from "../../views/on-demand.ts";
 import { panelParts } from "../on-demand.ts";
 import { showStageAbove } from "./sheet.ts";
 import "../../views/two-runs/switch.ts";
@@ -17,12 +18,7 @@ const readingTabs: () => [Tab, string][] = () => [
   ["events", t("Events")],
   ["properties", t("Checks")],
 ];
-const commonTabs: () => [Tab, string][] = () => [
-  ...readingTabs(),
-  ["faults", t("Faults")],
-  ["rules", t("Rules")],
-  ["settings", t("Settings#tab")],
-];
+const commonTabs: () => [Tab, string][] = () => [...readingTabs(), ["faults", t("Faults")], ["settings", t("Settings#tab")]];
 
 class Panel extends Part<"run" | "look" | "runs"> {
   #tabs = Object.assign(document.createElement("div"), { role: "tablist", ariaLabel: t("Details") });
@@ -70,17 +66,21 @@ class Panel extends Part<"run" | "look" | "runs"> {
 
   /** The Messages tab exists during delivery by hand, and stays while it is open. */
   #names(): [Tab, string][] {
-    if (!this.app.run.traits.allowsActions) return readingTabs();
+    if (!this.app.run.traits.allowsActions) return [...this.#algorithmTab(), ...readingTabs()];
     const byHand = this.app.lab?.byHand();
-    const tabs = commonTabs().filter(([id]) => this.#offers(id));
+    const tabs = [...this.#algorithmTab(), ...commonTabs().filter(([id]) => this.#offers(id))];
     return byHand || (byHand === false && this.app.look.tab === "messages") ? [["messages", t("Messages")], ...tabs] : tabs;
+  }
+
+  /** A program has no pseudocode, so the tab has only an event's cause. An imported trace has neither. */
+  #algorithmTab(): [Tab, string][] {
+    if (this.app.runs.trace) return [];
+    return [["algorithm", this.app.lab?.hasAlgorithm() === false ? t("Cause") : t("Algorithm")]];
   }
 
   #offers(tab: Tab) {
     const { run, look } = this.app;
     if (tab === "faults") return hasFaultsTab(this.app);
-    // The code takes the place of a system's rules.
-    if (tab === "rules") return !run.program;
     // A playground has the settings in its setup.
     return tab !== "settings" || !run.hasSetup || look.tab === tab || this.closest("[data-embed]") !== null;
   }
@@ -107,6 +107,7 @@ class Panel extends Part<"run" | "look" | "runs"> {
         tabindex=${id === tab ? 0 : -1} @click=${() => this.app.look.openPanel(id)}>${name}</button>`;
     render(this.#names().map(tabButton), this.#tabs);
     this.#body.setAttribute("aria-labelledby", `tab-${tab}`);
+    this.#body.dataset.tab = tab;
     this.#show(tab);
     if (!opened) return;
     if (look.tabFocus) document.getElementById(`tab-${tab}`)?.focus();
@@ -124,8 +125,8 @@ class Panel extends Part<"run" | "look" | "runs"> {
       this.app.runs.trace &&
       (["inspect", "events", "properties"].includes(tab) ? `netsplit-foreign-${tab}` : "netsplit-foreign-none");
     const element = foreign ?? `netsplit-${tab}`;
-    // The list of events has both runs of a pair.
-    const shown = tab === "events" ? element : `${element} ${this.app.run.focus}`;
+    // The list of events has both runs of a pair, and the algorithm follows the focus itself.
+    const shown = tab === "events" || tab === "algorithm" ? element : `${element} ${this.app.run.focus}`;
     if (this.#shown === shown) return;
     this.#shown = shown;
     this.#body.scrollTop = 0;
@@ -134,7 +135,7 @@ class Panel extends Part<"run" | "look" | "runs"> {
     if (!content.matches(":defined")) {
       const note = Object.assign(document.createElement("p"), { role: "status", textContent: t("Loading…") });
       this.#body.append(note);
-      panelParts.use(() => note.remove());
+      void (tab === "algorithm" ? algorithm : panelParts).use(() => note.remove());
     }
   }
 

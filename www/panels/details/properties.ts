@@ -51,12 +51,21 @@ class Properties extends TabPart<keyof App> {
                   { type: "button", key: verdict.property, onclick: () => void this.app.look.showEvidence(verdict) },
                   t("Show evidence"),
                 ),
+              verdict.status === "violated" && brokenLineButton(this.app, verdict),
             ),
           ),
         ),
       ),
     ]);
   }
+}
+
+function brokenLineButton({ run, look }: App, { property }: VerdictRow) {
+  const onclick = () => look.explain({ violation: property });
+  return (
+    Boolean(run.system?.broken.length) &&
+    h("button", { type: "button", class: "quiet", key: `line ${property}`, onclick }, t("Show the broken line"))
+  );
 }
 
 /** Harm to clients that breaks no promise of the system, so that no check reports it. */

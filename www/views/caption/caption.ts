@@ -4,14 +4,14 @@
  */
 
 import { Part } from "../../app/elements/part.ts";
-import { h, redraw, setText } from "../../base/dom.ts";
+import { isPhone } from "../../app/run/caption.ts";
+import { focusNear, h, redraw, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { singleKey } from "../../base/preferences.ts";
 import { requestFrame } from "../../base/settled.ts";
 import { time, unbroken } from "../../base/words.ts";
-import type { EventRow } from "../../netsplit.js";
 import { tighten } from "../../ui/fit.ts";
-import { viewParts } from "../on-demand.ts";
+import { algorithm } from "../on-demand.ts";
 import { hasReason } from "./reason.ts";
 import { shortestRun } from "./shortest-run.ts";
 import "../../app/elements/download-status.ts";
@@ -29,6 +29,7 @@ class CaptionBar extends Part<"run" | "caption" | "time" | "actions" | "look" | 
   #waits = 0;
   /** A priority sentence that waits for its turn. It is announced even if an ending replaces the caption first. */
   #owed = "";
+  #offersWhy = false;
 
   setUp() {
     const download = document.createElement("netsplit-download");
@@ -40,6 +41,9 @@ class CaptionBar extends Part<"run" | "caption" | "time" | "actions" | "look" | 
     }, LOADING_MS);
     this.on(["panel"], () => this.app.run.awaitsRun && this.#draw());
     this.on(["open", "caption"], () => this.#draw());
+    this.on(["moment"], () => this.app.lab && this.#offersWhy !== this.#hasReason && this.#draw(), { slow: true });
+    this.on(["panel"], () => this.#placeLitLine());
+    this.onWindow("resize", () => this.#placeLitLine());
     this.on(["moment", "caption"], () => this.#text.classList.toggle("muted", this.app.caption.isOvertaken));
     this.onResize(() => requestFrame(() => this.#fit()));
     this.on(["moment"], () => this.app.lab && this.#drawText(), { slow: true });
@@ -94,7 +98,8 @@ class CaptionBar extends Part<"run" | "caption" | "time" | "actions" | "look" | 
       this.app.run.limits.isFree && !isFound && this.app.actions.doneUntil(verdict?.witness?.at_us ?? -1).length > 0;
     const { awaitsRun } = this.app.run;
     const hidesCode = awaitsRun && !this.app.look.showsCode && !this.app.run.hasProgramFile;
-    const why = !awaitsRun && event !== null && hasReason(event) ? event : null;
+    const why = this.#hasReason;
+    this.#offersWhy = why;
     const from = this.app.time.lookedUpFrom;
     redraw(this.#more, [why, seen, shorter, from?.event, hidesCode], () => [
       hidesCode && h("button", { type: "button", key: "code", onclick: () => this.app.code.reveal() }, t("Show the code")),
@@ -107,7 +112,7 @@ class CaptionBar extends Part<"run" | "caption" | "time" | "actions" | "look" | 
           { type: "button", key: "back", onclick: () => void this.app.time.seekEvent(from.event, from.at_us) },
           t("Back to {time}", { time: time(from.at_us) }),
         ),
-      why && h("button", { type: "button", class: "quiet", key: "why", onclick: () => this.#openWhy(why) }, t("Why?")),
+      why && h("button", { type: "button", class: "quiet", key: "why", onclick: () => this.#explain() }, t("Why?")),
       seen &&
         h(
           "button",
@@ -137,8 +142,34 @@ class CaptionBar extends Part<"run" | "caption" | "time" | "actions" | "look" | 
     else this.#speak();
   }
 
-  #openWhy(event: EventRow) {
-    void viewParts.use(({ openWhy }) => openWhy(this.app, event));
+  /** Whether to offer *Why?*. A violation has a reason in the algorithm if a rule is broken. */
+  get #hasReason() {
+    const { run, caption } = this.app;
+    const { event, verdict } = caption.current;
+    if (run.awaitsRun || run.hidesAnswers) return false;
+    if (caption.ending !== null || (verdict && run.system?.broken.length)) return true;
+    return event !== null && hasReason(event);
+  }
+
+  #explain() {
+    const { look, caption } = this.app;
+    const { event, verdict } = caption.current;
+    if (event && !verdict && caption.ending === null) look.explainEvent(event);
+    else look.explain("caption");
+  }
+
+  /** The sheet of the whole algorithm has the line too. */
+  #placeLitLine() {
+    const { look } = this.app;
+    const isShown = look.showsLitLine && look.tab !== "algorithm" && isPhone();
+    const line = this.querySelector("netsplit-lit-line");
+    if (isShown === (line !== null)) return;
+    const hadFocus = line?.contains(document.activeElement);
+    line?.remove();
+    if (hadFocus && look.tab === null) focusNear(this);
+    if (!isShown) return;
+    this.#text.before(Object.assign(document.createElement("netsplit-lit-line"), { hidden: true }));
+    void algorithm.need();
   }
 
   #speak() {

@@ -1,4 +1,4 @@
-/** Which events have a reason for the dialog of `why.ts`, which loads on demand. */
+/** Which events have a reason that the algorithm or its card can show. */
 
 import type { EventRow } from "../../netsplit.js";
 

@@ -61,7 +61,7 @@ class RunHistory extends Part<"run" | "look" | "explorer" | "searchLesson"> {
     const differs = this.app.run.provenance?.matches === false;
     const own = this.app.lab?.summaries().find(({ run }) => run === this.#run);
     const rules = this.#there ? "" : ((own ?? this.app.run.system)?.broken ?? []).map(({ name }) => name).join(", ");
-    const onclick = () => this.app.look.openPanel("rules");
+    const onclick = () => this.app.look.showBrokenLine();
     const notice = ruleNotice(this.app, rules);
     redraw(this.#chips, [differs, notice], () => [
       differs && h("strong", { "data-broken": true }, t("This run differs from the shared run.")),

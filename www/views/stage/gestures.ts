@@ -355,6 +355,8 @@ export class Gestures {
     if (tab === null && this.#app.look.view === this.#app.run.given?.view) return;
     // The workbench beside the picture needs the panel's room.
     if (tab === null && this.#app.run.program?.file === null && innerWidth >= 768 && innerHeight >= 500) return;
+    // The algorithm follows a selected node itself.
+    if (tab === "algorithm" && this.#app.look.selectedNode !== null) return;
     if (tab !== "inspect") this.#app.look.openPanel("inspect", false);
   }
 

@@ -1,5 +1,5 @@
 /**
- * `<netsplit-rule-sign>`: a transparent button over the stage's "Broken rule" chips that opens their switches. The chips belong
+ * `<netsplit-rule-sign>`: a transparent button over the stage's "Broken rule" chips that leads to their line. The chips belong
  * to the picture, so that printouts and saved pictures have them too.
  */
 
@@ -10,18 +10,13 @@ import { t } from "../../base/language.ts";
 import type { Stage } from "./stage.ts";
 
 class RuleSign extends Part<"settings" | "run" | "look" | "explorer" | "searchLesson"> {
-  #button = h("button", { type: "button", hidden: true, onclick: () => this.#open() });
+  #button = h("button", { type: "button", hidden: true, onclick: () => this.app.look.showBrokenLine() });
 
   setUp() {
     this.append(this.#button);
     // The stage would take these for the start of a gesture.
     for (const type of ["pointerdown", "click"]) this.addEventListener(type, (event) => event.stopPropagation());
     this.on(["open", "look", "settings", "caption"], () => this.#place(), { slow: true });
-  }
-
-  #open() {
-    this.app.look.openPanel("rules");
-    document.querySelector(".broken-rules")?.scrollIntoView({ block: "nearest" });
   }
 
   #place() {
@@ -35,8 +30,8 @@ class RuleSign extends Part<"settings" | "run" | "look" | "explorer" | "searchLe
     const [left, right] = this.app.lab?.brokenRuleChips(picture.width / zoom) ?? [0, 0];
     const rules = broken.map(({ name }) => name).join(", ");
     this.#button.title = this.#button.ariaLabel = isOutcomeOpen(this.app)
-      ? t("Rule changed: {rules}. Show the switch", { rules })
-      : t("Broken rule: {rules}. Show the switch", { rules });
+      ? t("Rule changed: {rules}. Show the line", { rules })
+      : t("Broken rule: {rules}. Show the line", { rules });
     Object.assign(this.#button.style, {
       left: `${picture.left - origin.left + left * zoom}px`,
       top: `${picture.top - origin.top}px`,

@@ -144,7 +144,8 @@ export class Stage extends Part<
   options() {
     const { look, run, caption } = this.app;
     const callout_elsewhere = (run.traits.panel === "walkthrough" && !look.figure) || caption.callout !== null;
-    const options = { ...look.paintOptions(this.#size), run: this.run, there: this.#there, callout_elsewhere };
+    const deciding = this.run === run.focus && !this.#there ? look.deciding : null;
+    const options = { ...look.paintOptions(this.#size), run: this.run, there: this.#there, callout_elsewhere, deciding };
     return look.selectedMessage && this.run !== run.focus ? { ...options, selected: null } : options;
   }
 

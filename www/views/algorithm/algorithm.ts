@@ -1,0 +1,114 @@
+/**
+ * `<netsplit-algorithm>`: the system's pseudocode, with the deciding line lit and its values in a card. It fills the height that its
+ * parent gives it. A system without an algorithm has the card alone.
+ */
+
+import { html, nothing, render } from "lit-html";
+import { Part } from "../../app/elements/part.ts";
+import { isOutcomeOpen } from "../../app/lesson/quiet.ts";
+import { setText } from "../../base/dom.ts";
+import { t } from "../../base/language.ts";
+import type { LineRow } from "../../netsplit.js";
+import { tighten } from "../../ui/fit.ts";
+import { card, spokenDecision } from "./card.ts";
+import { type App, playToNextUse } from "./commands.ts";
+import { Follower } from "./follower.ts";
+import { lineList, revealLine } from "./lines.ts";
+import { cardLinks } from "./links.ts";
+import { RustSource } from "./rust.ts";
+import "./lit-line.ts";
+
+class Algorithm extends Part<keyof App> {
+  #follower!: Follower;
+  #source!: RustSource;
+  /** Whether the pinned line's code is unfolded. */
+  #showsRust = false;
+  /** The line for which *Next use* has found nothing, and the cursor's place then. */
+  #unused: { line: string; place: string } | null = null;
+  /** The line that was last scrolled into view. */
+  #revealed = "";
+
+  setUp() {
+    this.#follower = new Follower(this, () => this.#draw());
+    this.#source = new RustSource(() => this.#draw());
+    this.onResize(() => this.#fit());
+    this.#follower.start();
+  }
+
+  tearDown() {
+    this.#follower.stop();
+  }
+
+  #draw() {
+    const { app } = this;
+    const { algorithm, decision, line, pinnedLine, hasFailed } = this.#follower;
+    if (!app.lab || app.run.failure) return;
+    this.#showsRust &&= pinnedLine !== null;
+    this.toggleAttribute("data-card-alone", !app.lab.hasAlgorithm());
+    this.toggleAttribute("data-neutral", isOutcomeOpen(app) && app.caption.violatedCount === 0);
+    this.dataset.hue = decision?.is_broken ? "broken" : String(decision?.hue ?? "");
+    const lines = algorithm && lineList(app, algorithm, decision, pinnedLine);
+    const rust = this.#showsRust && pinnedLine ? this.#source.of(app, pinnedLine) : nothing;
+    const links = cardLinks(app, this.#follower, {
+      showsRust: this.#showsRust,
+      toggleRust: (shown) => this.#toggleRust(shown),
+      playToNextUse: (shown) => void this.#playToNextUse(shown),
+    });
+    const notice = this.#notice(line);
+    render(
+      html`
+        ${lines ?? html`<p class="algorithm-absent">${hasFailed ? t("This part of the page could not be loaded.") : nothing}</p>`}
+        ${rust}
+        ${card(app, this.#follower, notice, links)}
+        <p role="status" class="hidden"></p>`,
+      this,
+    );
+    this.#speak(notice);
+    this.#fit();
+    this.#reveal();
+  }
+
+  #notice(line: LineRow | null) {
+    const isCurrent = this.#unused?.line === line?.id && this.#unused?.place === this.app.run.place;
+    return isCurrent ? t("This line is not used again soon. Add a fault, or change the setup.") : "";
+  }
+
+  /** During playback, the caption does the talking. */
+  #speak(notice: string) {
+    const status = this.querySelector(":scope > [role=status]");
+    const { decision } = this.#follower;
+    if (status && !this.app.run.playing) setText(status, notice || spokenDecision(this.app, decision));
+  }
+
+  /** Long sentences get smaller type, because the card keeps its height. */
+  #fit() {
+    const text = this.querySelector<HTMLElement>(".algorithm-text");
+    if (text) tighten(text, () => text.scrollHeight > text.clientHeight);
+  }
+
+  /** Where the lines do not fit, scrolls to the one that the card is about. */
+  #reveal() {
+    const { line, pinnedLine } = this.#follower;
+    const subject = [line?.id, pinnedLine?.id, this.#showsRust].join();
+    if (subject === this.#revealed) return;
+    this.#revealed = subject;
+    if (line) revealLine(this, line.id, pinnedLine !== null);
+  }
+
+  #toggleRust(line: LineRow) {
+    this.#showsRust = !this.#showsRust;
+    if (this.#showsRust) this.app.look.setPin({ line: line.id });
+    this.#follower.update();
+    this.#draw();
+  }
+
+  async #playToNextUse(line: LineRow) {
+    this.app.look.setPin({ line: line.id });
+    if (await playToNextUse(this.app, line)) return;
+    this.app.time.pauseForReader();
+    this.#unused = { line: line.id, place: this.app.run.place };
+    this.#follower.update();
+    this.#draw();
+  }
+}
+customElements.define("netsplit-algorithm", Algorithm);
