@@ -24,6 +24,8 @@ export type EmbedOptions = {
   to_us: number;
   /** Show the view tabs. */
   views: boolean;
+  /** Open with the algorithm beside the picture. */
+  algorithm: boolean;
   /** The only origin that may send and receive messages. */
   parent: string | null;
   /** Play while the embed's slide is shown. */
@@ -47,6 +49,7 @@ export const NAMES = [
   "from",
   "to",
   "views",
+  "algorithm",
   "parent",
   "slides",
   "perform",
@@ -83,6 +86,7 @@ export function readOptions(search: string, hash: string): EmbedOptions {
     from_us,
     to_us: to_us ?? Infinity,
     views: flag("views"),
+    algorithm: flag("algorithm"),
     parent: read("parent", isOrigin),
     slides: flag("slides"),
     performs: read("perform", isFlag) !== "0",
