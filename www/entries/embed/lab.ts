@@ -68,11 +68,21 @@ export async function openLab(
   await app.start(openFirst ? () => openFirst(app) : undefined);
   await drawn;
   await toOpening(app, options);
+  if (options.algorithm) showAlgorithm(app, figure !== null);
   if (!figure) void glossaryLinks.load();
   const wrong = [...options.wrong, ...(hasUnknownAction(app) ? ["actions"] : [])];
   if (wrong.length > 0)
     void app.address.report([{ name: "", value: t("The embed's URL has an invalid value for {name}.", { name: list(wrong) }) }]);
   return app;
+}
+
+/** A figure has no button that would open the algorithm again, so there it returns when another tab closes. */
+function showAlgorithm(app: App, returns: boolean) {
+  const open = () => {
+    if (app.look.tab === null && app.lab?.hasAlgorithm()) app.look.openPanel("algorithm", false);
+  };
+  open();
+  app.on(returns ? ["open", "panel"] : ["open"], open);
 }
 
 function showEmbed(root: LabRoot, options: EmbedOptions) {

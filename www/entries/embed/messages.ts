@@ -27,6 +27,8 @@ type App = Parts<"run" | "caption" | "time" | "presenter" | "code">;
 const NOTICE_MS = 250;
 /** Maximum events per notification. The newest are kept. */
 const EVENTS_MAX = 64;
+/** The height of the algorithm with its card, in CSS pixels. */
+const ALGORITHM_HEIGHT = 500;
 /** How long to wait for a new slide to become visible. */
 const APPEARS_MS = 2000;
 const LOOK_MS = 100;
@@ -99,7 +101,9 @@ function heightOf(options: EmbedOptions, width: number, run: OpenRun | undefined
   const { story, actions } = partsOf(options, run);
   const stage = Math.min(600, 120 + Math.round(width / 2));
   // Wide frames show the story beside the stage.
-  return stage + (story && width < 960 ? 100 : 0) + (actions ? 50 : 0);
+  const height = stage + (story && width < 960 ? 100 : 0) + (actions ? 50 : 0);
+  if (!options.algorithm) return height;
+  return width < 720 ? height + ALGORITHM_HEIGHT : Math.max(height, ALGORITHM_HEIGHT);
 }
 
 /** Handles entering or leaving the embed's slide. */

@@ -18,6 +18,8 @@ const EVENTS: Record<string, string> = { state: "state", event: "event", verdict
 /** The heights that the options add below the picture, in pixels. They are those of `embed/figure-poster.css`. */
 const CAPTION_HEIGHT = 16;
 const TIME_HEIGHT = 44;
+/** The height with the algorithm, which stands below the picture up to a width of 720 pixels. */
+const WITH_ALGORITHM = "clamp(480px, 480px + (720px - 100cqw) * 1000, 880px)";
 
 export class FigureElement extends HTMLElement {
   static observedAttributes = ["src", "program", ...OF_FIGURES];
@@ -74,7 +76,8 @@ export class FigureElement extends HTMLElement {
     const rows = (this.#option("caption") === "1" ? CAPTION_HEIGHT : 0) + (this.#option("time") === "1" ? TIME_HEIGHT : 0);
     const height = Number(this.#option("height"));
     this.#place.replaceChildren();
-    this.#place.style.height = height ? `${height}px` : `calc(clamp(380px, 58cqw, 460px) + ${rows}px)`;
+    const picture = this.#option("algorithm") === "1" ? WITH_ALGORITHM : "clamp(380px, 58cqw, 460px)";
+    this.#place.style.height = height ? `${height}px` : `calc(${picture} + ${rows}px)`;
   }
 
   /** An attribute without a value is a flag that is on. */

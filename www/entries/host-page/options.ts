@@ -32,7 +32,17 @@ export type OptionName = keyof typeof OPTIONS;
 
 /** The options that an embed lacks. */
 export const ONLY_FOR_FIGURES: OptionName[] = ["servers", "logs", "caption", "time", "loop"];
-export const OF_FIGURES: OptionName[] = [...ONLY_FOR_FIGURES, "view", "algorithm", "answers", "model", "perform", "height", "theme", "lang"];
+export const OF_FIGURES: OptionName[] = [
+  ...ONLY_FOR_FIGURES,
+  "view",
+  "algorithm",
+  "answers",
+  "model",
+  "perform",
+  "height",
+  "theme",
+  "lang",
+];
 
 /** A scenario's id, perhaps with a seed or a famous failure. */
 export const SCENARIO = /^[a-z0-9-]+(\/[a-z0-9-]+)?(\?(seed=\d{1,19}|show=[a-z0-9-]+))?$/;

@@ -275,3 +275,21 @@ test("Share offers a figure of the open famous failure", async (t) => {
   await page.waitForFunction((text) => document.querySelector(".embed-options textarea").value === text, expected);
   await page.frameLocator(".embed-preview iframe").locator("[data-figure]").waitFor();
 });
+
+for (const [name, size] of Object.entries({ laptop: sizes.laptop, phone: sizes.phone })) {
+  test(`on a ${name}, a figure shows the algorithm apart from its picture, and its events name their lines`, async (t) => {
+    const listener =
+      '<script>window.lines = []; addEventListener("netsplit-event", ({ detail }) => lines.push(detail.line))</script>';
+    const figure = '<netsplit-figure src="raft/play?show=stale" algorithm></netsplit-figure>';
+    const { page } = await notes(t, `${listener}<main>${figure}</main>`, { size });
+    const frame = await loaded(page);
+    await plays(frame, true);
+    await hurry(frame);
+    await frame.locator(".card-outcome", { hasText: "behind" }).waitFor();
+    await page.waitForFunction(() => window.lines.includes("campaign"));
+    const picture = await frame.locator("netsplit-stage").boundingBox();
+    const lines = await frame.locator("netsplit-algorithm").boundingBox();
+    assert.ok(picture.x + picture.width <= lines.x + 1 || picture.y + picture.height <= lines.y + 1);
+    assert.ok(picture.width >= 300 && picture.height >= 300, JSON.stringify(picture));
+  });
+}
