@@ -40,6 +40,8 @@ struct PaintOptions {
     #[serde(default)]
     deciding: Option<NodeId>,
     #[serde(default)]
+    beside_algorithm: bool,
+    #[serde(default)]
     focus: Option<String>,
     #[serde(default)]
     islands: Option<Vec<Vec<NodeId>>>,
@@ -244,6 +246,7 @@ pub(super) fn view_options(read: Arguments, options: &JsValue, naming: Naming) -
         selected: options.selected,
         hover: options.hover,
         deciding: options.deciding,
+        beside_algorithm: options.beside_algorithm,
         focus: options.focus,
         draft: options.islands,
         cut_line: match options.cut_line.as_deref() {

@@ -249,6 +249,8 @@ export interface PaintOptions {
   focus?: string | null;
   /** The node whose line of the algorithm is lit. It gets a ring. */
   deciding?: NodeId | null;
+  /** A playground's logs shrink to strips at the servers, if they have no room beside the ring. */
+  beside_algorithm?: boolean;
   /** The sides of a partition that the user is drawing and has not yet applied. */
   islands?: NodeId[][] | null;
   /** Two points of the line along which a rift should open, as fractions (0 to 1) of width and height. */

@@ -111,6 +111,8 @@ pub struct ViewOptions {
     pub focus: Option<String>,
     /// The node whose line of the algorithm is lit. It gets a ring.
     pub deciding: Option<NodeId>,
+    /// The algorithm stands beside the picture, so a playground's logs give up their room before the ring does.
+    pub beside_algorithm: bool,
     /// The sides of a partition that the user is still drawing.
     pub draft: Option<Vec<Vec<NodeId>>>,
     /// Two points of the line along which the user drew the latest partition, as fractions (0 to 1) of width and height.

@@ -37,7 +37,7 @@ impl SharedStage {
     pub const LINE: f64 = 20.0;
 
     /// Divides the stage below `top`. On a low stage the ring shrinks first, because the logs are the subject. `None` if the stage
-    /// is too small even for that.
+    /// is too small even for that, or if a playground beside its algorithm has no room for both side by side.
     pub fn of(subject: Subject, cluster: Cluster, options: &ViewOptions, top: f64) -> Option<SharedStage> {
         const RING_SHARE: f64 = 0.46;
         const PLAYGROUND_RING_SHARE: f64 = 0.58;
@@ -79,6 +79,9 @@ impl SharedStage {
             let (ring, rest) = stage.split_left(ring_width.round());
             let shared = SharedStage { ring, grid: rest.split_left(SIDE_GAP).1, is_beside, head, foot };
             return (stage.height >= head + foot + ROW_MIN * rows).then_some(shared);
+        }
+        if options.beside_algorithm && subject == Subject::Grid {
+            return None;
         }
         let ring_height_usual = if is_table { 210.0 } else { 240.0 } + 18.0 * (rows - 5.0).max(0.0);
         let spare = options.height - ring_height_usual - head - foot - ROW_USUAL * rows;
