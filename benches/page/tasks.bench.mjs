@@ -84,7 +84,7 @@ async function look(page) {
   await page.evaluate(async () => {
     const { app } = document.querySelector("netsplit-lab");
     const pause = () => new Promise((resolve) => setTimeout(resolve, 300));
-    for (const tab of ["inspect", "events", "properties", "faults", "rules"]) {
+    for (const tab of ["inspect", "events", "properties", "faults", "algorithm"]) {
       app.look.openPanel(tab);
       await pause();
     }

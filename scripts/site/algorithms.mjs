@@ -55,7 +55,12 @@ export function cutFunction(source, name) {
   const first = lines.findLastIndex((line, n) => n < at && !/^ *(\/\/\/|#\[)/.test(line)) + 1;
   const body = lines.findIndex((line, n) => n >= at && line.endsWith("{")) + 1;
   const end = lines.indexOf(`${" ".repeat(depth)}}`, body);
-  const head = outdented.slice(first, body).filter((line) => !line.startsWith("#["));
+  const written = outdented.slice(first, body).filter((line) => !line.startsWith("#["));
+  // The page wraps each paragraph of the doc comment itself.
+  const head = written
+    .join("\n")
+    .replace(/(?<=^\/\/\/ .+)\n\/\/\/ (?![-|\d])/gm, " ")
+    .split("\n");
   return { line: at + 1, head, ...bodies(outdented.slice(body, end)) };
 }
 

@@ -11,6 +11,7 @@ const QUICK = [
   "course/story/lesson-parts",
   "course/story/newcomer",
   "systems/systems",
+  "views/algorithm/broken-lines",
   "views/time-bar/time",
   // These need no browser.
   "app/templates",

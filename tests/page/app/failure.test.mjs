@@ -155,7 +155,7 @@ test("a browser that refuses the wasm says why, and tries again on request", asy
 });
 
 test("starting over keeps a rule that was broken by hand", async (t) => {
-  const visit = await lab.visit(t, { calm: true, path: "?tab=rules#raft/acknowledged-write" });
+  const visit = await lab.visit(t, { calm: true, path: "?tab=algorithm#raft/acknowledged-write" });
   visit.expectComplaint(/panic|unreachable/);
   const { page } = visit;
   const broken = () => page.evaluate(() => document.querySelector("netsplit-lab").app.run.system.broken.map(({ id }) => id));

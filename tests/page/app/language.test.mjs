@@ -34,6 +34,7 @@ test("the page becomes German by keyboard, with the run as it is, and English ag
     "English loads nothing",
   );
   await page.keyboard.press("d");
+  await page.getByRole("tab", { name: "Events" }).click();
   const [before, english] = [await events(page), await caption(page)];
   assert.match(english, /term|log|entry|request/);
 

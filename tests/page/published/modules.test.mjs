@@ -85,3 +85,13 @@ test("each system's shortest released link shows the same in the small module th
     assert.deepEqual(await told(small, { link }), await told(full, { link }));
   }
 });
+
+test("a small module has an algorithm's texts only after it has learned its file, and then those of the full module", async () => {
+  const small = await start("modules/raft", "modules/raft.de.json");
+  for (const lang of ["de", "en"]) {
+    const [own, expected] = [small, full].map((glue) => glue.Lab.open({ scenario: "raft/play" }, { lang }).value);
+    assert.deepEqual([own.hasAlgorithm(), own.algorithm()], [true, null]);
+    assert.ok(small.learnAlgorithm(lang, JSON.parse(read(`data/algorithms/raft.${lang}.json`)).texts).ok);
+    assert.deepEqual(own.algorithm(), expected.algorithm());
+  }
+});

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { breakRule } from "../support/algorithm.mjs";
 import { laboratory } from "../support/harness.mjs";
 
 const lab = laboratory();
@@ -32,14 +33,14 @@ const asks = (page, question) => page.locator(".question", { hasText: question }
 const planOf = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.plan());
 
 test("a dropped lesson survives a reload, another rule, another language and embedding", async (t) => {
-  const { page } = await lab.visit(t, { path: "?tab=rules#raft/acknowledged-write", calm: true });
+  const { page } = await lab.visit(t, { path: "?tab=algorithm#raft/acknowledged-write", calm: true });
   await drop(page, { "drill.txt": LESSON });
   await asks(page, QUESTION);
   await page.waitForURL(/#v1\./);
   await page.reload();
   await asks(page, QUESTION);
   const { hash } = new URL(page.url());
-  await page.getByRole("switch", { name: "no_self_vote" }).click();
+  await breakRule(page, "no_self_vote");
   await page.getByRole("button", { name: /^Back to My drill/ }).waitFor();
   await asks(page, QUESTION);
   await page.goto(`${lab.url}?lang=de${hash}`);

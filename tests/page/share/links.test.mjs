@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { breakRule, cardLink } from "../support/algorithm.mjs";
 import { BINARY, laboratory } from "../support/harness.mjs";
 import { caption, cursor, cursorWhere, drawn, go, until } from "../support/reading.mjs";
 
@@ -182,6 +183,7 @@ test("how a run is looked at stands in the query, and is found there again", asy
   const { page } = await lab.visit(t, { calm: true });
   await page.getByRole("tab", { name: "Log" }).click();
   await page.getByRole("button", { name: "Details" }).click();
+  await page.getByRole("tab", { name: "Events" }).click();
   await page.getByRole("button", { name: "Protocol", exact: true }).click();
   await page.waitForFunction(() => location.search === "?view=log&tab=events&level=protocol");
   await page.reload();
@@ -194,14 +196,10 @@ test("opening another run does not load the page again, whatever the query says 
   const { page } = await lab.visit(t, { calm: true });
   await page.evaluate(() => Object.assign(window, { before: true }));
   await page.getByRole("button", { name: "Details" }).click();
-  await page.getByRole("tab", { name: "Rules" }).click();
-  // The list stands when the source is there.
-  await page.locator("netsplit-rules").getByText("Correct", { exact: true }).first().waitFor();
-  const link = page.locator("netsplit-rules a[href]").first();
-  const hash = await link.evaluate((anchor) => anchor.hash);
+  await breakRule(page, "no_self_vote");
   await page.getByRole("tab", { name: "Log" }).click();
-  await link.click();
-  await page.waitForFunction((hash) => location.hash === hash, hash);
+  await cardLink(page, "Show what goes wrong").click();
+  await page.waitForFunction(() => document.querySelector("netsplit-lab").app.run.scenario.id === "raft/no-self-vote");
   assert.equal(await page.evaluate(() => Reflect.get(window, "before")), true);
 });
 
@@ -223,7 +221,7 @@ test("what a link names is text, never markup", async (t) => {
   });
   await go(page, hash);
   await cursorWhere(page, ({ text }) => text.includes("1.5"));
-  for (const tab of ["Inspect", "Events", "Checks", "Faults", "Rules"]) {
+  for (const tab of ["Inspect", "Events", "Checks", "Faults", "Algorithm"]) {
     if (tab === "Inspect") await page.getByRole("button", { name: "Details" }).click();
     await page.getByRole("tab", { name: tab }).click();
   }

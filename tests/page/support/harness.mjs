@@ -260,7 +260,8 @@ function navigateAtRest(page) {
 }
 
 /** The bundles of dialogs, tabs and diagrams. */
-const onDemandParts = () => readdirSync(join(DIST, "lab")).filter((name) => /^(on-demand-parts|diagrams)-\w+\.js$/.test(name));
+const onDemandParts = () =>
+  readdirSync(join(DIST, "lab")).filter((name) => /^(on-demand-parts|diagrams|algorithm)-\w+\.js$/.test(name));
 
 /** The page in one window, and everything that went wrong in it. */
 class Visit {
@@ -320,6 +321,8 @@ class Visit {
   async loaded() {
     await this.page.waitForFunction(
       () =>
+        customElements.get("netsplit-algorithm") &&
+        document.querySelector("link[href*='algorithm.css']")?.sheet &&
         customElements.get("netsplit-flags") &&
         document.querySelector("link[href*='drag.css']")?.sheet &&
         customElements.get("netsplit-source") &&

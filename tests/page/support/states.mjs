@@ -154,16 +154,18 @@ export const states = [
   },
   { name: "crashed", enter: nextStep },
   {
-    name: "dialog why",
+    name: "why",
     enter: async (page) => {
       // A user action has no explanation, so step to the next event. Blur the toolbar first, because it captures arrow keys.
       await page.evaluate(() => document.activeElement.blur());
       await page.keyboard.press("Shift+ArrowRight");
       await page.locator("netsplit-caption").getByRole("button", { name: "Why?" }).click();
-      await page.getByRole("dialog", { name: "Why?", exact: true }).waitFor();
-      await page.locator(".decided[aria-busy]").waitFor({ state: "detached" });
+      await page.locator(".card-outcome, .lit-open").waitFor();
     },
-    leave: (page) => closeDialog(page, "Why?"),
+    leave: async (page) => {
+      const name = (await page.locator(".lit-open").isVisible()) ? "Show the caption" : "Close the details";
+      await page.getByRole("button", { name }).click();
+    },
   },
   {
     name: "cut and branches",
@@ -225,7 +227,11 @@ export const states = [
     for (const summary of await page.locator("netsplit-faults summary").all()) await summary.click();
     await page.locator("netsplit-faults details[open] select").first().waitFor();
   }),
-  tab("Rules", (page) => page.locator("netsplit-rules .code").first().waitFor({ state: "attached" })),
+  tab("Algorithm", async (page) => {
+    await page.locator(".algorithm-line").first().click();
+    await page.getByRole("button", { name: "In Rust" }).click();
+    await page.locator(".rust-code").first().waitFor();
+  }),
   {
     name: "space-time",
     enter: async (page) => {

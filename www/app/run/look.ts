@@ -124,6 +124,7 @@ export class Look {
       hover: this.hovered,
       reduced_motion: this.settings.reducedMotion,
       verdicts_elsewhere: true,
+      beside_algorithm: this.tab === "algorithm" && !isPhone(),
       layout: this.layout,
       ...this.viewport.options(),
       ...this.figure,
@@ -227,7 +228,7 @@ export class Look {
     if (tab) this.lastTab = tab;
     // A panel that opens by itself is no step of the reader's.
     if (!tab || (focus && !hasRoomForPanel())) followSheet("panel", tab && (() => this.openPanel(null)));
-    this.frames.changed("panel");
+    this.frames.changed("panel", "look");
   }
 
   /** Shows the algorithm, unless it is on screen already. */

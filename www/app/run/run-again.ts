@@ -41,13 +41,13 @@ export function restart(app: App, plan: Plan, said: string, saves = true): boole
 export function replayWith(app: App, plan: Plan, change: string) {
   const hasActed = app.actions.doneUntil(Infinity).length > 0;
   const said = hasActed ? t("{change}. Your actions were replayed with this setting.", { change }) : `${change}.`;
-  return replay(app, plan, said);
+  return replay(app, plan, said, replace);
 }
 
-async function replay(app: App, plan: Plan, said: string) {
+async function replay(app: App, plan: Plan, said: string, open: typeof replace) {
   const { at_us, playing } = app.run.need().cursor();
   const wasFinished = app.run.need().goal();
-  if (!replace(app, plan, said)) return false;
+  if (!open(app, plan, said)) return false;
   const { lab } = app;
   await app.time.seekTime(at_us);
   // A finished lesson stays finished: go on until the steps that this setting prevents are given up.
@@ -88,9 +88,9 @@ async function seekGoal(app: App, from_us: number, longest_us: number) {
     await app.time.seekTime(from_us + Math.ceil(longest_us / parts));
 }
 
-/** Like `replayWith`, with these broken rules in the focused run. */
+/** Like `replayWith`, with these broken rules in the focused run. The previous run is saved. */
 export function replayWithRules(app: App, mutants: string[], said: string) {
-  return replay(app, withVariant(app.run.need().plan(), app.run.focus, { mutants }), said);
+  return replay(app, withVariant(app.run.need().plan(), app.run.focus, { mutants }), said, restart);
 }
 
 /** Plays the same faults and user actions from the start, with no rule broken. */

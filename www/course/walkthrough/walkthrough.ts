@@ -59,7 +59,7 @@ class WalkthroughPart extends Part<
     this.setAttribute("aria-labelledby", "walk-title");
     this.on(["open"], () => this.#opened());
     this.on(["moment"], () => this.#draw(), { slow: true });
-    this.on(["branches", "caption", "settings"], () => this.#draw());
+    this.on(["branches", "caption", "settings", "panel"], () => this.#draw());
     this.on(["branches"], () => this.#followAction());
     this.onWindow("resize", () => this.#fit());
     this.whileConnected(() => onProgress(() => this.#draw()));
@@ -120,11 +120,20 @@ class WalkthroughPart extends Part<
         </button>
         ${this.#steering}
         <div class="walk-other">
-          ${isOver ? button(t("Summary"), () => this.#summarize(scenario), { class: "quiet" }) : nothing}
+          ${isOver ? button(t("Summary"), () => this.#summarize(scenario), { class: "quiet" }) : this.#algorithmButton()}
           ${mayTakeOver(this.app) ? button(t("Break it here"), () => takeOver(this.app), { key: "break" }) : nothing}
         </div>
       </div>
       <p role="status" class="hidden">${place.off_route ? leftText() : said}</p>`;
+  }
+
+  /** The row with *Details* is hidden here. */
+  #algorithmButton() {
+    const { lab, look } = this.app;
+    if (!lab?.hasAlgorithm() || this.closest("[data-embed]")) return nothing;
+    const isOpen = look.tab === "algorithm";
+    return html`<button type="button" class="quiet" data-key="algorithm" aria-expanded=${isOpen}
+      @click=${() => look.openPanel(isOpen ? null : "algorithm")}>${t("Why?")}</button>`;
   }
 
   #followView({ views, off_route }: Walkthrough, shown: number) {

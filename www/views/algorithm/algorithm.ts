@@ -55,6 +55,7 @@ class Algorithm extends Part<keyof App> {
       playToNextUse: (shown) => void this.#playToNextUse(shown),
     });
     const notice = this.#notice(line);
+    const hadFocus = this.contains(document.activeElement);
     render(
       html`
         ${lines ?? html`<p class="algorithm-absent">${hasFailed ? t("This part of the page could not be loaded.") : nothing}</p>`}
@@ -63,6 +64,8 @@ class Algorithm extends Part<keyof App> {
         <p role="status" class="hidden"></p>`,
       this,
     );
+    // The pressed link may be gone, as *Restore* is.
+    if (hadFocus && !this.contains(document.activeElement)) this.querySelector<HTMLElement>(".algorithm-text")?.focus();
     this.#speak(notice);
     this.#fit();
     this.#reveal();

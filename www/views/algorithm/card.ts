@@ -2,7 +2,6 @@
 
 import { html, nothing } from "lit-html";
 import type { Parts } from "../../app/app.ts";
-import { focusNear } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { time, unbroken } from "../../base/words.ts";
 import type { DecisionRow } from "../../netsplit.js";
@@ -56,13 +55,8 @@ function withoutDecision({ run, look }: App, { pinnedLine }: Follower) {
 
 /** Names what the card follows instead of the caption, and ends that. */
 function releaseButton({ look, caption, lab }: App, { followed, pinnedLine, algorithm }: Follower) {
-  const button = (text: string, label: string, release: () => void) => {
-    const onClick = ({ currentTarget }: Event) => {
-      release();
-      focusNear(currentTarget as Element);
-    };
-    return html`<button type="button" class="card-release" aria-label=${label} title=${label} @click=${onClick}>${text}${icon("close")}</button>`;
-  };
+  const button = (text: string, label: string, release: () => void) =>
+    html`<button type="button" class="card-release" aria-label=${label} title=${label} @click=${release}>${text}${icon("close")}</button>`;
   if (pinnedLine) return button(t("Unpin"), t("Unpin this line"), () => look.setPin(null));
   if (typeof followed === "string") return nothing;
   if ("event" in followed && followed.event !== caption.current.event?.n)

@@ -155,7 +155,8 @@ export class Follower {
     const { followed } = this;
     if (this.#app.run.hidesAnswers) return null;
     if (!lab.hasAlgorithm()) return this.#withoutLine(lab);
-    if (!this.algorithm) return null;
+    // At the very start, all nodes only boot.
+    if (!this.algorithm || (followed === "caption" && lab.cursor().at_us === 0 && !this.#app.caption.current.event)) return null;
     if (typeof followed === "string" || !("line" in followed)) return lab.decision(followed);
     return lab.decision({ line: { ...followed.line, from } }) ?? (from > 0 ? this.decision : null);
   }

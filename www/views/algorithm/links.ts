@@ -33,8 +33,8 @@ export function cardLinks(app: App, { decision, line }: Follower, own: Own) {
   const harm = harmLink(app, rules);
   const restore = { key: "restore", label: t("Restore"), offered: mayChangeRules(app), run: () => void restoreLine(app, line) };
   const lead = [first, harm, nextUse, cause].find(isOffered) ?? cause;
-  const others = [nextUse, cause, harm, searchLink(app, rules), ...versionItems(app, line)].filter((item) => item !== lead);
-  return [[lead, rust, restore].map(linkButton), moreButton(line, others.filter(isOffered))];
+  const others = [nextUse, cause, harm, searchLink(app, rules)].filter((item) => item !== lead && isOffered(item));
+  return [[lead, rust, restore].map(linkButton), moreButton(app, line, others)];
 }
 
 function linkButton(link: Link) {
@@ -44,10 +44,13 @@ function linkButton(link: Link) {
     @click=${({ currentTarget }: Event) => link.run(currentTarget as Element)}>${link.label}</button>`;
 }
 
-function moreButton(line: LineRow, items: Item[]) {
-  if (items.length === 0) return nothing;
+/** Its menu has the links that find no room, and the line's other broken versions. */
+function moreButton(app: App, line: LineRow, links: Item[]) {
+  if (links.length === 0 && line.broken.every(({ is_on }) => is_on)) return nothing;
+  const open = ({ currentTarget }: Event) =>
+    openMenu(line.text, [...links, ...versionItems(app, line)], currentTarget as Element);
   return html`<button type="button" class="quiet" data-key="more" aria-haspopup="menu" aria-label=${t("More about this line")}
-    @click=${({ currentTarget }: Event) => openMenu(line.text, items, currentTarget as Element)}>${icon("more")}</button>`;
+    @click=${open}>${icon("more")}</button>`;
 }
 
 /** Whether looking ahead would answer a question that the reader still has to answer. */
@@ -57,7 +60,7 @@ function awaitsPrediction(app: App) {
 }
 
 /** A challenge changes rules only through its own switches. */
-const mayChangeRules = ({ run }: App) => run.traits.allowsOtherPlans && run.limits.isFree;
+const mayChangeRules = ({ run }: App) => run.traits.allowsOtherPlans;
 
 /** The broken rules that replace a line in this run. */
 function rulesOf({ run }: App, line: LineRow) {
@@ -89,11 +92,8 @@ function searchLink(app: App, rules: MutantRow[]): Item {
 }
 
 function breakLink(app: App, line: LineRow): Link {
-  const open = (at: Element | DOMRect) => {
-    app.look.setPin({ line: line.id });
-    openMenu(t("Replace the line with"), versionItems(app, line), at);
-  };
-  const offered = line.broken.length > 0 && app.run.limits.isFree;
+  const open = (at: Element | DOMRect) => openMenu(t("Replace the line with"), versionItems(app, line), at);
+  const offered = line.broken.length > 0;
   return { key: "break", label: t("Break this line"), opensMenu: true, offered, run: open };
 }
 
@@ -102,11 +102,8 @@ function versionItems(app: App, line: LineRow): Item[] {
   const others = line.broken.filter(({ is_on }) => !is_on);
   return others.map(({ mutant, text }) => ({
     label: text,
-    offered: app.run.limits.isFree,
     disabled: !mayChangeRules(app),
-    get note() {
-      return noteOn(app, mutant);
-    },
+    note: noteOn(app, mutant),
     run: () => void breakLine(app, line, mutant),
   }));
 }

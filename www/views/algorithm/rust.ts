@@ -23,6 +23,8 @@ export class RustSource {
     const [code, texts] = this.#files ?? [];
     const broken = run.system?.broken.map(({ id }) => id) ?? [];
     const functions = code?.lines[line.id]?.flatMap((key) => code.functions[key] ?? []);
+    const isChanged = ({ wrong }: RustFunction) => broken.some((id) => id in wrong);
+    functions?.sort((a, b) => Number(isChanged(b)) - Number(isChanged(a)));
     const waiting = this.#files ? t("This part of the page could not be loaded.") : t("Loading…");
     return html`
       <section class="algorithm-rust" tabindex="0" aria-label=${t("In Rust")}>

@@ -231,7 +231,10 @@ test("a saved run of another engine waits and says so, as does its link; Inspect
 
   await withApp(page, ({ lab, time }) => time.seekEvent(lab.events(0, 99).find(({ kind }) => kind === "delivered").n + 1));
   await press(page, "Why?");
-  await page.getByRole("heading", { name: "Caused by" }).waitFor();
+  await page
+    .locator("netsplit-algorithm[data-card-alone]")
+    .getByText(/^Cause, at/)
+    .waitFor();
 });
 
 test("in an embed, only the reader can start code", async (t) => {

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
+import { cardLink, pinLineOf } from "../../support/algorithm.mjs";
 import { BINARY, laboratory, sizes } from "../../support/harness.mjs";
 import { misplaced } from "../../support/layout.mjs";
 import { caption, drawn, go, opens, placeOf, pressAction, settled } from "../../support/reading.mjs";
@@ -163,12 +164,16 @@ test("menus, keys and tabs follow the rules, and Undo brings back an action that
   await page.locator("netsplit-faults").getByRole("combobox").selectOption("servers");
   await press(page, "Jump");
   assert.equal(await caption(page), "The rules of this challenge do not allow that.");
-  for (const name of ["Rules", "Settings"]) {
-    await page.getByRole("tab", { name }).click();
-    await settled(page);
-    await page.locator(".panel-body input:disabled").first().waitFor();
-    assert.equal(await page.locator(".panel-body input:enabled").count(), 0, name);
-  }
+  await page.getByRole("tab", { name: "Settings" }).click();
+  await settled(page);
+  await page.locator(".panel-body input:disabled").first().waitFor();
+  assert.equal(await page.locator(".panel-body input:enabled").count(), 0);
+
+  await page.getByRole("tab", { name: "Algorithm" }).click();
+  await pinLineOf(page, await page.evaluate(() => document.querySelector("netsplit-lab").app.lab.rules().mutants[0].id));
+  await cardLink(page, "Break this line").click();
+  await page.getByRole("menuitem", { name: "In a challenge, only its own switches", disabled: true }).first().waitFor();
+  assert.equal(await page.getByRole("menuitem", { disabled: false }).count(), 0);
 });
 
 test("the traitor dialog starts with the allowed behavior and the next honest server", async (t) => {

@@ -1,6 +1,7 @@
 // Experiments without a script: free play, broken rules, the search, and how the result is shown.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { breakRule, cardLink, pinLineOf, pressUnderCard } from "../../support/algorithm.mjs";
 import { laboratory, sizes } from "../../support/harness.mjs";
 
 const lab = laboratory();
@@ -8,12 +9,13 @@ const lab = laboratory();
 const planOf = (page) => page.evaluate(() => document.querySelector("netsplit-lab").app.lab.plan());
 
 test("break a rule in free play, find a failure, and run the same faults with the correct rule", async (t) => {
-  const { page } = await lab.visit(t, { path: "?tab=rules#raft", calm: true });
-  await page.getByRole("switch", { name: "no_self_vote" }).click();
-  await page.locator(".broken-rules [role=switch]:checked:focus").waitFor();
+  const { page } = await lab.visit(t, { path: "?tab=algorithm#raft", calm: true });
+  await breakRule(page, "no_self_vote");
+  await page.locator("netsplit-algorithm :focus").waitFor();
   await page.waitForURL(/#v\d/);
   await page.reload();
-  await page.getByRole("button", { name: "Search for a failure", exact: true }).click();
+  await pinLineOf(page, "no_self_vote");
+  await pressUnderCard(page, "Search for a failure");
   assert.equal(await page.getByLabel("Look for").inputValue(), "election-safety");
   await page.getByRole("button", { name: /^Open as a/ }).click();
   await page
@@ -24,11 +26,11 @@ test("break a rule in free play, find a failure, and run the same faults with th
 
   const sign = page.getByRole("button", { name: /^Broken rule: Own vote not recorded/ });
   await sign.click();
-  await page.locator(".broken-rules").waitFor();
+  await page.locator(".algorithm-line[data-broken][aria-pressed=true]").waitFor();
   await page.getByRole("tab", { name: "Space-time" }).click();
   await page.getByRole("tab", { name: "Events" }).click();
   await sign.click();
-  await page.getByRole("button", { name: "Run again with the correct rule" }).click();
+  await cardLink(page, "Restore").click();
   await sign.waitFor({ state: "hidden" });
   assert.deepEqual(await planOf(page), { ...failed, mutants: [] });
 });

@@ -1,6 +1,7 @@
 // How the story leads through a scenario: something to press until its question is answered, and then the answer and where to go on.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { restoreRule } from "../../support/algorithm.mjs";
 import { laboratory, sizes } from "../../support/harness.mjs";
 import { caption, cursor, cursorWhere, pressAction, settled } from "../../support/reading.mjs";
 
@@ -99,7 +100,7 @@ test("whoever has a dialog before them misses nothing: the run stands still, and
   }
   // What pauses by itself does so, too; and what stood still stays so.
   await page.getByRole("button", { name: "Why?" }).click();
-  await page.getByRole("button", { name: "Go there" }).click();
+  await page.getByRole("button", { name: "Its cause" }).click();
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
   await page.getByRole("button", { name: "Help" }).click();
   await page.locator("dialog[open]").waitFor();
@@ -128,8 +129,8 @@ test("the ending keeps the focus after rewinding, and has one thing to press", a
 });
 
 test("a story whose broken rule was put right comes to its end and tells what the checks say", async (t) => {
-  const { page } = await lab.visit(t, { path: "?tab=rules#raft/count-dup-votes", calm: true });
-  await page.getByRole("switch", { name: "count_dup_votes" }).click();
+  const { page } = await lab.visit(t, { path: "?tab=algorithm#raft/count-dup-votes", calm: true });
+  await restoreRule(page, "count_dup_votes");
   await page.getByText("You changed the rules of this run.").waitFor();
   await page.getByLabel("Speed").selectOption({ label: "real time" });
   for (let n = 1; n <= 2; n++) {

@@ -89,14 +89,14 @@ test("whoever wants it otherwise is not stopped by a violation", async (t) => {
 });
 
 test("a key leads to the evidence from wherever the focus is, and says so where nothing is violated", async (t) => {
-  const { page } = await lab.visit(t, { path: "#raft/even-majority?tab=rules", calm: true });
+  const { page } = await lab.visit(t, { path: "#raft/even-majority", calm: true });
   await page.keyboard.press("w");
   await page.locator(".caption-text", { hasText: "No check has failed" }).waitFor();
   await playOut(page);
   const verdict = await caption(page);
   await page.keyboard.press("d");
-  await page.getByRole("tab", { name: "Rules" }).click();
-  await page.locator("netsplit-rules [role=switch]").first().focus();
+  await page.getByRole("tab", { name: "Algorithm" }).click();
+  await page.locator(".algorithm-line").first().focus();
   await page.keyboard.press("ArrowRight");
   await page.locator(".caption-text", { hasNotText: verdict }).waitFor();
   await page.keyboard.press("w");

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
+import { breakRule, pressUnderCard } from "../../support/algorithm.mjs";
 import { finished, main, playPastStep } from "../../support/course.mjs";
 import { BINARY, laboratory } from "../../support/harness.mjs";
 import { caption, drawn, go, opens, settled, switchUnderMore, until } from "../../support/reading.mjs";
@@ -195,10 +196,10 @@ test("a guided search goes on until it is stopped, says little meanwhile, and cl
   assert.equal(await page.locator(".search-coverage").count(), 0, "a search ends with its run");
 });
 
-test("the Rules tab finds what a broken rule violates, from the opening page", async (t) => {
-  const { page } = await lab.visit(t, { path: "?tab=rules#raft/acknowledged-write", calm: true });
-  await page.getByRole("switch", { name: "no_persist_vote" }).click();
-  await page.getByRole("button", { name: "Search for a failure", exact: true }).click();
+test("the algorithm leads to a search for what a broken rule violates, from the opening page", async (t) => {
+  const { page } = await lab.visit(t, { path: "?tab=algorithm#raft/acknowledged-write", calm: true });
+  await breakRule(page, "no_persist_vote");
+  await pressUnderCard(page, "Search for a failure");
   await page.getByRole("heading", { name: "Election Safety is violated" }).waitFor();
   assert.equal(await panel(page).getByText("No shorter run").count(), 0);
   assert.equal((await status(page).textContent()).match(/Election\sSafety/g).length, 1, "the property is announced once");

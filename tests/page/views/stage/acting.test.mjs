@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { breakRule } from "../../support/algorithm.mjs";
 import { openCrowd } from "../../support/crowd.mjs";
 import { laboratory } from "../../support/harness.mjs";
 import {
@@ -367,13 +368,12 @@ test("a rule switched on keeps the run before, with its branches", async (t) => 
   await page.waitForFunction(() => document.querySelectorAll(".branches .branch").length === 2);
   const kept = await branches(page);
   await page.getByRole("button", { name: "Details" }).click();
-  await page.getByRole("tab", { name: "Rules" }).click();
-  await page.getByRole("switch", { name: "no_persist_vote" }).click();
-  await page.locator(".caption-text", { hasText: "Your previous run is saved" }).waitFor();
+  await breakRule(page, "no_persist_vote");
+  await page.locator(".caption-text", { hasText: "The run is repeated" }).waitFor();
   await page.getByRole("button", { name: /^Back to Crash the leader/ }).click();
   await page.waitForFunction(() => document.querySelectorAll(".branches .branch").length === 2);
   assert.deepEqual(await branches(page), kept);
-  assert.equal(await page.getByRole("switch", { name: "no_persist_vote" }).isChecked(), false);
+  assert.equal(await page.locator(".algorithm-line[data-broken]").count(), 0);
   await page.getByRole("button", { name: /^Back to the run with "Vote not saved to disk"/ }).click();
   await page.locator("netsplit-views [role=status]", { hasText: "Vote not saved to disk" }).waitFor();
 });
@@ -408,7 +408,7 @@ test("tabs change with something selected while the run plays", async (t) => {
   const { page } = await lab.visit(t);
   await page.evaluate(() => document.querySelector("netsplit-lab").app.look.select("node:0"));
   await page.getByRole("button", { name: "Details" }).click();
-  for (const name of ["Inspect", "Events", "Inspect", "Checks", "Faults", "Inspect", "Rules", "Events"]) {
+  for (const name of ["Inspect", "Events", "Inspect", "Checks", "Faults", "Inspect", "Algorithm", "Events"]) {
     await page.getByRole("tab", { name, exact: true }).click();
     await page.locator(`netsplit-${name === "Checks" ? "properties" : name.toLowerCase()}`).waitFor();
   }

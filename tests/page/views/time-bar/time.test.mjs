@@ -81,6 +81,7 @@ test("intervening in the past starts a branch and keeps the old future", async (
 test("the event list has three levels, follows the cursor, and a click seeks", async (t) => {
   const { page } = await lab.visit(t, calm);
   await page.keyboard.press("d");
+  await page.getByRole("tab", { name: "Events" }).click();
   const rows = page.locator("netsplit-events li button");
   await rows.first().waitFor();
   const story = await rows.count();
