@@ -32,7 +32,8 @@ fn every_protocol_note_and_every_broken_rule_has_a_line() {
     let mut faults = Faults::default();
     for entry in systems() {
         let info = (entry.info)();
-        for kind in info.notes.iter().filter(|kind| kind.level <= Level::Protocol) {
+        // A label is the heading of a run, and no event has it.
+        for kind in info.notes.iter().filter(|kind| kind.level <= Level::Protocol && !kind.key.contains(".label.")) {
             if !entry.algorithm.lines().any(|line| line.has(kind)) {
                 faults.add(format!("{}: no line has the note {}", entry.id, kind.key));
             }

@@ -5,6 +5,7 @@ use super::search::WINDOW;
 use super::{AlgorithmReader, hue_of};
 use netsplit_base::{NodeId, Note, sorted};
 use netsplit_shared_views::rows::{EventRow, RowContext};
+use netsplit_sim::traitor::notes::is_misbehavior;
 use netsplit_timeline::decisions::Reported;
 use netsplit_toolkit::algorithm::{Case, Check, Decision, Line};
 use netsplit_words::{self as words, render};
@@ -109,7 +110,11 @@ impl AlgorithmReader<'_> {
     }
 
     /// A broken line that has changed the outcome comes first, then the line of the event's sentence, and then the last one.
+    /// No line decides a traitor's lie.
     fn lit_line(&self, decisions: &[Decision], event: &EventRow) -> Option<&'static Line> {
+        if is_misbehavior(event.key) {
+            return None;
+        }
         let deviation = decisions.iter().find(|decision| self.is_deviation(decision));
         let told = decisions.iter().rfind(|decision| decision.note.kind.key == event.key);
         Some(deviation.or(told).or(decisions.last())?.line)

@@ -44,6 +44,11 @@ pub fn is_tells(note: &Note) -> bool {
     std::ptr::eq(note.kind, &TELLS)
 }
 
+/// Whether the note with this key tells how a traitor departs from its protocol.
+pub fn is_misbehavior(key: &str) -> bool {
+    key != SECOND_FACE.key && ALL.iter().any(|kind| kind.key == key)
+}
+
 /// Whether a note says that the notes after it are those of a second face.
 pub fn is_second_face(note: &Note) -> bool {
     std::ptr::eq(note.kind, &SECOND_FACE)

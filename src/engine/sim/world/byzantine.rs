@@ -13,7 +13,7 @@ use crate::traitor::{
     notes,
 };
 use netsplit_base::{Encoder, EventId, NodeId, Note};
-use netsplit_node::{Core, Effect, Effects, Input, Message, Slot, TimerName};
+use netsplit_node::{Core, Effect, Input, Message, Slot, TimerName};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -325,7 +325,9 @@ impl<D: Deployment> World<D> {
         event: EventId,
         sink: &mut (impl Sink + ?Sized),
     ) {
-        let (now, timers, mut effects) = (self.local_time(node), self.kernel.timers(), Effects::default());
+        let (now, timers) = (self.local_time(node), self.kernel.timers());
+        // The second face reports its decisions whenever the other cores do.
+        let mut effects = self.scratch.effects.inside();
         while let Some(input) = inputs.pop_front()
             && let Some(second) = self.second_face_mut(node).filter(|second| !second.stopped)
         {
