@@ -2,9 +2,9 @@
 
 use super::config::Config;
 use super::message::{Message, Record};
-use super::notes;
 use super::output::{Observation, Output};
 use super::value::{Ballot, DECREE, Proposal, SlotNumber, Slots, Vote};
+use super::{decisions, notes};
 use netsplit_base::{NodeId, WriteId, encode_fields};
 use netsplit_node::Slot;
 use std::sync::Arc;
@@ -46,6 +46,9 @@ impl Acceptor {
                 Record::Installed | Record::Ballot(_) => {}
             }
         }
+        if has_disk {
+            out.decision(&decisions::LOADS_PROMISE, [self.promised]);
+        }
     }
 
     /// The write that a reply must wait for. A rejection needs to wait for nothing.
@@ -73,12 +76,16 @@ impl Acceptor {
     /// Phase 1b.
     fn on_prepare(&mut self, from: NodeId, ballot: Ballot, first: SlotNumber, out: &mut Output<'_>) -> Message {
         let proposer = from.0.into();
-        if !self.config.rules.may_promise(ballot, self.promised) {
+        let rejects = !self.config.rules.may_promise(ballot, self.promised);
+        out.decision(&decisions::CHECKS_PREPARE, [ballot, self.promised, rejects.into()]);
+        if rejects {
             out.say(&notes::REJECTS_PREPARE, [proposer, ballot, self.promised]);
             return Message::Reject { ballot, higher: self.promised };
         }
         if ballot > self.promised && self.config.rules.saves_promise() {
             self.unsaved = Some(out.persist(Record::Promise(ballot)));
+        } else if ballot > self.promised {
+            out.decision(&decisions::SKIPS_SAVING, [ballot, self.promised]);
         }
         self.promised = ballot;
         out.observe(Observation::Promised { ballot, vote: self.votes.get(DECREE) });
@@ -95,12 +102,18 @@ impl Acceptor {
 
     /// Phase 2b. A repeated Accept is answered again, because the first reply may be lost.
     fn on_accept(&mut self, from: NodeId, ballot: Ballot, proposals: &Arc<[Proposal]>, out: &mut Output<'_>) -> Message {
-        if !self.config.rules.may_vote(ballot, self.promised) {
+        let rejects = !self.config.rules.may_vote(ballot, self.promised);
+        out.decision(&decisions::CHECKS_ACCEPT, [ballot, self.promised, rejects.into()]);
+        if rejects {
             out.say(&notes::REJECTS_ACCEPT, [from.0.into(), ballot, self.promised]);
             return Message::Reject { ballot, higher: self.promised };
         }
         if proposals.iter().any(|new| self.votes.get(new.slot) != Some(Vote { ballot, value: new.value })) {
+            let promised = self.promised;
             self.vote(ballot, proposals);
+            if ballot > promised {
+                out.decision(&decisions::VOTES_AHEAD, [ballot, promised, (self.promised > promised).into()]);
+            }
             self.unsaved = Some(out.persist(Record::Votes(ballot, proposals.clone())));
         }
         proposals.iter().for_each(|proposal| out.observe(Observation::Voted { ballot, proposal: *proposal }));

@@ -112,6 +112,16 @@ impl Config {
         if size == 0 { self.rules.majority(self.acceptors.into()) } else { size.into() }
     }
 
+    /// The operands with which a node reports that it has counted promises in a ballot.
+    pub(super) fn promise_tally(&self, ballot: u64, count: usize, is_enough: bool) -> [u64; 5] {
+        [ballot, count as u64, self.acceptors.into(), self.settings.prepare_quorum.into(), is_enough.into()]
+    }
+
+    /// The same for the votes in a ballot or a slot.
+    pub(super) fn vote_tally(&self, place: u64, count: usize, is_enough: bool) -> [u64; 5] {
+        [place, count as u64, self.acceptors.into(), self.settings.accept_quorum.into(), is_enough.into()]
+    }
+
     /// Some acceptors as a note's argument.
     pub(crate) fn arg(&self, nodes: &NodeSet) -> u64 {
         if self.servers() <= 64 { nodes.for_note(nodes) } else { nodes.for_note(&NodeSet::first(self.servers())) }

@@ -10,6 +10,7 @@
 pub(super) mod acceptor;
 pub(super) mod client;
 pub(super) mod config;
+pub(super) mod decisions;
 pub(super) mod message;
 pub(super) mod node;
 pub(super) mod notes;

@@ -5,9 +5,9 @@ use super::acceptor::is_complete;
 use super::config::Config;
 use super::message::{Message, Record, Request, Response, Timer};
 use super::node::Node;
-use super::notes;
 use super::output::{Observation, Output};
 use super::value::{Ballot, DECREE, Proposal, Value, Vote};
+use super::{decisions, notes};
 use netsplit_base::encode::list;
 use netsplit_base::{NodeId, NodeMap, OpId, encode_fields};
 use netsplit_node::{Input, Outcome, Slot};
@@ -101,7 +101,7 @@ impl Proposer {
 
     pub(super) fn handle(&mut self, input: Input<Node>, out: &mut Output<'_>) {
         match input {
-            Input::Started { disk } => self.recover(&disk),
+            Input::Started { disk } => self.recover(&disk, out),
             Input::Request { op, request: Request::Propose(word) } => self.on_request(op, word, out),
             Input::Message { from, message } => match message {
                 Message::Promise { ballot, votes } => self.on_promise(from, ballot, votes.first().map(|(_, vote)| *vote), out),
@@ -120,10 +120,14 @@ impl Proposer {
         }
     }
 
-    fn recover(&mut self, disk: &[Slot<Record>]) {
+    fn recover(&mut self, disk: &[Slot<Record>], out: &mut Output<'_>) {
         let ballot = |slot: &Slot<Record>| if let Slot::Intact(Record::Ballot(ballot)) = slot { Some(*ballot) } else { None };
         self.has_disk = is_complete(disk);
-        self.highest_seen = self.config.rules.last_used_ballot(disk.iter().filter_map(ballot).max().unwrap_or(0));
+        let saved = disk.iter().filter_map(ballot).max().unwrap_or(0);
+        self.highest_seen = self.config.rules.last_used_ballot(saved);
+        if self.has_disk && saved > 0 {
+            out.decision(&decisions::RECALLS_BALLOT, [self.highest_seen, saved]);
+        }
     }
 
     /// A request joins a ballot under way. Without retries it starts a new one, since nothing else would.
@@ -151,6 +155,7 @@ impl Proposer {
         let Some(wanted) = self.wanted else { return };
         let index = self.id.0 - self.config.servers();
         let ballot = self.config.rules.next_ballot(self.highest_seen, index.into(), self.config.clients.into());
+        out.decision(&decisions::PICKS_BALLOT, [ballot, self.highest_seen, u64::from(index) + 1, self.config.clients.into()]);
         if self.phase == Phase::Idle {
             self.first_ballot = ballot;
         }
@@ -184,12 +189,12 @@ impl Proposer {
         {
             self.highest_reported = Some((from, vote));
         }
-        match (self.promises.len(), self.config.prepare_quorum()) {
-            (count, needed) if count < needed => {
-                out.say(&notes::COUNTS_PROMISE, [from.0.into(), ballot, count as u64, needed as u64]);
-            }
-            _ => self.propose(out),
+        let (count, needed) = (self.promises.len(), self.config.prepare_quorum());
+        out.decision(&decisions::TALLIES_PROMISES, self.config.promise_tally(ballot, count, count >= needed));
+        if count < needed {
+            return out.say(&notes::COUNTS_PROMISE, [from.0.into(), ballot, count as u64, needed as u64]);
         }
+        self.propose(out);
     }
 
     /// Phase 2a. It goes to all acceptors, including those that have not promised.
@@ -197,6 +202,13 @@ impl Proposer {
         let (ballot, Some(wanted)) = (self.ballot, self.wanted) else { return };
         let reported = self.reported.map(|(from, vote)| (vote.value, Some(from)));
         let (value, forced_by) = self.config.rules.value_to_propose((Value::Word(wanted), None), reported);
+        if let Some((from, highest)) = self.highest_reported {
+            let taken_from = forced_by.and(self.reported).map_or(0, |(_, vote)| vote.ballot);
+            out.decision(
+                &decisions::WEIGHS_VOTE,
+                [value.word(), taken_from, highest.value.word(), highest.ballot, from.0.into()],
+            );
+        }
         match self.reported.map(|(from, vote)| (u64::from(from.0), vote.ballot, vote.value.word())) {
             None => out.say(&notes::PROPOSES_OWN, [ballot, wanted, self.config.arg(&self.promises)]),
             Some((from, voted_in, word)) if word == wanted => out.say(&notes::ADOPTS_SAME, [ballot, word, from, voted_in]),
@@ -224,6 +236,10 @@ impl Proposer {
         }
         self.votes.insert(from, vote);
         let (voters, needed) = (self.voters_for(vote), self.config.accept_quorum());
+        if out.wants_decisions() {
+            let count = self.votes.iter().filter(|(_, other)| **other == vote).count();
+            out.decision(&decisions::TALLIES_VOTES, self.config.vote_tally(vote.ballot, count, voters.len() >= needed));
+        }
         if voters.len() < needed {
             return out.say(&notes::COUNTS_VOTE, [from.0.into(), vote.ballot, voters.len() as u64, needed as u64]);
         }
@@ -245,6 +261,7 @@ impl Proposer {
         // A ballot that follows a backoff is based on old news. If a busy rival has moved on meanwhile, another backoff would end
         // the same way, and the proposer would starve.
         if self.has_waited && self.promises.is_empty() {
+            out.decision(&decisions::RETRIES_AT_ONCE, [ballot]);
             self.failures = self.failures.saturating_add(1);
             return self.prepare(out);
         }
@@ -256,7 +273,10 @@ impl Proposer {
             return self.finish(&Outcome::Unknown, out);
         }
         out.cancel_timer(Timer::Ballot);
-        out.set_timer(Timer::Backoff, 0, self.config.rules.longest_backoff_us(self.config.settings.backoff_us, self.failures));
+        let first_us = self.config.settings.backoff_us;
+        let longest_us = self.config.rules.longest_backoff_us(first_us, self.failures);
+        out.decision(&decisions::BACKS_OFF, [longest_us, first_us, self.failures.into()]);
+        out.set_timer(Timer::Backoff, 0, longest_us);
         self.failures = self.failures.saturating_add(1);
         self.phase = Phase::BackingOff;
     }

@@ -3,9 +3,9 @@
 
 use super::{Leader, Role, Server};
 use crate::core::message::{Message, Timer};
-use crate::core::notes;
 use crate::core::output::{Observation, Output};
 use crate::core::value::{Ballot, Proposal, SlotNumber, Slots, Vote};
+use crate::core::{decisions, notes};
 use netsplit_base::{NodeId, NodeMap};
 use netsplit_replicated::quorum::NodeSet;
 use std::collections::VecDeque;
@@ -23,6 +23,7 @@ impl Server {
             return;
         }
         let ballot = self.config.rules.next_ballot(self.ballot, self.id.0.into(), self.config.acceptors.into());
+        out.decision(&decisions::PICKS_BALLOT, [ballot, self.ballot, u64::from(self.id.0) + 1, self.config.acceptors.into()]);
         let first = self.executed + 1;
         (self.ballot, self.role) = (ballot, Role::Candidate { promises: NodeSet::new(), reported: Slots::default() });
         out.say(&notes::CAMPAIGNS, [ballot, first]);
@@ -47,6 +48,7 @@ impl Server {
             }
         }
         let (count, needed) = (promises.len() as u64, self.config.prepare_quorum() as u64);
+        out.decision(&decisions::TALLIES_PROMISES, self.config.promise_tally(ballot, promises.len(), count >= needed));
         if count < needed {
             return out.say(&notes::COUNTS_PROMISE, [from.0.into(), ballot, count, needed]);
         }

@@ -5,9 +5,9 @@
 
 use super::{Role, Server};
 use crate::core::message::Message;
-use crate::core::notes;
 use crate::core::output::Output;
 use crate::core::value::{Ballot, SlotNumber, Vote};
+use crate::core::{decisions, notes};
 use netsplit_base::NodeId;
 
 /// The greatest number of values in the reply to a Fetch.
@@ -28,10 +28,16 @@ impl Server {
         let before = self.executed;
         while self.executed < chosen_up_to {
             let slot = self.executed + 1;
-            match self.acceptor.votes.get(slot).filter(|vote| self.config.rules.notice_covers(ballot, vote.ballot)) {
-                Some(vote) => self.learn(slot, vote, out),
-                None => break,
+            let Some(vote) = self.acceptor.votes.get(slot) else { break };
+            let is_covered = self.config.rules.notice_covers(ballot, vote.ballot);
+            // Of a series of matching slots, only the last one is reported.
+            if vote.ballot != ballot || slot == chosen_up_to {
+                out.decision(&decisions::COMPARES_NOTICE, [slot, vote.ballot, ballot, is_covered.into()]);
             }
+            if !is_covered {
+                break;
+            }
+            self.learn(slot, vote, out);
         }
         if self.executed > before {
             out.say(&notes::LEARNS_SLOTS, [self.executed]);

@@ -2,9 +2,9 @@
 
 use super::{Role, Server};
 use crate::core::message::{Message, Timer};
-use crate::core::notes;
 use crate::core::output::{Observation, Output};
 use crate::core::value::{Ballot, Proposal, Vote};
+use crate::core::{decisions, notes};
 use netsplit_base::NodeId;
 use netsplit_replicated::quorum::NodeSet;
 use std::sync::Arc;
@@ -33,7 +33,14 @@ impl Server {
         let Role::Leader(leader) = &mut self.role else { return };
         let Ok(at) = leader.open.binary_search_by_key(&proposal.slot, |(open, _)| open.slot) else { return };
         let (open, voters) = &mut leader.open[at];
-        if open != proposal || !voters.insert(from) || voters.len() < self.config.accept_quorum() {
+        if open != proposal || !voters.insert(from) {
+            return;
+        }
+        let is_chosen = voters.len() >= self.config.accept_quorum();
+        if out.wants_decisions() {
+            out.decision(&decisions::TALLIES_SLOT, self.config.vote_tally(proposal.slot, voters.len(), is_chosen));
+        }
+        if !is_chosen {
             return;
         }
         let (slot, next) = (proposal.slot, self.executed + 1);
@@ -54,9 +61,14 @@ impl Server {
         out.set_timer(Timer::Heartbeat, self.config.settings.heartbeat_us, self.config.settings.heartbeat_us);
     }
 
-    /// When the first open slot has waited for an election timeout, each peer gets the open proposals that lack its vote again.
     pub(super) fn on_heartbeat_timer(&mut self, out: &mut Output<'_>) {
         self.send_heartbeats(out);
+        self.resend_overdue(out);
+        out.decision(&decisions::SENDS_HEARTBEATS, [self.ballot, self.executed]);
+    }
+
+    /// When the first open slot has waited for an election timeout, each peer gets the open proposals that lack its vote again.
+    fn resend_overdue(&mut self, out: &mut Output<'_>) {
         let peers = self.peers();
         let Role::Leader(leader) = &mut self.role else { return };
         let Some((first, _)) = leader.open.front() else { return };
