@@ -1,6 +1,7 @@
 //! The coordinator collects the votes, saves a commit, and announces the decision.
 
 use super::config::Config;
+use super::decisions;
 use super::message::{Decision, Message, Record, Request, Timer, Transaction};
 use super::node::Node;
 use super::notes::{self, note};
@@ -65,6 +66,7 @@ impl Coordinator {
 
     /// Resumes the commits that have not ended. Transactions that were still collecting votes are forgotten, and so aborted.
     pub(super) fn recover(&mut self, log: impl Iterator<Item = Record>, out: &mut Effects<Node>) {
+        out.decision(&decisions::REPLAYS, []);
         let mut commits = Vec::new();
         for record in log {
             match record {
@@ -121,12 +123,17 @@ impl Coordinator {
         let Some(open) = self.open.get_mut(number).filter(|open| open.phase == Phase::Voting) else { return };
         open.answered.insert(from);
         let (transaction, votes) = (open.transaction, open.answered.len());
-        if !rules.may_commit(votes, participants.into()) {
+        let commits = rules.may_commit(votes, participants.into());
+        out.decision(&decisions::TALLIES, [number.into(), votes as u64, participants.into(), commits.into()]);
+        if !commits {
             return out.note(note(&notes::COUNTS_VOTE, [number, votes as u32, participants.into()]));
         }
         out.note(note(&notes::DECIDES_COMMIT, [number]));
         self.open.remove(number, out);
         let after = rules.commit_after(out.persist(Record::Committed(transaction)));
+        if after.is_none() {
+            out.decision(&decisions::ANNOUNCES_UNSAVED, [number.into()]);
+        }
         self.announce_commit(transaction, after, out);
     }
 
@@ -158,7 +165,10 @@ impl Coordinator {
     fn on_ack(&mut self, from: NodeId, number: u32, out: &mut Effects<Node>) {
         let Some(open) = self.open.get_mut(number).filter(|open| open.phase == Phase::Committing) else { return };
         open.answered.insert(from);
-        if open.answered.len() == usize::from(self.config.participants) {
+        let (acks, all) = (open.answered.len() as u64, u64::from(self.config.participants));
+        let forgets = acks == all;
+        out.decision(&decisions::COUNTS_ACKS, [number.into(), acks, all, forgets.into()]);
+        if forgets {
             out.note(note(&notes::FORGETS, [number]));
             out.persist(Record::Ended(number));
             self.open.remove(number, out);

@@ -6,6 +6,7 @@
 pub(crate) mod client;
 pub(crate) mod config;
 pub(crate) mod coordinator;
+pub(crate) mod decisions;
 pub(crate) mod message;
 pub(crate) mod node;
 pub(crate) mod notes;

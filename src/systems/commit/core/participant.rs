@@ -1,6 +1,7 @@
 //! A participant votes, and after a yes vote holds its lock until it learns the decision.
 
 use super::config::{COORDINATOR, Config};
+use super::decisions;
 use super::message::{Decision, Message, Record, Timer, Transaction};
 use super::node::Node;
 use super::notes::{self, note};
@@ -43,6 +44,7 @@ impl Participant {
 
     /// Replays the log. A yes vote without a decision takes its lock again.
     pub(super) fn recover(&mut self, log: impl Iterator<Item = Record>, out: &mut Effects<Node>) {
+        out.decision(&decisions::REPLAYS, []);
         log.for_each(|record| self.apply(record, out));
         self.in_doubt().for_each(|held| out.note(note(&notes::LOCKS_AGAIN, [held.number, held.request.key])));
     }
@@ -72,10 +74,16 @@ impl Participant {
             None => {}
         }
         let holder = self.in_doubt().find(|held| held.request.key == request.key).map(|held| held.number);
-        if rules.votes_yes(request.veto != Some(self.id), holder.is_some()) {
+        let can_write = request.veto != Some(self.id);
+        let votes_yes = rules.votes_yes(can_write, holder.is_some());
+        if votes_yes {
             out.note(note(&notes::VOTES_YES, [number, request.key]));
             let prepared = self.save(Record::Prepared(transaction), out);
-            out.send_after(COORDINATOR, Message::Yes(number), rules.vote_after(prepared));
+            let after = rules.vote_after(prepared);
+            if after.is_none() {
+                out.decision(&decisions::VOTES_UNSAVED, [number.into()]);
+            }
+            out.send_after(COORDINATOR, Message::Yes(number), after);
         } else {
             out.note(match holder {
                 Some(holder) => note(&notes::FINDS_LOCK, [number, request.key, holder]),
@@ -83,6 +91,12 @@ impl Participant {
             });
             let refused = self.save(Record::Refused(number), out);
             out.send_after(COORDINATOR, Message::No(number), Some(refused));
+        }
+        if can_write {
+            out.decision(
+                &decisions::CHECKS_LOCK,
+                [number.into(), request.key.into(), holder.is_some().into(), (!votes_yes).into()],
+            );
         }
     }
 
@@ -107,6 +121,8 @@ impl Participant {
         if self.prepared.get(number).is_none() && self.decision(number).is_none() {
             out.note(note(&notes::ABORTS_UNVOTED, [number, peer.0.into()]));
             self.save(Record::Decided(number, self.config.rules.without_vote()), out);
+        } else {
+            out.decision(&decisions::ANSWERS_PEER, [number.into(), peer.0.into(), self.decision(number).is_some().into()]);
         }
         let answer = self.decision(number).map_or(Message::InDoubt(number), |decision| Message::Decision(number, decision));
         out.send_after(peer, answer, self.written);
