@@ -1,6 +1,7 @@
 //! The nodes of PBFT (Castro and Liskov 1999), in the version with signatures.
 
 pub(crate) mod config;
+pub(crate) mod decisions;
 pub(crate) mod lies;
 pub(crate) mod message;
 pub(crate) mod notes;

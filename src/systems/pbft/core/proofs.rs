@@ -193,9 +193,22 @@ impl NewView {
     }
 
     pub(super) fn follows_from_reports(&self, config: &Config) -> bool {
-        let proposed: Vec<_> = self.proposals.iter().map(|it| (it.statement().number, it.statement().digest)).collect();
-        let required: Vec<_> = reissued(&self.reports, config).into_iter().map(|(number, it)| (number, digest_of(it))).collect();
-        config.rules.accepts_new_view(&proposed, &required)
+        config.rules.accepts_new_view(&self.proposed(), &self.required(config))
+    }
+
+    /// The number of places at which its proposals differ from those that its reports demand.
+    pub(super) fn differences(&self, config: &Config) -> usize {
+        let (proposed, required) = (self.proposed(), self.required(config));
+        let equal = proposed.iter().zip(&required).filter(|(one, other)| one == other).count();
+        proposed.len().max(required.len()) - equal
+    }
+
+    fn proposed(&self) -> Vec<(u64, Digest)> {
+        self.proposals.iter().map(|it| (it.statement().number, it.statement().digest)).collect()
+    }
+
+    fn required(&self, config: &Config) -> Vec<(u64, Digest)> {
+        reissued(&self.reports, config).into_iter().map(|(number, it)| (number, digest_of(it))).collect()
     }
 
     pub(super) fn signatures(&self, all: &mut Vec<Certificate>) {

@@ -1,10 +1,10 @@
 //! The client. It has one request open at a time, and believes a result once enough replicas agree on it.
 
 use super::node::{Node, Protocol, Timer};
-use super::notes;
 use super::output::Output;
 use super::request::{Reply, RequestId, SignedRequest};
 use super::signature::{Key, Signers};
+use super::{decisions, notes};
 use netsplit_base::{NodeId, OpId, encode_fields};
 use netsplit_node::{Input, Outcome};
 use netsplit_raft::core::Request;
@@ -39,7 +39,7 @@ impl Client {
             (Input::Request { op, request }, _) => self.enqueue(op.n, request, out),
             (Input::Message { from, message }, Some(open)) => {
                 if let Some(reply) = P::as_reply(&message).filter(|reply| reply.request == open.id()) {
-                    self.on_reply(from, reply, P::replies_needed(config), out);
+                    self.on_reply(from, reply, config, out);
                 }
             }
             (Input::Timer(Timer::Retry), Some(open)) => {
@@ -90,7 +90,7 @@ impl Client {
         out.set_timer(Timer::Deadline, group.settings.client_deadline_us);
     }
 
-    fn on_reply<P: Protocol>(&mut self, from: NodeId, reply: &Reply, needed: usize, out: &mut Output<'_, P>) {
+    fn on_reply<P: Protocol>(&mut self, from: NodeId, reply: &Reply, config: &P::Config, out: &mut Output<'_, P>) {
         if self.replies.iter().any(|(known, _)| *known == from) {
             return;
         }
@@ -98,6 +98,11 @@ impl Client {
         let equal = || self.replies.iter().filter(|(_, other)| other.result == reply.result);
         let senders = equal().fold(Signers::default(), |all, (sender, _)| all.with(Signers::only(*sender)));
         let (label, count) = (reply.request.word(), senders.count());
+        let needed = P::replies_needed(config);
+        out.decision(
+            &decisions::COUNTS_REPLIES,
+            [label, count as u64, P::group(config).tolerated.into(), (count >= needed).into()],
+        );
         if count < needed {
             let kind = if count < self.replies.len() { &notes::CLIENT_SEES_CONFLICT } else { &notes::CLIENT_COUNTS };
             return out.say(kind, [from.0.into(), label, count as u64, needed as u64]);

@@ -86,6 +86,11 @@ impl Group {
         (0..self.replicas).map(NodeId)
     }
 
+    /// The operands with which a replica reports that it has counted signatures on a request, a block or a view.
+    pub fn tally(&self, subject: u64, count: usize, is_quorum: bool) -> [u64; 5] {
+        [subject, count as u64, self.replicas.into(), self.tolerated.into(), is_quorum.into()]
+    }
+
     /// The replica whose turn has this number.
     pub fn in_turn(&self, turn: u64) -> NodeId {
         NodeId((turn % u64::from(self.replicas)) as u16)

@@ -2,6 +2,7 @@
 
 pub(crate) mod client;
 pub mod config;
+pub mod decisions;
 pub mod node;
 pub mod notes;
 pub mod output;

@@ -87,6 +87,17 @@ impl<P: Protocol> Output<'_, P> {
         self.effects.note(Note::new(kind, args));
     }
 
+    /// Reports the operands of a decision, as [`Effects::decision`] does.
+    #[inline]
+    pub fn decision<const K: usize>(&mut self, kind: &'static NoteKind, operands: [u64; K]) {
+        self.effects.decision(kind, operands);
+    }
+
+    #[inline]
+    pub fn wants_decisions(&self) -> bool {
+        self.effects.wants_decisions()
+    }
+
     /// Runs a part of a step and discards its output, to rebuild a state from the disk.
     pub fn muted(&self, replay: impl FnOnce(&mut Output<'_, P>)) {
         let (effects, observed) = (&mut Effects::default(), &mut Vec::new());

@@ -5,7 +5,7 @@ use crate::byzantine::core::output::Observation;
 use crate::byzantine::core::service::State;
 use crate::byzantine::core::signature::{Certificate, Kind, Signature, Statement};
 use crate::core::message::{Message, Record};
-use crate::core::notes;
+use crate::core::{decisions, notes};
 use netsplit_base::NodeId;
 use std::sync::Arc;
 
@@ -74,8 +74,12 @@ impl Replica {
         }
         let number = proof.statement().number;
         if number > self.executed() && number >= self.low_watermark() {
-            if !self.config.rules.accepts_state(state.digest(), proof.statement().digest) {
+            let (received, signed) = (state.digest(), proof.statement().digest);
+            if !self.config.rules.accepts_state(received, signed) {
                 return out.say(&notes::REFUSES_STATE, [from.0.into(), number]);
+            }
+            if received != signed {
+                out.decision(&decisions::ACCEPTS_FALSE_STATE, [from.0.into(), number]);
             }
             out.say(&notes::INSTALLS_STATE, [from.0.into(), number]);
             out.save(Record::Snapshot(state.clone()));

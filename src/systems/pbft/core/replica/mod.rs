@@ -7,6 +7,7 @@ mod resending;
 mod view_change;
 
 use super::config::Config;
+use super::decisions;
 use super::message::{Message, Record};
 use super::proofs::{Certified, NewView, Proposal, ViewChange, first_checkpoint};
 use crate::byzantine::core::config::Group;
@@ -114,6 +115,8 @@ impl Replica {
         let is_authentic = self.config.is_authentic(signature);
         if !is_authentic {
             out.say(&shared_notes::REFUSES_FORGERY, [from.0.into(), signature.signer().0.into()]);
+        } else if !signature.verifies() {
+            out.decision(&decisions::ACCEPTS_FORGERY, [from.0.into(), signature.signer().0.into()]);
         }
         is_authentic
     }

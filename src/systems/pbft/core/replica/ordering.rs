@@ -6,9 +6,9 @@ use crate::byzantine::core::output::Observation;
 use crate::byzantine::core::request::SignedRequest;
 use crate::byzantine::core::signature::{Kind, Signature, Signers, Statement};
 use crate::core::message::{Message, Record};
-use crate::core::notes;
 use crate::core::proofs::{Certified, Proposal};
-use netsplit_base::NodeId;
+use crate::core::{decisions, notes};
+use netsplit_base::{NodeId, NoteKind};
 use std::sync::Arc;
 
 impl Replica {
@@ -53,6 +53,9 @@ impl Replica {
         if !proposal.is_valid(&self.config) {
             return out.say(&shared_notes::REFUSES_PROOF, [from.0.into()]);
         }
+        if let Some(request) = proposal.request.filter(|request| !request.signature().verifies()) {
+            out.decision(&decisions::ACCEPTS_FORGERY, [from.0.into(), request.signature().signer().0.into()]);
+        }
         if view != self.view || self.is_changing {
             return self.ignore_view(from, view, out);
         }
@@ -63,7 +66,11 @@ impl Replica {
         if accepted == Some(digest) {
             return;
         }
-        if !self.config.rules.may_accept(accepted) {
+        let refuses = !self.config.rules.may_accept(accepted);
+        if let Some(accepted) = accepted {
+            out.decision(&decisions::FINDS_NUMBER_TAKEN, [digest.word(), number, accepted.word(), refuses.into()]);
+        }
+        if refuses {
             return out.say(&notes::REFUSES_SECOND, [digest.word(), number, accepted.unwrap_or_default().word()]);
         }
         out.say(&notes::ACCEPTS, [digest.word(), number, self.primary().0.into()]);
@@ -122,8 +129,13 @@ impl Replica {
         if !slot.votes.add(vote) {
             return;
         }
-        match slot.proposal.as_ref().map(|proposal| proposal.statement().digest) {
-            Some(accepted) if !self.config.rules.vote_matches(digest, accepted) => {
+        let accepted = slot.proposal.as_ref().map(|proposal| proposal.statement().digest);
+        let counts = accepted.is_none_or(|accepted| self.config.rules.vote_matches(digest, accepted));
+        if let Some(accepted) = accepted.filter(|_| out.wants_decisions()) {
+            out.decision(&decisions::COMPARES_VOTE, [voter, digest.word(), number, accepted.word(), counts.into()]);
+        }
+        match accepted {
+            Some(accepted) if !counts => {
                 out.say(&notes::VOTE_DIFFERS, [voter, digest.word(), number, accepted.word()]);
             }
             _ if kind == Kind::Prepare => out.say(&notes::COUNTS_PREPARE, [voter, digest.word(), number]),
@@ -151,15 +163,28 @@ impl Replica {
         let certified = |kind| Arc::new(Certified { proposal, votes: slot.votes.of(statement.as_kind(kind)) });
         if !slot.is_prepared() {
             let voters = self.voters(slot, Kind::Prepare);
-            if rules.is_prepared(voters.count(), quorum) {
+            let is_prepared = rules.is_prepared(voters.count(), quorum);
+            self.report_tally(&decisions::TALLIES_PREPARES, statement, voters.count() + 1, is_prepared, out);
+            if is_prepared {
                 out.say(&notes::IS_PREPARED, [statement.digest.word(), number, voters.with(Signers::only(self.primary())).0]);
                 out.observe(Observation::Certified(statement));
                 let prepared = certified(Kind::Prepare);
                 let write = out.save(Record::Prepared(prepared.clone()));
                 self.take_prepared(prepared, out).unsaved = Some(write);
             }
-        } else if slot.decision.is_none() && rules.may_execute(self.voters(slot, Kind::Commit).count(), quorum) {
-            self.decide(certified(Kind::Commit), out);
+        } else if slot.decision.is_none() {
+            let commits = self.voters(slot, Kind::Commit).count();
+            let is_decided = rules.may_execute(commits, quorum);
+            self.report_tally(&decisions::TALLIES_COMMITS, statement, commits, is_decided, out);
+            if is_decided {
+                self.decide(certified(Kind::Commit), out);
+            }
+        }
+    }
+
+    fn report_tally(&self, kind: &'static NoteKind, proposed: Statement, count: usize, is_quorum: bool, out: &mut Output<'_>) {
+        if out.wants_decisions() {
+            out.decision(kind, self.config.group.tally(proposed.digest.word(), count, is_quorum));
         }
     }
 

@@ -1,13 +1,14 @@
 //! Replaces a primary, and carries every request that may have been executed into the new view (Castro and Liskov 1999, 4.4).
 
 use super::{Output, Replica, shared_notes};
+use crate::byzantine::core::decisions as shared_decisions;
 use crate::byzantine::core::node::Timer;
 use crate::byzantine::core::output::Observation;
 use crate::byzantine::core::request::{RequestId, SignedRequest};
-use crate::byzantine::core::signature::Signers;
+use crate::byzantine::core::signature::{Signers, Statement};
 use crate::core::message::{Message, Record};
-use crate::core::notes;
 use crate::core::proofs::{NewView, Proposal, ViewChange, newest_checkpoint, reissued};
+use crate::core::{decisions, notes};
 use netsplit_base::NodeId;
 use std::sync::Arc;
 
@@ -89,10 +90,17 @@ impl Replica {
         if !report.is_valid(&self.config) {
             return out.say(&shared_notes::REFUSES_PROOF, [from.0.into()]);
         }
+        let asked = report.view();
         self.keep_report(report);
         let (rules, f) = (self.config.rules, self.config.group.tolerated.into());
         let later = self.reports.iter().map(|report| report.view()).filter(|view| *view > self.view);
-        match later.filter(|view| rules.joins_view_change(self.asking_for(*view).count(), f)).max() {
+        let joined = later.filter(|view| rules.joins_view_change(self.asking_for(*view).count(), f)).max();
+        let weighed = joined.unwrap_or(asked);
+        if out.wants_decisions() && weighed > self.view {
+            let count = self.asking_for(weighed).count() as u64;
+            out.decision(&shared_decisions::COUNTS_ASKING, [weighed, count, f as u64, joined.is_some().into()]);
+        }
+        match joined {
             Some(view) => {
                 out.say(&notes::JOINS, [self.asking_for(view).0, view]);
                 self.ask_for_view(view, out);
@@ -107,11 +115,16 @@ impl Replica {
             return;
         }
         let reports: Vec<_> = self.reports.iter().filter(|report| report.view() == self.view).cloned().collect();
-        if reports.len() < self.config.quorum() {
+        let is_quorum = reports.len() >= self.config.quorum();
+        out.decision(&decisions::TALLIES_REPORTS, self.config.group.tally(self.view, reports.len(), is_quorum));
+        if !is_quorum {
             return;
         }
         let propose = |(number, request)| Proposal::new(self.key, self.view, number, request);
         let proposals: Vec<Proposal> = reissued(&reports, &self.config).into_iter().map(propose).collect();
+        if out.wants_decisions() {
+            proposals.iter().for_each(|proposal| report_choice(proposal.statement(), &reports, out));
+        }
         let reporters = self.asking_for(self.view).without(self.asking_for(self.view + 1));
         out.say(&notes::STARTS_VIEW, [self.view, reporters.0, proposals.len() as u64]);
         let start = NewView::new(self.key, self.view, reports, proposals);
@@ -127,7 +140,11 @@ impl Replica {
         if !start.is_valid(&self.config) {
             return out.say(&shared_notes::REFUSES_PROOF, [from.0.into()]);
         }
-        if !start.follows_from_reports(&self.config) {
+        let refuses = !start.follows_from_reports(&self.config);
+        if out.wants_decisions() {
+            out.decision(&decisions::COMPARES_NEW_VIEW, [view, primary, start.differences(&self.config) as u64, refuses.into()]);
+        }
+        if refuses {
             return out.say(&notes::REFUSES_NEW_VIEW, [view, primary]);
         }
         out.say(&notes::ENTERS_VIEW, [view, primary]);
@@ -147,5 +164,18 @@ impl Replica {
         for proposal in start.proposals.iter().filter(|proposal| proposal.statement().number > low) {
             self.take_proposal(Arc::new(*proposal), out).unsaved = Some(write);
         }
+    }
+}
+
+/// Reports a new primary's proposal, if the oldest and the newest certificate of its number are for different requests.
+fn report_choice(proposed: Statement, reports: &[Arc<ViewChange>], out: &mut Output<'_>) {
+    let all = reports.iter().flat_map(|report| &report.prepared).map(|prepared| prepared.proposal.statement());
+    let rivals = all.filter(|certified| certified.number == proposed.number);
+    let Some(oldest) = rivals.clone().min_by_key(|certified| certified.view) else { return };
+    // Of several certificates from one view, the first counts.
+    let Some(newest) = rivals.rev().max_by_key(|certified| certified.view) else { return };
+    if newest.digest != oldest.digest {
+        let operands = [proposed.number, newest.digest.word(), newest.view, oldest.view, proposed.digest.word()];
+        out.decision(&decisions::PICKS_CERTIFICATE, operands);
     }
 }
