@@ -2,6 +2,7 @@
 
 pub(crate) mod block;
 pub(crate) mod config;
+pub(crate) mod decisions;
 pub(crate) mod lies;
 pub(crate) mod message;
 pub(crate) mod notes;

@@ -3,7 +3,7 @@
 use super::{Output, Replica};
 use crate::core::block::{Block, BlockId};
 use crate::core::message::{Position, Record};
-use crate::core::notes;
+use crate::core::{decisions, notes};
 use netsplit_pbft::byzantine::core::node::Timer;
 use netsplit_pbft::byzantine::core::output::Observation;
 use netsplit_pbft::byzantine::core::signature::Certificate;
@@ -49,20 +49,42 @@ impl Replica {
             self.move_to(Position { highest: certificate, timeouts }, out);
         }
         let Some(second) = self.tree.get(third).map(|block| block.parent()) else { return };
-        if second.view > self.lock.view {
+        let moves_lock = second.view > self.lock.view;
+        out.decision(&decisions::COMPARES_LOCKS, [third.view, second.view, self.lock.view, moves_lock.into()]);
+        if moves_lock {
             self.lock = second;
             out.say(&notes::LOCKS, [second.view, third.view]);
         }
-        if let Some(block) = self.committed_by(third) {
+        let committed = self.committed_by(third);
+        if out.wants_decisions() {
+            self.report_chain(third, committed, out);
+        }
+        if let Some(block) = committed {
             self.commit_proof = Some(certificate);
             self.commit(block, out);
         }
     }
 
+    /// A block's grandparent, its parent, and the block itself.
+    fn chain_to(&self, third: BlockId) -> Option<[BlockId; 3]> {
+        let second = self.tree.get(third)?.parent();
+        Some([self.tree.get(second)?.parent(), second, third])
+    }
+
+    /// Reports the commit rule's decision, unless the chain has nothing left to commit.
+    fn report_chain(&self, third: BlockId, committed: Option<BlockId>, out: &mut Output<'_>) {
+        let Some([first, second, _]) = self.chain_to(third) else { return };
+        if committed.is_some() || self.tree.branch(first).next().is_some() {
+            out.decision(
+                &decisions::CHECKS_CHAIN,
+                [first.view, second.view, third.view, committed.map_or(0, |block| block.view)],
+            );
+        }
+    }
+
     /// The open block that a certificate for `third` commits.
     fn committed_by(&self, third: BlockId) -> Option<BlockId> {
-        let second = self.tree.get(third)?.parent();
-        let chain = [self.tree.get(second)?.parent(), second, third];
+        let chain = self.chain_to(third)?;
         let block = chain[self.config.rules.committed_block(chain.map(|block| block.view))?];
         self.tree.branch(block).next().map(|_| block)
     }

@@ -4,9 +4,10 @@
 
 use super::{Output, Replica};
 use crate::core::message::{Message, Position, Record};
-use crate::core::notes;
 use crate::core::timeouts::{self, Timeouts};
+use crate::core::{decisions, notes};
 use netsplit_base::NodeId;
+use netsplit_pbft::byzantine::core::decisions as shared_decisions;
 use netsplit_pbft::byzantine::core::node::Timer;
 use netsplit_pbft::byzantine::core::signature::{Kind, Signature};
 
@@ -30,10 +31,18 @@ impl Replica {
     }
 
     pub(super) fn announce_role(&self, out: &mut Output<'_>) {
-        match self.leader() {
-            _ if self.has_timed_out() => {}
-            leader if leader == self.id() => out.say(&notes::LEADS, [self.view()]),
-            leader => out.say(&notes::FOLLOWS, [self.view(), leader.0.into()]),
+        if self.has_timed_out() {
+            return;
+        }
+        let (view, leader) = (self.view(), self.leader());
+        out.decision(
+            &decisions::NAMES_LEADER,
+            [view, leader.0.into(), self.config.views_per_leader, self.config.group.replicas.into()],
+        );
+        if leader == self.id() {
+            out.say(&notes::LEADS, [view]);
+        } else {
+            out.say(&notes::FOLLOWS, [view, leader.0.into()]);
         }
     }
 
@@ -84,10 +93,23 @@ impl Replica {
         }
         let timeouts = Timeouts::of(&self.tally, view);
         let (signers, f) = (timeouts.signers(), self.config.group.tolerated.into());
-        if self.asked_for < view && self.config.rules.joins_timeout(signers.count(), f) {
-            out.say(&notes::JOINS, [signers.0, view]);
-            self.ask_for(view, out);
-        } else if signers.count() >= self.config.quorum() {
+        let count = signers.count();
+        if self.asked_for < view {
+            let joins = self.config.rules.joins_timeout(count, f);
+            out.decision(&shared_decisions::COUNTS_ASKING, [view, count as u64, f as u64, joins.into()]);
+            if joins {
+                out.say(&notes::JOINS, [signers.0, view]);
+                return self.ask_for(view, out);
+            }
+        }
+        let is_quorum = count >= self.config.quorum();
+        if out.wants_decisions() {
+            out.decision(
+                &decisions::TALLIES_TIMEOUTS,
+                self.config.group.tally(self.config.leader(view).0.into(), count, is_quorum),
+            );
+        }
+        if is_quorum {
             self.adopt(&Position { timeouts: Some(timeouts), highest: self.position.highest }, out);
         }
     }

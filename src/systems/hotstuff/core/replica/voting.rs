@@ -3,8 +3,8 @@
 use super::{Output, Replica};
 use crate::core::block::Block;
 use crate::core::message::{Message, Position, Record};
-use crate::core::notes;
 use crate::core::timeouts::Timeouts;
+use crate::core::{decisions, notes};
 use netsplit_base::NodeId;
 use netsplit_pbft::byzantine::core::output::Observation;
 use netsplit_pbft::byzantine::core::request::SignedRequest;
@@ -35,24 +35,42 @@ impl Replica {
     }
 
     pub(super) fn on_proposal(&mut self, block: &Arc<Block>, timeouts: Option<Timeouts>, out: &mut Output<'_>) {
-        let (view, parent, rules) = (block.view(), block.parent(), self.config.rules);
+        let (view, parent) = (block.view(), block.parent());
+        out.decision(&decisions::VERIFIES, [view, parent.view]);
         let is_open = self.insert(block, out);
         self.adopt(&Position { highest: block.justify, timeouts }, out);
-        let extends_lock = self.tree.branch(block.id()).any(|ancestor| ancestor.parent() == self.lock);
         if !is_open {
-            out.say(&notes::IGNORES_OLD, [view, self.tree.root().view]);
-        } else if view != self.view() {
-            out.say(&notes::OTHER_VIEW, [view, self.view()]);
-        } else if self.has_timed_out() {
-            out.say(&notes::HAS_TIMED_OUT, [view]);
-        } else if !rules.may_vote(view, self.last_voted) {
+            return out.say(&notes::IGNORES_OLD, [view, self.tree.root().view]);
+        }
+        if view != self.view() {
+            return out.say(&notes::OTHER_VIEW, [view, self.view()]);
+        }
+        if self.has_timed_out() {
+            return out.say(&notes::HAS_TIMED_OUT, [view]);
+        }
+        out.decision(&decisions::FINDS_CURRENT, [view, self.view()]);
+        if !self.last_vote_allows(view, out) {
             out.say(&notes::HAS_VOTED, [view]);
-        } else if !rules.is_safe(extends_lock, parent.view, self.lock.view) {
+        } else if !self.lock_allows(block, out) {
             out.say(&notes::KEEPS_LOCK, [view, self.lock.view]);
         } else {
             out.say(&notes::VOTES, [view, self.config.leader(view + 1).0.into()]);
             self.vote(block, out);
         }
+    }
+
+    fn last_vote_allows(&self, view: u64, out: &mut Output<'_>) -> bool {
+        let may_vote = self.config.rules.may_vote(view, self.last_voted);
+        out.decision(&decisions::CHECKS_LAST_VOTE, [view, self.last_voted, may_vote.into()]);
+        may_vote
+    }
+
+    fn lock_allows(&self, block: &Block, out: &mut Output<'_>) -> bool {
+        let (parent, lock) = (block.parent().view, self.lock.view);
+        let extends_lock = self.tree.branch(block.id()).any(|ancestor| ancestor.parent() == self.lock);
+        let is_safe = self.config.rules.is_safe(extends_lock, parent, lock);
+        out.decision(&decisions::CHECKS_LOCK, [block.view(), parent, lock, extends_lock.into(), is_safe.into()]);
+        is_safe
     }
 
     fn vote(&mut self, block: &Block, out: &mut Output<'_>) {
@@ -71,9 +89,10 @@ impl Replica {
             return;
         }
         let (votes, needed) = (self.tally.of(block), self.config.quorum());
-        if votes.signers().count() < needed {
-            return out
-                .say(&notes::COUNTS_VOTE, [vote.signer().0.into(), block.view, votes.signers().count() as u64, needed as u64]);
+        let count = votes.signers().count();
+        out.decision(&decisions::TALLIES_VOTES, self.config.group.tally(block.view, count, count >= needed));
+        if count < needed {
+            return out.say(&notes::COUNTS_VOTE, [vote.signer().0.into(), block.view, count as u64, needed as u64]);
         }
         out.say(&notes::CERTIFIES, [block.view, votes.signers().0]);
         self.handle_or_fetch(from, Message::CatchUp(Position { highest: votes, timeouts: None }.into()), out);
