@@ -18,6 +18,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const RANDOM_EVENTS_MAX: usize = 3_000;
 
+/// Notes whose function in `rules.rs` serves several lines, each with a broken rule that changes only another of those lines.
+const UNAFFECTED: &[(&str, &str)] = &[
+    ("store.ap.read-repair", "no_anti_entropy"),
+    ("store.ap.read-repair", "no_handoff"),
+    ("rpc.breaker-opens", "half_open_floods"),
+    ("rpc.keeps-back", "half_open_floods"),
+];
+
 /// The first example of each kind of fault.
 #[derive(Default)]
 struct Examples(BTreeMap<String, String>);
@@ -60,7 +68,8 @@ fn faults_of_event(entry: &Entry, listing: &Listing, reported: &Reported, decisi
             faults.push(format!("no line has decided {}", note.kind.key));
         }
         for mutant in info.mutants.iter().filter(|mutant| listing.is_on(mutant.id) && note.kind.rule == Some(mutant.rule)) {
-            if !decisions.iter().any(|decision| decision.line.broken.contains(&mutant.id)) {
+            let is_affected = !UNAFFECTED.contains(&(note.kind.key, mutant.id));
+            if is_affected && !decisions.iter().any(|decision| decision.line.broken.contains(&mutant.id)) {
                 faults
                     .push(format!("{} comes from the broken rule {}, but only right lines are shown", note.kind.key, mutant.id));
             }
@@ -73,8 +82,9 @@ fn check_built_in(entry: &Entry, run: &BuiltInRun, faults: &mut Examples) -> BTr
     let decisions = checked_decisions(entry, &run.name, &run.plan, &reports(&run.plan, run.end_us, EVENTS_MAX), faults);
     let used = Vec::from_iter(decisions.iter().map(|decision| decision.line));
     if let Some(id) = &run.famous_failure {
-        let deciding = entry.algorithm.deciding(id).map(|(line, kind)| (line.id, kind.key));
-        if !decisions.iter().any(|decision| Some((decision.line.id, decision.note.kind.key)) == deciding) {
+        let deciding = Vec::from_iter(entry.algorithm.lines().filter_map(|line| Some((line.id, line.deciding_note(id)?.key))));
+        let reported = Vec::from_iter(decisions.iter().map(|decision| (decision.line.id, decision.note.kind.key)));
+        if deciding.is_empty() || !deciding.iter().all(|decisive| reported.contains(decisive)) {
             faults.add(format!("{}: no line decides it with a note of its own", run.name), "its run".to_owned());
         }
     }

@@ -90,7 +90,7 @@ impl<'a> AlgorithmReader<'a> {
     fn of_famous_failure(&self) -> Option<DecisionRow> {
         let ended = FamousFailures::of(self.run).ended()?;
         let id = if ended.has_remedy() { format!("{}.remedy", ended.id()) } else { ended.id().to_owned() };
-        let (line, kind) = self.listing.algorithm.deciding(&id)?;
+        let (line, kind) = self.listing.deciding(&id)?;
         let is_decisive = |reported: &Reported| reported.notes.iter().any(|note| note.kind.key == kind.key);
         self.card(&self.last_event(0..self.position(), &is_decisive)?, Some(line))
     }

@@ -1,7 +1,7 @@
 //! An algorithm as one plan runs it.
 
 use super::{Algorithm, Case, Handler, Line, is_among};
-use netsplit_base::Note;
+use netsplit_base::{Note, NoteKind};
 use netsplit_sim::plan::Plan;
 
 /// The lines of a system's algorithm under the settings and broken rules of a single run.
@@ -64,6 +64,12 @@ impl Listing {
 
     pub fn is_broken(&self, line: &Line) -> bool {
         line.broken.iter().any(|id| self.is_on(id))
+    }
+
+    /// The line that decides a famous failure in this run, and the note that reports it. Each run of a pair can have its own.
+    pub fn deciding(&self, famous_failure: &str) -> Option<(&'static Line, &'static NoteKind)> {
+        let mut lines = self.in_use.iter().copied().chain(self.algorithm.lines());
+        lines.find_map(|line| Some((line, line.deciding_note(famous_failure)?)))
     }
 
     /// The decisions that the notes of an event report, in order.

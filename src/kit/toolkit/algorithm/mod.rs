@@ -89,16 +89,6 @@ impl Algorithm {
         self.lines().find(|line| line.id == id)
     }
 
-    /// The line that decides a famous failure, and the note that reports it.
-    pub fn deciding(self, famous_failure: &str) -> Option<(&'static Line, &'static NoteKind)> {
-        for line in self.lines() {
-            if let Some((_, kind)) = line.decides.iter().find(|(id, _)| *id == famous_failure) {
-                return Some((line, kind));
-            }
-        }
-        None
-    }
-
     /// The same algorithm. In a constant, a setting or a broken rule that the system lacks is a compile error.
     pub const fn checked<Config, M>(self, settings: &[SettingOf<Config>], mutants: &[MutantInfo<M>]) -> Algorithm {
         let mut handlers = self.handlers;
@@ -117,6 +107,11 @@ impl Algorithm {
 }
 
 impl Line {
+    /// The note by which it decides a famous failure, if it does.
+    pub fn deciding_note(&self, famous_failure: &str) -> Option<&'static NoteKind> {
+        self.decides.iter().find(|(id, _)| *id == famous_failure).map(|(_, kind)| *kind)
+    }
+
     /// Whether a note of this kind can light it.
     pub fn has(&self, kind: &NoteKind) -> bool {
         let mut lists = self.cases.iter().map(|case| case.notes).chain(self.also.iter().copied());
