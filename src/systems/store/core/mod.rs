@@ -4,6 +4,7 @@ pub mod ap;
 pub mod config;
 pub(crate) mod count;
 pub mod cp;
+pub(crate) mod decisions;
 pub mod node;
 pub mod request;
 pub mod rules;

@@ -11,11 +11,11 @@ use netsplit_contract::requirements::Subject::{self, Disks, Requests, Settings, 
 use netsplit_contract::requirements::{Condition, Requirement, servers};
 use netsplit_sim::plan::Cluster;
 
-const CP: Condition = Is("mode", Mode::Cp as i64);
-const AP: Condition = Is("mode", Mode::Ap as i64);
-const BY_WALL_CLOCK: Condition = Is("conflicts", Conflicts::WallClock as i64);
-const BY_HYBRID_CLOCK: Condition = Is("conflicts", Conflicts::HybridClock as i64);
-const BY_CRDT: Condition = Is("conflicts", Conflicts::Crdt as i64);
+pub(super) const CP: Condition = Is("mode", Mode::Cp as i64);
+pub(super) const AP: Condition = Is("mode", Mode::Ap as i64);
+pub(super) const BY_WALL_CLOCK: Condition = Is("conflicts", Conflicts::WallClock as i64);
+pub(super) const BY_HYBRID_CLOCK: Condition = Is("conflicts", Conflicts::HybridClock as i64);
+pub(super) const BY_CRDT: Condition = Is("conflicts", Conflicts::Crdt as i64);
 const CLOCK_TAGS: Condition = Broken("wall_clock_tag");
 const PURGED: Condition = Broken("purge_by_age");
 const PRUNED: Condition = Broken("prune_by_age");

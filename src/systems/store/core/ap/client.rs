@@ -5,6 +5,7 @@ use super::message::Call;
 use super::update::Context;
 use super::vector::{Dependencies, Dot, Stamp};
 use super::{Body, Conflicts, Message, Node, Object, Request, Response, Ring, StoreConfig, notes};
+use crate::core::decisions;
 use crate::core::request::Op;
 use netsplit_base::encode::list;
 use netsplit_base::{LocalTime, NodeId, Note, OpId, encode_fields};
@@ -113,6 +114,7 @@ impl Client {
             silent: Vec::new(),
         });
         let coordinator = self.coordinator(request);
+        out.decision(&decisions::PICKS_COORDINATOR, [request.key.into(), coordinator.0.into()]);
         out.send(coordinator, Message(Body::Call(call.clone())));
         self.open.insert(n, Open { call, coordinator, waited: 0, pinged: BTreeSet::new() });
         self.deadlines.add(now.monotonic_us, n);

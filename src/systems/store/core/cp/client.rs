@@ -3,6 +3,7 @@
 use super::{Body, Message, Node, Phase, Tagged, notes};
 use crate::core::config::Config;
 use crate::core::count::Count;
+use crate::core::decisions;
 use crate::core::request::{Op, Request, Response};
 use netsplit_base::encode::items;
 use netsplit_base::{LocalTime, NodeId, Note, OpId, encode_fields};
@@ -121,6 +122,8 @@ impl Client {
         let mut call = Call { id, request, attempt: 0, phase: Phase::Query, replied, reachable: None, tagged, unanimous: true };
         if let Some(counter) = self.config.rules.counter_without_query(now.wall_us).filter(|_| !request.op.is_read()) {
             call.begin_write(counter, &self.config, out);
+        } else {
+            out.decision(&decisions::QUERIES, [request.key.into()]);
         }
         self.attempt(now, call, out);
     }
@@ -150,6 +153,7 @@ impl Client {
         call.replied.insert(place, from);
         let needs = call.needs(&self.config);
         if call.replied.len() < needs {
+            call.report_tally(false, &self.config, out);
             out.note(Note::new(&notes::COUNTS, [from.0.into(), call.replied.len() as u64, needs as u64]));
         }
         self.advance(message.request, out);
@@ -159,9 +163,13 @@ impl Client {
     fn advance(&mut self, id: u32, out: &mut Effects<Node>) {
         let Some(call) = self.open.get_mut(&id) else { return };
         while call.replied.len() >= call.needs(&self.config) {
+            call.report_tally(true, &self.config, out);
+            call.report_write_back(&self.config, out);
             match call.phase {
                 Phase::Query if !call.request.op.is_read() => {
-                    call.begin_write(call.tagged.tag.counter.saturating_add(1), &self.config, out);
+                    let highest = call.tagged.tag.counter;
+                    call.begin_write(highest.saturating_add(1), &self.config, out);
+                    out.decision(&decisions::CHOOSES_TAG, [highest, call.tagged.tag.counter]);
                 }
                 Phase::Query if self.config.rules.writes_back(call.unanimous) => {
                     out.note(Note::new(&notes::WRITES_BACK, [call.request.key.into(), call.tagged.tag.counter]));
@@ -174,6 +182,7 @@ impl Client {
                     return;
                 }
             }
+            out.decision(&decisions::SENDS_UPDATE, [call.request.key.into(), call.tagged.tag.counter]);
             call.send(&self.config, out);
         }
         self.count = Some(call.count(&self.config));
@@ -184,6 +193,7 @@ impl Client {
         if call.attempt == ATTEMPTS {
             return call.give_up(&self.config, out);
         }
+        out.decision(&decisions::RESENDS, [call.phase_number()]);
         if call.phase == Phase::Query {
             call.reachable = Some(call.replied.len());
         } else if !call.request.op.is_read() && !self.config.rules.retry_keeps_tag() {
@@ -240,9 +250,30 @@ impl Call {
     }
 
     fn give_up(&self, config: &Config, out: &mut Effects<Node>) {
-        let outcome = config.rules.after_timeout(self.phase == Phase::Update && !self.request.op.is_read());
+        let has_sent = self.phase == Phase::Update && !self.request.op.is_read();
+        let outcome = config.rules.after_timeout(has_sent);
+        out.decision(&decisions::JUDGES_TIMEOUT, [self.request.key.into(), has_sent.into(), (outcome != Outcome::Fail).into()]);
         let kind = if outcome == Outcome::Fail { &notes::REFUSED } else { &notes::UNKNOWN };
         out.note(Note::new(kind, [self.request.key.into(), self.replied.len() as u64, self.needs(config) as u64]));
         out.reply(self.id, outcome);
+    }
+}
+
+/// Reports of decisions.
+impl Call {
+    fn phase_number(&self) -> u64 {
+        self.phase as u64 + 1
+    }
+
+    fn report_tally(&self, ends_phase: bool, config: &Config, out: &mut Effects<Node>) {
+        let count = self.replied.len() as u64;
+        out.decision(&decisions::TALLIES, [self.phase_number(), count, config.replicas.into(), ends_phase.into()]);
+    }
+
+    fn report_write_back(&self, config: &Config, out: &mut Effects<Node>) {
+        if out.wants_decisions() && self.phase == Phase::Query && self.request.op.is_read() {
+            let writes_back = config.rules.writes_back(self.unanimous);
+            out.decision(&decisions::COMPARES_REPLIES, [self.tagged.tag.counter, self.unanimous.into(), writes_back.into()]);
+        }
     }
 }

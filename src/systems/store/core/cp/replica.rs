@@ -1,6 +1,7 @@
 //! A replica: keeps each key's value with the highest tag, and replies only with what is on its disk.
 
 use super::{Body, Message, Node, Tag, Tagged, notes};
+use crate::core::decisions;
 use crate::core::rules::Rules;
 use netsplit_base::encode::list;
 use netsplit_base::{NodeId, Note, WriteId, encode_fields};
@@ -100,6 +101,9 @@ impl Replica {
     fn recover(&mut self, disk: Vec<Slot<Record>>, out: &mut Effects<Node>) {
         let complete = disk.first() == Some(&Slot::Intact(Record::Member)) && !disk.contains(&Slot::Corrupt);
         self.serving = self.rules.may_rejoin(complete);
+        if !complete {
+            out.decision(&decisions::FINDS_RECORDS_LOST, [(!self.serving).into()]);
+        }
         if !self.serving {
             return out.note(Note::new(&notes::STAYS_OUT, []));
         }
@@ -113,12 +117,14 @@ impl Replica {
     fn on_message(&mut self, from: NodeId, message: Message, out: &mut Effects<Node>) {
         let (key, mut register) = (message.key, self.register(message.key));
         let note = |kind, tag: Tag| Note::new(kind, [from.0.into(), key.into(), tag.counter]);
+        let own_tag = register.newest.tag;
         let body = match message.body {
             Body::Query => {
                 out.note(note(&notes::REPORTS, register.newest.tag));
                 Body::QueryOk(register.newest)
             }
             Body::Update(offered) if self.rules.adopts(offered.tag, register.newest.tag) => {
+                report_comparison(offered.tag, own_tag, true, out);
                 register.newest = offered;
                 register.write = Some(out.persist(Record::Tagged(key, offered)));
                 self.registers.insert(key, register);
@@ -126,12 +132,30 @@ impl Replica {
                 out.note(note(&notes::ADOPTS, offered.tag));
                 Body::UpdateOk
             }
-            Body::Update(_) => {
+            Body::Update(offered) => {
+                report_comparison(offered.tag, own_tag, false, out);
                 out.note(note(&notes::KEEPS, register.newest.tag));
                 Body::UpdateOk
             }
             Body::QueryOk(_) | Body::UpdateOk => return,
         };
-        out.send_after(from, Message { body, ..message }, self.rules.reply_after(register.write));
+        let after = self.rules.reply_after(register.write);
+        if out.wants_decisions() && body == Body::UpdateOk {
+            let is_saved = register.saved == register.newest;
+            out.decision(&decisions::ACKNOWLEDGES, [register.newest.tag.counter, is_saved.into(), after.is_some().into()]);
+        }
+        out.send_after(from, Message { body, ..message }, after);
+    }
+}
+
+/// Reports the part of two tags that decides between them, unless that is the request id.
+fn report_comparison(offered: Tag, own: Tag, adopts: bool, out: &mut Effects<Node>) {
+    if !out.wants_decisions() {
+        return;
+    }
+    if offered.counter != own.counter || offered == own {
+        out.decision(&decisions::COMPARES_TAGS, [offered.counter, own.counter, adopts.into()]);
+    } else if offered.writer != own.writer {
+        out.decision(&decisions::COMPARES_WRITERS, [own.counter, offered.writer.0.into(), own.writer.0.into(), adopts.into()]);
     }
 }

@@ -4,8 +4,10 @@ use super::super::message::Call;
 use super::super::update::Update;
 use super::super::vector::{Actor, Dot, Stamp, Vector};
 use super::super::{Body, Conflicts, Node, Object, Repair, notes};
+use super::report::{self, Copies};
 use super::{Cause, Change, Replica};
 use crate::core::count::Count;
+use crate::core::decisions;
 use netsplit_base::encode::{items, list};
 use netsplit_base::{NodeId, Note, OpId, encode_fields};
 use netsplit_node::Effects;
@@ -58,6 +60,17 @@ impl Round {
             }
         }
         sources
+    }
+
+    fn report_count(&self, op: OpId, replies: usize, is_enough: bool, out: &mut Effects<Node>) {
+        let operands = [replies as u64, self.quorum as u64, is_enough.into()];
+        if self.dot.is_some() {
+            out.decision(&decisions::COUNTS_ACKS, operands);
+        } else if replies < self.quorum || self.object.seen.includes(&self.required) {
+            out.decision(&decisions::COUNTS_COPIES, operands);
+        } else {
+            out.decision(&decisions::MISSES_DEPENDENCY, [op.client.0.into(), (!is_enough).into()]);
+        }
     }
 
     /// The answer and its receiver.
@@ -185,6 +198,9 @@ impl Replica {
             Conflicts::Crdt => intended.clone(),
             Conflicts::WallClock | Conflicts::HybridClock => self.merged(&before, &intended),
         };
+        if out.wants_decisions() {
+            report::write(key, &update, conflicts, Copies { ours: &before, theirs: &intended, after: &after }, out);
+        }
         out.note(Note::new(&notes::WRITES, [key.into(), op.client.0.into()]));
         self.commit(Change { key, hint_for: None, before, after, cause: Cause::Write { op, dot, intended } }, out);
         self.applied.entry(op.client).or_default().insert(op.n, Handled::Written(dot));
@@ -220,6 +236,9 @@ impl Replica {
             Some(_) => replies >= round.quorum,
             None => self.config.rules.read_may_return(replies, round.quorum, round.object.seen.includes(&round.required)),
         };
+        if out.wants_decisions() && !round.answered {
+            round.report_count(op, replies, is_enough, out);
+        }
         if is_new && replies == round.quorum && !is_enough {
             out.note(Note::new(&notes::WAITS, [round.key.into(), op.client.0.into()]));
         }

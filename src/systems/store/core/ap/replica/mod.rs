@@ -2,6 +2,7 @@
 
 mod coordinator;
 mod forward;
+mod report;
 mod stand_ins;
 mod sync;
 
@@ -15,6 +16,7 @@ use coordinator::{Applied, PARTS, Round};
 use netsplit_base::encode::{items, list};
 use netsplit_base::{Encoder, LocalTime, NodeId, NodeMap, Note, OpId, WriteId, encode_fields};
 use netsplit_node::{Effects, Input, Slot};
+use report::Copies;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -234,7 +236,11 @@ impl Replica {
 impl Replica {
     fn merge(&mut self, from: NodeId, key: u32, theirs: Arc<Object>, out: &mut Effects<Node>) {
         let before = self.stored(key, None);
-        let after = self.aged(self.merged(&before, &theirs));
+        let merged = self.merged(&before, &theirs);
+        if out.wants_decisions() && from != self.me.node {
+            report::merge(self.config.ap.conflicts, Copies { ours: &before, theirs: &theirs, after: &merged }, out);
+        }
+        let after = self.aged(merged);
         if after != before {
             if from != self.me.node {
                 out.note(Note::new(&notes::MERGES, [key.into(), from.0.into()]));

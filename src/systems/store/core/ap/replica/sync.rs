@@ -3,6 +3,7 @@
 use super::super::merkle::Branch;
 use super::super::{Body, Node, Object, Repair, Timer, notes};
 use super::{Cause, Change, Replica};
+use crate::core::decisions;
 use netsplit_base::{NodeId, Note};
 use netsplit_node::Effects;
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,9 +23,13 @@ impl Replica {
         }
         if rules.repairs(Repair::Handoff) {
             self.hand_off(out);
+        } else if !self.hints.is_empty() {
+            out.decision(&decisions::WITHHOLDS_HINTS, []);
         }
         if rules.repairs(Repair::AntiEntropy) {
             self.send_roots(out);
+        } else {
+            out.decision(&decisions::SKIPS_ANTI_ENTROPY, []);
         }
     }
 
@@ -48,6 +53,10 @@ impl Replica {
             if homes.insert(home) || !self.silent.contains(&home) {
                 self.send(home, Body::Handoff { key, object }, out);
                 self.release_hint(key, home, false, out);
+                if out.wants_decisions() {
+                    let keeps = self.hints.contains_key(&(key, home));
+                    out.decision(&decisions::AWAITS_HANDOFF, [home.0.into(), keeps.into()]);
+                }
             }
         }
         self.silent.extend(homes);
@@ -68,6 +77,7 @@ impl Replica {
         let shares_keys = |other: &NodeId| *other != me && ring.shared(me, *other).next().is_some();
         let Some(partner) = ring.walk(u32::from(self.partner.0) + 1).find(shares_keys) else { return };
         self.partner = partner;
+        out.decision(&decisions::SENDS_HASHES, [partner.0.into()]);
         let roots = ring.shared(me, partner).map(Branch::root).map(|root| (root, self.merkle.hash(root))).collect();
         self.send(partner, Body::Compare(roots), out);
     }
