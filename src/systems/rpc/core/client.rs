@@ -4,10 +4,12 @@
 //! - `sending`: hedging, the circuit breaker and the rate limit;
 //! - `retries`: failed attempts;
 //! - `joining`: request collapsing;
-//! - `due`: the index of each call's next timer.
+//! - `due`: the index of each call's next timer;
+//! - `report`: the operands of its decisions.
 
 mod due;
 mod joining;
+mod report;
 mod retries;
 mod sending;
 
@@ -15,6 +17,7 @@ use super::breaker::{Breaker, Change};
 use super::budget::Bucket;
 use super::call::{Call, CallEvent, CallOutcome, Phase};
 use super::config::Config;
+use super::decisions;
 use super::latency::Latencies;
 use super::limiter::Limiter;
 use super::message::{Ask, Balance, CallId, Message, ReplyBody, Request, Timer};
@@ -231,6 +234,10 @@ impl Client {
         let told = [u64::from(id.seq) + 1, u64::from(attempt)];
         if newest > 0 && matches!(says, ReplyBody::Done { .. }) {
             self.observations.push(CallEvent::Heard(self.call_id(seq)));
+            if out.wants_decisions() {
+                let takes = self.config.rules.takes(attempt, newest);
+                out.decision(&decisions::MATCHES_RESULT, [told[0], u64::from(seq) + 1, told[1], newest.into(), takes.into()]);
+            }
         }
         let Some(call) = self.calls.get_mut(&seq).filter(|_| self.config.rules.takes(attempt, newest)) else {
             return out.note(Note::new(&notes::HEARS_TOO_LATE, told));
@@ -305,7 +312,11 @@ impl Client {
             CallOutcome::Fail | CallOutcome::Unknown => self.counts.given_up += 1,
         }
         self.observations.push(CallEvent::Ended { id, told, took_us: now_us.saturating_sub(call.since_us), unanswered, by });
-        if self.config.rules.cancels(unanswered) {
+        let cancels = self.config.rules.cancels(unanswered);
+        if unanswered > 0 {
+            out.decision(&decisions::CANCELS, [unanswered.into(), cancels.into()]);
+        }
+        if cancels {
             out.send(self.config.server(), Message::Cancel { id });
         }
         out.reply(
@@ -324,6 +335,9 @@ impl Client {
         // An update that has only looked has changed nothing.
         let may_have_done = call.request.ask.has_effect() && (call.halves > 0 || !matches!(call.request.ask, Ask::Update { .. }));
         let told = self.config.rules.told(call.unanswered, may_have_done);
+        if may_have_done {
+            out.decision(&decisions::JUDGES_OUTCOME, [call.unanswered.into(), (told == CallOutcome::Unknown).into()]);
+        }
         let kind = if told == CallOutcome::Unknown { &notes::GIVES_UP } else { &notes::FAILS };
         out.note(Note::new(kind, [u64::from(seq) + 1, u64::from(call.made)]));
         self.end(seq, told, None, now_us, out);

@@ -18,6 +18,7 @@ pub mod client;
 pub mod codel;
 pub mod config;
 pub mod dead_letters;
+pub(crate) mod decisions;
 pub mod dedup;
 pub mod latency;
 pub mod limiter;

@@ -8,6 +8,7 @@
 
 use super::client::Client;
 use super::config::Config;
+use super::decisions;
 use super::message::{Attempt, Balance, CallId, Message, Record, ReplyBody, Request};
 use super::notes;
 use super::role::Role;
@@ -163,6 +164,7 @@ impl Relay {
         self.has_restarted = now.monotonic_us > 0;
         self.arrived = 0;
         self.next = self.rules.first_call(disk.len(), now.monotonic_us);
+        out.decision(&decisions::NUMBERS_CALLS, [u64::from(self.next) + 1]);
         self.ask(now, Input::Started { disk: Vec::new() }, out);
         // Only the broken rule reads it.
         self.starts = Some(out.persist(Record::Start));
@@ -195,6 +197,8 @@ impl Relay {
         self.asked.insert((attempt.id, attempt.attempt), op.n);
         out.note(Note::new(&notes::PASSES_ON, [told[0], told[1], told[2], u64::from(op.n) + 1]));
         let within_us = self.rules.waits_behind_us(attempt.left_us, self.margin_us, self.timeout_us);
+        out.decision(&decisions::FORWARDS, [self.client.config().attempts.into()]);
+        out.decision(&decisions::LIMITS_WAIT, [attempt.left_us, self.timeout_us, within_us]);
         let request = Request { within_us: Some(within_us), ..Request::new(attempt.ask, attempt.work_us) };
         self.ask(now, Input::Request { op, request }, out);
     }

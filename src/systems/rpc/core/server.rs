@@ -5,6 +5,7 @@ mod work;
 
 use super::config::Config;
 use super::dead_letters::DeadLetters;
+use super::decisions;
 use super::dedup::{Dedup, State};
 use super::message::{Ask, Attempt, CallId, Key, Message, Record, ReplyBody, Timer};
 use super::notes;
@@ -261,16 +262,26 @@ impl Server {
         // A dead letter keeps its id, since a redrive would overwrite the entry of another request.
         let set_aside =
             attempt.key.filter(|_| !self.config.old.frees_ids_of_dead_letters).and_then(|key| self.dead_letters.payload_of(key));
-        if known.map(|known| known.ask).or(set_aside).is_some_and(|ask| !self.config.rules.fits(ask, attempt.ask)) {
+        let original = known.map(|known| known.ask).or(set_aside);
+        let is_misfit = original.is_some_and(|ask| !self.config.rules.fits(ask, attempt.ask));
+        if out.wants_decisions() && original.is_some_and(|ask| ask.payload() != attempt.ask.payload()) {
+            out.decision(&decisions::FINDS_OTHER_PAYLOAD, [is_misfit.into()]);
+        }
+        if is_misfit {
             out.note(Note::new(&notes::REFUSES_PAYLOAD, [client, n, nth]));
             return answer(from, &attempt, ReplyBody::Refused(Refusal::OtherPayload), None, out);
         }
         let state = known.map(|known| &known.state);
-        match self.config.rules.recognised(state) {
+        let recognised = self.config.rules.recognised(state);
+        if out.wants_decisions() {
+            self.report_lookup(&attempt, known.is_some(), recognised, out);
+        }
+        match recognised {
             Recognised::Done(stored) => {
                 let write = state.and_then(|state| if let State::Done { write, .. } = state { *write } else { None });
                 let value = self.config.rules.result_again(stored, self.balance(attempt.ask.account()));
                 self.counts.recognised += 1;
+                out.decision(&decisions::REPEATS_RESULT, [stored, value]);
                 out.note(Note::new(&notes::REPLAYS, [client, n, nth, value]));
                 answer(from, &attempt, ReplyBody::Done { value, again: true }, write, out);
             }
@@ -283,6 +294,20 @@ impl Server {
                 self.turn_away(from, &attempt, &notes::STAYS_AWAY, out);
             }
             Recognised::New => self.take_in(from, attempt, now_us, out),
+        }
+    }
+
+    /// Reports what the server's tables know of an attempt.
+    fn report_lookup(&self, attempt: &Attempt, is_known: bool, recognised: Recognised, out: &mut Effects<Role>) {
+        let nth = attempt.attempt.into();
+        let skips = recognised != Recognised::New;
+        if attempt.key.is_some() {
+            out.decision(&decisions::LOOKS_UP_ID, [nth, is_known.into(), skips.into()]);
+        } else if attempt.ask.has_effect() {
+            out.decision(&decisions::FINDS_NO_ID, [nth]);
+        }
+        if !skips && self.turned_away.has(attempt) {
+            out.decision(&decisions::FINDS_REJECTION, [nth, self.config.rules.stays_away(true).into()]);
         }
     }
 
@@ -324,6 +349,7 @@ impl Server {
         }
         let ([client, n, nth], waiting) = (of(&attempt), self.queue.len() as u64);
         let surplus = self.queue.push(job, self.config.order, self.config.capacity);
+        out.decision(&decisions::CHECKS_QUEUE, [waiting, self.config.capacity.into(), surplus.is_some().into()]);
         if surplus != Some(job) {
             out.note(Note::new(&notes::QUEUES, [client, n, nth, waiting]));
         }

@@ -1,7 +1,8 @@
 //! Request collapsing (*single flight*): a read waits for the reply to an identical read in flight and shares its success,
 //! failure or timeout.
 
-use super::super::call::{CallEvent, CallOutcome, Phase};
+use super::super::call::{Call, CallEvent, CallOutcome, Phase};
+use super::super::decisions;
 use super::super::message::CallId;
 use super::super::notes;
 use super::super::role::Role;
@@ -19,7 +20,10 @@ impl Client {
         let written_us = self.written.get(&ask.account()).copied();
         let mut others = self.calls.iter().filter(|(other, call)| **other != seq && call.request.ask == ask);
         let leader = others.find(|(_, call)| call.made > 0 && self.config.rules.may_join(call.since_us, written_us));
-        let Some(leader) = leader.map(|(leader, _)| *leader) else { return false };
+        let Some((&leader, &Call { since_us: began_us, .. })) = leader else { return false };
+        if let Some(written_us) = written_us {
+            out.decision(&decisions::JOINS_AFTER_WRITE, [u64::from(leader) + 1, began_us, written_us]);
+        }
         let Some(call) = self.calls.get_mut(&seq) else { return false };
         call.phase = Phase::Joined(leader);
         self.due.touch(seq);

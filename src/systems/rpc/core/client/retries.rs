@@ -2,10 +2,12 @@
 
 use super::super::backoff::{exponential_us, heeded_us};
 use super::super::call::{Call, CallEvent, Failure, Phase};
+use super::super::decisions;
 use super::super::notes;
 use super::super::role::Role;
 use super::super::rules::Refusal;
 use super::Client;
+use super::report::{self, Delay};
 use netsplit_base::Note;
 use netsplit_base::random::{Purpose, in_range, mix};
 use netsplit_node::Effects;
@@ -45,7 +47,6 @@ impl Client {
         let id = self.call_id(seq);
         let (config, rules) = (&self.config, self.config.rules);
         let Some(call) = self.calls.get_mut(&seq) else { return };
-        let bucket = if rules.shares_budget() { &mut self.bucket } else { &mut call.own };
         let left_us = rules.ends_us(call.since_us, call.attempt_since_us, call.within_us).saturating_sub(now_us);
         // The next attempt must read the value again.
         call.seen = None;
@@ -55,20 +56,33 @@ impl Client {
         let range_us = rules.drawn_from_us(range);
         let drawn = mix(config.seed, Purpose::Backoff, u64::from(id.client.0) << 32 | u64::from(seq), u64::from(nth));
         let doubled_us = exponential_us(base_us, u64::MAX, nth);
-        let delay_us = rules.delay_us(in_range(drawn, range_us.0, range_us.1), doubled_us, config.cap_us);
-        let delay_us = heeded_us(delay_us, asked_us);
+        let drawn_us = in_range(drawn, range_us.0, range_us.1);
+        let own_us = rules.delay_us(drawn_us, doubled_us, config.cap_us);
+        let delay_us = heeded_us(own_us, asked_us);
+        if out.wants_decisions() {
+            report::limits(config, call, failure, delay_us, now_us, out);
+        }
         let allowed = call.counted < rules.attempts(config.attempts) && rules.is_in_time(delay_us, left_us);
         if !rules.may_help(failure) || !allowed {
             return self.give_up(seq, now_us, out);
         }
         if config.budget.capacity > 0 {
+            let bucket = if rules.shares_budget() { &mut self.bucket } else { &mut call.own };
             let cost = config.budget.cost(failure);
-            if !rules.may_spend(bucket.tokens(), cost, config.budget.floor) {
+            let pays = rules.may_spend(bucket.tokens(), cost, config.budget.floor);
+            if out.wants_decisions() {
+                report::budget(&config.budget, bucket.tokens(), cost, pays, out);
+            }
+            if !pays {
                 out.note(Note::new(&notes::HAS_NO_BUDGET, [u64::from(seq) + 1]));
                 return self.give_up(seq, now_us, out);
             }
             bucket.spend(cost);
             call.last_cost = Some(cost);
+        }
+        if out.wants_decisions() {
+            let is_random = range_us.0 < range_us.1 && own_us == drawn_us.min(config.cap_us);
+            report::backoff(config, &Delay { nth, base_us, range_us: range, is_random, own_us, heeded_us: delay_us }, out);
         }
         self.observations.push(CallEvent::Waits { id, nth, range_us, delay_us, slept_us: call.slept_us, asked_us });
         call.slept_us = delay_us;
@@ -105,6 +119,7 @@ impl Client {
             if self.times_out(seq, now_us, out) {
                 self.has_failed(seq, Failure::Silence, now_us, out);
             }
+            out.decision(&decisions::CHECKS_DEADLINE, [0, 0, true.into()]);
             self.give_up(seq, now_us, out);
         }
         let due = |call: &Call| matches!(call.phase, Phase::Waits(until_us) if until_us <= now_us);

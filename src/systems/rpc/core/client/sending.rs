@@ -2,11 +2,12 @@
 //! and Barroso 2013, *The tail at scale*; gRFC A6, hedgingPolicy).
 
 use super::super::call::{Call, CallEvent, Failure, Phase};
+use super::super::decisions;
 use super::super::message::{Ask, Attempt, CallId, Message};
 use super::super::notes;
 use super::super::role::Role;
 use super::super::rules::Refusal;
-use super::{Change, Client};
+use super::{Change, Client, report};
 use netsplit_base::Note;
 use netsplit_node::Effects;
 
@@ -25,6 +26,9 @@ impl Client {
             call.phase = Phase::Held;
             self.due.touch(seq);
             return out.note(Note::new(&notes::IS_HELD, [u64::from(seq) + 1]));
+        }
+        if out.wants_decisions() && !self.config.rules.needs_token(made) && self.limiter.next_us(now_us) > now_us {
+            out.decision(&decisions::SKIPS_RATE_LIMIT, []);
         }
         if let Some(call) = self.calls.get_mut(&seq) {
             call.open.clear();
@@ -46,7 +50,11 @@ impl Client {
     }
 
     fn passes_breaker(&mut self, now_us: u64, out: &mut Effects<Role>) -> bool {
+        let before = self.breaker.state();
         let (admitted, change) = self.breaker.admits(now_us, self.config.rules);
+        if out.wants_decisions() {
+            report::breaker(&self.config, before, self.breaker.state(), admitted, now_us, out);
+        }
         self.tell(change, out);
         admitted
     }
@@ -88,6 +96,11 @@ impl Client {
             left_us: until_us.saturating_sub(now_us),
             call_left_us: ends_us.saturating_sub(now_us),
         };
+        // An update's first write follows its read, and repeats nothing.
+        if out.wants_decisions() && ask.has_effect() && call.made > 1 && call.halves != 1 {
+            let has_same_id = attempt.key.is_some() && attempt.key == config.rules.key(key_of, 1, true);
+            out.decision(&decisions::REPEATS_REQUEST, [call.made.into(), has_same_id.into()]);
+        }
         self.counts.attempts += 1;
         self.observations.push(CallEvent::Sent(attempt));
         out.note(Note::new(&notes::ASKS, [u64::from(seq) + 1, u64::from(attempt.attempt), attempt.left_us]));
@@ -105,6 +118,9 @@ impl Client {
     }
 
     fn tell(&mut self, change: Option<Change>, out: &mut Effects<Role>) {
+        if let Some(Change::Opens { failed, of }) = change {
+            out.decision(&decisions::TRIPS, [failed.into(), of.into(), self.config.breaker.percent]);
+        }
         let rest_us = self.config.breaker.rest_us;
         out.note(match change {
             None => return,
@@ -156,7 +172,11 @@ impl Client {
         call.last_cost = Some(cost).filter(|_| budget.capacity > 0);
         self.counts.hedges += 1;
         self.observations.push(CallEvent::Hedged(id));
-        out.note(Note::new(&notes::HEDGES, [u64::from(seq) + 1, now_us.saturating_sub(call.attempt_since_us)]));
+        let waited_us = now_us.saturating_sub(call.attempt_since_us);
+        if budget.capacity > 0 && budget.cost(Failure::Silence) > 0 {
+            out.decision(&decisions::PAYS_FOR_HEDGE, [waited_us, (cost > 0).into()]);
+        }
+        out.note(Note::new(&notes::HEDGES, [u64::from(seq) + 1, waited_us]));
         self.send(seq, true, now_us, out);
     }
 }

@@ -1,6 +1,7 @@
 //! The worker takes each request from the queue to its effect or to the dead-letter queue.
 
 use super::super::dead_letters::DeadLetter;
+use super::super::decisions;
 use super::super::message::{Ask, Record, ReplyBody, Timer};
 use super::super::notes;
 use super::super::queue::{FOR_EVER, Job};
@@ -44,7 +45,12 @@ impl Server {
         while let Some(job) = self.queue.pop(self.config.order) {
             let [client, n, nth] = of(&job.attempt);
             let late_us = now_us.checked_sub(job.until_us);
-            if !self.config.rules.may_start(now_us, job.until_us) {
+            let drops = !self.config.rules.may_start(now_us, job.until_us);
+            if out.wants_decisions() && job.until_us != FOR_EVER {
+                let waited_us = now_us.saturating_sub(job.arrived_us);
+                out.decision(&decisions::CHECKS_EXPIRY, [waited_us, job.until_us.saturating_sub(job.arrived_us), drops.into()]);
+            }
+            if drops {
                 self.counts.dropped += 1;
                 self.let_go(&job);
                 self.observations.push(ServerEvent::Dropped(job.attempt.id));
@@ -120,7 +126,12 @@ impl Server {
         self.counts.failed += 1;
         self.observations.push(ServerEvent::Failed(job.attempt.origin));
         out.note(Note::new(&notes::WORK_FAILS, told));
-        if self.config.rules.delivers_again(job.failed, self.config.max_receives) {
+        let delivers_again = self.config.rules.delivers_again(job.failed, self.config.max_receives);
+        out.decision(
+            &decisions::COUNTS_DELIVERIES,
+            [job.failed.into(), self.config.max_receives.into(), (!delivers_again).into()],
+        );
+        if delivers_again {
             return self.queue.put_back(job, self.config.order);
         }
         let letter = DeadLetter { attempt: job.attempt, deliveries: job.failed };
@@ -165,6 +176,8 @@ impl Server {
         let write =
             out.persist(Record::Done { id: job.attempt.origin, key: with_effect, ask: job.attempt.ask, balance, keep_us });
         if let Some(key) = key {
+            out.decision(&decisions::RETAINS_ID, [job.attempt.call_left_us, self.config.window_us, keep_us]);
+            out.decision(&decisions::SAVES_ID, [balance, with_effect.is_some().into()]);
             self.dedup.finish(key, job.attempt.ask, balance, Some(write), now_us.saturating_add(keep_us));
         }
         self.unsynced.push(Unsynced { write, id: job.attempt.origin, key, ask: job.attempt.ask, balance, keep_us });
