@@ -18,6 +18,7 @@ mod pair;
 pub mod random;
 pub mod renaming;
 pub mod sorted;
+mod stamp_args;
 pub mod time;
 mod variant;
 pub mod visits;
@@ -29,6 +30,7 @@ pub use note::{ArgType, Fill, Level, Milestone, NodesArg, Note, NoteKind, OrderB
 pub use pair::RunSide;
 pub use sorted::NodeMap;
 pub use sorted::Sorted;
+pub use stamp_args::{HybridArg, VectorArg, VectorEntry};
 pub use time::LocalTime;
 pub use variant::Variant;
 

@@ -48,6 +48,12 @@ pub enum ArgType {
     Signed,
     /// A signed duration in microseconds, as the bits of an i64. It is shown with its sign and all its digits.
     OffsetUs,
+    /// The same for a time or a duration that is compared closely. It has a sign only if it is negative.
+    ExactUs,
+    /// A vector clock, as [`VectorArg`](crate::VectorArg) packs it.
+    Vector,
+    /// A hybrid timestamp, as [`HybridArg`](crate::HybridArg) packs it.
+    Hybrid,
     /// A ratio in parts per million, shown in per cent.
     Ppm,
 }

@@ -2,7 +2,7 @@
 
 use super::names::{push_declined, translated};
 use super::{Lang, Names, text, word};
-use netsplit_base::{ArgType, NodeId, NodesArg, key_names};
+use netsplit_base::{ArgType, HybridArg, NodeId, NodesArg, VectorArg, key_names};
 use netsplit_sim::naming::NodeNames;
 use std::borrow::Cow;
 
@@ -107,8 +107,22 @@ pub(crate) fn typed(lang: Lang, ty: ArgType, value: u64, names: &Names) -> Arg {
         ArgType::Timer => super::timer(lang, names, value as usize).into(),
         ArgType::Signed => (value as i64).to_string().into(),
         ArgType::OffsetUs => offset(lang, value.cast_signed()).into(),
+        ArgType::ExactUs => offset(lang, value.cast_signed()).trim_start_matches('+').into(),
+        ArgType::Vector => vector(&VectorArg::read(value)).into(),
+        ArgType::Hybrid => hybrid(lang, HybridArg::read(value)).into(),
         ArgType::Ppm => per_cent(lang, value).into(),
     }
+}
+
+/// A vector clock, with a prime for each restart: `(2, 1', 0)`.
+fn vector(vector: &VectorArg) -> String {
+    let entries = vector.0.iter().map(|entry| format!("{}{}", entry.count, "'".repeat(entry.restarts as usize)));
+    format!("({})", Vec::from_iter(entries).join(", "))
+}
+
+/// A hybrid timestamp: `(1.204 s, 2)`.
+fn hybrid(lang: Lang, stamp: HybridArg) -> String {
+    format!("({}, {})", time(lang, stamp.time_us), stamp.count)
 }
 
 /// A duration with its sign, and with all its digits because exercises ask for it.
