@@ -5,8 +5,10 @@
 
 use crate::player::{Player, Stepped};
 use netsplit_base::Note;
+use netsplit_contract::pair;
 use netsplit_sim::plan::Intervention;
 use netsplit_sim::trace::{Event, NoTrace, Sink};
+use netsplit_toolkit::narration_of;
 
 /// An event with all that its core reported: its notes and its decisions, in order.
 #[derive(Clone, Debug)]
@@ -15,6 +17,8 @@ pub struct Reported {
     pub n: u64,
     pub event: Event,
     pub notes: Vec<Note>,
+    /// How many of the first notes are [observations](netsplit_toolkit::Narration::observations), which are not the core's.
+    pub observations: usize,
 }
 
 /// The events of a branch from some index on. It ends only if no more events are pending.
@@ -31,6 +35,15 @@ impl<'a> DecisionReplay<'a> {
         player.report_decisions();
         DecisionReplay { player, script }
     }
+
+    /// Adds the system's observations to the notes of the event that has just been executed.
+    fn report(&self, n: u64, event: Event, of_core: Vec<Note>) -> Reported {
+        let run = pair::part(self.player.run(), event.id.which());
+        let mut notes = (narration_of(run).observations)(run, &event, &of_core);
+        let observations = notes.len();
+        notes.extend(of_core);
+        Reported { n, event, notes, observations }
+    }
 }
 
 impl Iterator for DecisionReplay<'_> {
@@ -41,7 +54,7 @@ impl Iterator for DecisionReplay<'_> {
         let mut notes = Notes(Vec::new());
         loop {
             match self.player.step(self.script, &mut notes) {
-                Stepped::Event(event) | Stepped::Acted(event) => return Some(Reported { n, event, notes: notes.0 }),
+                Stepped::Event(event) | Stepped::Acted(event) => return Some(self.report(n, event, notes.0)),
                 Stepped::Missed { .. } => {}
                 Stepped::Quiet => return None,
             }

@@ -301,6 +301,11 @@ pub struct Narration {
     pub caption_facts: fn(&dyn Run, &Event, &Note, Lang) -> Option<CaptionFacts>,
     /// The rule that decided what a note says, where the run's settings choose it. By default it is that of the note's kind.
     pub rule_of: fn(&dyn Run, &Event, &Note) -> Option<&'static str>,
+    /// What a reader can work out from an event and its notes, but no node does, such as the order of two timestamps. The lines of
+    /// the algorithm show these notes like decisions. The run has just executed the event, without its checkers and journals.
+    pub observations: fn(&dyn Run, &Event, &[Note]) -> Vec<Note>,
+    /// The ids of the lines that an event's caption is about, if its notes do not tell. One of them is lit before the others.
+    pub told_lines: fn(&dyn Run, &Event) -> &'static [&'static str],
     /// The words for a request that injects or ends a fault. The suffix of their key is `.title`, `.you` or empty, as for any action.
     pub request_words: fn(&Operation, Lang, &str) -> Option<String>,
     /// Its own account of a run's requests.
@@ -322,6 +327,8 @@ impl Narration {
         explanations: |_, _, _| Vec::new(),
         caption_facts: |_, _, _, _| None,
         rule_of: |_, _, note| note.kind.rule,
+        observations: |_, _, _| Vec::new(),
+        told_lines: |_, _| &[],
         request_words: |_, _, _| None,
         summary: |_, _| None,
         failures: &[],

@@ -4,10 +4,12 @@ use super::lines::LineRow;
 use super::search::WINDOW;
 use super::{AlgorithmReader, hue_of};
 use netsplit_base::{NodeId, Note, sorted};
+use netsplit_contract::pair;
 use netsplit_shared_views::rows::{EventRow, RowContext};
 use netsplit_sim::traitor::notes::is_misbehavior;
 use netsplit_timeline::decisions::Reported;
 use netsplit_toolkit::algorithm::{Case, Check, Decision, Line};
+use netsplit_toolkit::narration_of;
 use netsplit_words::{self as words, render};
 use serde::Serialize;
 
@@ -59,7 +61,7 @@ impl AlgorithmReader<'_> {
 
     fn line_of(&self, reported: &Reported) -> Option<&'static str> {
         let decisions = self.listing.decisions(&reported.notes);
-        Some(self.lit_line(&decisions, &self.run.event_log().row(reported.n)?)?.id)
+        Some(self.lit_line(reported, &decisions, &self.run.event_log().row(reported.n)?)?.id)
     }
 
     /// The card of an event, with the `wanted` line or else the one that the event lights.
@@ -79,12 +81,13 @@ impl AlgorithmReader<'_> {
             first_deviation: None,
             event,
         };
-        let Some(line) = wanted.or_else(|| self.lit_line(&decisions, &row.event)) else { return Some(row) };
+        let Some(line) = wanted.or_else(|| self.lit_line(reported, &decisions, &row.event)) else { return Some(row) };
         let wording = Wording { reader: self, decision: telling_decision(&decisions, line, &row.event)?, event: &row.event };
         row.is_broken = self.listing.is_broken(line);
         (row.text, row.detail) = if row.is_broken { wording.of_broken_line() } else { wording.of_right_line() };
         row.line = Some(self.line_row(line)?);
-        for other in decisions.iter().map(|decision| decision.line.id) {
+        let of_core = self.listing.decisions(&reported.notes[reported.observations..]);
+        for other in of_core.iter().map(|decision| decision.line.id) {
             if other != line.id && !row.marked.contains(&other) {
                 row.marked.push(other);
             }
@@ -111,13 +114,16 @@ impl AlgorithmReader<'_> {
 
     /// A broken line that has changed the outcome comes first, then the line of the event's sentence, and then the last one.
     /// No line decides a traitor's lie.
-    fn lit_line(&self, decisions: &[Decision], event: &EventRow) -> Option<&'static Line> {
+    fn lit_line(&self, reported: &Reported, decisions: &[Decision], event: &EventRow) -> Option<&'static Line> {
         if is_misbehavior(event.key) {
             return None;
         }
         let deviation = decisions.iter().find(|decision| self.is_deviation(decision));
         let told = decisions.iter().rfind(|decision| decision.note.kind.key == event.key);
-        Some(deviation.or(told).or(decisions.last())?.line)
+        let run = pair::part(self.run.session().run(), reported.event.id.which());
+        let told_lines = (narration_of(run).told_lines)(run, &reported.event);
+        let named = decisions.iter().find(|decision| told_lines.contains(&decision.line.id));
+        Some(deviation.or(named).or(told).or(decisions.last())?.line)
     }
 }
 
