@@ -10,10 +10,12 @@
 use super::backlog::{BacklogIndex, BroadcastCopy};
 use super::causal::{Broadcast, Delivery};
 use super::config::Config;
+use super::decisions;
 use super::matrix::Matrix;
 use super::message::{Act, Message, Record, Timer};
 use super::node::Node;
 use super::notes;
+use super::report;
 use netsplit_base::encode::list;
 use netsplit_base::{Chunked, NodeId, Note, WriteId, encode_fields, sorted};
 use netsplit_node::{Effects, Input, Slot};
@@ -153,6 +155,7 @@ impl Broadcaster {
     /// Replays the deliveries on disk. Messages that depend on a damaged record wait as if they had just arrived.
     fn start(&mut self, disk: &[Slot<Record>], out: &mut Effects<Node>) {
         *self = Broadcaster::new(self.id, self.config.clone());
+        out.decision(&decisions::LOADS, [disk.len() as u64]);
         let intact = |slot: &Slot<Record>| match slot {
             Slot::Intact(Record::Delivered(message)) => Some(message.clone()),
             _ => None,
@@ -218,11 +221,15 @@ impl Broadcaster {
         let (origin, n) = (message.origin as u64, message.n);
         let rules = self.config.rules;
         let delivers_in_order = rules.may_deliver(true) && !rules.may_deliver(false);
+        let delivered = out.wants_decisions().then(|| self.delivered().to_vec());
         let ready = if delivers_in_order {
             self.delivery.take_in_order((*message).clone())
         } else {
             self.delivery.take((*message).clone(), |delivery, next| rules.may_deliver(delivery.is_next(next)))
         };
+        if let Some(delivered) = delivered {
+            report::arrival(&message, &ready, delivered, out);
+        }
         if ready.is_empty() {
             return out.note(Note::new(&notes::HOLDS_BACK, [origin, n]));
         }
@@ -264,6 +271,7 @@ impl Broadcaster {
         if others > 0 {
             let to = NodeId((self.id.0 + 1 + self.turn % others) % self.config.servers);
             self.turn = self.turn.wrapping_add(1);
+            out.decision(&decisions::GOSSIPS, [to.0.into()]);
             out.send(to, Message::Gossip(Arc::new(self.matrix.clone())));
         }
     }
@@ -282,7 +290,9 @@ impl Broadcaster {
         // Unsaved messages are not resent; the original sender's copy is still in flight.
         let durable = |message: &Arc<Broadcast<u64>>| message.n <= self.matrix.get(self.id.index(), message.origin);
         let again: Vec<_> = oldest.filter(durable).collect();
-        if !again.is_empty() {
+        if again.is_empty() {
+            out.decision(&decisions::RESENDS_NOTHING, [from.0.into()]);
+        } else {
             out.note(Note::new(&notes::SENDS_AGAIN, [again.len() as u64, u64::from(from.0)]));
         }
         again.into_iter().for_each(|message| out.send(from, Message::Broadcast(message)));
@@ -303,6 +313,9 @@ impl Broadcaster {
         let before = self.kept.len();
         for origin in 0..self.collected.len() {
             while let Some(at) = self.first_collected(origin) {
+                if out.wants_decisions() {
+                    out.decision(&decisions::DROPS_COPY, [origin as u64, self.kept[at].n, self.matrix.seen_by_all(origin)]);
+                }
                 self.kept_index.remove(at, origin, self.kept[at].n);
                 self.kept.remove(at);
             }

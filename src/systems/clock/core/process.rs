@@ -4,12 +4,14 @@
 //! counts under a new id, as a new process. With interval tree clocks it loses its share and must join again.
 
 use super::config::Config;
+use super::decisions;
 use super::hlc::Hlc;
 use super::itc;
 use super::lamport::Lamport;
 use super::message::{Act, Ask, Message, Record, Request, Timer};
 use super::node::Node;
 use super::notes;
+use super::report::{self, Before, Tick};
 use super::script::{Script, ScriptedEvent};
 use super::stamp::{Actor, Carried, Stamp};
 use super::vector::Vector;
@@ -51,12 +53,14 @@ pub struct Process {
     last_scripted: Option<usize>,
     /// A bit for each process to which its last event sent a message, for display.
     last_receivers: u64,
+    /// Its wall clock at its last event, for display.
+    last_wall_us: u64,
 }
 
 encode_fields!(Process {
     actor, ready, deferred, events, stamp, turn, names, left, taken,
     done => items((*done != 0).then_some(*done));
-    skip id, carried, config, starting, last_local, script, last_scripted, last_receivers
+    skip id, carried, config, starting, last_local, script, last_scripted, last_receivers, last_wall_us
 });
 
 /// Accessors.
@@ -84,6 +88,7 @@ impl Process {
             done: 0,
             last_scripted: None,
             last_receivers: 0,
+            last_wall_us: 0,
         }
     }
 
@@ -99,6 +104,10 @@ impl Process {
 
     pub(crate) fn last_receivers(&self) -> u64 {
         self.last_receivers
+    }
+
+    pub(crate) fn last_wall_us(&self) -> u64 {
+        self.last_wall_us
     }
 
     /// Number of events since it started, counted independently of its clocks.
@@ -168,7 +177,10 @@ impl Process {
             Input::Started { disk } => self.start(&disk, now, out),
             Input::Persisted(write) if self.starting == Some(write) => self.begin(now, out),
             Input::Message { from, .. } if !self.ready => out.note(Note::new(&notes::NOT_READY, [u64::from(from.0)])),
-            Input::Message { message: Message::Command(act), .. } => self.act(act, now, out),
+            Input::Message { from, message: Message::Command(act) } => {
+                out.decision(&decisions::GETS_COMMAND, [from.0.into()]);
+                self.act(act, now, out);
+            }
             Input::Message { from, message } => self.receive(from, message, now, out),
             Input::Request { request: Request { ask: Ask::Act(act), .. }, .. } => self.act_or_defer(act, now, out),
             Input::Timer(Timer::Act) if !self.deferred.is_empty() => self.act_deferred(now, out),
@@ -180,6 +192,7 @@ impl Process {
     }
 
     fn start(&mut self, disk: &[Slot<Record>], now: LocalTime, out: &mut Effects<Node>) {
+        out.decision(&decisions::LOADS, [disk.len() as u64]);
         let on_disk = starts_on(disk);
         // A disk that remembers no start after some time was emptied. Its old names are taken: only the clock knows a new one.
         let emptied = on_disk == 0 && now.monotonic_us > 0 && !self.config.names_from_disk;
@@ -288,7 +301,7 @@ impl Process {
     fn local(&mut self, now: LocalTime, out: &mut Effects<Node>) {
         if self.can(out) {
             let vector = self.stamp.vector.as_ref().map(|vector| Arc::new(vector.ticked(self.actor)));
-            self.tick(vector, now);
+            self.tick(&report::LOCAL, vector, now, out);
             self.last_local = self.events;
             out.note(Note::new(&notes::ACTS, [self.events]));
         }
@@ -296,7 +309,7 @@ impl Process {
 
     fn send(&mut self, to: NodeId, now: LocalTime, out: &mut Effects<Node>) {
         if self.can(out) {
-            self.stamp_send(now);
+            self.stamp_send(now, out);
             self.post(to, None, out);
             out.note(Note::new(&notes::SENDS, [self.events, u64::from(to.0)]));
         }
@@ -305,29 +318,45 @@ impl Process {
     /// Sends the stamp of its last event. `receipt` is the scripted event that is to receive it.
     fn post(&mut self, to: NodeId, receipt: Option<usize>, out: &mut Effects<Node>) {
         self.last_receivers |= 1u64.checked_shl(to.0.into()).unwrap_or(0);
+        out.decision(&decisions::ATTACHES, [to.0.into()]);
         out.send(to, Message::Event { n: self.events, receipt, stamp: self.stamp.peek() });
     }
 
-    fn stamp_send(&mut self, now: LocalTime) {
+    fn stamp_send(&mut self, now: LocalTime, out: &mut Effects<Node>) {
         let rules = self.config.rules;
         let vector = self.stamp.vector.as_ref().map(|vector| Arc::new(rules.vector_of_send(vector, self.actor)));
-        self.tick(vector, now);
+        self.tick(&report::SEND, vector, now, out);
     }
 
-    fn count_event(&mut self) {
+    /// Its clocks before an event, if anybody reads the decisions.
+    fn before(&self, wall_us: u64, out: &Effects<Node>) -> Option<Before> {
+        out.wants_decisions().then(|| Before {
+            actor: self.actor,
+            servers: self.config.servers,
+            stamp: self.stamp.clone(),
+            wall_us,
+        })
+    }
+
+    fn count_event(&mut self, wall_us: u64) {
+        self.last_wall_us = wall_us;
         self.events += 1;
         self.last_scripted = None;
         self.last_receivers = 0;
     }
 
     /// Records an event that involves no other process, given its vector.
-    fn tick(&mut self, vector: Option<Arc<Vector<Actor>>>, now: LocalTime) {
+    fn tick(&mut self, kind: &Tick, vector: Option<Arc<Vector<Actor>>>, now: LocalTime, out: &mut Effects<Node>) {
         let physical = physical_us(now);
-        self.count_event();
+        let before = self.before(physical, out);
+        self.count_event(physical);
         self.stamp.vector = vector;
         self.stamp.lamport = self.stamp.lamport.map(Lamport::ticked);
         self.stamp.hybrid = self.stamp.hybrid.map(|clock| clock.ticked(self.config.rules.hybrid_time(clock.l, physical)));
         self.stamp.itc = self.stamp.itc.take().map(|stamp| stamp.event().map_or(stamp, Arc::new));
+        if let Some(before) = before {
+            before.report_tick(kind, &self.stamp, out);
+        }
     }
 
     fn receive(&mut self, from: NodeId, message: Message, now: LocalTime, out: &mut Effects<Node>) {
@@ -352,6 +381,8 @@ impl Process {
         let Some(theirs) = stamp.hybrid else { return true };
         let (physical, most) = (physical_us(now), self.config.max_offset_us);
         let believes = self.config.rules.hybrid_accepts(theirs, physical, most);
+        let lead = theirs.l.wrapping_sub(physical);
+        out.decision(&decisions::CHECKS_LEAD, [from.0.into(), lead, most, (!believes).into()]);
         if !believes {
             let args = [u64::from(from.0), theirs.l.saturating_sub(physical), most];
             out.note(Note::new(&notes::REFUSES_TIME, args));
@@ -363,12 +394,19 @@ impl Process {
     fn merge(&mut self, from: NodeId, theirs: &Stamp, now: LocalTime, out: &mut Effects<Node>, note: &'static NoteKind, n: u64) {
         let (rules, physical) = (self.config.rules, physical_us(now));
         let ahead_before = self.stamp.hybrid.map_or(0, |clock| clock.l.saturating_sub(physical));
-        self.count_event();
+        let before = self.before(physical, out);
+        self.count_event(physical);
         let own = &mut self.stamp;
         own.lamport = own.lamport.zip(theirs.lamport).map(|(own, message)| rules.lamport_of_receive(own, message));
         if let (Some(vector), Some(message)) = (&own.vector, &theirs.vector) {
             let merged = rules.vector_of_receive(vector, message, self.actor);
-            own.vector = Some(Arc::new(rules.kept_entries(merged, self.actor, self.config.prune_to)));
+            let whole = before.is_some().then(|| merged.clone());
+            let kept = rules.kept_entries(merged, self.actor, self.config.prune_to);
+            if let (Some(before), Some(whole)) = (&before, whole) {
+                before.report_merge(from, message, &whole, out);
+                before.report_kept(&whole, &kept, out);
+            }
+            own.vector = Some(Arc::new(kept));
         }
         own.hybrid = own.hybrid.zip(theirs.hybrid).map(|(own, message)| {
             let l = rules.hybrid_time(own.l.max(message.l), physical);
@@ -377,6 +415,9 @@ impl Process {
         if let (Some(stamp), Some(message)) = (&own.itc, &theirs.itc) {
             let joined = stamp.join(message).and_then(|joined| joined.event());
             own.itc = joined.map(Arc::new).or_else(|| Some(stamp.clone()));
+        }
+        if let Some(before) = before {
+            before.report_receipt(from, theirs, &self.stamp, out);
         }
         let args = [self.events, u64::from(from.0), n];
         if note.args.len() == 3 {
@@ -418,7 +459,7 @@ impl Process {
         match self.scripted().iter().find(|event| event.source == Some(index)).map(|event| event.node) {
             None => self.local(now, out),
             Some(first) => {
-                self.stamp_send(now);
+                self.stamp_send(now, out);
                 out.note(Note::new(&notes::SENDS, [self.events, u64::from(first.0)]));
             }
         }
@@ -457,6 +498,9 @@ impl Process {
         self.merge(asker, asked, now, out, &notes::GIVES_SHARE, 0);
         let Some(stamp) = self.stamp.itc.clone() else { return };
         let (kept, given) = self.config.rules.fork(&stamp);
+        if out.wants_decisions() {
+            report::fork(asker, &stamp, &given, &kept, out);
+        }
         let given = Stamp { itc: Some(Arc::new(given)), ..self.stamp.peek() };
         self.stamp.itc = Some(Arc::new(kept));
         out.send(asker, Message::Share { to: actor, from: self.actor, n: self.events, stamp: given });
@@ -481,7 +525,7 @@ impl Process {
     fn leave(&mut self, to: NodeId, now: LocalTime, out: &mut Effects<Node>) {
         let Some(receiver) = self.names.get(to.index()).copied() else { return };
         if self.can(out) {
-            self.stamp_send(now);
+            self.stamp_send(now, out);
             let stamp = self.stamp.clone();
             if let Some(own) = self.stamp.itc.take() {
                 self.left = Arc::new(own.peek());

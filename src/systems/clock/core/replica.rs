@@ -6,6 +6,7 @@
 //! It refuses to start from a disk with a damaged record, because it would forget writes and reuse their dots.
 
 use super::config::Config;
+use super::decisions;
 use super::dvv::{Dot, Dotted, is_replaced};
 use super::message::{Context, Message, Object, Record, Timer};
 use super::node::Node;
@@ -80,6 +81,7 @@ impl Replica {
 
     fn start(&mut self, disk: &[Slot<Record>], out: &mut Effects<Node>) {
         *self = Replica::new(self.id, self.config.clone());
+        out.decision(&decisions::LOADS, [disk.len() as u64]);
         if disk.iter().any(|slot| matches!(slot, Slot::Corrupt)) && !self.config.old.skips_corrupt_records {
             return out.exit(Note::new(&notes::DISK_CORRUPT, []));
         }
@@ -110,7 +112,9 @@ impl Replica {
         let before = object.clone();
         let mut next = self.next_dot(&object);
         for (version, _) in object.iter_mut() {
-            version.dot = self.config.rules.dot_after_read(version.dot, next);
+            let stored = version.dot;
+            version.dot = self.config.rules.dot_after_read(stored, next);
+            out.decision(&decisions::RETURNS_DOT, [version.dot.server.0.into(), version.dot.n, stored.server.0.into(), stored.n]);
             next.n += 1;
         }
         if object != before {
@@ -132,10 +136,15 @@ impl Replica {
         self.taken.insert(client, seq);
         let mut object = self.known(key);
         let dot = self.next_dot(&object);
+        let reported = out.wants_decisions().then(|| read.clone());
         let context = self.config.rules.context_of_write(read, object.context());
         object.add(Dotted { dot, context }, value, replaces(self.config.rules));
         if object.len() > SIBLINGS_MAX {
             return out.exit(too_many_siblings(key));
+        }
+        if let Some(read) = reported.filter(|_| has_dot(&object, dot)) {
+            report_replaced(client, &read, &self.known(key), &object, out);
+            out.decision(&decisions::TAKES_DOT, [value, key.into(), dot.n]);
         }
         let siblings = object.len() as u64;
         self.keep(key, object, Some((client, seq)), out);
@@ -199,6 +208,19 @@ impl Replica {
             self.turn = self.turn.wrapping_add(1);
             self.objects.keys().for_each(|key| self.tell(to, *key, out));
         }
+    }
+}
+
+fn has_dot(object: &Object, dot: Dot<NodeId>) -> bool {
+    object.iter().any(|(version, _)| version.dot == dot)
+}
+
+/// Reports for each earlier value whether a client's write has replaced it.
+fn report_replaced(client: NodeId, read: &Context, before: &Object, after: &Object, out: &mut Effects<Node>) {
+    for (Dotted { dot, .. }, _) in before.iter() {
+        let drops = !has_dot(after, *dot);
+        let operands = [client.0.into(), dot.server.0.into(), dot.n, read.0.get(&dot.server), drops.into()];
+        out.decision(&decisions::CHECKS_CONTEXT, operands);
     }
 }
 

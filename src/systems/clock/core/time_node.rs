@@ -3,6 +3,7 @@
 //! Exchanges are timed on monotonic clocks, which never jump. The reply carries the server's wall clock.
 
 use super::config::Config;
+use super::decisions;
 use super::message::{Message, Timer};
 use super::node::Node;
 use super::notes;
@@ -73,10 +74,14 @@ impl TimeNode {
             }
             Input::Timer(Timer::Poll) => self.ask(now, out),
             Input::Message { from, message: Message::TimeRequest { t1_us } } if self.is_server() => {
+                out.decision(&decisions::TELLS_TIME, [from.0.into(), now.wall_us.cast_unsigned()]);
                 out.send(from, Message::TimeReply { t1_us, t2_us: now.wall_us, t3_us: now.wall_us });
             }
             Input::Message { from: TIME_SERVER, message: Message::TimeReply { t1_us, t2_us, t3_us } } => {
-                self.learn(Sample::of(t1_us, t2_us, t3_us, monotonic(now)), now, out);
+                let sample = Sample::of(t1_us, t2_us, t3_us, monotonic(now));
+                let estimate_us = sample.taken_us.saturating_add(sample.offset_us);
+                out.decision(&decisions::ESTIMATES, [t3_us.cast_unsigned(), sample.round_trip_us, estimate_us.cast_unsigned()]);
+                self.learn(sample, now, out);
             }
             Input::Message { from, .. } => out.note(Note::new(&notes::IGNORES_FOREIGN, [u64::from(from.0)])),
             Input::Timer(_) | Input::Request { .. } | Input::Persisted(_) | Input::WriteFailed(_) => {}
@@ -95,6 +100,8 @@ impl TimeNode {
         let Some(best) = self.best() else { return };
         let Some((after_us, error_us)) = self.estimate(now) else { return };
         let correction = after_us.saturating_sub(before_us).cast_unsigned();
+        out.decision(&decisions::COMPARES_TRIPS, [sample.round_trip_us, best.round_trip_us, (best != sample).into()]);
+        out.decision(&decisions::BOUNDS_ERROR, [best.round_trip_us, self.config.rules.offset_error_us(best.round_trip_us)]);
         if best == sample {
             out.note(Note::new(&notes::SETS_OFFSET, [best.round_trip_us, error_us, correction]));
         } else {

@@ -4,6 +4,7 @@
 //! clients never learn the outcome.
 
 use super::config::Config;
+use super::decisions;
 use super::message::{Message, Timer};
 use super::node::Node;
 use super::notes;
@@ -76,6 +77,10 @@ impl TrueTimeServer {
     fn begin(&mut self, client: NodeId, seq: u32, now: LocalTime, out: &mut Effects<Node>) {
         let interval = self.interval(now);
         let at_us = self.config.rules.commit_timestamp(interval, self.last);
+        let Interval { earliest_us, latest_us } = interval;
+        let reading = [now.wall_us, self.config.epsilon_us.cast_signed(), earliest_us, latest_us];
+        out.decision(&decisions::READS_INTERVAL, reading.map(i64::cast_unsigned));
+        out.decision(&decisions::STAMPS_COMMIT, [latest_us, self.last, at_us].map(i64::cast_unsigned));
         self.last = at_us;
         self.waiting.push(Waiting { client, seq, at_us });
         let wait_us = self.config.rules.commit_wait_us(interval, at_us);
@@ -90,6 +95,8 @@ impl TrueTimeServer {
         let interval = self.interval(now);
         while let Some(first) = self.waiting.first().copied() {
             let wait_us = self.config.rules.commit_wait_us(interval, first.at_us);
+            let operands = [interval.earliest_us, first.at_us, (wait_us == 0).into()];
+            out.decision(&decisions::CHECKS_WAIT, operands.map(i64::cast_unsigned));
             if wait_us > 0 {
                 return out.set_timer(Timer::CommitWait, wait_us, wait_us);
             }

@@ -10,10 +10,12 @@ pub mod algorithm;
 pub(crate) mod board;
 pub mod checks;
 pub(crate) mod fields;
+mod formulas;
 pub(crate) mod given;
 pub(crate) mod journal;
 pub(crate) mod key_events;
 mod note_needs;
+mod observations;
 pub(crate) mod playground;
 pub(crate) mod requirements;
 pub(crate) mod roles;
@@ -103,6 +105,8 @@ pub static ENTRY: Entry = Entry {
         explanations: given::story::explanations,
         caption_facts: views::cluster::captions::facts,
         rule_of: views::cluster::captions::rule_of,
+        observations: observations::of,
+        told_lines: views::cluster::captions::told_lines,
         request_words: show::command_words,
         summary: summary::of,
         refusals: &[

@@ -1,9 +1,11 @@
 //! The clock that a sentence is about, with the timestamps that the sentence quotes and the rule that *Why?* shows.
 
-use super::logical::{entry_text, newest_actor, stamp_of};
+use super::logical::{entry_text, stamp_of};
 use crate::Clocks;
+use crate::algorithm::LAMPORT_LINES;
 use crate::core::config::Mode;
 use crate::core::notes;
+use crate::core::report::newest_actor;
 use crate::core::rules::Rules;
 use crate::core::stamp::{Actor, Stamp};
 use crate::journal::event_log::{Activity, EventLog, LogEntry, Subject};
@@ -31,15 +33,23 @@ pub(crate) fn clock_of_event(live: &CheckedWorld<Clocks>, is_named: bool) -> Opt
     })
 }
 
+fn is_named(live: &CheckedWorld<Clocks>, event: &Event) -> bool {
+    let log = live.checks().event_log();
+    log.has_names && log.entry_of(event.id.in_run(RunSide::First)).is_some_and(|entry| entry.name.is_some())
+}
+
+/// The sentence about a named event has Lamport's calculation, whichever other clocks run.
+pub(crate) fn told_lines(run: &dyn Run, event: &Event) -> &'static [&'static str] {
+    if CheckedWorld::<Clocks>::of(run).is_some_and(|live| is_named(live, event)) { LAMPORT_LINES } else { &[] }
+}
+
 pub(crate) fn rule_of(run: &dyn Run, event: &Event, note: &Note) -> Option<&'static str> {
     let is_receipt = note.kind.key == notes::RECEIVES.key;
     if !is_receipt && note.kind.key != notes::SENDS.key {
         return note.kind.rule;
     }
     let live = CheckedWorld::<Clocks>::of(run)?;
-    let log = live.checks().event_log();
-    let is_named = log.has_names && log.entry_of(event.id.in_run(RunSide::First)).is_some_and(|entry| entry.name.is_some());
-    match clock_of_event(live, is_named)? {
+    match clock_of_event(live, is_named(live, event))? {
         ClockKind::Vector => note.kind.rule,
         ClockKind::Hybrid => Some(rule!(hybrid_time)),
         ClockKind::Lamport => is_receipt.then_some(rule!(lamport_of_receive)),

@@ -4,6 +4,7 @@ use super::reading::{Cell, Reader, Reading};
 use super::wall;
 use crate::core::Vector;
 use crate::core::process::Process;
+use crate::core::report::newest_actor;
 use crate::core::stamp::{Actor, Stamp};
 use crate::journal::event_log::{LogEntry, Subject};
 use crate::views::clocks::chips::{Part, parts};
@@ -121,12 +122,6 @@ pub(super) fn stamp_of(entry: &LogEntry) -> Option<&Stamp> {
         Subject::Event { stamp, .. } => Some(stamp),
         _ => None,
     }
-}
-
-/// A process counts under a new id after each restart. Its cell shows the newest id that the vector knows.
-pub(super) fn newest_actor(vector: &Vector<Actor>, node: NodeId) -> Actor {
-    let known = vector.iter().map(|(actor, _)| *actor).filter(|actor| actor.node == node);
-    known.max().unwrap_or(Actor { node, incarnation: 0 })
 }
 
 /// A count with a prime for each of up to three restarts, like the id that it belongs to.
