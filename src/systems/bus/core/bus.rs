@@ -1,6 +1,7 @@
 //! The bus: it matches events against its rules, retries each target under that target's policy, and keeps an archive.
 
 use super::config::{BATCH_MAX, Config};
+use super::decisions;
 use super::design::{Design, RulePattern};
 use super::event::{BusinessEvent, Delivery, Envelope, Lineage};
 use super::message::{Message, Request, Timer};
@@ -244,9 +245,15 @@ impl Bus {
         let policy = &self.design.targets[usize::from(pending.delivery.target)];
         let figures = [pending.delivery.envelope.event.order, self.design.queue_node(policy.queue).0.into(), pending.attempts];
         let age_us = now.wall_us.saturating_sub(pending.since_us).max(0) as u64;
-        if !rules.may_attempt(pending.attempts, policy.retries, age_us, policy.max_age_us) {
+        let goes_on = rules.may_attempt(pending.attempts, policy.retries, age_us, policy.max_age_us);
+        let [order, queue, n] = figures;
+        if !goes_on && n <= policy.retries {
+            out.decision(&decisions::FINDS_TOO_OLD, [order.into(), age_us, policy.max_age_us]);
+        } else if n > 0 {
+            out.decision(&decisions::COUNTS_RETRY, [order, queue, n, policy.retries, goes_on.into()].map(u64::from));
+        }
+        if !goes_on {
             let fate = rules.after_last_attempt(policy.dead_letters);
-            let [order, queue, _] = figures;
             out.note(match (fate, pending.attempts > policy.retries) {
                 (Fate::Dropped, true) => note(&notes::DROPS, figures),
                 (Fate::Dropped, false) => note(&notes::DROPS_OLD, [order, queue]),

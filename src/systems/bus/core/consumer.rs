@@ -1,10 +1,11 @@
 //! A consumer polls its queue, handles each batch in one transaction, and then deletes the messages that have succeeded.
 
 use super::config::{Config, QueueType};
+use super::decisions;
 use super::design::Design;
 use super::event::{BusinessEvent, BusinessId, Kind, Queued};
 use super::inbox::{Inbox, InboxKey};
-use super::jobs::{Change, ConsumerState, Job, Reaction};
+use super::jobs::{Change, ConsumerState, Job, Reaction, Step};
 use super::message::{Message, Request, Timer};
 use super::node::{Node, wake_at};
 use super::notes::{self, note};
@@ -96,6 +97,8 @@ impl Consumer {
             Input::Request { request: Request::Repair, .. } => {
                 if self.survives_poison {
                     out.note(note(&notes::NOTHING_TO_REPAIR, []));
+                } else {
+                    out.decision(&decisions::GETS_REPAIR, []);
                 }
                 self.survives_poison = true;
                 out.persist(Record::Repaired);
@@ -182,7 +185,11 @@ impl Consumer {
         let (rules, is_fifo) = (self.config.rules, self.config.queue_type != QueueType::Standard);
         let (mut handlings, mut keys, mut has_failure) = (Vec::with_capacity(batch.len()), Vec::new(), false);
         for message in batch {
-            let (result, publishes) = if has_failure && !rules.goes_on_after_failure(self.config.reports_failures, is_fifo) {
+            let leaves = has_failure && !rules.goes_on_after_failure(self.config.reports_failures, is_fifo);
+            if has_failure && (is_fifo || !self.config.reports_failures) {
+                out.decision(&decisions::FOLLOWS_FAILURE, [message.envelope.event.order.into(), leaves.into()]);
+            }
+            let (result, publishes) = if leaves {
                 out.note(note(&notes::DOES_NOT_TRY, [message.envelope.event.order]));
                 (Handled::NotTried, None)
             } else {
@@ -193,9 +200,47 @@ impl Consumer {
         }
         let may_go = |own: &&Handling| rules.may_delete(own.result.is_success(), has_failure, self.config.reports_failures);
         let done: Vec<Queued> = handlings.iter().filter(may_go).map(|own| own.message).collect();
+        if out.wants_decisions() {
+            keys.iter().for_each(|&(source, id)| out.decision(&decisions::ADDS_ID, [source.0.into(), id.into()]));
+            self.report_deletes(&handlings, &done, out);
+        }
         self.save(now, handlings.into(), keys.into(), out);
         if !done.is_empty() && !rules.deletes_before_handling() {
             out.send_after(self.queue, Message::Delete(done), self.last_write);
+        }
+    }
+
+    /// Reports what happens to the messages of a batch that it has not handled, or to all of them if there are none.
+    fn report_deletes(&self, handlings: &[Handling], done: &[Queued], out: &mut Effects<Node>) {
+        if self.config.rules.deletes_before_handling() {
+            return;
+        }
+        let handled = handlings.iter().filter(|own| own.result.is_success()).count();
+        if !self.config.reports_failures {
+            return out.decision(&decisions::SETTLES_BATCH, [handled as u64, handlings.len() as u64, (!done.is_empty()).into()]);
+        }
+        for Handling { message, result, .. } in handlings {
+            let order = message.envelope.event.order.into();
+            if handled == handlings.len() {
+                out.decision(&decisions::DELETES_HANDLED, [order]);
+            } else if !result.is_success() {
+                out.decision(&decisions::SETTLES_UNHANDLED, [order, (done.len() == handlings.len()).into()]);
+            }
+        }
+    }
+
+    /// Reports how the stored row of an order has decided on a change that is not applied yet.
+    fn report_change(&self, order: u32, change: Change, out: &mut Effects<Node>) {
+        match (self.state.orders.value(order), change) {
+            (Change::Step(Step::Done), Change::Step(Step::Undone)) => out.decision(&decisions::UNDOES_DONE, [order.into()]),
+            (_, Change::Step(step @ (Step::Undone | Step::Barred))) => {
+                out.decision(&decisions::FINDS_NOT_DONE, [order.into(), (step == Step::Undone).into()]);
+            }
+            (before, Change::Status(_, version)) if self.config.versions => {
+                let stored = if let Change::Status(_, stored) = before { stored } else { 0 };
+                out.decision(&decisions::FINDS_NEWER, [order.into(), version.into(), stored.into()]);
+            }
+            _ => {}
         }
     }
 
@@ -216,7 +261,12 @@ impl Consumer {
         if self.config.inbox {
             let key = rules.inbox_key(&message.envelope);
             let age_us = self.inbox.handled_us(key).map(|handled_us| now.wall_us.saturating_sub(handled_us));
-            if rules.is_known(age_us, self.config.visibility_timeout_us) {
+            let skips = rules.is_known(age_us, self.config.visibility_timeout_us);
+            if age_us.is_some() {
+                let (source, id) = key;
+                out.decision(&decisions::FINDS_ID, [source.0.into(), id.into(), skips.into()]);
+            }
+            if skips {
                 out.note(note(&notes::SKIPS, [event.order]));
                 return (Handled::Skipped, None);
             }
@@ -224,6 +274,9 @@ impl Consumer {
             keys.push(key);
         }
         let Reaction { change, publishes, said } = self.state.react(&self.config, event);
+        if out.wants_decisions() {
+            self.report_change(event.order, change, out);
+        }
         out.note(said);
         let reply = publishes.map(|kind| self.next_event(kind, event));
         let own = self.publishes.filter(|_| change != Change::None).map(|kind| self.next_event(kind, event));

@@ -6,6 +6,7 @@ pub(crate) mod bus;
 pub(crate) mod client;
 pub(crate) mod config;
 pub(crate) mod consumer;
+pub(crate) mod decisions;
 pub(crate) mod design;
 mod envelope;
 pub(crate) mod event;

@@ -4,6 +4,7 @@ use super::bus::Bus;
 use super::client::Client;
 use super::config::Config;
 use super::consumer::Consumer;
+use super::decisions;
 use super::design::{Design, Part};
 use super::message::{Message, Request, Timer};
 use super::notes::{self, note};
@@ -59,6 +60,11 @@ impl Core for Node {
     const COMPARES_LOCAL_TIME: bool = true;
 
     fn handle(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) {
+        if let Input::Started { disk } = &input
+            && !matches!(self.0, Role::Relay(_) | Role::Client(_))
+        {
+            out.decision(&decisions::LOADS, [disk.len() as u64]);
+        }
         match (&mut self.0, input) {
             (_, Input::WriteFailed(_)) => out.exit(note(&notes::DISK_FULL, [])),
             (Role::Orders(orders), input) => orders.handle(input, out),

@@ -1,6 +1,7 @@
 //! A queue with its dead-letter queue: a receive hides a message, and only a delete removes it.
 
 use super::config::{BUS, Config, DEDUPLICATION_US, QueueType};
+use super::decisions;
 use super::event::{Delivery, Queued};
 use super::message::{Message, Request, Timer};
 use super::node::{Node, wake_at};
@@ -120,6 +121,9 @@ impl Queue {
             let is_in_batch = numbered.iter().any(|(earlier, _)| earlier.envelope.id == delivery.envelope.id);
             let seen_ago_us = if is_in_batch { Some(0) } else { self.recent.get(&delivery.envelope.id).map(age_us) };
             let is_new = !self.config.rules.is_duplicate_send(is_fifo, seen_ago_us);
+            if is_fifo && is_new {
+                out.decision(&decisions::FINDS_NEW_ID, [delivery.envelope.id.into()]);
+            }
             last_id += u32::from(is_new);
             out.note(note(if is_new { &notes::ENQUEUES } else { &notes::DEDUPLICATES }, [delivery.envelope.event.order]));
             numbered.push((*delivery, is_new.then_some(last_id)));
@@ -169,6 +173,13 @@ impl Queue {
         self.config.rules.is_dead_letter(message.receives, self.config.max_receives)
     }
 
+    fn report_receives(&self, message: &Queued, is_dead: bool, out: &mut Effects<Node>) {
+        if message.receives > 0 && self.config.max_receives > 0 {
+            let operands = [message.envelope.event.order, message.receives, self.config.max_receives, is_dead.into()];
+            out.decision(&decisions::COUNTS_RECEIVES, operands.map(u64::from));
+        }
+    }
+
     fn dead_letter(&mut self, ids: Vec<u32>, out: &mut Effects<Node>) {
         if !ids.is_empty() {
             self.write(Record::DeadLettered(ids.into()), out);
@@ -191,6 +202,7 @@ impl Queue {
         let (mut batch, mut exhausted) = (Vec::new(), Vec::new());
         for message in self.available() {
             if self.is_exhausted(message) {
+                self.report_receives(message, true, out);
                 out.note(note(&notes::DEAD_LETTERS, [message.envelope.event.order, message.receives]));
                 exhausted.push(message.id);
             } else {
@@ -205,6 +217,7 @@ impl Queue {
             return false;
         }
         for message in &batch {
+            self.report_receives(&Queued { receives: message.receives - 1, ..*message }, false, out);
             let order = message.envelope.event.order.into();
             let args = [order, consumer.0.into(), message.receives.into(), self.config.visibility_timeout_us];
             out.note(Note::new(&notes::HIDES, args));
