@@ -3,6 +3,7 @@
 //! `NETSPLIT_ALGORITHMS=lock,clock` tests only those systems. With `--nocapture`, `cards` prints one card of each kind.
 
 mod cards;
+mod clocks;
 mod declarations;
 mod reader;
 mod runs;
