@@ -1,5 +1,6 @@
 //! Scenario files as teachers write them, and the documents that describe their format.
 
+mod algorithms;
 mod captions;
 mod claims;
 mod designs;

@@ -104,6 +104,7 @@ pub(super) fn system(info: &SystemInfo) -> String {
         &if info.mutants.is_empty() { "\nNone.\n".to_owned() } else { table(["Broken rule", "Violates", "Meaning"], mutants) },
         "\n## Fields\n",
         &table(["Field", "Values", "Label"], fields),
+        &super::algorithms::line_ids(info.id),
         &format!("\n## Events\n\nThe event reference lists them under {}.\n", events.join("; ")),
     ]
     .concat()
