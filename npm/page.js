@@ -24,11 +24,13 @@ Options of slides:
   --base URL              link each slide to its moment in the lab at this address
   --from TIME --to TIME   only this part of the run, such as --from 2s --to 4.5s
   --view VIEW             the view of a played run, such as log
+  --algorithm             the algorithm beside each picture, with the deciding line lit
   --lang de               German texts
   --hide-answers          show only the question`;
 
 const TEXT = { type: "string" };
-const SLIDES_FLAGS = { base: TEXT, from: TEXT, to: TEXT, view: TEXT, lang: TEXT, "hide-answers": { type: "boolean" } };
+const SWITCH = { type: "boolean" };
+const SLIDES_FLAGS = { base: TEXT, from: TEXT, to: TEXT, view: TEXT, lang: TEXT, algorithm: SWITCH, "hide-answers": SWITCH };
 
 const PAGE = fileURLToPath(new URL("page/", import.meta.url));
 /** The hashes of the site's files. */

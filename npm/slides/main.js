@@ -19,8 +19,9 @@ export async function writeSlides(source, folder, flags) {
   const lab = await openRun(source, options.lang);
   options.hidesAnswers ||= asksToHideAnswers(source, lab);
   if (options.hidesAnswers) hideAnswers(lab);
-  const { view, model, from_us, to_us } = options;
-  const made = await lab.slides({ view, from_us, to_us, paint: { history: { model } } });
+  const { view, model, from_us, to_us, algorithm } = options;
+  if (algorithm && !lab.hasAlgorithm()) throw new Error("--algorithm: this system has no algorithm to show");
+  const made = await lab.slides({ view, from_us, to_us, algorithm, paint: { history: { model } } });
   if (!made.ok && made.error.place === "options.view") throw new Error(`--view ${options.view}: ${made.error.message}`);
   const deck = unwrap(made);
   if (deck.slides.length < deck.count) {

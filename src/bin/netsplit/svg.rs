@@ -45,6 +45,9 @@ pub(super) struct Arguments {
     /// Draw only the question: a history, clocks or given logs without their answers
     #[arg(long)]
     hide_answers: bool,
+    /// Add the system's algorithm as a column, with the deciding line lit. The picture grows by that column
+    #[arg(long)]
+    algorithm: bool,
     /// Color theme: light or dark
     #[arg(long, default_value = "light", value_parser = theme)]
     theme: Theme,
@@ -116,10 +119,16 @@ pub(super) fn run(arguments: &Arguments, out: &mut impl Write) -> Done {
     let view = arguments.view.clone().or(own_view).unwrap_or_else(|| views.first().copied().unwrap_or_default().to_owned());
     let selected = arguments.select.as_ref().map(|name| shape_id(&playback, &view, name)).transpose()?;
     let options = ViewOptions { lang, selected, ..ViewOptions::sized(arguments.width.into(), arguments.height.into()) };
-    let scene = playback
+    let mut scene = playback
         .stage()
         .whole_scene(&view, &options)
         .ok_or_else(|| Diagnostic::at("--view", format!("unknown view `{view}`"), did_you_mean(&view, views.iter().copied())))?;
+    if arguments.algorithm {
+        if !playback.algorithm().exists() {
+            return Err(Diagnostic::at("--algorithm", "this system has no algorithm to show", "leave the option out").into());
+        }
+        playback.stills().add_algorithm(&mut scene);
+    }
     out.write_all(to_svg(&scene, arguments.theme.palette()).as_bytes())?;
     Ok(())
 }

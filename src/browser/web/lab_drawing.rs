@@ -109,10 +109,13 @@ impl Lab {
     pub fn svg(
         &self,
         #[wasm_bindgen(unchecked_param_type = "ViewName")] view: JsValue,
-        #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "PaintOptions & AlgorithmOption")] options: JsValue,
     ) -> JsValue {
         answer(self.with(|opened, read| {
-            let Picture { scene, theme, .. } = opened.picture(read, &view, &options, Naming::Full)?;
+            let Picture { mut scene, theme, .. } = opened.picture(read, &view, &options, Naming::Full)?;
+            if wants_algorithm(read, &options)? {
+                opened.playback.stills().add_algorithm(&mut scene);
+            }
             Ok(to_svg(&scene, theme.palette()).into())
         }))
     }
@@ -143,6 +146,11 @@ impl Lab {
     ) -> JsValue {
         self.list(|opened, read| Ok(targets(&opened.picture(read, &view, &options, Naming::Full)?.scene.targets())))
     }
+}
+
+/// The option `algorithm` of a picture or a deck.
+pub(super) fn wants_algorithm(read: Arguments, options: &JsValue) -> Fallible<bool> {
+    read.flag_or_not(&read.property(options, "algorithm", "options")?, "options.algorithm")
 }
 
 /// Longer than any run: about thirty years, in microseconds.

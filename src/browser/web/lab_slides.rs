@@ -3,7 +3,7 @@
 use super::answers::{Fallible, row, set};
 use super::arguments::Arguments;
 use super::lab::{Lab, OpenLab, with};
-use super::lab_drawing::view_options;
+use super::lab_drawing::{view_options, wants_algorithm};
 use super::lab_exercise::progress_listener;
 use super::lab_history::HistoryLook;
 use super::lab_moves::optional_number;
@@ -79,6 +79,7 @@ fn deck_options(opened: &OpenLab, read: Arguments, options: &JsValue) -> Fallibl
     deck.paint = Some(view_options(read, &paint, Naming::Full)?.0);
     deck.model = Some(HistoryLook::read(read, &paint)?.model);
     deck.own_lesson = opened.own_text().map(str::to_owned);
+    deck.algorithm = wants_algorithm(read, options)?;
     Ok(deck)
 }
 

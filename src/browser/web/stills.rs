@@ -8,11 +8,11 @@ use super::foreign_diagram::TraceDiagram;
 #[cfg(feature = "tools")]
 use super::history_file::HistoryFile;
 use super::lab::{Lab, OpenLab};
-use super::lab_drawing::view_options;
+use super::lab_drawing::{view_options, wants_algorithm};
 use super::lab_history::HistoryLook;
 use netsplit_drawing::layout::{Naming, ViewOptions};
 use netsplit_drawing::scene::Scene;
-use netsplit_drawing::still::{Still, stage_size};
+use netsplit_drawing::still::{Still, cropped, stage_size};
 use netsplit_json::{Map, Value};
 use netsplit_lab::inspect::system::SystemGuide;
 use netsplit_lab::playback::Playback;
@@ -28,7 +28,8 @@ impl Lab {
     pub fn still(
         &self,
         #[wasm_bindgen(unchecked_param_type = "ViewName")] view: JsValue,
-        #[wasm_bindgen(unchecked_optional_param_type = "Partial<PaintOptions> | Partial<SpaceTimeLook>")] options: JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "(Partial<PaintOptions> | Partial<SpaceTimeLook>) & AlgorithmOption")]
+        options: JsValue,
     ) -> JsValue {
         answer(self.with(|opened, read| {
             let view = opened.view_named(read, &view)?;
@@ -60,7 +61,7 @@ impl TraceDiagram {
             let (width, height) = stage_size(graph.lanes().len().saturating_sub(look.hidden.len()), &[]);
             let look = DiagramOptions { width, height, ..look };
             diagram.prepare(graph, &look, &mut || false);
-            Ok(row(&Still::cropped(diagram.scene(graph, &look, now, texts), &[], "")))
+            Ok(row(&Still::of(cropped(diagram.scene(graph, &look, now, texts), &[], ""))))
         }))
     }
 }
@@ -74,7 +75,7 @@ impl HistoryFile {
         answer(self.view(|view, read| {
             let position = HistoryLook::read(read, &options)?.position;
             let (options, ..) = view_options(read, &options, Naming::Full)?;
-            Ok(row(&Still::cropped(view.figure(position, &options), &[], "")))
+            Ok(row(&Still::of(cropped(view.figure(position, &options), &[], ""))))
         }))
     }
 }
@@ -83,11 +84,12 @@ impl OpenLab {
     fn view_still(&mut self, read: Arguments, view: &str, options: &JsValue) -> Fallible<Option<Still>> {
         let history = HistoryLook::read(read, options)?;
         let span = self.span_for(read, view, options)?;
+        let mut stills = self.playback.stills().with_algorithm(wants_algorithm(read, options)?);
         let options = ViewOptions { span, ..view_options(read, options, Naming::Full)?.0 };
         if view == "history" {
-            return Ok(self.playback.stills().of_history(history.model, history.position, &options, StillCaption::Drawn));
+            return Ok(stills.of_history(history.model, history.position, &options, StillCaption::Drawn));
         }
-        Ok(self.playback.stills().of_view(view, &options, StillCaption::Drawn))
+        Ok(stills.of_view(view, &options, StillCaption::Drawn))
     }
 
     fn diagram_still(&mut self, read: Arguments, look: &JsValue) -> Fallible<Option<Still>> {
@@ -95,9 +97,10 @@ impl OpenLab {
         if read.property(look, "selected", "options")?.is_string() {
             let _ = js_sys::Reflect::set(look, &JsValue::from_str("selected"), &JsValue::NULL);
         }
+        let mut stills = self.playback.stills().with_algorithm(wants_algorithm(read, look)?);
         let look = diagram_look(read, look)?;
         let draw = |lab: &mut Playback, stage: &ViewOptions| diagram_scene(lab, &look, stage);
-        Ok(self.playback.stills().drawn_by("space-time", &ViewOptions::default(), StillCaption::Drawn, &draw))
+        Ok(stills.drawn_by("space-time", &ViewOptions::default(), StillCaption::Drawn, &draw))
     }
 }
 

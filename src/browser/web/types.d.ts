@@ -185,7 +185,7 @@ export interface SweepOptions extends JobOptions {
   onProgress?: (sweep: Sweep) => void;
 }
 /** The range is the whole story by default, or a played run from its opening to the furthest time played on this branch. */
-export interface SlidesOptions extends JobOptions {
+export interface SlidesOptions extends JobOptions, AlgorithmOption {
   from_us?: Microseconds;
   to_us?: Microseconds;
   /** The view of a played run. */
@@ -194,6 +194,10 @@ export interface SlidesOptions extends JobOptions {
   paint?: Partial<PaintOptions>;
   /** Called as slides get done. */
   onProgress?: (progress: { done: number; total: number }) => void;
+}
+export interface AlgorithmOption {
+  /** Adds the system's algorithm as a column beside the picture, with the deciding line lit. A system without one ignores it. */
+  algorithm?: boolean;
 }
 /** A run that fails a test of an exercise, and the point at which it has failed. */
 export interface FailingRun { plan: object; event: number; at_us: Microseconds; reason: string; line: number | null; error: string | null }

@@ -21,6 +21,8 @@ const ASPECT: f64 = 2.5;
 const STAGE_HEIGHT: f64 = 310.0;
 /// The height up to which the stage grows for many nodes, pixels.
 const STAGE_HEIGHT_MAX: f64 = 560.0;
+/// The part of its width that the stage keeps at least beside a column.
+const WIDTH_KEPT: f64 = 0.75;
 /// The height that each node or lane needs, pixels.
 const ROW_HEIGHT: f64 = 34.0;
 /// The least height of a card, pixels. It holds two lines, so that a longer reason does not move the view.
@@ -62,39 +64,51 @@ pub struct StatusCard {
 /// The width and height of the stage for this many nodes or lanes, below these cards.
 pub fn stage_size(rows: usize, cards: &[StatusCard]) -> (f64, f64) {
     let height = (rows as f64 * ROW_HEIGHT).clamp(STAGE_HEIGHT, STAGE_HEIGHT_MAX);
-    let above = if cards.is_empty() { 0.0 } else { CARD_HEIGHT + GAP };
-    (((height + above) * ASPECT).round(), height)
+    (((height + height_above(cards)) * ASPECT).round(), height)
+}
+
+/// The stage that leaves room for a column of this width and height. It keeps most of its width, and grows as high as the column.
+pub fn stage_size_beside(column: (f64, f64), stage: (f64, f64), cards: &[StatusCard]) -> (f64, f64) {
+    let above = height_above(cards);
+    let height = stage.1.max(column.1 - above);
+    let width = ((height + above) * ASPECT - column.0).max(stage.0 * WIDTH_KEPT);
+    (width.round(), height)
+}
+
+/// A single picture, cropped to its content. The caption may be empty.
+pub fn cropped(view: Scene, cards: &[StatusCard], caption: &str) -> Scene {
+    let mut scene = without_targets(view);
+    let content = content_area(&scene);
+    let least_width = match (cards, caption) {
+        ([], "") => 0.0,
+        ([], _) => CAPTION_WIDTH_MIN,
+        _ => scene.width,
+    };
+    let width = content.width.max(least_width);
+    let left = (content.middle().x - width / 2.0).min(scene.width - width).max(0.0);
+    crop(&mut scene, Area { left, width, ..content });
+    add_cards(&mut scene, cards);
+    add_caption(&mut scene, caption);
+    scene
+}
+
+/// One picture of a series. It keeps its whole stage, so that nothing moves from one slide to the next.
+pub fn in_series(view: Scene, cards: &[StatusCard]) -> Scene {
+    let mut scene = without_targets(view);
+    add_cards(&mut scene, cards);
+    scene
 }
 
 impl Still {
-    /// A single picture, cropped to its content. The caption may be empty.
-    pub fn cropped(view: Scene, cards: &[StatusCard], caption: &str) -> Still {
-        let mut scene = without_targets(view);
-        let content = content_area(&scene);
-        let least_width = match (cards, caption) {
-            ([], "") => 0.0,
-            ([], _) => CAPTION_WIDTH_MIN,
-            _ => scene.width,
-        };
-        let width = content.width.max(least_width);
-        let left = (content.middle().x - width / 2.0).min(scene.width - width).max(0.0);
-        crop(&mut scene, Area { left, width, ..content });
-        add_cards(&mut scene, cards);
-        add_caption(&mut scene, caption);
-        Still::of(scene)
-    }
-
-    /// One of a series. It keeps its whole stage, so that nothing moves from one slide to the next.
-    pub fn in_series(view: Scene, cards: &[StatusCard]) -> Still {
-        let mut scene = without_targets(view);
-        add_cards(&mut scene, cards);
-        Still::of(scene)
-    }
-
-    fn of(scene: Scene) -> Still {
+    /// Paints a picture from [`cropped`] or [`in_series`] on white.
+    pub fn of(scene: Scene) -> Still {
         let palette = Palette { paper: "#FFFFFF", ..*Theme::Light.palette() };
         Still { svg: to_svg(&scene, &palette), width: scene.width, height: scene.height, description: scene.label }
     }
+}
+
+fn height_above(cards: &[StatusCard]) -> f64 {
+    if cards.is_empty() { 0.0 } else { CARD_HEIGHT + GAP }
 }
 
 fn stage_of(scene: &Scene) -> Area {
@@ -118,7 +132,7 @@ fn without_targets(view: Scene) -> Scene {
 }
 
 /// Adds a sentence to the description, unless that has it already.
-fn describe(scene: &mut Scene, sentence: &str) {
+pub fn describe(scene: &mut Scene, sentence: &str) {
     if scene.label.contains(sentence) {
         return;
     }

@@ -34,6 +34,14 @@ test("a walkthrough becomes numbered pictures, and a slide's link gives the same
   assert.deepEqual(deckOf(project, link, "again"), deck);
 });
 
+test("--algorithm puts the pseudocode beside each picture, and refuses a system without one", async () => {
+  const project = await installedPackage();
+  const deck = deckOf(project, "raft/play?show=stale", "algorithm", "--algorithm", "--lang", "de");
+  for (const { description } of deck.slides) assert.match(description, /Neben dem Bild steht der Algorithmus/);
+  assert.match(deck.slides.at(-1).description, /Die entscheidende Zeile ist/);
+  assert.match(slides(project, "own/echo", "no-algorithm", "--algorithm").stderr, /this system has no algorithm/);
+});
+
 test("a system's address, a comparison's address and a saved exercise open as in the page", async () => {
   const project = await installedPackage();
   const { link } = deckOf(project, "https://course.example/#lock", "system").slides[0];

@@ -1,5 +1,6 @@
 //! Stills and decks of slides.
 
+mod algorithm;
 mod played;
 mod stills;
 mod stories;

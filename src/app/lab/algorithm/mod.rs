@@ -1,13 +1,16 @@
 //! The algorithm beside the picture: its lines, and the one that has decided.
 //!
 //! `lines` lists the pseudocode, `search` finds the event that a line has decided, and `card` puts that decision into words.
+//! `column` draws the lines and the card for SVG files and slides.
 
 mod card;
+mod column;
 mod lines;
 mod search;
 pub mod texts;
 
 pub use card::DecisionRow;
+pub(crate) use column::Column;
 pub use lines::{AlgorithmRow, HandlerRow, LineRow};
 pub use search::UseRow;
 
@@ -83,8 +86,18 @@ impl<'a> AlgorithmReader<'a> {
         if let Some(row) = self.caption.event.as_ref().and_then(|event| self.of_event(event.n)) {
             return Some(row);
         }
-        // A lesson stops at the event that its sentence is about.
+        if self.run.lesson().is_some() && !self.is_playing {
+            return self.of_lesson_stop();
+        }
         self.of_paused_event().or_else(|| self.of_event(self.latest(Level::Story, None)?))
+    }
+
+    /// A lesson stops at the event that its sentence is about, or a little later, when that event's messages are under way.
+    /// An earlier routine event counts only if a timer began it, as with a heartbeat.
+    fn of_lesson_stop(&self) -> Option<DecisionRow> {
+        let now_us = self.run.session().cursor().moment.at_us;
+        let at_stop = self.of_paused_event().filter(|row| row.event.at_us == now_us || row.event.kind == "timer-fired");
+        at_stop.or_else(|| self.of_event(self.latest(Level::Protocol, None)?))
     }
 
     fn of_famous_failure(&self) -> Option<DecisionRow> {

@@ -91,7 +91,7 @@ impl Playback {
 
     /// Pictures that stand alone.
     pub fn stills(&mut self) -> Stills<'_> {
-        Stills { playback: self }
+        Stills { playback: self, has_algorithm: false }
     }
 
     /// The actions that can move to another time, and those that have.

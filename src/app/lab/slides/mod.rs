@@ -10,14 +10,17 @@ mod recap;
 mod scripted;
 mod walkthrough;
 
+use crate::algorithm::{AlgorithmReader, Column, Followed};
 use crate::inspect::system::SystemGuide;
 use crate::lesson::ending::Ending;
 use crate::moments::MomentWriter;
+use crate::narrator::Caption;
 use crate::run::origin::stated_origin;
 use crate::run::{OpenRun, Spent};
 use crate::stage::{MomentCallout, Stage, StillFrame};
 use netsplit_drawing::layout::ViewOptions;
-use netsplit_drawing::still::Still;
+use netsplit_drawing::scene::Scene;
+use netsplit_drawing::still::{StatusCard, Still, in_series};
 use netsplit_judge::Model;
 use netsplit_share::link::Attachments;
 use netsplit_shared_views::history::Position;
@@ -88,6 +91,8 @@ pub struct DeckOptions {
     pub model: Option<Model>,
     /// The text of a lesson that is not built in, for the links.
     pub own_lesson: Option<String>,
+    /// Whether each picture has the algorithm beside it, if the system has one.
+    pub algorithm: bool,
 }
 
 /// The moments and words of one kind of deck. It works on a run of its own, such as a [`OpenRun::replica`].
@@ -119,6 +124,8 @@ struct Draft {
     options: ViewOptions,
     /// The key event whose callout the picture has.
     callout: Option<MomentCallout>,
+    /// The decision whose line the algorithm lights.
+    followed: Option<Followed>,
 }
 
 /// A deck that is being made.
@@ -127,6 +134,7 @@ pub struct PendingDeck {
     range_us: RangeInclusive<u64>,
     model: Model,
     own_lesson: Option<String>,
+    has_algorithm: bool,
     /// The storyboard's indexes of the slides in the range, once the outline is known.
     chosen: Option<Vec<usize>>,
     deck: Deck,
@@ -160,7 +168,15 @@ impl PendingDeck {
         };
         let model = options.model.unwrap_or(Model::Linearizable);
         let own_lesson = options.own_lesson.clone();
-        Ok(PendingDeck { storyboard, range_us, model, own_lesson, chosen: None, deck: Deck::default() })
+        Ok(PendingDeck {
+            storyboard,
+            range_us,
+            model,
+            own_lesson,
+            has_algorithm: options.algorithm,
+            chosen: None,
+            deck: Deck::default(),
+        })
     }
 
     /// The deck so far. Its `count` is 0 until the moments are found.
@@ -203,18 +219,22 @@ impl PendingDeck {
         self.chosen.as_ref()?.get(self.deck.slides.len()).copied()
     }
 
-    fn slide_of(&mut self, Draft { title, mut text, choices, view, options, callout }: Draft) -> Result<Slide, Problem> {
+    fn slide_of(&mut self, draft: Draft) -> Result<Slide, Problem> {
+        let Draft { title, mut text, choices, view, options, callout, followed } = draft;
         let ending = Ending::of(self.storyboard.run()).row();
         let open = &*self.storyboard.run();
         let stage = Stage { callout: callout.as_ref(), ..Stage::paused(open).for_still() };
         let view = view_without_spoilers(&stage, view);
-        let StillFrame { cards, options } = stage.still_frame(&view, &options, ending.as_ref());
+        let no_caption = Caption::default();
+        let column =
+            if self.has_algorithm { AlgorithmReader::new(open, &no_caption, false).column(followed.as_ref()) } else { None };
+        let StillFrame { cards, options } = stage.still_frame(&view, &options, ending.as_ref(), column.as_ref());
         let scene = if view == "history" && self.model != Model::Linearizable {
             stage.side_by_side(&view, &options, &|half| stage.history_or_note(self.model, Position::Evidence, half))
         } else {
             stage.whole_scene(&view, &options)
         };
-        let picture = Still::in_series(scene.ok_or_else(|| no_such_view(open))?, &cards);
+        let picture = picture_of(scene.ok_or_else(|| no_such_view(open))?, &cards, column.as_ref());
         if let Some(meaning) = callout
             .filter(|callout| !callout.is_drawn())
             .and_then(|callout| MomentWriter::of(open).meaning_of(&callout.key_event))
@@ -231,6 +251,14 @@ impl PendingDeck {
         let link = link.pack_all(attached).ok();
         Ok(Slide { title, text, choices, picture, view, at_us: open.session().cursor().moment.at_us, link })
     }
+}
+
+fn picture_of(mut view: Scene, cards: &[StatusCard], column: Option<&Column>) -> Still {
+    let Some(column) = column else { return Still::of(in_series(view, cards)) };
+    column.ring_node(&mut view);
+    let mut picture = in_series(view, cards);
+    column.add_to(&mut picture);
+    Still::of(picture)
 }
 
 /// While answers are hidden, the page offers only the views that can hide them, and so does a deck.

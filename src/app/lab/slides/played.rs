@@ -1,6 +1,7 @@
 //! The slides of a played run: the state before, each key moment, and what happened in all.
 
 use super::{DeckOptions, Draft, Outline, Storyboard, no_slides};
+use crate::algorithm::Followed;
 use crate::given::StartingPoint;
 use crate::inspect::availability::Availability;
 use crate::inspect::settings::RunSettings;
@@ -11,7 +12,7 @@ use crate::playground::famous_failures::FamousFailures;
 use crate::run::kind::RunKind;
 use crate::run::replica::all_of;
 use crate::run::{OpenRun, Spent};
-use crate::stage::MomentCallout;
+use crate::stage::{MomentCallout, Stage};
 use netsplit_base::RunSide;
 use netsplit_contract::inspect::Status;
 use netsplit_drawing::layout::ViewOptions;
@@ -134,7 +135,20 @@ impl Storyboard for Played {
             Some(MomentKind::KeyEvent(key_event)) => Some(MomentCallout::of(KeyEvent::clone(key_event))),
             _ => None,
         };
-        Some(Draft { title, text, choices: Vec::new(), view: self.view.clone(), options: self.options.clone(), callout })
+        let followed = match moment {
+            Some(moment) => self.followed_at(moment),
+            None if index == 0 => None,
+            None => self.followed_at_end(),
+        };
+        Some(Draft {
+            title,
+            text,
+            choices: Vec::new(),
+            view: self.view.clone(),
+            options: self.options.clone(),
+            callout,
+            followed,
+        })
     }
 
     fn run(&mut self) -> &mut OpenRun {
@@ -145,6 +159,25 @@ impl Storyboard for Played {
 impl Played {
     fn say(&self, key: &str, args: &[(&str, &str)]) -> String {
         words::format(self.replica.lang(), key, args)
+    }
+
+    /// No line decides a press or a change in what clients get.
+    fn followed_at(&self, moment: &KeyMoment) -> Option<Followed> {
+        match moment.kind {
+            MomentKind::KeyEvent(_) => moment.events.clone().next_back().map(Followed::Event),
+            MomentKind::Violation => self.latest_violation(),
+            MomentKind::Press { .. } | MomentKind::Service => None,
+        }
+    }
+
+    /// The last slide lights the line behind a famous failure's result, or behind a violation.
+    fn followed_at_end(&self) -> Option<Followed> {
+        if FamousFailures::of(&self.replica).ended().is_some() { Some(Followed::Caption) } else { self.latest_violation() }
+    }
+
+    fn latest_violation(&self) -> Option<Followed> {
+        let (_, property) = Stage::paused(&self.replica).latest_violation()?;
+        Some(Followed::Violation(property.to_owned()))
     }
 
     fn title(&self) -> String {

@@ -158,6 +158,9 @@ impl Storyboard for ScriptedDeck {
         run.play_to(page.shot.at, spent)?;
         // A caption is the slide's text, so the picture only marks its subject.
         let callout_elsewhere = Callouts::of(&Stage::paused(&run.open)).caption_on_picture().is_some();
+        // The lit line could answer a prediction about this moment.
+        let is_asked = self.pages[index..].iter().any(|later| !later.choices.is_empty() && later.shot.at == page.shot.at);
+        let followed = if is_asked { None } else { Some(Stage::paused(&run.open).followed_at_stop()) };
         Some(Draft {
             title: page.title.clone(),
             text: page.text.clone(),
@@ -165,6 +168,7 @@ impl Storyboard for ScriptedDeck {
             view: page.shot.view.clone(),
             options: ViewOptions { callout_elsewhere, ..ViewOptions::sized(960.0, 600.0) },
             callout: None,
+            followed,
         })
     }
 

@@ -1,11 +1,12 @@
 //! Frames a view as a still, with what the page shows around that view: the card and the failed checks.
 
 use super::Stage;
+use crate::algorithm::{Column, Followed};
 use crate::given::StartingPoint;
 use crate::inspect::availability::Availability;
 use crate::lesson::walkthrough::Walkthrough;
 use netsplit_drawing::layout::{Naming, ViewOptions};
-use netsplit_drawing::still::{StatusCard, stage_size};
+use netsplit_drawing::still::{StatusCard, stage_size, stage_size_beside};
 use netsplit_shared_views::rows::{EndingRow, VerdictRow};
 use netsplit_toolkit::pictures_of;
 use netsplit_words as words;
@@ -28,7 +29,13 @@ impl<'a> Stage<'a> {
     }
 
     /// `ending` is that of the lesson on this branch. The size in `options` is ignored.
-    pub(crate) fn still_frame(&self, view: &str, options: &ViewOptions, ending: Option<&EndingRow>) -> StillFrame {
+    pub(crate) fn still_frame(
+        &self,
+        view: &str,
+        options: &ViewOptions,
+        ending: Option<&EndingRow>,
+        column: Option<&Column>,
+    ) -> StillFrame {
         let mut cards = self.status_cards(options.selected.as_deref());
         let mut options = self.still_options(options);
         if let Some(outcome) = ending.and_then(|ending| self.outcome_card(ending)) {
@@ -41,8 +48,28 @@ impl<'a> Stage<'a> {
                 options.verdicts_elsewhere = false;
             }
         }
-        (options.width, options.height) = stage_size(self.still_rows(view), &cards);
+        let alone = stage_size(self.still_rows(view), &cards);
+        (options.width, options.height) = column.map_or(alone, |column| stage_size_beside(column.size(), alone, &cards));
         StillFrame { cards, options }
+    }
+
+    /// The decision that a lesson's sentence is about: that behind a new violation or its outcome, or else the latest one.
+    pub(crate) fn followed_at_stop(&self) -> Followed {
+        let now_us = self.run.session().cursor().moment.at_us;
+        match self.latest_violation() {
+            Some((at_us, property)) if at_us == now_us || self.run.story().is_at_ending() => {
+                Followed::Violation(property.to_owned())
+            }
+            _ => Followed::Caption,
+        }
+    }
+
+    /// The time and the property of the focused run's latest violation, unless it is beside the lesson's point.
+    pub(crate) fn latest_violation(&self) -> Option<(u64, &'static str)> {
+        let incidental = self.run.lesson().map(|lesson| lesson.incidental()).unwrap_or_default();
+        let mut verdicts = self.run.checks().verdicts();
+        verdicts.retain(|verdict| verdict.status == "violated" && !incidental.contains(&verdict.property));
+        verdicts.into_iter().filter_map(|verdict| Some((verdict.evidence?.at_us, verdict.property))).max()
     }
 
     /// The number of nodes or lanes for which the stage needs room.
@@ -63,6 +90,7 @@ impl<'a> Stage<'a> {
         ViewOptions {
             hover: None,
             focus: None,
+            deciding: None,
             draft: None,
             chosen: Vec::new(),
             hueless: false,
