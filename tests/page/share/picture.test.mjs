@@ -43,6 +43,23 @@ test("a dark page copies and saves a picture on white, with its card", async (t)
   assert.deepEqual(await page.evaluate(pastedSize), [width, height]);
 });
 
+test("the algorithm is in the picture on request, and by default while its tab is open", async (t) => {
+  const page = await openShare(t);
+  const choice = page.getByLabel("Show the algorithm in the picture");
+  await choice.uncheck();
+  assert.doesNotMatch(String(await saved(page, "SVG")), /On a request for a vote/);
+  await choice.check();
+  assert.match(String(await saved(page, "SVG")), /On a request for a vote<\/text>/);
+
+  for (const tab of ["algorithm", "events"]) {
+    await page.keyboard.press("Escape");
+    await choice.waitFor({ state: "detached" });
+    await page.evaluate((tab) => document.querySelector("netsplit-lab").app.look.openPanel(tab), tab);
+    await page.getByRole("button", { name: "Share" }).click();
+    assert.equal(await choice.isChecked(), tab === "algorithm");
+  }
+});
+
 test("a browser without a clipboard is told to save a file", async (t) => {
   const page = await openShare(t);
   await page.evaluate(() => Object.defineProperty(navigator, "clipboard", { value: undefined }));

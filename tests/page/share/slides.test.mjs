@@ -194,3 +194,13 @@ test("the links hide the answers if the page does", async (t) => {
   await openSlides(page);
   assert.match(await page.locator(".slide a").first().getAttribute("href"), /&answers=0#v/);
 });
+
+test("the slides have the algorithm on request", async (t) => {
+  const { page } = await lab.visit(t, { path: "#raft/step-by-step", calm: true });
+  await press(page, "Share");
+  await page.getByLabel("Show the algorithm on the slides").check();
+  await press(page, "Save as slides");
+  await page.locator(".slides-bar:not(:has(progress))").waitFor();
+  const parts = await savedParts(page);
+  assert.match(parts["ppt/slides/slide4.xml"], /The deciding line is/);
+});

@@ -19,6 +19,7 @@ import { button } from "../../ui/templates.ts";
 import { embedOptions } from "../embed-snippet/embed-code.ts";
 import { openLessonMaker } from "../make-lesson/make-lesson.ts";
 import { openSlides } from "../slides/dialog.ts";
+import { algorithmChoice, loadAlgorithm } from "./algorithm.ts";
 import { offlineCopy } from "./one-file.ts";
 import { scormPart } from "./scorm.ts";
 import { examSuffix, stillOfRun, stillOfTrace } from "./still.ts";
@@ -36,10 +37,14 @@ export async function openShare(app: App) {
   const design = app.run.kept?.plan?.design;
   const link = design && design.length > PACKED_MAX ? null : lab.link();
   const text = link?.ok ? await textOf(link.value) : null;
+  await loadAlgorithm(app, lab);
+  if (app.lab !== lab) return goOn();
   const name = fileName(app.run.scenario?.id ?? "");
   const exercise = (lab.exercise() && app.run.scenario?.id) || undefined;
   const extras = { scenario: exercise, hide_answers: app.look.hidesAnswers || undefined };
   const { event } = lab.cursor();
+  const pictureName = `${name}-${app.look.view}-${event}${examSuffix(app.look.hidesAnswers)}`;
+  const algorithm = algorithmChoice(app, t("Show the algorithm in the picture"));
   const dialog = openDialog(
     t("Share"),
     (close) => html`
@@ -47,7 +52,8 @@ export async function openShare(app: App) {
       ${text === null ? tooLong(app) : linked(app, text, event)}
       ${app.run.traits.allowsActions ? lessonPart(app, close) : ""}
       ${app.run.awaitsRun ? "" : slidesPart(app, close)}
-      ${picture(`${name}-${app.look.view}-${event}${examSuffix(app.look.hidesAnswers)}`, () => stillOfRun(app))}
+      ${picture(pictureName, () => stillOfRun(app, algorithm.isChecked()))}
+      ${algorithm.label}
       <h3>${t("File")}</h3>
       <div class="row">
         ${button(t("Save the run (JSON)"), () => save(`${name}.json`, "application/json", runText({ ...extras, ...lab.savedRun() })))}
@@ -118,10 +124,12 @@ function lessonPart(app: App, close: () => void) {
 }
 
 function slidesPart(app: App, close: () => void) {
-  const open = () => tracked(openSlides(app).then(close));
+  const algorithm = algorithmChoice(app, t("Show the algorithm on the slides"));
+  const open = () => tracked(openSlides(app, algorithm.isChecked()).then(close));
   return html`
     <h3>${t("Slides")}</h3>
-    <div class="row">${button(t("Save as slides"), open)}<span class="muted">${t("For PowerPoint, or as a PDF.")}</span></div>`;
+    <div class="row">${button(t("Save as slides"), open)}<span class="muted">${t("For PowerPoint, or as a PDF.")}</span></div>
+    ${algorithm.label}`;
 }
 
 /** Exports the events up to the cursor for other tools. A trace has timestamps and results, and cannot hide them. */

@@ -12,9 +12,9 @@ const ANY_SIZE = { width: 1, height: 1, dpr: 1 };
 /** Sets the name of a question's file apart from that of its key. */
 export const examSuffix = (hidesAnswers: boolean): string => (hidesAnswers ? `-${t("Question").toLowerCase()}` : "");
 
-export function stillOfRun({ look, lab }: App): Result<Still> | undefined {
+export function stillOfRun({ look, lab }: App, algorithm: boolean): Result<Still> | undefined {
   const options = look.diagram?.().look ?? look.paintOptions(ANY_SIZE);
-  return lab?.still(look.view, options);
+  return lab?.still(look.view, { ...options, algorithm });
 }
 
 export function stillOfTrace({ look }: App): Result<Still> | undefined {

@@ -29,7 +29,7 @@ type Entry = { title: string; page: Page; url: string | null; isChosen: boolean 
 /** `part` goes from 0 to 1, and is null while it is unknown. */
 type Job = { controller: AbortController; part: number | null };
 
-export async function openSlides(app: App) {
+export async function openSlides(app: App, hasAlgorithm: boolean) {
   const open = app.run.need();
   const cursor = open.cursor();
   const [full] = await Promise.all([app.wasm.withTools(open), loadStyles("styles/slides.css")]);
@@ -37,7 +37,7 @@ export async function openSlides(app: App) {
   if (full.lab !== open) await catchUp(full.lab, cursor);
   if (app.lab !== open) return full.release();
   full.lab.hideAnswers(app.look.hidesAnswers);
-  const slides = new SlidesDialog(full.lab, app.look);
+  const slides = new SlidesDialog(full.lab, app.look, hasAlgorithm);
   slides.dialog.addEventListener("close", () => {
     full.release();
     // The button that opened this dialog is gone.
@@ -71,6 +71,7 @@ class SlidesDialog {
   constructor(
     private readonly lab: Lab,
     private readonly look: Look,
+    private readonly hasAlgorithm: boolean,
   ) {
     const printing = new AbortController();
     printInstead(() => this.#chosenPages(), printing.signal);
@@ -142,6 +143,7 @@ class SlidesDialog {
     const made = await this.lab.slides({
       ...this.#range,
       view,
+      algorithm: this.hasAlgorithm,
       paint: { layout, moved, choices, history },
       signal,
       onProgress: ({ done, total }) => this.#advance(job, done / total),
