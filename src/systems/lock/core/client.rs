@@ -7,6 +7,7 @@ mod acquire;
 mod hold;
 
 use super::config::Config;
+use super::decisions;
 use super::expired::{Expired, writes_late};
 use super::message::{Ask, Message, Request, Timer, Token};
 use super::notes;
@@ -139,6 +140,10 @@ impl Client {
                 let rules = self.config.rules;
                 let open = |s: &Session| s.token == token && s.extending.is_some() && rules.is_of_this_round(nth, s.rounds);
                 if let Some(at) = self.sessions.iter().position(open) {
+                    let asked = self.sessions[at].rounds;
+                    if nth != asked {
+                        out.decision(&decisions::COUNTS_OLD_REPLY, [nth.into(), asked.into()]);
+                    }
                     self.count_extension(at, from, ok, now, out);
                 }
             }

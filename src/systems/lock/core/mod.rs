@@ -21,6 +21,7 @@
 pub mod client;
 pub mod config;
 pub mod consensus;
+pub(crate) mod decisions;
 mod expired;
 pub mod message;
 pub mod node;

@@ -8,6 +8,7 @@
 //! while the monotonic clock is still at its initial value.
 
 use super::config::Config;
+use super::decisions;
 use super::message::{Entry, Message, Record, Timer, Token};
 use super::notes;
 use super::role::Role;
@@ -189,6 +190,9 @@ impl LockNode {
         let left = self.keys.get(&key).map(|stored| self.left_us(stored, now));
         let copy = left.is_some_and(|left_us| left_us > 0) && self.stored.get(&key) == Some(&(entry.token, nth));
         let ok = copy || self.config.rules.may_set(left);
+        if out.wants_decisions() && !copy {
+            self.report_expiry(key, now, out);
+        }
         let mut after = None;
         if copy {
             // A duplicated request gets the same reply, which must also wait for the disk.
@@ -206,6 +210,21 @@ impl LockNode {
         out.send_after(from, Message::SetReply { key, token: entry.token, ok, fence }, after);
     }
 
+    /// Reports whether the key that is stored under a name has expired.
+    fn report_expiry(&self, key: u32, now: LocalTime, out: &mut Effects<Role>) {
+        let Some(stored) = self.keys.get(&key) else { return };
+        let holder = stored.token.client.0.into();
+        let age_us = now.monotonic_us.saturating_sub(stored.since.monotonic_us);
+        let wall_age_us = u64::try_from(now.wall_us.saturating_sub(stored.since.wall_us)).unwrap_or(0);
+        if self.left_us(stored, now) == 0 {
+            out.decision(&decisions::FINDS_KEY_EXPIRED, [holder, age_us, stored.ttl_us]);
+        } else if wall_age_us >= stored.ttl_us {
+            out.decision(&decisions::IGNORES_WALL_CLOCK, [holder, age_us, stored.ttl_us, wall_age_us]);
+        } else {
+            out.decision(&decisions::FINDS_KEY_VALID, [holder, age_us, stored.ttl_us]);
+        }
+    }
+
     fn raise(&mut self, from: NodeId, key: u32, token: Token, fence: u64, out: &mut Effects<Role>) {
         let copy = fence == self.fence(key) && self.raised.get(&key) == Some(&token);
         let ok = copy || fence > self.fence(key);
@@ -221,12 +240,17 @@ impl LockNode {
 
     fn delete(&mut self, from: NodeId, key: u32, asked: Token, now: LocalTime, out: &mut Effects<Role>) {
         let mut after = None;
-        if let Some(stored) = self.entry(key, now).map(|entry| entry.token)
-            && self.config.rules.may_delete(stored, asked)
-        {
-            after = self.store(key, None, out);
-            self.observation = Some(NodeEvent::Removed { stored, asked });
-            out.note(Note::new(&notes::REMOVES, [u64::from(stored.client.0), u64::from(key), u64::from(from.0)]));
+        if let Some(stored) = self.entry(key, now).map(|entry| entry.token) {
+            let deletes = self.config.rules.may_delete(stored, asked);
+            out.decision(
+                &decisions::COMPARES_VALUES,
+                [from.0.into(), stored.client.0.into(), (stored == asked).into(), deletes.into()],
+            );
+            if deletes {
+                after = self.store(key, None, out);
+                self.observation = Some(NodeEvent::Removed { stored, asked });
+                out.note(Note::new(&notes::REMOVES, [u64::from(stored.client.0), u64::from(key), u64::from(from.0)]));
+            }
         }
         out.send_after(from, Message::DeleteReply { key, token: asked }, after);
     }

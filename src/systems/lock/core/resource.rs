@@ -9,6 +9,7 @@
 
 use super::config::Config;
 use super::consensus::finder::LeaderFinder;
+use super::decisions;
 use super::message::{Accepted, Message, Record, Timer};
 use super::notes;
 use super::role::Role;
@@ -224,6 +225,20 @@ impl Resource {
                 self.fences.insert(write.key, self.config.rules.fence_after_restart(kept));
             }
         }
+        if out.wants_decisions() && self.config.fencing {
+            self.report_tokens(disk, out);
+        }
+    }
+
+    /// Reports the highest saved fencing token of each key, beside the one with which the resource starts.
+    fn report_tokens(&self, disk: &[Slot<Record>], out: &mut Effects<Role>) {
+        for (&key, &fence) in &self.fences {
+            let saved = disk.iter().filter_map(|slot| match slot {
+                Slot::Intact(Record::Accepted(write)) if write.key == key => Some(write.fence),
+                _ => None,
+            });
+            out.decision(&decisions::LOADS_TOKEN, [key.into(), saved.max().unwrap_or(0), fence]);
+        }
     }
 
     fn remember(&mut self, write: Accepted, seq: Option<u32>) {
@@ -245,6 +260,9 @@ impl Resource {
         if is_copy && !self.config.old.decides_each_copy {
             return out.note(Note::new(&notes::IGNORES_COPY, [write.value, from.0.into(), write.key.into()]));
         }
+        if !is_copy {
+            out.decision(&decisions::FINDS_WRITE_NEW, [from.0.into()]);
+        }
         self.remember(write, Some(seq));
         self.arrivals += 1;
         let (nth, consensus) = (self.arrivals, &self.config.consensus);
@@ -253,6 +271,7 @@ impl Resource {
         }
         let Some(shown) = shown else { return self.refuse((nth, from, seq), write, None, out) };
         if !self.config.rules.asks_about(self.valid.get(&write.key) == Some(&shown)) {
+            out.decision(&decisions::TRUSTS_SEQUENCER, [from.0.into(), shown.generation]);
             return self.judge((nth, from, seq), write, Some(shown), out);
         }
         let until_us = now.monotonic_us.saturating_add(self.config.deadline_us);
@@ -276,6 +295,9 @@ impl Resource {
             self.observations.push(WriteEvent { nth, write, shown, ruling: WriteDecision::Overtaken(greatest) });
             out.note(Note::new(&notes::REJECTS, [write.value, client, key, write.fence, greatest]));
             return out.send(from, Message::WriteReply { seq, ok: false });
+        }
+        if self.config.fencing {
+            out.decision(&decisions::ADMITS_TOKEN, [write.value, client, key, write.fence, greatest]);
         }
         self.accepted += 1;
         self.fences.insert(write.key, greatest.max(write.fence));

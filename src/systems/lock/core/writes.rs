@@ -1,6 +1,7 @@
 //! A client's writes to the resource, from the expiry check to the reply.
 
 use super::config::Config;
+use super::decisions;
 use super::message::{Message, Token};
 use super::notes;
 use super::role::Role;
@@ -57,7 +58,10 @@ impl Writes {
         out: &mut Effects<Role>,
     ) -> Option<SessionEvent> {
         let (key, token, fence) = (session.key, session.token, session.fence);
-        if !config.rules.may_write(session.valid_for_us(now.monotonic_us)) {
+        let left_us = session.valid_for_us(now.monotonic_us);
+        let may_write = config.rules.may_write(left_us);
+        out.decision(&decisions::CHECKS_LOCK, [left_us, may_write.into()]);
+        if !may_write {
             out.note(Note::new(&notes::WRITES_NOT, [u64::from(key)]));
             out.reply(op, Outcome::Fail);
             return None;

@@ -1,5 +1,6 @@
 //! How a client comes to hold a lock: it asks all nodes at once, counts the votes, and tries again.
 
+use super::super::decisions;
 use super::super::message::{Message, Request, Token};
 use super::super::notes;
 use super::super::role::Role;
@@ -41,6 +42,7 @@ impl Client {
         self.ask_nodes(at, self.config.rules.asked_at_once(self.config.nodes()), now, out);
         let session = &self.sessions[at];
         if let Phase::Asking(round) = &session.phase {
+            out.decision(&decisions::ASKS_NODES, [round.asked.into(), self.config.nodes().into()]);
             self.observations.push(SessionEvent::Began(session.token, round.asked));
         }
     }
@@ -69,6 +71,14 @@ impl Client {
             return;
         }
         let (yes, no, asked) = (round.yes.len() as u32, round.no.len() as u32, u32::from(round.asked));
+        if ok {
+            let tally = [yes.into(), nodes.into(), (yes >= quorum).into()];
+            match phase {
+                Phase::Asking(_) => out.decision(&decisions::COUNTS_KEYS, tally),
+                Phase::Raising(_) => out.decision(&decisions::COUNTS_SAVED_TOKENS, tally),
+                _ => {}
+            }
+        }
         if yes >= quorum {
             self.has_majority(at, now, out);
         } else if no + quorum > nodes {
@@ -85,7 +95,9 @@ impl Client {
             _ => return,
         };
         let elapsed_us = now.monotonic_us.saturating_sub(since_us);
-        let validity_us = self.config.rules.validity_us(self.config.ttl_us, elapsed_us, self.config.drift());
+        let drift_us = self.config.drift();
+        let validity_us = self.config.rules.validity_us(self.config.ttl_us, elapsed_us, drift_us);
+        out.decision(&decisions::COMPUTES_VALIDITY, [validity_us, self.config.ttl_us, elapsed_us, drift_us]);
         if validity_us == 0 {
             out.note(Note::new(&notes::TOO_LATE, [u64::from(self.sessions[at].key), elapsed_us, self.config.ttl_us]));
             return self.has_no_majority(at, now, out);
@@ -99,7 +111,9 @@ impl Client {
     /// Asks the nodes to store a fencing token one above the highest that the majority reported.
     fn raise(&mut self, at: usize, since_us: u64, now: LocalTime, out: &mut Effects<Role>) {
         let session = &mut self.sessions[at];
-        session.fence = session.fence.saturating_add(1);
+        let highest = session.fence;
+        session.fence = highest.saturating_add(1);
+        out.decision(&decisions::PICKS_TOKEN, [session.fence, highest]);
         let mut round = Round::new(since_us, now.monotonic_us);
         round.asked = self.config.nodes();
         let wait_us = self.config.rules.wait_us(self.config.node_timeout_us);
@@ -148,7 +162,9 @@ impl Client {
         let silent = if is_outvoted && has_timed_out { round.unanswered() } else { 0 };
         out.note(Note::new(&notes::FAILS, [key.into(), yes as u64, nodes.into(), refused, silent]));
         let held = self.sessions.iter().find(|session| session.key == key && session.phase == Phase::Held);
-        if let Some(token) = self.config.rules.token_to_release(token, held.map(|session| session.token)) {
+        let released = self.config.rules.token_to_release(token, held.map(|session| session.token));
+        out.decision(&decisions::CLEANS_UP, [(released == Some(token)).into()]);
+        if let Some(token) = released {
             self.delete_everywhere(key, token, out);
         }
         let session = &mut self.sessions[at];
@@ -158,7 +174,9 @@ impl Client {
             out.note(Note::new(&notes::GIVES_UP, [u64::from(key)]));
             return self.end(at, out);
         }
-        session.retry_at_us = Some(now.monotonic_us.saturating_add(self.config.retry_delay_us(token)));
+        let delay_us = self.config.retry_delay_us(token);
+        out.decision(&decisions::BACKS_OFF, [delay_us, self.config.retry_us_max]);
+        session.retry_at_us = Some(now.monotonic_us.saturating_add(delay_us));
     }
 
     pub(super) fn retry(&mut self, now: LocalTime, out: &mut Effects<Role>) {

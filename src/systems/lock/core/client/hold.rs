@@ -1,5 +1,6 @@
 //! What a client does with a lock that it holds: extend it, work and write under it, release it.
 
+use super::super::decisions;
 use super::super::message::{LockResponse, Message, Request};
 use super::super::notes;
 use super::super::role::Role;
@@ -14,8 +15,12 @@ impl Client {
         let Some(at) = held_by(&self.sessions, request) else { return self.ask_without_lock(op, request, now, out) };
         let (config, session) = (&self.config, &mut self.sessions[at]);
         let valid_for_us = session.valid_for_us(now.monotonic_us);
-        if session.extending.is_some() || !config.rules.may_extend(valid_for_us, session.extensions, config.extensions) {
-            let is_busy = session.extending.is_some();
+        let is_busy = session.extending.is_some();
+        let may_extend = config.rules.may_extend(valid_for_us, session.extensions, config.extensions);
+        if !is_busy && valid_for_us > 0 {
+            out.decision(&decisions::COUNTS_RENEWALS, [session.extensions.into(), config.extensions.into(), may_extend.into()]);
+        }
+        if is_busy || !may_extend {
             let args = [session.key.into(), session.extensions.into(), (valid_for_us == 0).into(), is_busy.into()];
             out.note(Note::new(&notes::MAY_NOT_EXTEND, args));
             return out.reply(op, Outcome::Fail);
@@ -47,7 +52,9 @@ impl Client {
             return;
         }
         let (yes, no) = (round.yes.len() as u32, round.no.len() as u32);
-        if self.config.rules.extension_counts(yes, quorum, valid_for_us) {
+        let counts = self.config.rules.extension_counts(yes, quorum, valid_for_us);
+        out.decision(&decisions::COUNTS_RENEWED_KEYS, [yes.into(), nodes.into(), valid_for_us, counts.into()]);
+        if counts {
             self.extended(at, now, out);
         } else if yes >= quorum || no + quorum > nodes {
             self.not_extended(at, 0, now, out);
@@ -58,7 +65,9 @@ impl Client {
         let (config, session) = (&self.config, &mut self.sessions[at]);
         let Some((round, op)) = session.extending.take() else { return };
         let elapsed_us = now.monotonic_us.saturating_sub(round.since_us);
-        let validity_us = config.rules.validity_us(config.ttl_us, elapsed_us, config.drift());
+        let drift_us = config.drift();
+        let validity_us = config.rules.validity_us(config.ttl_us, elapsed_us, drift_us);
+        out.decision(&decisions::COMPUTES_VALIDITY, [validity_us, config.ttl_us, elapsed_us, drift_us]);
         let before_us = session.valid_until_us;
         let valid_until_us = now.monotonic_us.saturating_add(validity_us);
         session.valid_until_us = valid_until_us.max(before_us);
@@ -99,6 +108,7 @@ impl Client {
             let session = &self.sessions[at];
             let (key, token) = (session.key, session.token);
             let (over, extending) = (!session.believes(now.monotonic_us), session.extending.is_some());
+            out.decision(&decisions::ENDS_LOCK, [session.valid_for_us(now.monotonic_us)]);
             out.note(Note::new(&notes::IS_OVER, [u64::from(key)]));
             self.delete_everywhere(key, token, out);
             // If the timer was stale or belonged to another lock, the owner still relies on its lock.
@@ -163,6 +173,7 @@ impl Client {
             session.work_until_us = None;
             self.alarms = rules.alarms_left(&self.alarms, token);
         } else {
+            out.decision(&decisions::RELEASES_FOR_ANOTHER, [request.owner, owner]);
             // The real owner is not notified.
             out.reply(op, Outcome::Ok(LockResponse::Released));
         }

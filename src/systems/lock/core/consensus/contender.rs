@@ -8,6 +8,7 @@ use super::finder::LeaderFinder;
 use super::queueing::{Queueing, Step};
 use super::watches::Watch;
 use crate::core::config::Config;
+use crate::core::decisions;
 use crate::core::expired::{Expired, writes_late};
 use crate::core::message::{Ask, LockResponse, Message, Request, Timer, Token};
 use crate::core::notes;
@@ -255,6 +256,9 @@ impl Contender {
             Step::Enqueue => {
                 let number = self.config.rules.entry_number(place.attempts);
                 place.attempts = place.attempts.saturating_add(1);
+                if place.attempts > 1 {
+                    out.decision(&decisions::ENQUEUES_AGAIN, [place.attempts.into(), number.into()]);
+                }
                 Command::Enqueue { name, lease, number, mode }
             }
             Step::Look => Command::Look { name, created, mode },
@@ -281,7 +285,11 @@ impl Contender {
     fn found(&mut self, at: usize, found: QueuePosition, now: LocalTime, out: &mut Effects<Role>) {
         let session = &mut self.sessions[at];
         let (key, left_us) = (u64::from(session.key), session.valid_until_us.saturating_sub(now.monotonic_us));
-        if self.config.rules.holds_after_wait(found.exists, found.before.is_none(), left_us) {
+        let holds = self.config.rules.holds_after_wait(found.exists, found.before.is_none(), left_us);
+        if found.before.is_none() {
+            out.decision(&decisions::RECHECKS, [found.exists.into(), left_us, holds.into()]);
+        }
+        if holds {
             return self.grant(at, left_us, now, out);
         }
         let Some(place) = session.place.as_mut().filter(|_| found.exists) else {
@@ -302,6 +310,9 @@ impl Contender {
         let (config, session) = (&self.config, &mut self.sessions[at]);
         let created = session.place.as_ref().map_or(0, |place| place.created);
         session.fence = if config.fencing { config.rules.fence(created, now.wall_us) } else { 0 };
+        if config.fencing {
+            out.decision(&decisions::TAKES_TOKEN, [session.fence, created]);
+        }
         let (key, token, fence, valid_until_us) = (session.key, session.token, session.fence, session.valid_until_us);
         let since_us = valid_until_us.saturating_sub(config.ttl_us.saturating_sub(config.drift()));
         self.observations.push(SessionEvent::Granted { key, token, fence, since_us, valid_until_us, votes: None });
@@ -374,11 +385,13 @@ impl Contender {
         place.sign_us = Some(since_us.saturating_add(config.ttl_us / 3).max(now.monotonic_us.saturating_add(1)));
         let step = place.step;
         let elapsed_us = now.monotonic_us.saturating_sub(since_us);
-        let validity_us = config.rules.validity_us(config.ttl_us, elapsed_us, config.drift());
+        let drift_us = config.drift();
+        let validity_us = config.rules.validity_us(config.ttl_us, elapsed_us, drift_us);
         let (before_us, until_us) = (session.valid_until_us, now.monotonic_us.saturating_add(validity_us));
         if step == Step::Hold && (until_us <= before_us || before_us <= now.monotonic_us) {
             return;
         }
+        out.decision(&decisions::COMPUTES_VALIDITY, [validity_us, config.ttl_us, elapsed_us, drift_us]);
         session.valid_until_us = until_us.max(before_us);
         match step {
             Step::Grant => self.proceed(at, Step::Enqueue, now, out),

@@ -71,6 +71,11 @@ impl Lessor {
         self.leases.get(&lease).map(|(_, measured)| measured.since.monotonic_us)
     }
 
+    /// For how long a lease has been measured, in microseconds on the monotonic clock.
+    pub(super) fn age_us(&self, lease: Lease, now: LocalTime) -> Option<u64> {
+        Some(now.monotonic_us.saturating_sub(self.since_us(lease)?))
+    }
+
     /// The remaining time of a lock's delay by this server's clock, microseconds; `None` if it measures none.
     pub(crate) fn delay_left_us(&self, name: u32, config: &Config, now: LocalTime) -> Option<u64> {
         let (_, measured) = self.delays.get(&name)?;

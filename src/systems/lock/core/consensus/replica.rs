@@ -3,6 +3,7 @@
 use super::lessor::Lessor;
 use super::watches::{Watch, Watches};
 use crate::core::config::Config;
+use crate::core::decisions;
 use crate::core::message::{Message, Record, Timer};
 use crate::core::notes;
 use crate::core::role::Role;
@@ -158,6 +159,11 @@ impl Replica {
             let command = self.raft.log().get(index).and_then(lock_command);
             if let Some(Command::Grant { lease, .. } | Command::KeepAlive { lease, .. }) = command {
                 self.lessor.renew(lease, table, &self.config, now);
+                if out.wants_decisions()
+                    && let Some(age_us) = self.lessor.age_us(lease, now)
+                {
+                    out.decision(&decisions::RENEWS_LEASE, [lease.client.0.into(), age_us]);
+                }
                 let is_inherited = self.raft.log().term(index) < leads && table.life(lease).is_some();
                 if is_inherited && !inherited.contains(&lease) {
                     inherited.push(lease);
@@ -185,6 +191,9 @@ impl Replica {
         for (client, watch) in self.watches.take_woken(table, self.observation.freed > 0, self.config.rules) {
             let exists = table.place(watch.name, watch.created, watch.mode).exists;
             self.observation.woken += usize::from(exists && watch.mode == Mode::Exclusive);
+            if out.wants_decisions() && !table.wakes(watch.name, watch.watched, watch.created, watch.mode) {
+                out.decision(&decisions::WAKES_TOO_EARLY, [client.0.into()]);
+            }
             out.note(Note::new(&notes::WAKES, [client.0.into(), watch.name.into()]));
             out.send(client, Message::Gone { lease: watch.lease, watched: watch.watched });
         }
@@ -213,6 +222,7 @@ impl Replica {
         }
         let Some(table) = self.raft.machine().as_table() else { return false };
         self.lessor.renew(*lease, table, &self.config, now);
+        out.decision(&decisions::RENEWS_ALONE, [client.0.into()]);
         let lives = table.life(*lease).is_some();
         let answer = machine::ApplyResult::Lock(CommandResult::Lives { lease: *lease, nth: *nth, lives });
         out.send(client, Message::Raft(raft::Message::ClientAnswer { seq: *seq, answer }));
@@ -224,6 +234,14 @@ impl Replica {
         let expired = self.lessor.take_expired(&self.config, now);
         let undelayed = self.lessor.take_undelayed(self.config.consensus.lock_delay_us, now.monotonic_us);
         for (lease, renewed) in expired {
+            if out.wants_decisions()
+                && let Some(age_us) = self.lessor.age_us(lease, now)
+            {
+                out.decision(
+                    &decisions::ENDS_LEASE,
+                    [lease.client.0.into(), age_us, self.config.ttl_us, self.raft.is_leader().into()],
+                );
+            }
             out.note(Note::new(&notes::EXPIRES, [lease.client.0.into(), self.config.ttl_us]));
             self.conclude(Command::Expire { lease, renewed }, inner);
         }
