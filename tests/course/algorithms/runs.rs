@@ -1,6 +1,7 @@
 //! The built-in runs of a system, and the events in them that have notes.
 
 use crate::support::scenarios::built_in;
+use netsplit_router::core::policy::Policy;
 use netsplit_scenario::compile::Compiled;
 use netsplit_scenario::famous_failure::{famous_failures, run_famous_failure};
 use netsplit_scenario::verify::{ends_us, with_steps};
@@ -14,6 +15,13 @@ use std::sync::LazyLock;
 
 /// A storm of retries has many more events, but they bring nothing new.
 pub(super) const EVENTS_MAX: usize = 40_000;
+
+/// Settings that add lines, but that no lesson uses. The playground runs once with each.
+const FURTHER_SETTINGS: [(&str, &str, i64); 3] = [
+    ("router", "policy", Policy::Failover as i64),
+    ("router", "policy", Policy::Multivalue as i64),
+    ("router", "connection_us", 30_000_000),
+];
 
 pub(super) struct BuiltInRun {
     /// The scenario's id.
@@ -40,6 +48,12 @@ fn gather(system: &str) -> Vec<BuiltInRun> {
     }
     let playground = library::find(&free_play::playground_id(system)).expect(system);
     let Compiled { plan, lesson } = built_in(&playground.id);
+    for (_, setting, value) in FURTHER_SETTINGS.into_iter().filter(|(of, ..)| *of == system) {
+        let mut plan = plan.clone();
+        netsplit_toolkit::playground::set(&mut plan, setting, value);
+        let name = format!("{}, {setting} = {value}", playground.id);
+        runs.push(BuiltInRun { name, famous_failure: None, end_us: lesson.end_us, plan });
+    }
     runs.push(BuiltInRun { name: playground.id.clone(), famous_failure: None, end_us: lesson.end_us, plan });
     for famous_failure in famous_failures(playground) {
         for with_remedy in [Some(false), famous_failure.remedy.as_ref().map(|_| true)].into_iter().flatten() {

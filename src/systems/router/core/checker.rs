@@ -7,6 +7,7 @@
 mod version_1;
 
 use super::config::{CheckerConfig, Config, Regions};
+use super::decisions;
 use super::message::{Message, Timer};
 use super::notes;
 use super::role::Role;
@@ -214,7 +215,15 @@ impl Checker {
         view.waits = false;
         let passes = rules.passes(reply);
         view.against = if passes == view.is_healthy { 0 } else { view.against + 1 };
-        if !rules.changes_mind(view.against, threshold) {
+        let changes = rules.changes_mind(view.against, threshold);
+        out.decision(&decisions::JUDGES_CHECK, [node, reply.is_some().into(), (reply == Some(true)).into(), passes.into()]);
+        if view.against > 0 {
+            out.decision(
+                &decisions::COUNTS_RESULTS,
+                [node, passes.into(), view.against.into(), threshold.into(), changes.into()],
+            );
+        }
+        if !changes {
             if !passes && view.is_healthy {
                 out.note(Note::new(&notes::CHECK_FAILS, [node, view.against.into(), threshold.into()]));
             }
@@ -236,6 +245,8 @@ impl Checker {
 
     fn send_votes(&mut self, out: &mut Effects<Role>) {
         self.has_reported = true;
-        out.send(Config::DNS, Message::Report { healthy: self.healthy() });
+        let healthy = self.healthy();
+        out.decision(&decisions::REPORTS, [healthy.len().into(), self.views.len() as u64]);
+        out.send(Config::DNS, Message::Report { healthy });
     }
 }

@@ -3,6 +3,7 @@
 //! Only checkers that report have a vote. While none does, every region keeps its last known health, which is on disk for restarts.
 
 use super::config::{Config, Regions};
+use super::decisions;
 use super::message::{Message, Order, Record, Timer};
 use super::notes;
 use super::policy::{self, Policy, Records};
@@ -145,6 +146,7 @@ impl Dns {
             return out.exit(Note::new(&notes::DNS_DISK_CORRUPT, []));
         }
         disk.into_iter().filter_map(Slot::intact).for_each(|record| self.apply(record));
+        out.decision(&decisions::LOADS_HEALTH, [self.healthy.len().into(), self.weights.len() as u64]);
         (0..self.reports.len()).for_each(|checker| self.keep_report(now_us, checker, self.healthy));
         self.arm(now_us, out);
     }
@@ -175,6 +177,9 @@ impl Dns {
     fn answer(&mut self, from: NodeId, resolver: u32, out: &mut Effects<Role>) {
         let regions = policy::answer(&self.config, &self.records(), self.config.place(from), self.draw(from));
         self.count_answer(from, regions);
+        if out.wants_decisions() {
+            policy::report::answer(&self.config, &self.records(), from, regions, out);
+        }
         if regions.is_empty() {
             out.note(Note::new(&notes::HAS_NO_ANSWER, [from.0.into()]));
         }
@@ -233,6 +238,7 @@ impl Dns {
 
     fn count_votes(&mut self, out: &mut Effects<Role>) {
         let checkers = self.counted_reports().count() as u32;
+        out.decision(&decisions::COUNTS_CHECKERS, [checkers.into(), self.reports.len() as u64]);
         if checkers == 0 {
             return out.note(Note::new(&notes::HEARS_NO_CHECKER, []));
         }
@@ -240,8 +246,29 @@ impl Dns {
         self.mark(self.config.all_regions().filter(is_healthy), out);
     }
 
+    /// Reports the votes of the regions whose health is about to change, and then those of the others that lack a vote.
+    fn report_votes(&self, healthy: Regions, out: &mut Effects<Role>) {
+        let checkers = self.counted_reports().count() as u32;
+        let changed = Regions(healthy.0 ^ self.healthy.0);
+        let disputed = self.config.all_regions().without(changed).filter(|region| self.votes(region) < checkers);
+        if changed.is_empty() && disputed.is_empty() && healthy == self.config.all_regions() {
+            out.decision(&decisions::FINDS_ALL_HEALTHY, []);
+        }
+        for region in changed.iter().chain(disputed.iter()) {
+            let node = self.config.region(region).0.into();
+            let percent = self.config.healthy_percent.into();
+            out.decision(
+                &decisions::TALLIES,
+                [node, self.votes(region).into(), checkers.into(), percent, healthy.has(region).into()],
+            );
+        }
+    }
+
     /// These regions are healthy from now on, and no others.
     fn mark(&mut self, healthy: Regions, out: &mut Effects<Role>) {
+        if out.wants_decisions() {
+            self.report_votes(healthy, out);
+        }
         for region in Regions(healthy.0 ^ self.healthy.0).iter() {
             let record = Record::Health(region, healthy.has(region));
             self.apply(record);
@@ -272,6 +299,7 @@ impl Dns {
         };
         let node = u64::from(self.config.region(region).0);
         let was_drained = self.drained.has(region);
+        out.decision(&decisions::SAVES_ORDER, [node]);
         self.apply(record);
         out.note(match record {
             Record::Weight(_, weight) => Note::new(&notes::WEIGHS, [node, weight.into()]),

@@ -14,6 +14,7 @@
 
 pub mod checker;
 pub mod config;
+pub(crate) mod decisions;
 pub mod dns;
 pub mod message;
 pub mod notes;

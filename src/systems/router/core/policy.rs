@@ -1,5 +1,7 @@
 //! Which regions an answer names: the routing policies of Route 53.
 
+pub(super) mod report;
+
 use super::config::{Config, Regions};
 use super::places::{PLACES, distance_km, round_trip_us};
 use netsplit_base::random::in_range;
@@ -99,10 +101,10 @@ fn counted_km(config: &Config, region: u8, place: u8) -> u32 {
     config.rules.counted_km(distance_km(region.place, place), region.bias)
 }
 
-/// The first healthy region of the smallest area that the place is in and that has one.
+/// The regions in each area that a place is in, from the smallest area to the default record.
 ///
 /// The smallest area is the region's own place. Route 53 has such records only for US states; here Osaka gets one beside Tokyo, too.
-fn geolocation(config: &Config, records: &Records<'_>, place: u8) -> Regions {
+fn areas(config: &Config, records: &Records<'_>, place: u8) -> [Regions; 4] {
     let here = PLACES[usize::from(place)];
     let of = |region: u8| PLACES[usize::from(config.regions[usize::from(region)].place)];
     let first = |regions: Regions| regions.iter().next().map_or(Regions::default(), Regions::only);
@@ -110,12 +112,21 @@ fn geolocation(config: &Config, records: &Records<'_>, place: u8) -> Regions {
     let country = records.listed.filter(|region| of(region).country == here.country);
     let continent = records.listed.filter(|region| of(region).continent == here.continent);
     let default = if config.has_default { first(records.listed) } else { Regions::default() };
-    let areas = if config.old.knows_one_region_per_area {
+    if config.old.knows_one_region_per_area {
         [first(country), first(country), first(continent), default]
     } else {
         [state, country, continent, default]
-    };
-    let matching = areas.iter().fold(Regions::default(), |all, area| Regions(all.0 | area.0));
+    }
+}
+
+fn union(areas: [Regions; 4]) -> Regions {
+    areas.iter().fold(Regions::default(), |all, area| Regions(all.0 | area.0))
+}
+
+/// The first healthy region of the smallest area that the place is in and that has one.
+fn geolocation(config: &Config, records: &Records<'_>, place: u8) -> Regions {
+    let areas = areas(config, records, place);
+    let matching = union(areas);
     let eligible = config.rules.eligible(matching.and(records.healthy), matching);
     let smallest = areas.iter().find_map(|area| area.and(eligible).iter().next());
     let chosen = if matching.is_empty() { config.rules.unmatched(records.listed.iter().next()) } else { smallest };

@@ -4,6 +4,7 @@
 //! message, so only the backlog beyond one second counts as waiting.
 
 use super::config::{Config, RegionConfig};
+use super::decisions;
 use super::message::{Key, Message, Order, Payment, PaymentResult, Timer};
 use super::notes;
 use super::role::Role;
@@ -131,8 +132,13 @@ impl Region {
         match input {
             Input::Message { from, message } => match message {
                 Message::Requests { n, count } => {
+                    let room = if out.wants_decisions() { self.room(now_us) } else { 0 };
                     let taken = self.take(now_us, count);
                     let refused = count - taken;
+                    out.decision(
+                        &decisions::ADMITS,
+                        [from.0.into(), count.into(), room, refused.into(), self.config().capacity.into()],
+                    );
                     if refused > 0 {
                         self.counts.refused += u64::from(refused);
                         out.note(Note::new(&notes::IS_FULL, [refused.into(), from.0.into()]));
@@ -167,15 +173,18 @@ impl Region {
         }
     }
 
-    /// Takes as many of these requests as it has room for.
-    fn take(&mut self, now_us: u64, count: u32) -> u32 {
+    /// How many more requests its capacity and its queue can hold now.
+    fn room(&self, now_us: u64) -> u64 {
         let &RegionConfig { capacity, queue, .. } = self.config();
         let capacity = u64::from(capacity);
         let most_us = SECOND + u64::from(queue) * SECOND / capacity;
-        let left_us = self.left_us(now_us);
-        let room = most_us.saturating_sub(left_us) * capacity / SECOND;
-        let taken = room.min(u64::from(count));
-        self.work_us = left_us + taken * SECOND / capacity;
+        most_us.saturating_sub(self.left_us(now_us)) * capacity / SECOND
+    }
+
+    /// Takes as many of these requests as it has room for.
+    fn take(&mut self, now_us: u64, count: u32) -> u32 {
+        let taken = self.room(now_us).min(u64::from(count));
+        self.work_us = self.left_us(now_us) + taken * SECOND / u64::from(self.config().capacity);
         self.since_us = now_us;
         taken as u32
     }

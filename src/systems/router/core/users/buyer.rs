@@ -3,6 +3,7 @@
 use super::resolver::Reach;
 use super::{Role, Users};
 use crate::core::config::{Config, Regions};
+use crate::core::decisions;
 use crate::core::message::{Key, Message, Order, Payment, PaymentResult, Request, Response};
 use crate::core::notes;
 use crate::core::places::round_trip_us;
@@ -119,7 +120,11 @@ impl Users {
             Note::new(&notes::PAYS_ELSEWHERE, [number, node.0.into(), tried.len().into()])
         });
         let Purchase { account, amount, .. } = purchase;
-        out.send(node, Message::Pay(Payment { id, key: self.config.rules.key(id), account, amount }));
+        let key = self.config.rules.key(id);
+        if tried.len() > 1 {
+            out.decision(&decisions::RETRIES_PAYMENT, [number, tried.len().into(), key.is_some().into()]);
+        }
+        out.send(node, Message::Pay(Payment { id, key, account, amount }));
     }
 
     fn resolver_of(&self, op: OpId) -> usize {

@@ -7,6 +7,7 @@ mod buyer;
 pub mod resolver;
 
 use super::config::{Config, Regions, UsersConfig};
+use super::decisions;
 use super::message::{Message, Timer};
 use super::notes;
 use super::policy::Policy;
@@ -232,6 +233,9 @@ impl Users {
         let connection_us = self.config().connection_us;
         let is_connected = self.resolvers[resolver].connection(now_us).is_some();
         let avoided = self.avoided.iter().fold(Regions::default(), |regions, (region, _)| regions.set(*region, true));
+        if out.wants_decisions() {
+            self.report_route(now_us, resolver, out);
+        }
         let reach = self.resolvers[resolver].reach(now_us, turn, connection_us, avoided);
         match reach {
             Reach::Asks => {
@@ -244,12 +248,37 @@ impl Users {
         reach
     }
 
+    /// Reports the open connection that a resolver's users have, or else the age of its answer, unless that has just arrived.
+    fn report_route(&self, now_us: u64, resolver: usize, out: &mut Effects<Role>) {
+        let resolver = &self.resolvers[resolver];
+        if let Some(region) = resolver.connection(now_us) {
+            return out.decision(&decisions::STAYS_CONNECTED, [self.config.region(region).0.into()]);
+        }
+        if let Some((age_us, keeps_us)) = resolver.age_and_lifetime_us(now_us)
+            && age_us > 0
+        {
+            out.decision(&decisions::AGES_ANSWER, [age_us, keeps_us, resolver.usable(now_us).is_some().into()]);
+        }
+    }
+
+    /// Reports a cached answer that still names only a region that does not reply.
+    fn report_stale_answer(&self, now_us: u64, region: u8, out: &mut Effects<Role>) {
+        let is_stale = |resolver: &&Resolver| resolver.usable(now_us) == Some(Regions::only(region));
+        let Some(resolver) = self.resolvers.iter().find(is_stale) else { return };
+        if let Some((age_us, keeps_us)) = resolver.age_and_lifetime_us(now_us)
+            && age_us > 0
+        {
+            out.decision(&decisions::KEEPS_SILENT_REGION, [self.config.region(region).0.into(), age_us, keeps_us]);
+        }
+    }
+
     fn send(&mut self, now_us: u64, region: u8, count: u32, out: &mut Effects<Role>) {
         let n = self.next;
         self.next = self.next.wrapping_add(1);
         self.sent.push(Sent { n, region, count, since_us: now_us });
         self.counts.requests += u64::from(count);
         self.steps.push(Step::Sends { region, count });
+        out.decision(&decisions::SENDS, [self.config.region(region).0.into(), count.into()]);
         out.send(self.config.region(region), Message::Requests { n, count });
     }
 
@@ -282,7 +311,9 @@ impl Users {
         let seed = mix(self.config.seed, Purpose::Answer, self.node().0.into(), u64::MAX - u64::from(resolver));
         let Some(known) = self.resolvers.get_mut(at) else { return };
         let ttl_us = if known.is_new() { in_range(seed, 0, ttl_us) } else { ttl_us };
-        known.hear(now_us, regions, rules.keeps_us(ttl_us, least_us));
+        let keeps_us = rules.keeps_us(ttl_us, least_us);
+        out.decision(&decisions::CACHES, [keeps_us, ttl_us, least_us]);
+        known.hear(now_us, regions, keeps_us);
         let held = known.hold(0);
         self.steps.push(Step::Hears { resolver, ttl_us });
         if held > 0 {
@@ -312,7 +343,12 @@ impl Users {
         let is_late = |sent: &Sent| now_us.saturating_sub(sent.since_us) >= timeout_us;
         let late: Vec<Sent> = self.sent.iter().copied().filter(is_late).collect();
         self.sent.retain(|sent| !is_late(sent));
-        for Sent { region, count, .. } in late {
+        for Sent { region, count, since_us, .. } in late {
+            if out.wants_decisions() {
+                let waited_us = now_us.saturating_sub(since_us);
+                out.decision(&decisions::TIMES_OUT, [self.config.region(region).0.into(), count.into(), waited_us, timeout_us]);
+                self.report_stale_answer(now_us, region, out);
+            }
             self.fail(count);
             self.blame(region, count, out);
             self.resolvers.iter_mut().for_each(|resolver| resolver.disconnect(region));

@@ -76,6 +76,11 @@ impl Resolver {
         Some((answer.until_us - now_us, answer.until_us - answer.since_us))
     }
 
+    /// The age of its latest answer, and the whole time for which that is kept; microseconds.
+    pub(super) fn age_and_lifetime_us(&self, now_us: u64) -> Option<(u64, u64)> {
+        self.answer.map(|answer| (now_us.saturating_sub(answer.since_us), answer.until_us - answer.since_us))
+    }
+
     /// The remaining lifetime of an open connection to this region, microseconds.
     pub(crate) fn connection_left_us(&self, region: u8, now_us: u64) -> Option<u64> {
         let connection = self.connection.filter(|connection| connection.region == region && now_us < connection.until_us)?;
