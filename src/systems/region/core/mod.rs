@@ -7,6 +7,7 @@
 pub(crate) mod config;
 pub(crate) mod controller;
 pub(crate) mod database;
+pub(crate) mod decisions;
 pub(crate) mod message;
 pub(crate) mod node;
 pub(crate) mod notes;

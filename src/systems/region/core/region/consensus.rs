@@ -5,6 +5,7 @@
 use super::{ReplyTo, Table};
 use crate::core::config::Config;
 use crate::core::database::{Execution, Write, result};
+use crate::core::decisions;
 use crate::core::message::{Call, Message, Record, Reply, Timer};
 use crate::core::node::Node;
 use netsplit_base::time::MS;
@@ -80,6 +81,7 @@ impl Consensus {
             return;
         }
         self.waiting.push((call.id, reply_to));
+        out.decision(&decisions::PROPOSES, [call.id.client.0.into()]);
         let mut inner = out.inside();
         self.raft.propose_for(call.id, call.op.into(), &mut inner);
         adopt(inner, out);
@@ -94,6 +96,7 @@ impl Consensus {
                 continue;
             };
             let id = OpId { client, n: seq };
+            out.decision(&decisions::EXECUTES, [index, client.0.into()]);
             let condition_held = execute(index, id, op, table);
             let reply_to = self.waiting.iter().position(|(other, _)| *other == id).map(|at| self.waiting.remove(at).1);
             if let Some((reply_to, held)) = reply_to.zip(condition_held) {

@@ -10,6 +10,7 @@ pub(crate) use table::{Change, Table};
 use self::consensus::Consensus;
 use self::replica::Replica;
 use super::config::{Config, Mode};
+use super::decisions;
 use super::message::{Assignment, Call, Message, Record, Reply};
 use super::node::Node;
 use super::notes;
@@ -118,6 +119,9 @@ impl Region {
     }
 
     fn start(&mut self, now: LocalTime, records: Option<Vec<Record>>, out: &mut Effects<Node>) {
+        if let Some(records) = &records {
+            out.decision(&decisions::LOADS, [records.len() as u64]);
+        }
         match (records, &mut self.replication) {
             (Some(records), Replication::Asynchronous(replica)) => replica.start(now, records, &mut self.table, out),
             (Some(records), Replication::Consensus(consensus)) => consensus.start(now, records, &mut self.table, out),

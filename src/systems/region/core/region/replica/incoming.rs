@@ -1,6 +1,6 @@
 //! The entries that arrive from the logs of peers.
 
-use super::Replica;
+use super::{Replica, report};
 use crate::core::config::Mode;
 use crate::core::message::{Batch, Entry, Message, Record};
 use crate::core::node::Node;
@@ -53,7 +53,13 @@ impl Replica {
             let is_author = stored.versions.iter().any(|version| version.dot.actor.node == self.config.node(self.at));
             out.note(notes::routine_if(!is_author, note));
         }
-        table.cache(key, rules.copy_to_cache(incoming, &object), now_us);
+        let cached = rules.copy_to_cache(incoming, &object);
+        if out.wants_decisions() {
+            report::copy_to_merge(key, &stored, table, out);
+            self.report_winner(&stored, incoming, &object, out);
+            report::copy_to_cache(key, incoming, &object, &cached, out);
+        }
+        table.cache(key, cached, now_us);
         object
     }
 

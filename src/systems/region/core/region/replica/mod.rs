@@ -4,11 +4,13 @@
 
 mod calls;
 mod incoming;
+mod report;
 mod writer;
 
 use super::log::{Log, Shipment};
 use super::table::Table;
 use crate::core::config::{Config, Mode};
+use crate::core::decisions;
 use crate::core::message::{Assignment, Message, Record, Snapshot, Timer};
 use crate::core::node::Node;
 use crate::core::notes;
@@ -129,7 +131,10 @@ impl Replica {
         }
         for (peer, shipment) in self.log.take_due(now_us, table.database.epoch, &self.config, out) {
             let message = match shipment {
-                Shipment::Entries(batch) => Message::Replicate(batch),
+                Shipment::Entries(batch) => {
+                    out.decision(&decisions::SHIPS, [self.config.arg(peer), batch.entries.len() as u64]);
+                    Message::Replicate(batch)
+                }
                 Shipment::Database => {
                     let (assignment, position, database) = (self.assignment, self.log.last(), table.database.clone());
                     Message::Rebuild(Arc::new(Snapshot { assignment, position, database }))

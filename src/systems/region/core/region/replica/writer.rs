@@ -2,6 +2,7 @@
 
 use super::Replica;
 use crate::core::config::Config;
+use crate::core::decisions;
 use crate::core::message::{Assignment, Message, Record, Snapshot, Timer};
 use crate::core::node::Node;
 use crate::core::notes;
@@ -62,7 +63,14 @@ impl Replica {
     /// Confirms the assignment if the region has done what it demands. Otherwise the controller will ask again.
     pub(super) fn confirm(&self, table: &Table, out: &mut Effects<Node>) {
         let is_done = match self.assignment.successor.filter(|_| self.is_source()) {
-            Some(successor) => self.config.rules.may_hand_over(self.log.backlog(successor) == Some(0)),
+            Some(successor) => {
+                let backlog = self.log.backlog(successor);
+                let hands_over = self.config.rules.may_hand_over(backlog == Some(0));
+                if let Some(backlog) = backlog {
+                    out.decision(&decisions::CHECKS_BACKLOG, [self.config.arg(successor), backlog, hands_over.into()]);
+                }
+                hands_over
+            }
             None => table.database.epoch == self.assignment.epoch,
         };
         if is_done {
