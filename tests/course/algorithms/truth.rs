@@ -24,6 +24,7 @@ const UNAFFECTED: &[(&str, &str)] = &[
     ("store.ap.read-repair", "no_handoff"),
     ("rpc.breaker-opens", "half_open_floods"),
     ("rpc.keeps-back", "half_open_floods"),
+    ("router.have-no-address", "first_listed"),
 ];
 
 /// The first example of each kind of fault.
