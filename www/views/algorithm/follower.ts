@@ -84,12 +84,20 @@ export class Follower {
     const subject = JSON.stringify([run.branchKey, this.#listed?.key, run.hidesAnswers, this.followed, look.pin]);
     const { event, at_us, playing } = lab.cursor();
     const isSame = this.#read?.subject === subject;
-    if (isSame && !this.#isOutdated(lab)) return false;
+    if (isSame && !this.#isOutdated(lab)) {
+      // An element that has just left the page has taken the ring off.
+      this.#ring();
+      return false;
+    }
     const from = isSame && playing && this.#read && this.#read.event <= event ? this.#read.event : 0;
     this.decision = this.#ask(lab, from);
     this.#read = { subject, pin: look.pin, caption: caption.current, event, at_us, playing, ms: performance.now() };
-    look.setDeciding(this.decision?.line ? this.decision.event.node : null);
+    this.#ring();
     return true;
+  }
+
+  #ring() {
+    this.#app.look.setDeciding(this.decision?.line ? this.decision.event.node : null);
   }
 
   #readLines(lab: Lab) {

@@ -29,6 +29,7 @@ class LitLine extends Part<"run" | "caption" | "look" | "wasm"> {
     const { decision } = this.#follower;
     const { event, verdict } = caption.current;
     const hadFocus = this.contains(document.activeElement);
+    const replacesFocus = document.activeElement?.matches("netsplit-caption [data-key=why]");
     // A refusal or a lesson's own sentence keeps its place.
     this.hidden = !decision?.line || !(event || verdict || caption.ending !== null || look.pin);
     if (this.hidden && hadFocus) focusNear(this);
@@ -43,6 +44,7 @@ class LitLine extends Part<"run" | "caption" | "look" | "wasm"> {
         <button type="button" class="quiet" aria-label=${t("Show the caption")} @click=${() => look.showLitLine(false)}>${icon("close")}</button>`,
       this,
     );
+    if (replacesFocus) this.querySelector("button")?.focus();
     tighten(this, () => this.scrollHeight > this.clientHeight);
   }
 }

@@ -69,6 +69,7 @@ test("Why? opens from a famous failure's last frame, from Events and from Inspec
   await why(page);
   await cardOf(page).getByText(REFUSAL).waitFor();
   await page.getByRole("tab", { name: "Events" }).click();
+  await page.getByRole("button", { name: "Protocol", exact: true }).click();
   const { node } = await seekRefusal(page);
   await why(page, "netsplit-events");
   await cardOf(page).getByText(REFUSAL).waitFor();
