@@ -9,7 +9,7 @@ import { isOutcomeOpen } from "../../app/lesson/quiet.ts";
 import { setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import type { LineRow } from "../../netsplit.js";
-import { tighten } from "../../ui/fit.ts";
+import { overflows, tighten } from "../../ui/fit.ts";
 import { card, spokenDecision } from "./card.ts";
 import { type App, playToNextUse } from "./commands.ts";
 import { Follower } from "./follower.ts";
@@ -83,10 +83,13 @@ class Algorithm extends Part<keyof App> {
     if (status && !this.app.run.playing) setText(status, notice || spokenDecision(this.app, decision));
   }
 
-  /** Long sentences get smaller type, because the card keeps its height. */
+  /** Long sentences get smaller type, because the card keeps its height. After that, the cause is left to its link. */
   #fit() {
     const text = this.querySelector<HTMLElement>(".algorithm-text");
-    if (text) tighten(text, () => text.scrollHeight > text.clientHeight);
+    if (!text) return;
+    text.classList.remove("crowded");
+    tighten(text, () => overflows(text));
+    text.classList.toggle("crowded", overflows(text) && !this.hasAttribute("data-card-alone"));
   }
 
   /** Where the lines do not fit, scrolls to the one that the card is about. */
