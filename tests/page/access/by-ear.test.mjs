@@ -127,10 +127,9 @@ test("by ear alone: crash the leader, hear who takes over and that the writes ar
   assert.match(await ear.focus(), /^slider: /);
   await ear.tabTo(/^button: Why/);
   await page.keyboard.press("Enter");
-  await page.waitForFunction(() => document.querySelector("dialog[open]") !== null);
-  const reasons = await page.evaluate(() => document.querySelector("dialog[open]").innerText);
-  assert.match(reasons, /majority|votes/);
+  await ear.hears(/Line: with votes from a majority, become the leader\. S\d: is 3\sof\s5 a majority\? Yes/);
   await page.keyboard.press("Escape");
+  await drawn(page);
   assert.match(await ear.focus(), /^button: Why/);
 });
 

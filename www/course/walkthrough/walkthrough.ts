@@ -120,17 +120,17 @@ class WalkthroughPart extends Part<
         </button>
         ${this.#steering}
         <div class="walk-other">
-          ${isOver ? button(t("Summary"), () => this.#summarize(scenario), { class: "quiet" }) : this.#algorithmButton()}
+          ${isOver ? button(t("Summary"), () => this.#summarize(scenario), { class: "quiet" }) : this.#algorithmButton(place)}
           ${mayTakeOver(this.app) ? button(t("Break it here"), () => takeOver(this.app), { key: "break" }) : nothing}
         </div>
       </div>
       <p role="status" class="hidden">${place.off_route ? leftText() : said}</p>`;
   }
 
-  /** The row with *Details* is hidden here. */
-  #algorithmButton() {
+  /** The row with *Details* is hidden here. At the first stop, nothing has been decided yet. */
+  #algorithmButton({ stop }: Walkthrough) {
     const { lab, look } = this.app;
-    if (!lab?.hasAlgorithm() || this.closest("[data-embed]")) return nothing;
+    if (stop === 0 || !lab?.hasAlgorithm() || this.closest("[data-embed]")) return nothing;
     const isOpen = look.tab === "algorithm";
     return html`<button type="button" class="quiet" data-key="algorithm" aria-expanded=${isOpen}
       @click=${() => look.openPanel(isOpen ? null : "algorithm")}>${t("Why?")}</button>`;

@@ -8,6 +8,7 @@ import { Part } from "../../app/elements/part.ts";
 import { isOutcomeOpen } from "../../app/lesson/quiet.ts";
 import { setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
+import { requestFrame } from "../../base/settled.ts";
 import type { LineRow } from "../../netsplit.js";
 import { overflows, tighten } from "../../ui/fit.ts";
 import { card, spokenDecision } from "./card.ts";
@@ -66,7 +67,8 @@ class Algorithm extends Part<keyof App> {
     );
     // The pressed link may be gone, as *Restore* is.
     if (hadFocus && !this.contains(document.activeElement)) this.querySelector<HTMLElement>(".algorithm-text")?.focus();
-    this.#speak(notice);
+    // A screen reader announces only the changes of a status that is already in the page.
+    requestFrame(() => this.isConnected && this.#speak(notice));
     this.#fit();
     this.#reveal();
   }

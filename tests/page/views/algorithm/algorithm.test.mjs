@@ -53,6 +53,7 @@ test("Why? lights the event's line with its values and cause, rings the node, an
   const [stage, panel] = [await boxOf(page.locator("#stage")), await boxOf(page.locator("netsplit-panel"))];
   assert.ok(stage.right <= panel.left + 1);
 
+  await settled(page);
   const spoken = await page.locator("netsplit-algorithm > [role=status]").textContent();
   assert.match(spoken, /^Line: refuse if the candidate's log is behind its own\. S\d: is entry 4 behind/);
   await visit.assertAccessible();
@@ -212,6 +213,7 @@ test("a link to the tab `rules` opens the algorithm, which follows a change of l
 
 test("a walkthrough opens the algorithm beside its picture", async (t) => {
   const { page } = await lab.visit(t, { path: "#raft/how-it-works", calm: true });
+  await page.getByRole("button", { name: "Next", exact: true }).click();
   await why(page, "netsplit-walkthrough");
   await lineOf(page, "win").waitFor();
 });
