@@ -37,7 +37,11 @@ impl Stage<'_> {
             if is_stacked { (options.width, options.height * 0.495) } else { (options.width * 0.485, options.height) };
         // A zoomed view would reach into the other half.
         let half = ViewOptions { width, height, camera: Default::default(), ..options.clone() };
-        let [first, second] = RunSide::BOTH.map(|run| self.run.with_focus(run, || self.column(view, &half, draw)));
+        let [first, second] = RunSide::BOTH.map(|run| {
+            // The algorithm is that of the focused run.
+            let half = ViewOptions { deciding: half.deciding.filter(|_| run == self.run.focus()), ..half.clone() };
+            self.run.with_focus(run, || self.column(view, &half, draw))
+        });
         let (first, second) = first.zip(second)?;
         let mut scene = Scene::new(options.width, options.height, format!("{} {}", first.label, second.label));
         scene.shapes = first.shapes;
