@@ -488,12 +488,6 @@ impl Lab {
         plan.unwrap_or(JsValue::NULL)
     }
 
-    /// The rules of a system's core as its source has them; null if there is no such system.
-    #[wasm_bindgen(js_name = ruleSource, unchecked_return_type = "Excerpts | null")]
-    pub fn rule_source(&self, #[wasm_bindgen(unchecked_param_type = "string")] system: JsValue) -> JsValue {
-        row(&system.as_string().and_then(|system| toolkit::excerpts(&system)))
-    }
-
     /// The seed, as digits.
     pub fn seed(&self) -> String {
         self.with(|opened, _| Ok(opened.panic_context.seed.clone())).unwrap_or_default()

@@ -767,14 +767,6 @@ export interface EventRow {
   cause_n: number | null;
 }
 
-/** The rules of a core, cut out of the source that runs. */
-export interface Excerpts {
-  /** The source file. */
-  source: string;
-  /** The rules, in the order of the file. */
-  rules: Array<RuleSource>;
-}
-
 /** A task for the reader's code. In its texts, backticks enclose code. */
 export interface Exercise {
   goal: string;
@@ -2216,31 +2208,6 @@ export interface Route {
   other_client: NodeId | null;
   /** If the server is on another side of a partition: the actions that move the client to that side. */
   moves: Array<Action>;
-}
-
-/** A rule in words and code. */
-export interface RuleSource {
-  /** The name of the function. */
-  name: string;
-  /** The heading of its group: `Elections`. */
-  topic: string;
-  /** The description, one string per paragraph. Backticks mark code, and asterisks mark emphasis. */
-  about: Array<string>;
-  /** The cited sources, such as `Ongaro and Ousterhout 2014, section 5.4.1`. */
-  sources: Array<string>;
-  /** Line of `pub fn`, from 1. */
-  line: number;
-  /** The signature, to the opening brace. */
-  head: Array<string>;
-  /** The correct body. */
-  right: Array<string>;
-  /** The body of each mutant, in the order in which they take effect. */
-  wrong: Array<{
-    /** The mutant's id, e.g. `even_majority`. */
-    mutant: string;
-    /** The body: the lines that it shares with the correct one, then its own. */
-    lines: Array<string>;
-  }>;
 }
 
 /** The system's broken rules, settings and properties. */

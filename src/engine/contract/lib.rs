@@ -8,7 +8,6 @@ pub mod consistency;
 pub mod corrections;
 pub mod cost;
 pub mod design;
-pub mod excerpts;
 pub mod fields;
 pub mod holds;
 pub mod inspect;

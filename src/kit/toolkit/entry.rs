@@ -46,7 +46,7 @@ pub struct Entry {
     pub base: Option<&'static str>,
     /// The other systems whose cores run inside it. Texts for messages, timers and records fall back to theirs.
     pub reuses: &'static [&'static str],
-    /// The source text of `core/rules.rs`, from which the page shows excerpts.
+    /// It has no effect, because the site's build reads the source itself. The manual of 0.2.0 promises this name.
     pub rules: &'static str,
     /// Its pseudocode, which the page shows beside the picture.
     pub algorithm: Algorithm,

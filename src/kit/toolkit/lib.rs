@@ -44,7 +44,6 @@ pub use view::{Axis, Tab, View, ViewInput};
 use crate::setting_hints::with_values;
 use netsplit_base::RunSide;
 use netsplit_contract::design;
-use netsplit_contract::excerpts::{self, Excerpts};
 use netsplit_contract::inspect::SystemInfo;
 use netsplit_contract::mixed::Systems;
 use netsplit_contract::pair::{Pair, part, systems_of};
@@ -99,13 +98,6 @@ pub fn naming(plan: &Plan) -> (NodeNames, Option<String>) {
     let by_system = |node| names.as_ref().and_then(|names| names.given(node)).map(str::to_owned);
     let aliases = names.map(|names| names.aliases()).unwrap_or_default();
     (NodeNames::of(plan, by_system).with_aliases(aliases), NodeNames::problem(plan, by_system))
-}
-
-/// The source excerpts of the named system's rules.
-pub fn excerpts(name: &str) -> Option<Excerpts> {
-    let entry = entry(name)?;
-    let rules = excerpts::cut(entry.rules, (entry.info)().mutants);
-    Some(Excerpts { source: format!("src/systems/{name}/core/rules.rs"), rules })
 }
 
 /// Builds the run of a plan, before its first event; the timeline replays the plan's interventions.

@@ -1,4 +1,4 @@
-//! A sentence quotes the clock that it is about, and *Why?* names a rule that has decided in this run.
+//! A sentence quotes the clock that it is about, and its row names a rule that has decided in this run.
 
 use super::presses::{open, press, seek};
 use super::service::{wait, with};

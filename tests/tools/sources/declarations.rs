@@ -73,7 +73,6 @@ macro_rules! visit {
 fn declarations() -> String {
     let mut all = Declarations::default();
     visit! { all:
-        netsplit_contract::excerpts { Excerpts }
         netsplit_drawing::scene { Target }
         netsplit_drawing::still { Still }
         netsplit_scenario::interview { InterviewGroup }

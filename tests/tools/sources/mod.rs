@@ -1,4 +1,4 @@
-//! Checks of the source text: its layers, its wording, the excerpts of rules, and the declared types.
+//! Checks of the source text: its layers, its wording, the shape of rules, and the declared types.
 
 mod architecture;
 mod declarations;

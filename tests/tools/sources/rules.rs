@@ -1,77 +1,38 @@
-//! The rules as the page shows them: cut from the very source that runs, and told in every language.
+//! The rules have the shape that *In Rust* needs, and notes and broken rules name them rightly.
 
 use crate::support::lab::session_of;
 use crate::support::scenarios::plan_of;
-use netsplit_contract::excerpts::{Rule, cut};
-use netsplit_contract::inspect::Mutant;
 use netsplit_lab::playback::Playback;
 use netsplit_registry::SYSTEMS;
-use netsplit_toolkit::{excerpts, info};
 use netsplit_words::Lang;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-fn rules(system: &str) -> Vec<Rule> {
-    excerpts(system).expect("a system").rules
+/// The text of a system's `rules.rs`; empty if it has none.
+fn source_of(system: &str) -> String {
+    std::fs::read_to_string(format!("src/systems/{system}/core/rules.rs")).unwrap_or_default()
+}
+
+/// A method of `Rules`, from after its name to its end.
+fn function<'a>(source: &'a str, name: &str) -> Option<&'a str> {
+    let (_, rest) = source.split_once(&format!(" fn {name}(")).or_else(|| source.split_once(&format!(" fn {name}<")))?;
+    Some(rest.split_once("\n    }\n")?.0)
+}
+
+/// `even_majority` is `EvenMajority`.
+fn variant_name(id: &str) -> String {
+    id.split('_').map(|word| word[..1].to_uppercase() + &word[1..]).collect()
 }
 
 #[test]
-fn every_rule_and_every_mutant_can_be_shown() {
+fn every_broken_rule_is_an_if_that_returns_in_the_function_that_it_names() {
     for entry in SYSTEMS {
-        let rules = rules(entry.id);
-        for rule in &rules {
-            assert!(!rule.sources.is_empty(), "{}: its doc comment says where it is from", rule.name);
-            assert!(!rule.right.is_empty() && rule.right.len() <= 10, "{}: one screen", rule.name);
-            assert!(!rule.right.iter().any(|line| line.contains("Mutant::")), "{}: a mutant is an `if` of its own", rule.name);
-            for wrong in &rule.wrong {
-                let last = wrong.lines.last().map_or("", |line| line.trim_start());
-                assert!(last.starts_with("return"), "{}: {} returns", rule.name, wrong.mutant);
-            }
-        }
+        let source = source_of(entry.id);
         for mutant in (entry.info)().mutants {
-            let stands = |rule: &&Rule| rule.wrong.iter().any(|wrong| wrong.mutant == mutant.id);
-            let rule = rules.iter().find(stands).unwrap_or_else(|| panic!("{} stands in a rule", mutant.id));
-            assert_eq!(rule.name, mutant.rule, "{} is listed with the rule in which it stands", mutant.id);
-        }
-    }
-}
-
-/// What a language says of rules: `raft.majority`, with a line for each paragraph; `topic.Elections`; `source.Brooker 2015`.
-fn words_of(system: &str, language: &str) -> BTreeMap<String, String> {
-    #[derive(serde::Deserialize)]
-    struct File {
-        rules: BTreeMap<String, String>,
-    }
-    let text = std::fs::read_to_string(format!("src/systems/{system}/lab/words.{language}")).expect("a file");
-    serde_json::from_str::<File>(&text).expect("texts of rules").rules
-}
-
-/// Names of the code that a text mentions, in alphabetical order.
-fn code_in(text: &str) -> Vec<&str> {
-    let mut names: Vec<&str> = text.split('`').skip(1).step_by(2).collect();
-    names.sort_unstable();
-    names
-}
-
-#[test]
-fn every_language_tells_every_rule_its_group_and_its_sources_and_nothing_else() {
-    let languages = std::fs::read_dir("www/data/words").expect("the languages are there");
-    for language in languages.map(|entry| entry.expect("a file").file_name().into_string().expect("a name")) {
-        for system in SYSTEMS.iter().map(|entry| entry.id) {
-            let words = words_of(system, &language);
-            let mut asked = BTreeSet::new();
-            for rule in rules(system) {
-                let key = format!("{system}.{}", rule.name);
-                let told = words.get(&key).unwrap_or_else(|| panic!("{language} has no {key}"));
-                assert_eq!(told.split('\n').count(), rule.about.len(), "{key}: a line for each paragraph");
-                assert_eq!(code_in(told), code_in(&rule.about.join("\n")), "{key}: the same names of the code");
-                assert!(told.ends_with('.') && !told.contains('!') && !rule.about.contains(told), "{key}: {told}");
-                asked.insert(key);
-                asked.insert(format!("topic.{}", rule.topic));
-                asked.extend(rule.sources.iter().map(|each| format!("source.{each}")));
-            }
-            let known: BTreeSet<String> = words.keys().cloned().collect();
-            assert_eq!(asked, known, "{system}, {language}: what is asked for is told, and nothing else");
-            assert!(words.values().all(|text| !text.trim().is_empty()), "{system}, {language} has an empty text");
+            let body = function(&source, mutant.rule).expect(mutant.rule);
+            let opening = format!("\n        if self.has(Mutant::{}) {{\n", variant_name(mutant.id));
+            let (_, rest) = body.split_once(&opening).expect(mutant.id);
+            let (branch, _) = rest.split_once("\n        }\n").expect(mutant.id);
+            assert!(branch.lines().last().is_some_and(|line| line.trim_start().starts_with("return")), "{}", mutant.id);
         }
     }
 }
@@ -94,28 +55,11 @@ fn every_mutant_names_the_violated_property_or_a_described_harm() {
 }
 
 #[test]
-fn every_rule_that_an_event_names_can_be_shown() {
-    let all: Vec<Rule> = SYSTEMS.iter().flat_map(|entry| rules(entry.id)).collect();
+fn every_rule_that_a_note_names_exists() {
+    let all: String = SYSTEMS.iter().map(|entry| source_of(entry.id)).collect();
     for rule in SYSTEMS.iter().flat_map(|entry| (entry.info)().notes).filter_map(|note| note.rule) {
-        assert!(all.iter().any(|known| known.name == rule), "{rule}");
+        assert!(function(&all, rule).is_some(), "{rule}");
     }
-}
-
-#[test]
-fn right_and_wrong_lines_are_told_apart() {
-    let source = "/// Elections.\nimpl Rules {\n    /// Any two share a server (paper 5.2). And more.\n    pub fn majority(self, voters: usize) -> usize {\n        \
-                  let half = voters / 2;\n        if self.has(Mutant::EvenMajority) {\n            return half;\n        }\n        half + 1\n    }\n}\n";
-    let mutants: &[Mutant] = info("raft").expect("Raft").mutants;
-    let [rule] = &cut(source, mutants)[..] else { panic!("one rule") };
-    assert_eq!(rule.about, ["Any two share a server. And more."]);
-    assert_eq!(rule.sources, ["Ongaro and Ousterhout 2014, section 5.2"]);
-    assert_eq!((rule.line, &rule.head[..]), (4, &["pub fn majority(self, voters: usize) -> usize {".to_owned()][..]));
-    assert_eq!(rule.right, ["    let half = voters / 2;", "    half + 1"]);
-    let [wrong] = &rule.wrong[..] else { panic!("one mutant") };
-    assert_eq!(
-        (wrong.mutant, &wrong.lines[..]),
-        ("even_majority", &["    let half = voters / 2;".to_owned(), "    return half;".to_owned()][..])
-    );
 }
 
 #[test]

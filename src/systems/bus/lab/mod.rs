@@ -57,7 +57,6 @@ const TOTAL: Number = Number { key: "bus.ask.total", usual: DefaultValue::Is(80)
 pub static ENTRY: Entry = Entry {
     corrections: CORRECTIONS,
     records: Record::KINDS,
-    rules: include_str!("../core/rules.rs"),
     algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,

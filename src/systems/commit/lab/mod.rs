@@ -46,7 +46,6 @@ netsplit_base::link![rows::ENGLISH];
 /// This system's registry entry.
 pub static ENTRY: Entry = Entry {
     records: Record::KINDS,
-    rules: include_str!("../core/rules.rs"),
     algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,

@@ -47,7 +47,6 @@ pub static ENTRY: Entry = Entry {
     corrections: &[Correction { since: 2, mutant: None, settings: &[(KEPT_BEHAVIOUR, 1)], concerns: Correction::all }],
     records: Record::KINDS,
     reuses: &[netsplit_pbft::ENTRY.id],
-    rules: include_str!("../core/rules.rs"),
     algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,

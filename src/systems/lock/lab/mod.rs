@@ -68,7 +68,6 @@ pub static ENTRY: Entry = Entry {
     corrections: CORRECTIONS,
     records: self::core::message::Record::KINDS,
     base: Some(netsplit_raft::ENTRY.id),
-    rules: include_str!("../core/rules.rs"),
     algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,

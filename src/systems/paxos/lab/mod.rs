@@ -57,7 +57,6 @@ netsplit_base::link![rows::ENGLISH];
 pub static ENTRY: Entry = Entry {
     records: Record::KINDS,
     reuses: &[raft::ENTRY.id],
-    rules: include_str!("../core/rules.rs"),
     algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,

@@ -51,7 +51,6 @@ pub static ENTRY: Entry = Entry {
         Correction { since: 3, mutant: None, settings: &[(KEPT_BEHAVIOUR, 2)], concerns: writes_by_hand },
     ],
     records: Record::KINDS,
-    rules: include_str!("../core/rules.rs"),
     algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,

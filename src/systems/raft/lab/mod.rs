@@ -69,7 +69,6 @@ netsplit_base::link![rows::ENGLISH, given::ENGLISH];
 pub static ENTRY: Entry = Entry {
     corrections: CORRECTIONS,
     records: Record::KINDS,
-    rules: include_str!("../core/rules.rs"),
     algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,

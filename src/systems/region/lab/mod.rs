@@ -68,7 +68,6 @@ pub static ENTRY: Entry = Entry {
     records: Record::KINDS,
     base: Some(router::ENTRY.id),
     reuses: &[raft::ENTRY.id],
-    rules: include_str!("../core/rules.rs"),
     algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,

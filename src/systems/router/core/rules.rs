@@ -3,7 +3,7 @@
 //! A mutant replaces exactly one rule, here and nowhere else. Several are the defects of a widespread router class, which keeps no
 //! answers, takes weight 0 for 1, fails a region on one failed request and trusts a check that cannot fail.
 //!
-//! The page shows these functions as they stand, right and wrong lines beside each other; `tests/tools/sources/rules.rs` cuts them out. So
+//! The page shows these functions as they stand, right and wrong lines beside each other; `tests/tools/sources/rules.rs` checks them. So
 //! each has the same shape: a mutant is an `if` of its own that returns, and what follows is the right rule. A doc comment
 //! ends its sentence with where the rule is from.
 

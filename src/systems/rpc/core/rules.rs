@@ -4,7 +4,7 @@
 //! attempts, treating a falsy reply as none, omitting the request id, timing out without canceling, retrying without a deadline,
 //! jitter, cap or budget, and retrying permanent errors.
 //!
-//! The page shows these functions as they stand, correct and broken lines side by side; `tests/tools/sources/rules.rs` cuts them out. So
+//! The page shows these functions as they stand, correct and broken lines side by side; `tests/tools/sources/rules.rs` checks them. So
 //! each has the same shape: a mutant is an `if` of its own that returns, and what follows is the correct rule. A doc comment
 //! ends its sentence with where the rule is from: `(see Brooker 2015)`.
 

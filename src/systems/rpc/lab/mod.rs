@@ -59,7 +59,6 @@ const CALL: Number = Number { key: "rpc.ask.call", usual: DefaultValue::Is(1) };
 pub static ENTRY: Entry = Entry {
     corrections: CORRECTIONS,
     records: self::core::message::Record::KINDS,
-    rules: include_str!("../core/rules.rs"),
     algorithm: algorithm::ALGORITHM,
     says: checks::notes::ALL,
     words: words::TEXTS,

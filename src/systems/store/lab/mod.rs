@@ -61,7 +61,6 @@ netsplit_base::link![rows::ENGLISH];
 pub static ENTRY: Entry = Entry {
     corrections: &[Correction { since: 2, mutant: None, settings: &[(KEPT_BEHAVIOUR, 1)], concerns: setup::has_spare_replicas }],
     records: RECORDS,
-    rules: include_str!("../core/rules.rs"),
     algorithm: algorithm::ALGORITHM,
     says: join!(label::ALL, checks::cp::notes::ALL, checks::ap::notes::ALL),
     words: words::TEXTS,
