@@ -20,6 +20,7 @@ const RANDOM_EVENTS_MAX: usize = 3_000;
 
 /// Notes whose function in `rules.rs` serves several lines, each with a broken rule that changes only another of those lines.
 const UNAFFECTED: &[(&str, &str)] = &[
+    ("raft.ignores-stale-ack", "stale_ack_other_leadership"),
     ("store.ap.read-repair", "no_anti_entropy"),
     ("store.ap.read-repair", "no_handoff"),
     ("rpc.breaker-opens", "half_open_floods"),

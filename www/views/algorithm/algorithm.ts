@@ -5,7 +5,6 @@
 
 import { html, nothing, render } from "lit-html";
 import { Part } from "../../app/elements/part.ts";
-import { isOutcomeOpen } from "../../app/lesson/quiet.ts";
 import { setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { requestFrame } from "../../base/settled.ts";
@@ -46,7 +45,7 @@ class Algorithm extends Part<keyof App> {
     if (!app.lab || app.run.failure) return;
     this.#showsRust &&= pinnedLine !== null;
     this.toggleAttribute("data-card-alone", !app.lab.hasAlgorithm());
-    this.toggleAttribute("data-neutral", isOutcomeOpen(app) && app.caption.violatedCount === 0);
+    this.toggleAttribute("data-neutral", this.#follower.isNeutral);
     this.dataset.hue = decision?.is_broken ? "broken" : String(decision?.hue ?? "");
     const lines = algorithm && lineList(app, algorithm, decision, pinnedLine);
     const rust = this.#showsRust && pinnedLine ? this.#source.of(app, pinnedLine) : nothing;
@@ -105,6 +104,7 @@ class Algorithm extends Part<keyof App> {
 
   #toggleRust(line: LineRow) {
     this.#showsRust = !this.#showsRust;
+    this.#source.forgetFailure();
     if (this.#showsRust) this.app.look.setPin({ line: line.id });
     this.#follower.update();
     this.#draw();

@@ -49,8 +49,8 @@ function causeOf({ event, cause }: DecisionRow) {
 function withoutDecision({ run, look }: App, { pinnedLine }: Follower) {
   if (run.hidesAnswers) return t("The answers are hidden.");
   if (pinnedLine && !pinnedLine.is_in_use) return t("This line needs another setup.");
-  if (pinnedLine) return t("This line has not decided anything yet.");
-  return look.selectedNode === null ? t("Nothing has been decided yet.") : t("This node has not decided anything yet.");
+  if (pinnedLine) return t("This line has not decided anything recently.");
+  return look.selectedNode === null ? t("Nothing has been decided yet.") : t("This node has not decided anything recently.");
 }
 
 /** Names what the card follows instead of the caption, and ends that. */

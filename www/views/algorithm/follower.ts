@@ -2,6 +2,7 @@
 
 import type { Parts } from "../../app/app.ts";
 import type { Part } from "../../app/elements/part.ts";
+import { isOutcomeOpen } from "../../app/lesson/quiet.ts";
 import type { Caption } from "../../app/run/caption.ts";
 import type { Pin } from "../../app/run/look.ts";
 import { language } from "../../base/language.ts";
@@ -9,7 +10,7 @@ import { tracked } from "../../base/settled.ts";
 import type { AlgorithmRow, DecisionRow, EventRow, Followed, Lab, LineRow } from "../../netsplit.js";
 import { fetchTexts } from "./files.ts";
 
-type App = Parts<"run" | "caption" | "look" | "wasm">;
+type App = Parts<"run" | "caption" | "look" | "wasm" | "explorer" | "searchLesson">;
 
 /** The circumstances of the latest question to the lab. `subject` names the run and what is followed in it. */
 type Reading = { subject: string; pin: Pin | null; caption: Caption; event: number; at_us: number; playing: boolean; ms: number };
@@ -55,6 +56,11 @@ export class Follower {
     );
   }
 
+  /** Whether a word or a color that calls a line wrong would answer a lesson's prediction. */
+  get isNeutral() {
+    return isOutcomeOpen(this.#app) && this.#app.caption.violatedCount === 0;
+  }
+
   /** The line that the card is about. */
   get line() {
     return this.decision?.line ?? this.pinnedLine;
@@ -81,7 +87,7 @@ export class Follower {
     this.#readLines(lab);
     this.#releasePin(lab);
     this.followed = this.#choose();
-    const subject = JSON.stringify([run.branchKey, this.#listed?.key, run.hidesAnswers, this.followed, look.pin]);
+    const subject = JSON.stringify([run.branchKey, this.#listed?.key, run.hidesAnswers, this.isNeutral, this.followed, look.pin]);
     const { event, at_us, playing } = lab.cursor();
     const isSame = this.#read?.subject === subject;
     if (isSame && !this.#isOutdated(lab)) {
@@ -90,7 +96,8 @@ export class Follower {
       return false;
     }
     const from = isSame && playing && this.#read && this.#read.event <= event ? this.#read.event : 0;
-    this.decision = this.#ask(lab, from);
+    const decision = this.#ask(lab, from);
+    this.decision = decision?.is_broken && this.isNeutral ? { ...decision, text: decision.event.text, detail: "" } : decision;
     this.#read = { subject, pin: look.pin, caption: caption.current, event, at_us, playing, ms: performance.now() };
     this.#ring();
     return true;

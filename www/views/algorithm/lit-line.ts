@@ -11,7 +11,7 @@ import { runningText } from "./card.ts";
 import { Follower } from "./follower.ts";
 import { nameChip } from "./lines.ts";
 
-class LitLine extends Part<"run" | "caption" | "look" | "wasm"> {
+class LitLine extends Part<"run" | "caption" | "look" | "wasm" | "explorer" | "searchLesson"> {
   #follower!: Follower;
 
   setUp() {
@@ -34,6 +34,7 @@ class LitLine extends Part<"run" | "caption" | "look" | "wasm"> {
     this.hidden = !decision?.line || !(event || verdict || caption.ending !== null || look.pin);
     if (this.hidden && hadFocus) focusNear(this);
     if (!decision || this.hidden) return;
+    this.toggleAttribute("data-neutral", this.#follower.isNeutral);
     this.dataset.hue = decision.is_broken ? "broken" : String(decision.hue ?? "");
     render(
       html`

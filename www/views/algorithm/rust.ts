@@ -33,6 +33,11 @@ export class RustSource {
       </section>`;
   }
 
+  /** Makes the next call download the files again, if that has failed. */
+  forgetFailure() {
+    if (this.#files?.includes(null)) this.#key = "";
+  }
+
   async #load(system: string) {
     const key = `${system} ${language()}`;
     if (key === this.#key) return;

@@ -48,6 +48,9 @@ struct Wording<'a> {
 impl AlgorithmReader<'_> {
     /// The id of the line that each of these events lights. It needs no texts, and is quickest for ascending indexes.
     pub fn lines_of(&self, events: &[u64]) -> Vec<Option<&'static str>> {
+        if !self.exists() {
+            return vec![None; events.len()];
+        }
         let mut lines = Vec::new();
         for near in events.chunk_by(|earlier, later| earlier < later && later - earlier < WINDOW) {
             let end = near[near.len() - 1].saturating_add(1).min(self.position());

@@ -37,6 +37,8 @@ pub(crate) struct Column {
     title: String,
     handlers: Vec<HandlerRow>,
     lit: Option<LitLine>,
+    /// Whether the picture poses a question, which a line that is marked as wrong would answer.
+    is_neutral: bool,
     line_width: f64,
     /// The room for a node's name at the end of each line.
     name_width: f64,
@@ -58,6 +60,7 @@ impl AlgorithmReader<'_> {
             lang: self.run.lang(),
             title: if self.run.is_pair() { self.run.labels().run_name(self.run.focus()) } else { String::new() },
             lit: followed.and_then(|followed| self.lit(followed)),
+            is_neutral: followed.is_none() || self.run.hides_answers(),
             line_width: widest_line(&handlers).clamp(LINE_WIDTH.0, LINE_WIDTH.1).ceil(),
             name_width: self.widest_name().ceil() + 2.0 * PADDING,
             handlers,
@@ -153,14 +156,15 @@ impl Column {
         let is_broken = broken_texts(line).next().is_some();
         let role = if is_broken || lit.or(marking).is_none() { Role::Muted } else { Role::Ink };
         let right = Label::default().paragraph(&line.text, FONT_SIZE, role, false, self.line_width);
+        let wrong_role = if self.is_neutral { Role::Ink } else { Role::Violated };
         let mut wrong = Label::default();
         for text in broken_texts(line) {
-            wrong = wrong.paragraph(text, FONT_SIZE, Role::Violated, true, self.line_width);
+            wrong = wrong.paragraph(text, FONT_SIZE, wrong_role, true, self.line_width);
         }
 
         let area = self.row(top, right.height() + wrong.height());
         if is_broken {
-            scene.push(rounded(area, 4.0).filled(Role::Violated).faded(TINT));
+            scene.push(rounded(area, 4.0).filled(wrong_role).faded(TINT));
         } else if let Some(lit) = lit {
             scene.push(rounded(area, 4.0).filled(lit.hue).faded(TINT));
         }
@@ -199,7 +203,12 @@ impl Column {
         describe(picture, words::word(self.lang, "column.about"));
         for line in self.lines() {
             for wrong in broken_texts(line) {
-                describe(picture, &words::format(self.lang, "column.broken", &[("wrong", wrong), ("right", &line.text)]));
+                let text = if self.is_neutral {
+                    words::format(self.lang, "chip.rule-changed", &[("mutant", wrong)]) + "."
+                } else {
+                    words::format(self.lang, "column.broken", &[("wrong", wrong), ("right", &line.text)])
+                };
+                describe(picture, &text);
             }
         }
         let Some(LitLine { line, decision, .. }) = &self.lit else { return };

@@ -129,7 +129,8 @@ impl<'a> AlgorithmReader<'a> {
         self.card(&self.latest_use(&[line], from..self.position())?, Some(line))
     }
 
-    /// The last decision that a broken line has changed. Without one, it is that line's last use, or else the violating event.
+    /// The last decision that a broken line has changed. Without one, it is the last use of a line that can violate the
+    /// property, or else the violating event.
     fn of_violation(&self, property: &str) -> Option<DecisionRow> {
         let n = self.run.session().log().violating_event(self.run.focus(), property).filter(|n| *n < self.position())?;
         let broken = Vec::from_iter(self.listing.algorithm.lines().filter(|line| self.listing.is_broken(line)));
@@ -139,8 +140,16 @@ impl<'a> AlgorithmReader<'a> {
         if let Some(row) = self.deviations_card(&self.deviations(n + 1)) {
             return Some(row);
         }
-        let Some(reported) = self.latest_use(&broken, 0..n + 1) else { return self.of_event(n) };
-        self.card(&reported, self.used_among(&broken, &reported))
+        let suspects = Vec::from_iter(broken.into_iter().filter(|line| self.can_violate(line, property)));
+        let used = if suspects.is_empty() { None } else { self.latest_use(&suspects, 0..n + 1) };
+        let Some(reported) = used else { return self.of_event(n) };
+        self.card(&reported, self.used_among(&suspects, &reported))
+    }
+
+    /// Whether a rule that breaks this line in the run is known to violate the property.
+    fn can_violate(&self, line: &Line, property: &str) -> bool {
+        let mut mutants = self.run.session().run().info().mutants.iter();
+        mutants.any(|mutant| mutant.falls == property && line.broken.contains(&mutant.id) && self.listing.is_on(mutant.id))
     }
 
     /// The index of the focused run's latest event of a level, at any node or at one.

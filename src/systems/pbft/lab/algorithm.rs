@@ -219,6 +219,8 @@ algorithm! {
         line install "take a state only if a quorum has signed its digest" {
             rust: "replica/checkpoints.rs#on_state rules.rs#accepts_state",
             paper: "Castro and Liskov 1999, section 4.4",
+            broken "small_quorum": "take a state if f + 1 have signed its digest",
+            broken "fixed_quorum": "take a state if 2f + 1 have signed its digest",
             broken "trusts_state": "take a state without comparing its digest",
             also: [notes::INSTALLS_STATE, notes::REFUSES_STATE],
             case differs of [decisions::ACCEPTS_FALSE_STATE] () {

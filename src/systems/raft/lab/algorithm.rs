@@ -34,7 +34,6 @@ algorithm! {
             paper: "Ongaro and Ousterhout 2014, section 5.1",
             broken "stale_vote_resp": "count a vote even if its term is lower",
             broken "stale_ack_other_leadership": "count a confirmation even if its term is lower",
-            also: [notes::IGNORES_STALE_ACK, notes::IGNORES_STALE_VOTE],
             case refuses of [notes::VOTE_REFUSED_TERM, notes::REFUSES_OLD_LEADER] (its_term, term) {
                 asks: "is term {its_term} lower than its term {term}?", test: its_term < term, answer: true,
                 yes: "it refuses",
@@ -144,7 +143,7 @@ algorithm! {
             decides: ["leader": notes::BECOMES_LEADER],
             broken "even_majority": "with votes from half, become the leader",
             broken "count_dup_votes": "count messages instead of voters",
-            also: [notes::COUNTS_VOTE, notes::BECOMES_LEADER, notes::IGNORES_LATE_VOTE],
+            also: [notes::COUNTS_VOTE, notes::BECOMES_LEADER],
             case tally of [decisions::TALLIES] (count, voters, wins) {
                 asks: "is {count} of {voters} a majority?", test: 2 * count > voters, answer: wins,
                 yes: "it becomes the leader",
@@ -166,6 +165,7 @@ algorithm! {
         line check_quorum "step down if no majority replies within a timeout" if [Is("check_quorum", 1)] {
             rust: "election.rs#check_quorum rules.rs#keeps_leading",
             paper: "Ongaro 2014 (thesis), section 6.2",
+            broken "even_majority": "step down only if less than half reply in time",
             also: [notes::STEPS_DOWN_QUORUM],
             case count of [notes::STEPS_DOWN_QUORUM] (count, voters) {
                 when: voters > 0,
@@ -184,6 +184,8 @@ algorithm! {
             rust: "reads.rs#read_index_request rules.rs#read_index",
             paper: "Ongaro 2014 (thesis), section 6.4",
             broken "read_before_commit": "answer reads before it has committed in its term",
+            broken "brief_commit_index": "answer a read with one confirmation less",
+            broken "removed_leader_counts": "count its own confirmation even after its removal",
             also: [
                 notes::ASKS_READ_INDEX, notes::NOTES_READ_INDEX, notes::CONFIRMS_LEADERSHIP, notes::READ_WAITS, notes::ANSWERS_READ,
                 notes::DROPS_READ, notes::IGNORES_READ_INDEX,
@@ -350,6 +352,18 @@ algorithm! {
             rust: "apply.rs#apply",
             paper: "Ongaro and Ousterhout 2014, section 5.3",
             also: [notes::APPLIES, notes::APPLIES_OTHER, notes::ANSWERS],
+        }
+    }
+
+    rare late "Any server, on a late reply" {
+        line late_reply "ignore it if its election or its leadership is over" {
+            rust: "replication.rs#is_answer_to_this_leader election.rs#vote_response",
+            paper: "Ongaro and Ousterhout 2014, section 5.2",
+            also: [notes::IGNORES_LATE_VOTE],
+            case deposed of [notes::IGNORES_STALE_ACK] (its_term, term) {
+                when: its_term == term,
+                says: "{me} does not lead term {term}, so it ignores the reply of {follower}.",
+            }
         }
     }
 
