@@ -47,7 +47,7 @@ function codeOf(root, system, sources) {
  */
 export function cutFunction(source, name) {
   const lines = source.split("\n");
-  const start = new RegExp(`^ *(pub(\\(\\w+\\))? )?(const )?fn ${name}[(<].*(?<!;)$`);
+  const start = new RegExp(`^ *(pub(\\([^)]+\\))? )?(const )?fn ${name}[(<].*(?<!;)$`);
   const at = lines.findIndex((line) => start.test(line));
   if (at < 0) throw new Error(`there is no function ${name}`);
   const depth = lines[at].search(/\S/);
