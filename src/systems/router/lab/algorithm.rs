@@ -86,7 +86,7 @@ algorithm! {
             broken "one_error": "one failed request makes a region unhealthy",
             also: [notes::TAKES_OUT, notes::PUTS_BACK, notes::FINDS_NONE_HEALTHY, notes::HEARS_NO_CHECKER],
             case share of [decisions::TALLIES] (votes, checkers, percent, is_healthy) {
-                asks: "is {votes} of {checkers} votes more than {percent} %?", test: 100 * votes > percent * checkers, answer: is_healthy,
+                asks: "is {votes} of {checkers} {checkers|vote|votes} more than {percent} %?", test: 100 * votes > percent * checkers, answer: is_healthy,
                 yes: "{region} counts as healthy",
                 no: "{region} counts as unhealthy",
                 detail: "Only the checkers vote, whatever happens to the users' requests.",
