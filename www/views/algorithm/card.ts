@@ -28,11 +28,13 @@ function told(app: App, { algorithm, followed }: Follower, decision: DecisionRow
   const isFolded = linesOf(algorithm?.folded ?? []).some(({ id }) => id === line?.id);
   const isAsked = app.look.pin !== null && "why" in app.look.pin;
   const isSearched = typeof followed === "object" && ("line" in followed || "node" in followed);
+  // The picture may have moved on from the decision that a famous failure ends on.
+  const isDated = isSearched || app.caption.ending !== null;
   const notes = line ? [] : event.notes.filter((note) => note.text !== event.text);
   const detail = notice || decision.detail;
   return html`
     ${isFolded ? html`<p class="card-line">${runningText(decision)}</p>` : nothing}
-    <p class="card-outcome">${unbroken(text)} ${isSearched ? html`<small>${time(event.at_us)}</small>` : nothing}</p>
+    <p class="card-outcome">${unbroken(text)} ${isDated ? html`<small>${time(event.at_us)}</small>` : nothing}</p>
     ${detail ? html`<p>${unbroken(detail)}</p>` : nothing}
     ${notes.map((note) => html`<p>${note.text}</p>`)}
     ${isAsked || !line ? causeOf(decision) : nothing}`;
