@@ -14,6 +14,7 @@ pub(crate) use column::Column;
 pub use lines::{AlgorithmRow, HandlerRow, LineRow};
 pub use search::UseRow;
 
+use crate::narration::has_clocks;
 use crate::narrator::Caption;
 use crate::playground::famous_failures::FamousFailures;
 use crate::run::OpenRun;
@@ -21,6 +22,7 @@ use netsplit_base::{Level, NodeId};
 use netsplit_drawing::scene::Role;
 use netsplit_timeline::decisions::Reported;
 use netsplit_toolkit::algorithm::{Line, Listing};
+use netsplit_toolkit::lanes;
 use serde::Deserialize;
 
 /// How many of the latest protocol events are searched for one of a selected node.
@@ -43,8 +45,11 @@ pub enum Followed {
     Violation(String),
 }
 
-/// The color of a node at the cursor: that of its epoch, or else the first hue.
+/// The color of a node at the cursor: that of its entry in logical clocks, or of its epoch, or else the first hue.
 pub(crate) fn hue_of(run: &OpenRun, node: NodeId) -> Role {
+    if has_clocks(run.session().run()) {
+        return lanes::hue(node.0);
+    }
     let epoch = run.session().run().node(node).and_then(|view| view.epoch);
     Role::epoch(epoch.unwrap_or_default().max(1))
 }
