@@ -31,7 +31,11 @@ class Algorithm extends Part<keyof App> {
   setUp() {
     this.#follower = new Follower(this, () => this.#draw());
     this.#source = new RustSource(() => this.#draw());
-    this.onResize(() => this.#fit());
+    this.onResize(() => {
+      this.#fit();
+      this.#revealed = "";
+      this.#reveal();
+    });
     this.#follower.start();
   }
 
