@@ -14,11 +14,11 @@ pub(crate) use column::Column;
 pub use lines::{AlgorithmRow, HandlerRow, LineRow};
 pub use search::UseRow;
 
-use crate::narration::has_clocks;
 use crate::narrator::Caption;
 use crate::playground::famous_failures::FamousFailures;
 use crate::run::OpenRun;
 use netsplit_base::{Level, NodeId};
+use netsplit_contract::fields::FieldMeaning;
 use netsplit_drawing::scene::Role;
 use netsplit_timeline::decisions::Reported;
 use netsplit_toolkit::algorithm::{Line, Listing};
@@ -47,7 +47,7 @@ pub enum Followed {
 
 /// The color of a node at the cursor: that of its entry in logical clocks, or of its epoch, or else the first hue.
 pub(crate) fn hue_of(run: &OpenRun, node: NodeId) -> Role {
-    if has_clocks(run.session().run()) {
+    if run.session().run().info().has_field_meaning(FieldMeaning::Clock) {
         return lanes::hue(node.0);
     }
     let epoch = run.session().run().node(node).and_then(|view| view.epoch);
