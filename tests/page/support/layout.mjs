@@ -44,8 +44,8 @@ export const misplaced = (page, { touch = false } = {}) =>
     for (const each of controls.filter((each) => each.checkVisibility({ visibilityProperty: true, opacityProperty: true }))) {
       const { width, height } = each.getBoundingClientRect();
       if (width === 0) continue;
-      // Links within sentences are as high as their line. So is pseudocode for a mouse, because all of it must fit one screen.
-      const inText = (each.matches("a") && each.closest("p, li, dd")) || (!touch && each.closest(".algorithm-lines"));
+      // Links within sentences are as high as their line.
+      const inText = each.matches("a") && each.closest("p, li, dd");
       // On a phone, the diagram's buttons share one row.
       const wide = each.closest(".st-bar, .st-find") ? height : width;
       if (!inText && (touch ? Math.min(wide, height) < 43.5 : height < 24 && !each.closest("label")))
