@@ -886,6 +886,8 @@ export interface FamousFailure {
   lesson: string;
   /** The label of its remedy, if it has one. */
   remedy: string | null;
+  /** Whether it has a button. Otherwise, only its address opens it. */
+  is_listed: boolean;
 }
 
 /** A famous failure's run, ready to be played. */

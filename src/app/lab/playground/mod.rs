@@ -66,6 +66,8 @@ pub struct FamousFailureRow {
     pub lesson: &'static str,
     /// The label of its remedy, if it has one.
     pub remedy: Option<&'static str>,
+    /// Whether it has a button. Otherwise, only its address opens it.
+    pub is_listed: bool,
 }
 
 /// A control that starts a new run.
@@ -217,6 +219,7 @@ fn famous_failure_row(lang: Lang, playground: &Scenario, famous_failure: &'stati
         question: text("question", &famous_failure.question),
         lesson: &famous_failure.lesson,
         remedy: famous_failure.remedy.as_ref().map(|remedy| text("remedy", &remedy.label)),
+        is_listed: !famous_failure.unlisted,
     }
 }
 

@@ -69,6 +69,8 @@ tables! {
         optional plan: FixPlan,
         /// Whether the steady traffic is off. Default: false.
         optional by_hand: bool,
+        /// Whether only its address opens it, and no button. Default: false.
+        optional unlisted: bool,
         /// The steps that the page performs.
         required steps: Vec<Step>,
         /// What the run shows after the last step. It may contain measures.
