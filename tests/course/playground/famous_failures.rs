@@ -133,13 +133,42 @@ fn an_action_during_a_famous_failure_leaves_its_remaining_steps_and_its_callout_
     let famous_failure =
         run_famous_failure(&playground, &famous_failures(&playground)[1], false, Lang::En).expect("the leader in the minority");
     let mut lab = lab_of(famous_failure.plan);
-    let at_us = famous_failure.steps[1].at_us - 1;
+    let at_us = famous_failure.steps[2].at_us - 1;
     seek(&mut lab, at_us);
     assert!(lab.act(Action::Crash(NodeId(4))).expect("it runs").branched);
     assert_eq!(lab.cursor().at_us, at_us);
     seek(&mut lab, famous_failure.end_us);
     assert!(!lab.run().session().run().cuts().is_empty(), "the last step would heal the partition");
     assert!(lab.scene("cluster", &ViewOptions::sized(1026.0, 434.0)).expect("it exists").find("callout").is_none());
+}
+
+#[test]
+fn the_minority_has_one_election_and_a_callout_for_its_two_leaders() {
+    let playground = playground("raft");
+    let run = run_famous_failure(&playground, &famous_failures(&playground)[1], false, Lang::En).expect("it is built in");
+    let mut lab = lab_of(run.plan);
+    seek(&mut lab, run.start_us);
+    lab.set_pacing(true);
+    let mut callouts = Vec::new();
+    while lab.cursor().at_us < run.end_us {
+        lab.set_playing(true);
+        lab.tick(FRAME_MS.into(), &mut |_| false);
+        callouts.extend(lab.pacing().callout);
+    }
+    assert!(callouts.iter().any(|text| text.contains("Two leaders, but only S4 can commit")));
+    assert!(lab.run().session().run().brief_nodes().iter().all(|node| node.client || node.epoch == Some(2)));
+}
+
+#[test]
+fn a_released_link_to_the_minority_keeps_its_last_callout() {
+    let playground = playground("raft");
+    let mut released = famous_failures(&playground)[1].clone();
+    released.steps.remove(1);
+    released.steps[0].until = "100 ms after 2 x event raft.becomes-leader".to_owned();
+    let run = run_famous_failure(&playground, &released, false, Lang::En).expect("it ran in the release");
+    let mut lab = lab_of(run.plan);
+    seek(&mut lab, run.end_us);
+    assert_eq!(lab.pacing().ending, Some(released.callout));
 }
 
 #[test]

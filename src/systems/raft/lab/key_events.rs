@@ -14,7 +14,7 @@ const CANDIDATE: Argument =
     Argument::of(&[&notes::VOTE_REFUSED_LOG, &notes::PRE_VOTE_REFUSED_LOG, &notes::PRE_VOTE_REFUSED_LEADER], "candidate");
 const CLIENT: Argument = Argument::of(&[&notes::PROPOSES], "client");
 const FOLLOWER: Argument = Argument::of(&[&notes::SENDS_SNAPSHOT], "follower");
-const INDEX: Argument = Argument::of(&[&notes::PROPOSES, &notes::SENDS_SNAPSHOT], "index");
+const INDEX: Argument = Argument::of(&[&notes::COMMITS, &notes::PROPOSES, &notes::SENDS_SNAPSHOT], "index");
 const ITS_LAST_INDEX: Argument = Argument::of(&[&notes::VOTE_REFUSED_LOG, &notes::PRE_VOTE_REFUSED_LOG], "its_last_index");
 const OLD_TERM: Argument = Argument::of(&[&notes::STEPS_DOWN_TERM], "old_term");
 
@@ -29,6 +29,7 @@ pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new(&notes::PRE_VOTE_REFUSED_LEADER, "raft.meaning.loyal").about("candidate").shared().when(is_undecided),
     KeyEventKind::new(&notes::STEPS_DOWN_TERM, "raft.meaning.deposed").when(has_led),
     KeyEventKind::new(&notes::STEPS_DOWN_QUORUM, "raft.meaning.no-quorum"),
+    KeyEventKind::new(&notes::COMMITS, "raft.meaning.two-leaders").when(commits_beside_old_leader),
     KeyEventKind::new(&notes::PROPOSES, "raft.meaning.overtaken").at(new_entry).when(is_overtaken),
     KeyEventKind::new(&notes::SENDS_SNAPSHOT, "raft.meaning.snapshot").about("follower").when(helps_follower),
 ];
@@ -59,6 +60,17 @@ fn has_led(occurrence: &Occurrence<'_>) -> bool {
     // The message that deposed it may have appended entries of the new term.
     let mut terms = (1..=log.last_index()).rev().map_while(|index| log.term(index));
     terms.find(|term| *term <= old_term) == Some(old_term)
+}
+
+/// Whether a leader commits a client's write while a running server still leads an older term.
+fn commits_beside_old_leader(occurrence: &Occurrence<'_>) -> bool {
+    let Some(live) = CheckedWorld::<Raft>::of(occurrence.run) else { return false };
+    let world = live.world();
+    let Some(leader) = members::servers(world).nth(occurrence.node.index()) else { return false };
+    let is_write = occurrence.number(INDEX).and_then(|index| leader.log().get(index)).is_some_and(|entry| entry.command.writes());
+    let mut older = members::servers(world).filter(|server| server.term() < leader.term());
+    // With a broken rule, the old leader may commit too.
+    is_write && world.plan().mutants.is_empty() && older.any(|server| server.is_leader() && members::is_up(world, server))
 }
 
 /// Whether the leader appends a retried request after a later write has been acknowledged. An old value then seems to win.

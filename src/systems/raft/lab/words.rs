@@ -1255,6 +1255,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("raft.meaning.deposed", "{me} no longer leads. A leader must yield to a higher term."),
     ("raft.meaning.no-quorum.title", "A leader without a majority"),
     ("raft.meaning.no-quorum", "{me} no longer leads. Without a majority it could commit nothing."),
+    ("raft.meaning.two-leaders.title", "Two leaders, but only one commits"),
+    ("raft.meaning.two-leaders", "Two leaders, but only {me} can commit. The old one has no majority."),
     ("raft.meaning.overtaken.title", "An old write arrives late"),
     ("raft.meaning.overtaken", "This is a retry by {client}. It is a new entry, so it comes after the newer writes."),
     ("raft.meaning.snapshot.title", "Catching up with a snapshot"),

@@ -25,6 +25,8 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "service.has-resent" => is_resent && run.field(client, "asked") == Some(&FieldValue::Node(Some(leader))),
         "meaning.deleted" => all_noted("raft.truncates") && run.run.violation_count() == 0,
         "meaning.leader" => run.role(me) == "leader" && run.count_members(|node| leads_same_term(run, node, me)) == 1,
+        "meaning.two-leaders" => run.role(me) == "leader" && run.count_members(|node| leads_older_term(run, node, me)) > 0,
+        "meaning.two-leaders.title" => run.count_members(|node| run.role(node) == "leader") > 1,
         "meaning.deleted.title" => all_noted("raft.truncates"),
         "meaning.leader.title" => run.role(me) == "leader",
         "meaning.stale.title" => is_candidate(run, candidate) && log_end(run, candidate) < log_end(run, run.latest_node()),
@@ -59,6 +61,10 @@ fn has_just_led(run: &Observer<'_>, node: NodeId) -> bool {
 
 fn leads_same_term(run: &Observer<'_>, node: NodeId, other: NodeId) -> bool {
     run.role(node) == "leader" && run.view(node).epoch == run.view(other).epoch
+}
+
+fn leads_older_term(run: &Observer<'_>, node: NodeId, other: NodeId) -> bool {
+    run.role(node) == "leader" && run.view(node).epoch < run.view(other).epoch
 }
 
 fn is_candidate(run: &Observer<'_>, node: NodeId) -> bool {
