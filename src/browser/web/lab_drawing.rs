@@ -255,6 +255,7 @@ pub(super) fn view_options(read: Arguments, options: &JsValue, naming: Naming) -
         hover: options.hover,
         deciding: options.deciding,
         beside_algorithm: options.beside_algorithm,
+        is_playground: false,
         focus: options.focus,
         draft: options.islands,
         cut_line: match options.cut_line.as_deref() {

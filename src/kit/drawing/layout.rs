@@ -113,6 +113,8 @@ pub struct ViewOptions {
     pub deciding: Option<NodeId>,
     /// The algorithm stands beside the picture, so a playground's logs give up their room before the ring does.
     pub beside_algorithm: bool,
+    /// The run is the playground of a built-in system, whose pictures say in large type what clients get.
+    pub is_playground: bool,
     /// The sides of a partition that the user is still drawing.
     pub draft: Option<Vec<Vec<NodeId>>>,
     /// Two points of the line along which the user drew the latest partition, as fractions (0 to 1) of width and height.
@@ -179,6 +181,11 @@ impl ViewOptions {
         self.withheld.is_empty() || self.shows(&Selectable::Node(node).id())
     }
 
+    /// Whether a playground's cluster has its sparer picture for phones, upright or turned.
+    pub fn is_compact(&self) -> bool {
+        self.is_playground && self.width < 600.0
+    }
+
     /// Whether the picture is too low for legends, codes and counters at zero, as on a laptop.
     pub fn is_short(&self) -> bool {
         self.height < 460.0
@@ -209,6 +216,8 @@ impl Placement {
     pub const WIDE_CLIENT: f64 = 15.0;
     /// The height of that name.
     pub const CLIENT_NAME: f64 = 15.0;
+    /// The height of a server's last entry on a phone.
+    pub const LAST_ENTRY: f64 = 20.0;
 
     /// The square around the circle.
     pub fn area(self) -> Area {

@@ -1,11 +1,12 @@
 //! A playground's pictures and captions are about the present, and about what the reader has just done.
 
 use crate::support::lab::stored;
+use crate::support::scenes::text_of;
 use netsplit_base::NodeId;
 use netsplit_base::time::MS;
 use netsplit_contract::inspect::Fill;
 use netsplit_drawing::layout::ViewOptions;
-use netsplit_drawing::scene::{Dash, Form, Scene};
+use netsplit_drawing::scene::{Dash, Form, Role, Scene};
 use netsplit_lab::inspect::system::SystemGuide;
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::{Compiled, file, library};
@@ -110,8 +111,8 @@ fn a_write_to_the_minority_is_shown_waiting() {
         player.act(Action::Cut(Cut::Islands(vec![vec![leader, NodeId((leader.0 + 1) % 5), player.client()]])));
         player.write_777(Some(leader));
         player.wait_ms(800);
-        player.assert_shows(&["x = 777|"], &["✓ y = 1", "✓ x = 777"]);
-        assert!(["no answer", "waiting"].iter().any(|text| player.texts(PHONE).contains(text)));
+        player.assert_shows(&["x = 777|"], &["✓ y = 1", "✓ x = 777", "Done: x = 777"]);
+        assert!(["No answer", "waiting"].iter().any(|text| player.texts(PHONE).contains(text)));
     }
 }
 
@@ -119,10 +120,13 @@ fn a_write_to_the_minority_is_shown_waiting() {
 fn a_dead_cluster_does_not_look_well() {
     let mut raft = Player::free("raft");
     raft.wait_ms(2_000);
-    raft.assert_shows(&["✓ y = 1"], &[]);
+    raft.assert_shows(&["Done: y = 1"], &[" ago"]);
     (0..3).for_each(|server| raft.act(Action::Crash(NodeId(server))));
     raft.wait_ms(2_000);
-    raft.assert_shows(&[" ago"], &["✓ y = 1"]);
+    raft.assert_shows(&[" ago"], &[]);
+    let scene = raft.scene(LAPTOP);
+    let old_result = scene.shapes.iter().find(|shape| text_of(shape).is_some_and(|text| text.content == "Done: y = 1"));
+    assert_eq!(old_result.expect("it stays").fill, Some(Role::Muted));
     assert_eq!(raft.texts(LAPTOP).matches("Crashed").count(), 3);
 
     let mut store = Player::free("store");
@@ -134,7 +138,7 @@ fn a_dead_cluster_does_not_look_well() {
 
 #[test]
 fn an_earlier_success_gives_way_to_an_unanswered_request() {
-    for (id, success, now) in [("paxos/play", "acknowledged", "waiting"), ("commit/play", "committed", "Not started")] {
+    for (id, success, now) in [("paxos/play", "Done", "No answer"), ("commit/play", "committed", "Not started")] {
         let mut player = Player::of(id);
         let has_succeeded = (0..200).any(|_| {
             player.wait_ms(20);
@@ -160,7 +164,8 @@ fn a_slower_link_stands_out_on_a_slow_network() {
 
 #[test]
 fn hotstuff_shows_its_messages_its_chain_and_a_change_of_leader() {
-    for size in [LAPTOP, (360.0, 400.0)] {
+    let on_laptop = ["Timeout 11|", "R1|Leader|", "Proposal 11|", "Vote 11|", "gap|"];
+    for (size, wanted) in [(LAPTOP, &on_laptop[..]), ((360.0, 400.0), &["R1|view 11|", "Vote 11|", "gap|"][..])] {
         let mut player = Player::of("hotstuff/play");
         player.act(Action::Crash(player.leader()));
         let mut seen = String::new();
@@ -170,7 +175,7 @@ fn hotstuff_shows_its_messages_its_chain_and_a_change_of_leader() {
             let ids = Vec::from_iter(player.scene(size).shapes.into_iter().filter_map(|shape| shape.id));
             assert!(["node:0", "node:3", "block:"].iter().all(|part| ids.iter().any(|id| id.starts_with(part))), "{ids:?}");
         }
-        for text in ["Timeout 11|", "R1|Leader|", "Proposal 11|", "Vote 11|", "gap|"] {
+        for text in wanted {
             assert!(seen.contains(text), "{text} at {size:?}");
         }
     }
@@ -305,7 +310,7 @@ fn the_readers_request_is_the_subject_until_its_result_has_been_read() {
     player.write_777(None);
     assert!((0..8).any(|_| player.watch(1).iter().any(|text| text.contains("the result of your request"))));
     player.watch(2);
-    player.assert_shows(&["✓ x = 777"], &[]);
+    player.assert_shows(&["Done: x = 777"], &[]);
     assert!(!player.watch(15).is_empty());
-    player.assert_shows(&[], &["✓ x = 777"]);
+    player.assert_shows(&[], &["Done: x = 777"]);
 }

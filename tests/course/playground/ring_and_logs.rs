@@ -17,9 +17,15 @@ use netsplit_words::Lang;
 const LAPTOP: (f64, f64) = (1026.0, 429.0);
 const PROJECTOR: (f64, f64) = (768.0, 317.0);
 const PHONE: (f64, f64) = (360.0, 400.0);
+const TURNED_PHONE: (f64, f64) = (470.0, 350.0);
 const WINDOWS: [(f64, f64); 6] = [LAPTOP, PROJECTOR, (940.0, 420.0), PHONE, (390.0, 460.0), (1500.0, 800.0)];
 /// A presentation in a low window, an embed, and a phone without and with Details.
 const LOW_WINDOWS: [(f64, f64); 5] = [(690.0, 260.0), (910.0, 280.0), (640.0, 288.0), (360.0, 280.0), (360.0, 200.0)];
+
+/// A phone shows only each server's last entry.
+fn has_grid((width, _): &(f64, f64)) -> bool {
+    *width >= 600.0
+}
 
 fn playground(servers: u16) -> Playback {
     let mut plan = built_in("raft/play").plan;
@@ -113,7 +119,7 @@ fn illegible(lab: &mut Playback, moment: &str) -> Vec<String> {
         let options = WINDOWS.map(|(width, height)| ViewOptions { lang, ..ViewOptions::sized(width, height) });
         let scenes = options.map(|options| lab.scene("cluster", &options).expect("the view exists"));
         write_sheet(&name, &scenes);
-        for scene in scenes.iter().filter(|scene| scene.find("log:0").is_some()) {
+        for scene in scenes.iter().filter(|scene| scene.find("log:0").is_some() || scene.width < 600.0) {
             faults.extend(text_faults(scene).iter().map(|fault| format!("{name}, {}: {fault}", scene.width)));
         }
     }
@@ -238,7 +244,7 @@ fn a_repaired_log_has_no_gap_at_any_size() {
     let mut lab = at_deletion(5, 1_500);
     for _ in 0..8 {
         wait_ms(&mut lab, 40);
-        for window in WINDOWS.into_iter().chain(LOW_WINDOWS) {
+        for window in WINDOWS.into_iter().chain(LOW_WINDOWS).filter(has_grid) {
             let scene = picture(&lab, window);
             let has = |server: NodeId, index| scene.find(&format!("entry:{}:{index}", server.0)).is_some();
             let other = NodeId((leader.0 + 3) % 5);
@@ -250,13 +256,14 @@ fn a_repaired_log_has_no_gap_at_any_size() {
 }
 
 #[test]
-fn a_projector_an_embed_and_a_low_phone_keep_the_grid_with_its_deleted_entry() {
+fn a_projector_and_an_embed_keep_the_grid_and_a_low_phone_keeps_the_deleted_entry() {
     let id = format!("deleted:{}", with_role(&playground(5), Fill::Solid).0);
     let lab = at_deletion(5, 1_500);
     let scenes = LOW_WINDOWS.map(|window| picture(&lab, window));
     write_sheet("ring.low", &scenes);
     for scene in &scenes {
-        assert!(scene.find("log:4").is_some() && scene.find(&id).is_some(), "{} x {}", scene.width, scene.height);
+        assert_eq!(scene.find("log:4").is_some(), has_grid(&(scene.width, scene.height)));
+        assert!(scene.find(&id).is_some(), "{} x {}", scene.width, scene.height);
         assert_eq!(text_faults(scene), [""; 0], "{} x {}", scene.width, scene.height);
     }
 }
@@ -285,14 +292,36 @@ fn the_minoritys_client_gets_no_answer() {
     let mut lab = playground(5);
     cut_off_leader(&mut lab);
     wait_ms(&mut lab, 1_000);
-    wait_for(&mut lab, |scene| texts(scene).contains(&"acknowledged"));
-    for window in WINDOWS {
-        assert_shows(&picture(&lab, window), &["no answer", "acknowledged"]);
+    wait_for(&mut lab, |scene| texts(scene).iter().any(|text| text.starts_with("Done: x = ")));
+    for window in WINDOWS.into_iter().chain([TURNED_PHONE]) {
+        let scene = picture(&lab, window);
+        let mut by_size = Vec::from_iter(scene.shapes.iter().filter_map(|shape| Some((text_of(shape)?, shape.fill))));
+        by_size.sort_by(|a, b| b.0.size.total_cmp(&a.0.size));
+        let largest = Vec::from_iter(by_size[..2].iter().map(|(text, fill)| (&text.content[..4], *fill)));
+        assert!(largest.contains(&("No a", Some(Role::Violated))), "{window:?}: {largest:?}");
+        assert!(largest.contains(&("Done", Some(Role::Ink))), "{window:?}: {largest:?}");
     }
 }
 
 #[test]
-fn a_cut_off_followers_term_is_the_largest_figure_and_its_votes_are_refused() {
+fn a_healthy_cluster_on_a_phone_shows_its_answers_without_a_pause_and_only_its_leaders_term() {
+    for system in ["raft", "paxos", "pbft", "hotstuff"] {
+        let mut lab = lab_at(built_in(&format!("{system}/play")).plan, 2_000 * MS);
+        for _ in 0..40 {
+            wait_ms(&mut lab, 17);
+            for window in [PHONE, TURNED_PHONE] {
+                let scene = picture(&lab, window);
+                let count = |start: &str| texts(&scene).iter().filter(|text| text.starts_with(start)).count();
+                assert_eq!(count("Done: x = "), 2, "{system}: {:?}", texts(&scene));
+                assert!(system != "raft" || count("term ") == 1, "{:?}", texts(&scene));
+                assert!(!scene.shapes.iter().any(|shape| shape.id.as_ref().is_some_and(|id| id.starts_with("entry:"))));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_cut_off_followers_term_is_the_largest_figure_after_the_answers_and_its_votes_are_refused() {
     let mut lab = playground(5);
     let follower = with_role(&lab, Fill::Outline);
     act(&mut lab, Action::Cut(Cut::Isolate(follower)));
@@ -301,8 +330,14 @@ fn a_cut_off_followers_term_is_the_largest_figure_and_its_votes_are_refused() {
     let term = format!("term {}", servers(&lab)[follower.index()].epoch.expect("a server has a term"));
     for window in WINDOWS {
         let scene = picture(&lab, window);
+        if !has_grid(&window) {
+            assert_shows(&scene, &["Candidate"]);
+            assert!(!texts(&scene).iter().any(|text| *text == term || text.ends_with("votes")), "{window:?}");
+            continue;
+        }
         assert_shows(&scene, &["Candidate", "1 of 5 votes"]);
-        let largest = scene.shapes.iter().filter_map(text_of).max_by(|a, b| a.size.total_cmp(&b.size));
+        let figures = scene.shapes.iter().filter_map(text_of).filter(|text| !text.content.starts_with("Done"));
+        let largest = figures.max_by(|a, b| a.size.total_cmp(&b.size));
         assert_eq!(largest.expect("there are texts").content, term, "{window:?}");
     }
     act(&mut lab, Action::Heal(Vec::new()));
@@ -357,11 +392,20 @@ fn a_snapshot_takes_the_place_of_its_entries() {
 }
 
 #[test]
-fn a_phone_has_the_grid_below_the_ring_and_a_lesson_has_it_too() {
-    let lab = playground(5);
-    let scene = picture(&lab, PHONE);
-    let edges = |id: &str| scene.find(id).expect(id).bounds();
-    assert!((0..7).all(|node| edges(&format!("node:{node}")).3 < edges("log:0").1));
+fn a_phones_ring_stays_in_place_while_its_logs_differ() {
+    let id = format!("deleted:{}", with_role(&playground(5), Fill::Solid).0);
+    let labs = [playground(5), at_deletion(5, 1_500)];
+    for window in [PHONE, TURNED_PHONE] {
+        let [equal, differing] = labs.each_ref().map(|lab| picture(lab, window));
+        for node in (0..7).map(|n| format!("node:{n}")) {
+            assert_eq!(equal.find(&node).expect(&node).bounds(), differing.find(&node).expect(&node).bounds());
+        }
+        assert!(written_on(&differing, &id).starts_with("x="), "{window:?}");
+    }
+}
+
+#[test]
+fn a_lesson_has_the_grid_too() {
     assert!(picture(&lab_at(built_in("raft/leader-crash").plan, 900 * MS), LAPTOP).find("log:0").is_some());
 }
 

@@ -127,7 +127,8 @@ impl<'a> Stage<'a> {
         let span = options.span.or_else(|| LessonAxis::of(self).default_span(view));
         // The deciding node is found by its id.
         let naming = if options.deciding.is_some() && options.naming == Naming::None { Naming::Ids } else { options.naming };
-        let options = &ViewOptions { span, naming, ..options.clone() };
+        let is_playground = self.run.run_kind().is_live() && self.run.session().run().program().is_none();
+        let options = &ViewOptions { span, naming, is_playground, ..options.clone() };
         let mut scene = self.view_scene(view, options)?;
         if let Some(node) = options.deciding {
             annotation::ring(&mut scene, &Selectable::Node(node).id(), hue_of(self.run, node));

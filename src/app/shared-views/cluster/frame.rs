@@ -141,6 +141,11 @@ impl<'a> Frame<'a> {
         self.subject.has_grid()
     }
 
+    /// Whether this is a playground's sparer picture for phones.
+    pub(super) fn is_compact(&self) -> bool {
+        self.options.is_compact()
+    }
+
     /// The facts of a walkthrough's picture, which spells out roles and messages.
     pub(super) fn table(&self) -> Option<&Table> {
         self.live_logs.as_ref()?.table.as_ref()
@@ -184,7 +189,7 @@ impl<'a> Frame<'a> {
         let queue = if node.queue.is_some() && placement.radius >= Placement::NAMED { 12.0 } else { 0.0 };
         let reach = if self.is_bare(node) { placement.reach().min(placement.radius + 4.0) } else { placement.reach() };
         let area = Area::around(placement.center.by(-queue / 2.0, 0.0), reach + queue / 2.0, reach);
-        if self.has_grid() {
+        if self.has_grid() || self.is_compact() {
             return inscription::capsules(self, node, placement).iter().map(Shape::area).fold(area, Area::union);
         }
         area

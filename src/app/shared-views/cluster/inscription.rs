@@ -22,6 +22,8 @@ const WIDTH_WITH_MARGIN: f64 = 1.6;
 const WIDTH_INSIDE_NODE: f64 = 1.82;
 /// The width of a title that crosses the outline of an unfilled node, in radii.
 const WIDTH_ACROSS_OUTLINE: f64 = 2.1;
+/// The depth to which a capsule reaches into its node, pixels.
+const OVERLAP: f64 = 5.0;
 
 /// Writes as much on a node as its size allows.
 pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, placement: Placement) {
@@ -31,7 +33,8 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
     }
     let mut texts = inscription.texts();
     if Emblem::of(node) == Some(Emblem::Crown) {
-        shapes.extend(crown(&mut texts, placement, role_ink(node)));
+        let inside = crown(&mut texts, placement, role_ink(node));
+        shapes.extend(if inside.is_empty() { crown_on_top(node, placement) } else { inside });
     }
     for text in texts {
         let area = text.area();
@@ -41,7 +44,7 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
         }
         shapes.push(text);
     }
-    if frame.has_grid() {
+    if frame.has_grid() || frame.is_compact() {
         shapes.extend(capsules(frame, node, placement));
     } else if placement.radius >= Placement::TITLED
         && inscription.shown_epoch().is_some()
@@ -49,6 +52,12 @@ pub(super) fn draw(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeView, 
     {
         shapes.extend(capsule(placement.center.by(0.0, placement.radius - 1.0), epoch, Text::LEAST, hue(node)));
     }
+}
+
+/// The crown of a leader that has no room for it inside.
+fn crown_on_top(node: &NodeView, Placement { center, radius }: Placement) -> Vec<Shape> {
+    const SIZE: f64 = 6.5;
+    Emblem::Crown.shapes(center.by(0.0, -radius - SIZE * 0.6), SIZE, hue(node))
 }
 
 /// The name below a client, if it is large enough for one: the first of `client 1` and `c1` that fits.
@@ -107,8 +116,9 @@ impl Inscription<'_> {
         short_name(self.frame, self.node, self.placement)
     }
 
+    /// The epoch to write on the node. On a phone, only a leader has one, in its capsule.
     fn shown_epoch(&self) -> Option<u64> {
-        if self.node.status != NodeStatus::NotStarted { self.node.epoch } else { None }
+        if self.node.status == NodeStatus::NotStarted || self.frame.is_compact() { None } else { self.node.epoch }
     }
 
     /// The letter of the role. It is empty if the node has no role, is down, or is a follower in a picture of logs, where that
@@ -149,7 +159,7 @@ impl Inscription<'_> {
     /// The lines on a server. Beside a grid, it has capsules for what has no room inside.
     fn texts(&self) -> Vec<Shape> {
         let Inscription { frame, node, placement } = *self;
-        let has_capsules = frame.has_grid() && placement.radius >= Placement::READ;
+        let has_capsules = (frame.has_grid() || frame.is_compact()) && placement.radius >= Placement::READ;
         if has_capsules && !has_title(frame, node, placement) {
             vec![self.line(0.0, &self.server_name(), (placement.radius * 0.55).floor().max(Text::LEAST)).bold()]
         } else if placement.radius >= Placement::TITLED {
@@ -214,8 +224,11 @@ impl Inscription<'_> {
 }
 
 /// Whether a server beside a grid of logs needs no title: a follower or, in a playground, a leader with its crown. A walkthrough
-/// teaches the roles, so it names all.
+/// teaches the roles, so it names all. On a phone, this holds in every system.
 pub(super) fn is_plain(frame: &Frame<'_>, node: &NodeView) -> bool {
+    if frame.is_compact() {
+        return !node.client && !is_down(node) && matches!(node.role.fill, Fill::Solid | Fill::Outline);
+    }
     let goes_without_saying = node.role.letter == 'F' || (frame.subject == Subject::Grid && is_filled(node));
     frame.majorities.is_some() && frame.table().is_none() && !node.client && goes_without_saying && !is_down(node)
 }
@@ -223,8 +236,10 @@ pub(super) fn is_plain(frame: &Frame<'_>, node: &NodeView) -> bool {
 /// The capsules of a server beside a grid: its epoch on the lower edge, large while it campaigns, and on the upper edge a role that
 /// has no room inside. Among a few small servers, only a leader has one, with its role.
 pub(super) fn capsules(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> Vec<Shape> {
-    const OVERLAP: f64 = 5.0;
     const FEW_SMALL: u16 = 5;
+    if frame.is_compact() {
+        return only_capsule(frame, node, placement).map_or_else(Vec::new, Vec::from);
+    }
     let Placement { center, radius } = placement;
     let mut shapes = Vec::new();
     if radius < Placement::READ {
@@ -255,9 +270,23 @@ pub(super) fn capsules(frame: &Frame<'_>, node: &NodeView, placement: Placement)
     shapes
 }
 
+/// The one label of a server on a phone: a leader's epoch.
+fn only_capsule(frame: &Frame<'_>, node: &NodeView, Placement { center, radius }: Placement) -> Option<[Shape; 2]> {
+    if !is_filled(node) || radius < Placement::READ {
+        return None;
+    }
+    let epoch = words::node_epoch(frame.lang(), frame.names.system, node)?;
+    Some(capsule(center.by(0.0, radius - OVERLAP + Text::LEAST / 2.0), epoch, Text::LEAST, hue(node)))
+}
+
 /// Whether a server beside a grid has its role in a capsule on its upper edge.
 pub(super) fn has_role_on_top(frame: &Frame<'_>, node: &NodeView, placement: Placement) -> bool {
-    frame.has_grid() && !node.client && !is_plain(frame, node) && !is_down(node) && !has_title(frame, node, placement)
+    frame.has_grid()
+        && !frame.is_compact()
+        && !node.client
+        && !is_plain(frame, node)
+        && !is_down(node)
+        && !has_title(frame, node, placement)
 }
 
 /// A node's own name, if that is too long to be written on it.

@@ -95,14 +95,14 @@ fn draw_healthy(scene: &mut Scene, frame: &Frame<'_>, topology: &Topology, cuts:
 }
 
 /// Whether two nodes have a line even without a message on it. Where the servers talk to each other, clients have none, because
-/// their lines would cross those between the servers.
+/// their lines would cross those between the servers. A phone has no room for idle links.
 fn has_permanent_line(frame: &Frame<'_>, topology: &Topology, a: NodeId, b: NodeId) -> bool {
     let cluster = frame.cluster();
     let has_peers = cluster.servers < 2 || topology.talks(NodeId(0), NodeId(1));
     if has_peers && (cluster.is_client(a) || cluster.is_client(b)) {
         return false;
     }
-    topology.talks(a, b)
+    topology.talks(a, b) && !frame.is_compact()
 }
 
 /// Whether a client's line is left out because a server is in its way.

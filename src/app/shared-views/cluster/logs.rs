@@ -50,7 +50,7 @@ fn callout(frame: &Frame<'_>) -> Option<(NodeId, Callout)> {
 /// The grid of all logs, if the picture has one. Its tally tells the `unplaced` callout.
 pub(super) fn grid(frame: &Frame<'_>, unplaced: Option<Callout>) -> Vec<Shape> {
     let (Some(facts), Some(shared)) = (&frame.live_logs, frame.shared) else { return Vec::new() };
-    if !frame.options.shows(LOGS) {
+    if !frame.options.shows(LOGS) || frame.is_compact() {
         return Vec::new();
     }
     let servers = frame.cluster().servers;

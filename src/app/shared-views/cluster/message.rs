@@ -99,7 +99,7 @@ fn cargo(frame: &Frame<'_>, &Placed { message, dot, .. }: &Placed<'_>, may_be_na
         return Cargo::Dot;
     }
     if let Some(text) = payload(frame, message) {
-        return Cargo::Text(text.to_owned());
+        return if has_room(frame, text) { Cargo::Text(text.to_owned()) } else { Cargo::Nothing };
     }
     if !may_be_named || !deserves_label(frame, message) {
         return Cargo::Nothing;
@@ -108,8 +108,17 @@ fn cargo(frame: &Frame<'_>, &Placed { message, dot, .. }: &Placed<'_>, may_be_na
         Some(is_yes) if is_of_election(frame, message) && frame.has_grid() => {
             Cargo::Text(words::word(frame.lang(), if is_yes { "yes" } else { "no" }).to_owned())
         }
-        _ => Cargo::Kind(wordings(frame, message)),
+        _ => {
+            let mut wordings = wordings(frame, message);
+            wordings.retain(|text| has_room(frame, text));
+            if wordings.is_empty() { Cargo::Nothing } else { Cargo::Kind(wordings) }
+        }
     }
+}
+
+/// On a phone, no message is wider than a server.
+fn has_room(frame: &Frame<'_>, text: &str) -> bool {
+    !frame.is_compact() || frame.actors().pill_size(text).0 <= 2.0 * frame.placements[0].radius
 }
 
 /// The entries or the request that a message carries, in a picture of logs.

@@ -8,6 +8,7 @@
 //!
 //! Labels never overlap. Positions depend on the cluster, its sides and the display options, never on the data.
 
+mod answers;
 mod chips;
 mod cost;
 mod faces;
@@ -16,6 +17,7 @@ mod group;
 mod headline;
 mod inscription;
 mod item;
+mod last_entries;
 mod link;
 mod log_ends;
 mod logs;
@@ -158,6 +160,7 @@ fn live_logs(input: &ClusterInput<'_>, run: &dyn Run, past: Past<'_>, head: f64,
     let subject = grid_subject(past);
     let shared = SharedStage::of(subject, input.cluster(), options, head)?;
     let count = match subject {
+        _ if options.is_compact() => last_entries::COLUMNS,
         _ if subject == Subject::Table || !options.shows(LOGS) => log_grid::table::COLUMNS,
         _ => live::Layout::new(shared, input.cluster().servers, options.height).columns,
     };

@@ -3,7 +3,7 @@
 use super::faces::Faces;
 use super::frame::Frame;
 use super::remarks::{self, Remark};
-use super::{inscription, item, logs, requests};
+use super::{answers, inscription, item, logs, requests};
 use netsplit_base::sorted;
 use netsplit_contract::inspect::{FieldValue, NodeStatus, NodeView};
 use netsplit_contract::stored::{Item, Stored};
@@ -116,6 +116,10 @@ impl<'a> Column<'a> {
         Column { frame, node, placement, notes, stored, shown: Vec::new(), has_head: false, shows_write: false, at }
     }
 
+    fn has_answer(&self) -> bool {
+        self.node.client && self.frame.options.is_playground && !self.frame.counts_messages()
+    }
+
     fn is_replica(&self) -> bool {
         (self.frame.members.is_some() && !self.node.client) || self.frame.run.is_some_and(|run| run.is_voter(self.node.id))
     }
@@ -161,9 +165,9 @@ impl<'a> Column<'a> {
         self.frame.placements.iter().filter(|placement| distance(placement.center) < limit).count() == 1
     }
 
-    /// Draws the node's data: a client's request beside a grid, the values of its two faces, or else its stored items.
+    /// Draws the node's data: a client's answer or request, the values of its two faces, or else its stored items.
     fn draw_items(&mut self, labels: &mut Labels, shared_key: Option<&FieldValue>) {
-        if self.frame.majorities.is_some() {
+        if self.frame.majorities.is_some() || self.has_answer() {
             self.draw_request(labels);
         } else if self.frame.traitor(self.node.id).is_some()
             && let Some(faces) = Faces::of(self.frame)
@@ -201,9 +205,10 @@ impl<'a> Column<'a> {
         }
     }
 
-    /// Draws a client's request or last acknowledged write.
+    /// Draws a client's answer, request or last acknowledged write.
     fn draw_request(&mut self, labels: &mut Labels) {
         let area = match (requests::of(self.frame, self.node.id), &self.stored.acknowledged) {
+            _ if self.has_answer() => answers::draw(labels, self.frame, self.node),
             _ if requests::awaited(self.frame, self.node.id).is_some() => requests::draw_awaited(labels, self.frame, self.node),
             (Some(request), _) => requests::draw(labels, self.frame, self.node, request),
             (None, Some(write)) if self.node.client => logs::draw_acknowledged(labels, self.frame, self.node, write),

@@ -5,8 +5,8 @@ use super::frame::Frame;
 use super::headline::{self, Headline};
 use super::program::banner::Banner;
 use super::{
-    DETAILED, chips_height, cost, draw_chips, group, link, log_ends, logs, message, node, notes, program, requests, sides,
-    tokens, traitor, travel, votes,
+    DETAILED, chips_height, cost, draw_chips, group, last_entries, link, log_ends, logs, message, node, notes, program, requests,
+    sides, tokens, traitor, travel, votes,
 };
 use netsplit_base::{NodeId, sorted};
 use netsplit_contract::cost::Cost;
@@ -47,6 +47,7 @@ impl Picture<'_> {
         let chips_width = draw_chips(&mut chips, frame.chips, FIRST_CHIP, options.width);
         labels.sheet.reserve(Area { left: 0.0, top: 0.0, width: chips_width, height: chips_height(frame) });
         reserve_nodes(&mut labels.sheet, frame, &nodes);
+        last_entries::draw(&mut labels, frame);
         self.draw_panels(&mut sheet, &mut labels);
         self.draw_node_data(&mut sheet, &mut labels, &nodes);
         let unplaced = self.draw_explanations(&mut sheet, &mut labels);

@@ -26,16 +26,23 @@ impl Remark {
 
 /// A node's remarks from top to bottom. Above them stand the items with the `shown` keys or, if `shows_write`, a client's last write.
 pub(super) fn of(frame: &Frame<'_>, node: &NodeView, stored: &Stored, shown: &[FieldValue], shows_write: bool) -> Vec<Remark> {
-    // Under steady traffic and in a playground with logs, a client's retries and its queue would distract from its writes.
-    let is_about_writes = frame.has_steady_traffic() || (shows_write && frame.attention.is_live && frame.has_grid());
-    let shows_only_results = node.client && node.status == NodeStatus::Running && is_about_writes;
+    // A playground's client has its answer, which says it all.
+    if shows_write && frame.options.is_playground {
+        return Vec::new();
+    }
+    // Under steady traffic, a client's retries and its queue would distract from its writes.
+    let shows_only_results = node.client && node.status == NodeStatus::Running && frame.has_steady_traffic();
     if shows_only_results && let Some(run) = frame.run {
         return results::of(frame, run, node, stored, shows_write);
     }
-    let mut remarks = remarks_on_items(frame, node, stored, shown);
+    let is_sparse = frame.is_compact() && !node.client;
+    let mut remarks = if is_sparse { Vec::new() } else { remarks_on_items(frame, node, stored, shown) };
     for remark in &stored.remarks {
         let wordings = words::stage::remark(frame.lang(), remark, &frame.names);
         remarks.push(Remark { role: Role::Ink, bold: false, wordings });
+    }
+    if is_sparse {
+        return remarks;
     }
     if node.client
         && let Some(run) = frame.run

@@ -1,4 +1,4 @@
-//! The request beside a client of a replicated log: its value, and below it the wait or the result.
+//! The request beside a lesson's client of a replicated log: its value, and below it the wait or the result.
 
 use super::frame::Frame;
 use super::{item, logs};
@@ -17,16 +17,11 @@ pub(super) fn of<'a>(frame: &'a Frame<'_>, client: NodeId) -> Option<&'a Request
 
 /// Draws a request, and returns its area. `None` if it has no room.
 pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, client: &NodeView, request: &Request) -> Option<Area> {
-    let tick = if is_acknowledged(request) && !request.is_outdated { item::TICK } else { "" };
+    let tick = if is_acknowledged(request) { item::TICK } else { "" };
     let text = format!("{tick}{}", subject(frame, request));
-    let hue = if request.is_outdated { Role::Muted } else { request.epoch.map_or(Role::Ink, Role::epoch) };
+    let hue = request.epoch.map_or(Role::Ink, Role::epoch);
     let role = if overdue_us(frame, request).is_some() && has_outage(frame) { Role::Violated } else { Role::Muted };
-    let mut states = states(frame, request);
-    // On a side of a partition, the clients stand too close together for an old result and its age.
-    if request.is_outdated && states.len() > 1 && frame.run.is_some_and(|run| !run.cuts().is_empty()) {
-        states.drain(..states.len() - 1);
-    }
-    states.iter().find_map(|state| logs::draw_at_client(labels, frame, client, (&text, hue), (state, role)))
+    states(frame, request).iter().find_map(|state| logs::draw_at_client(labels, frame, client, (&text, hue), (state, role)))
 }
 
 /// The request for which a walkthrough's client waits.
@@ -87,7 +82,7 @@ fn states(frame: &Frame<'_>, request: &Request) -> Vec<String> {
             let ago = words::stage::ago(frame.lang(), at_us, frame.now_us as u64);
             vec![format!("{outcome} {ago}"), ago]
         }
-        (_, Some(_)) if frame.attention.is_live => vec![frame.word("log.live.no-answer")],
+        (_, Some(_)) if frame.attention.is_live => vec![frame.word("answer.no-answer")],
         (_, Some(waited_us)) => {
             let time = words::stage::running_time(frame.lang(), waited_us);
             vec![frame.say("result.for", &[("result", &outcome), ("time", &time)]), outcome]

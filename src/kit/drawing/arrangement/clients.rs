@@ -40,6 +40,31 @@ pub(super) fn place(panel: &Panel, area: Area, options: &ViewOptions) -> (Vec<(P
     (places.into_iter().cycle().take(panel.clients.len()).collect(), rest)
 }
 
+/// Places the clients of a playground on a phone at the foot of `area`. They have only their numbers, because their answers need
+/// the width. Returns the rest of the area too.
+pub(super) fn with_answers(panel: &Panel, area: Area) -> (Vec<(Placement, Notes)>, Area) {
+    const BESIDE_FROM: f64 = 130.0;
+    const ANSWER_HEIGHT: f64 = 44.0;
+    let count = panel.clients.len();
+    let step = area.width / count.max(1) as f64;
+    let is_beside = step >= BESIDE_FROM || area.height < 240.0;
+    let height = if is_beside { ANSWER_HEIGHT } else { ANSWER_HEIGHT + 2.0 * SMALL };
+    let (rest, foot) = area.split_top(area.height - if count == 0 { 0.0 } else { height.min(area.height / 3.0) });
+    let radius = SMALL.min(step.min(foot.height) / 2.0 - 1.0).max(2.0);
+    let mut places = Vec::new();
+    for n in 0..count {
+        let corner = foot.corner().by(step * n as f64, 0.0);
+        places.push(if is_beside {
+            (Placement { center: corner.by(radius + 6.0, foot.height / 2.0), radius }, Notes::Right)
+        } else {
+            (Placement { center: corner.by(step / 2.0, radius + 1.0), radius }, Notes::Below(0))
+        });
+    }
+    // A leader's last entry hangs below its epoch.
+    let kept = if rest.height >= 240.0 { Placement::LAST_ENTRY - 6.0 } else { 0.0 };
+    (places, rest.split_top(rest.height - kept).0)
+}
+
 fn grid(count: usize, area: Area) -> (Vec<(Placement, Notes)>, Area) {
     let (rest, own) = area.split_top(area.height * 0.72);
     let crowd = crowd::grid(count as u16, own, Order::Rows);

@@ -59,7 +59,7 @@ impl SharedStage {
         let has_two_lines = is_beside || (has_tally && options.height >= TWO_LINES_FROM);
         let foot = if has_two_lines { 2.0 * Self::LINE } else { Self::LINE };
         let stage = Area { left: 0.0, top, width: options.width, height: options.height - top }.inset(3.0);
-        if !options.shows(LOGS) {
+        if !options.shows(LOGS) || options.is_compact() {
             return Some(SharedStage {
                 ring: stage,
                 grid: Area { width: 0.0, height: 0.0, ..stage },

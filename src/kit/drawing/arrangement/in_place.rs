@@ -8,8 +8,9 @@ use netsplit_base::NodeId;
 use netsplit_sim::plan::Cluster;
 
 /// The room for a client's request and its state, pixels.
-const RESULT_WIDTH: f64 = 92.0;
-const RESULT_HEIGHT: f64 = 36.0;
+const RESULT: (f64, f64) = (92.0, 36.0);
+/// The same for a playground's large answer.
+const ANSWER: (f64, f64) = (132.0, 46.0);
 /// The room for a client is generous, so its edge may touch something else, pixels.
 const OVERLAP: f64 = 6.0;
 /// The number of places along each edge of the stage that a client may move to.
@@ -21,6 +22,7 @@ pub(super) struct Parting<'a> {
     pub(super) cluster: Cluster,
     pub(super) options: &'a ViewOptions,
     pub(super) sides: &'a [Vec<NodeId>],
+    pub(super) has_answers: bool,
 }
 
 impl Parting<'_> {
@@ -52,7 +54,7 @@ impl Parting<'_> {
         let mut strays = Vec::new();
         for (side, nodes) in self.sides.iter().enumerate() {
             for &client in nodes.iter().filter(|node| self.cluster.is_client(**node)) {
-                let room = client_room(whole.placements[client.index()], whole.notes[client.index()]);
+                let room = self.client_room(whole.placements[client.index()], whole.notes[client.index()]);
                 if rift.holds(side, area.intersection(room).inset(OVERLAP)) {
                     obstacles.push(Obstacle { area: room, side, is_node: false });
                 } else {
@@ -61,10 +63,10 @@ impl Parting<'_> {
             }
         }
         for (client, side) in strays {
-            let (placement, notes) = free_place(whole.placements[client.index()], side, &rift, &obstacles, area)?;
+            let (placement, notes) = self.free_place(whole.placements[client.index()], side, &rift, &obstacles, area)?;
             whole.placements[client.index()] = placement;
             whole.notes[client.index()] = notes;
-            obstacles.push(Obstacle { area: client_room(placement, notes), side, is_node: false });
+            obstacles.push(Obstacle { area: self.client_room(placement, notes), side, is_node: false });
         }
         Some(rift.with_obstacles(obstacles))
     }
@@ -95,47 +97,56 @@ impl Parting<'_> {
     /// The room for a node together with its notes. `None` if it has none.
     fn notes_room(&self, node: NodeId, placement: Placement, notes: Notes) -> Option<Area> {
         if self.cluster.is_client(node) {
-            return (self.cluster.clients <= 8).then(|| client_room(placement, notes));
+            return (self.cluster.clients <= 8).then(|| self.client_room(placement, notes));
         }
         if self.subject.has_grid() {
             return Some(placement.with_capsules());
         }
         (notes != Notes::Below(0)).then(|| servers::footprint(placement, notes))
     }
-}
 
-/// The room for a client with its request.
-fn client_room(placement: Placement, notes: Notes) -> Area {
-    let own = Area::around(placement.center, placement.client_half_width() + 2.0, placement.radius + 2.0);
-    if notes == Notes::Right {
-        return Area { width: own.width + RESULT_WIDTH, ..own };
+    /// The room for a client with its request.
+    fn client_room(&self, placement: Placement, notes: Notes) -> Area {
+        let (width, height) = if self.has_answers { ANSWER } else { RESULT };
+        let own = Area::around(placement.center, placement.client_half_width() + 2.0, placement.radius + 2.0);
+        if notes == Notes::Right {
+            return Area { width: own.width + width, ..own };
+        }
+        let below = Point::new(placement.center.x, own.bottom() + height / 2.0);
+        own.union(Area::around(below, width / 2.0, height / 2.0))
     }
-    let below = Point::new(placement.center.x, own.bottom() + RESULT_HEIGHT / 2.0);
-    own.union(Area::around(below, RESULT_WIDTH / 2.0, RESULT_HEIGHT / 2.0))
-}
 
-/// The place for a client on its side's ground that is farthest from everything else. It stays out of the servers' ring if it can,
-/// because their messages fly there.
-fn free_place(client: Placement, side: usize, rift: &Rift, taken: &[Obstacle], stage: Area) -> Option<(Placement, Notes)> {
-    const ENOUGH: f64 = 24.0;
-    let stage = stage.inset(2.0);
-    let mut best = None;
-    let mut best_score = 0.0;
-    for notes in [Notes::Right, Notes::Below(0)] {
-        let room = client_room(client, notes);
-        for n in 0..PLACES_ALONG * PLACES_ALONG {
-            let [right, down] = [n % PLACES_ALONG, n / PLACES_ALONG].map(|step| f64::from(step) / f64::from(PLACES_ALONG - 1));
-            let left = stage.left + right * (stage.width - room.width);
-            let top = stage.top + down * (stage.height - room.height);
-            let area = Area { left, top, ..room };
-            let distance = taken.iter().map(|obstacle| obstacle.area.distance(area.inset(OVERLAP))).fold(f64::MAX, f64::min);
-            let from_middle = (right - 0.5).abs() + (down - 0.5).abs();
-            let score = distance.min(ENOUGH) + 4.0 * ENOUGH * from_middle;
-            if distance > 0.0 && score > best_score && rift.holds(side, area.inset(OVERLAP)) {
-                best = Some((Placement { center: client.center.by(left - room.left, top - room.top), ..client }, notes));
-                best_score = score;
+    /// The place for a client on its side's ground that is farthest from everything else. It stays out of the servers' ring if it can,
+    /// because their messages fly there.
+    fn free_place(
+        &self,
+        client: Placement,
+        side: usize,
+        rift: &Rift,
+        taken: &[Obstacle],
+        stage: Area,
+    ) -> Option<(Placement, Notes)> {
+        const ENOUGH: f64 = 24.0;
+        let stage = stage.inset(2.0);
+        let mut best = None;
+        let mut best_score = 0.0;
+        for notes in [Notes::Right, Notes::Below(0)] {
+            let room = self.client_room(client, notes);
+            for n in 0..PLACES_ALONG * PLACES_ALONG {
+                let [right, down] =
+                    [n % PLACES_ALONG, n / PLACES_ALONG].map(|step| f64::from(step) / f64::from(PLACES_ALONG - 1));
+                let left = stage.left + right * (stage.width - room.width);
+                let top = stage.top + down * (stage.height - room.height);
+                let area = Area { left, top, ..room };
+                let distance = taken.iter().map(|obstacle| obstacle.area.distance(area.inset(OVERLAP))).fold(f64::MAX, f64::min);
+                let from_middle = (right - 0.5).abs() + (down - 0.5).abs();
+                let score = distance.min(ENOUGH) + 4.0 * ENOUGH * from_middle;
+                if distance > 0.0 && score > best_score && rift.holds(side, area.inset(OVERLAP)) {
+                    best = Some((Placement { center: client.center.by(left - room.left, top - room.top), ..client }, notes));
+                    best_score = score;
+                }
             }
         }
+        best
     }
-    best
 }

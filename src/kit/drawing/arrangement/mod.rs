@@ -117,10 +117,16 @@ impl Arrangement {
         sides: &[Vec<NodeId>],
         hidden: &[NodeId],
     ) -> Arrangement {
-        let parting = Parting { subject, cluster, options, sides };
+        let mut parting = Parting { subject, cluster, options, sides, has_answers: options.is_playground };
         let mut arrangement = Arrangement::in_panels(subject, cluster, options, head, &[], hidden);
         if !sides.is_empty() {
             arrangement.rift = parting.rift(&mut arrangement);
+            // An answer shrinks before the servers leave their places.
+            if arrangement.rift.is_none() && parting.has_answers {
+                parting.has_answers = false;
+                arrangement = Arrangement::in_panels(subject, cluster, options, head, &[], hidden);
+                arrangement.rift = parting.rift(&mut arrangement);
+            }
             if arrangement.rift.is_some() {
                 arrangement.share_area(cluster, sides, hidden);
             } else {
@@ -182,6 +188,8 @@ impl Arrangement {
             let is_foot = subject == Subject::Programs && panel.side.is_none() && panel.servers.is_empty();
             let (places, rest) = if is_foot {
                 (clients::foot(panel), inner)
+            } else if options.is_compact() && !panel.has_many_clients() && !panel.servers.is_empty() {
+                clients::with_answers(panel, inner)
             } else if subject.has_grid() && panels.len() == 1 && grid::is_flat(inner) {
                 grid::place_clients_left(panel, inner)
             } else if matches!(subject, Subject::Table | Subject::Tally) && panels.len() == 1 && panel.clients.len() == 1 {

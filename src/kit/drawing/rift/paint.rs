@@ -102,6 +102,10 @@ impl Rift {
     }
 
     fn label_side(&self, labels: &mut Labels, options: &ViewOptions, ground: &Ground, share: &Share) {
+        // Without a quorum, the count explains nothing. Only lessons and drafts refer to a side by its name.
+        if options.is_playground && share.has_majority.is_none() && options.draft.is_none() {
+            return;
+        }
         let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
         let home = stage.intersection(ground.home);
         let margin = (home.width.min(home.height) / 30.0).clamp(3.0, 14.0);
@@ -185,6 +189,11 @@ fn wordings(options: &ViewOptions, side: usize, share: &Share, home: Area) -> Ve
     let mut labels = Vec::new();
     for count in [&share.count, &share.short_count] {
         labels.push(Label::new(count, size, ink).bold().line(&verdict, (size - 2.0).max(12.0), Role::Muted));
+    }
+    if options.is_compact()
+        && let Some(verdict) = share.verdict(options.lang)
+    {
+        labels = vec![Label::new(&share.short_count, size, ink).bold().line(verdict, 12.0, ink)];
     }
     labels.push(Label::new(named(&share.short(options.lang)), 12.0, ink));
     let counted = Label::new(named(&share.short_count), 12.0, ink);

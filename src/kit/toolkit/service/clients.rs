@@ -63,7 +63,9 @@ impl Expectation {
             Some(reason) if statuses.is_empty() => Service::new(ServiceState::Down, Phrase::new("service.down"), reason),
             _ => outage(probe, &statuses).unwrap_or_else(|| without_outage(probe, &statuses)),
         };
-        Service { watched: probe.plan.cluster.servers.into()..usize::MAX, ..service }
+        statuses.retain(|(_, status)| matches!(status, ClientStatus::Unserved(_)));
+        let unserved = statuses.iter().map(|(client, _)| *client).collect();
+        Service { unserved, watched: probe.plan.cluster.servers.into()..usize::MAX, ..service }
     }
 
     fn status(&self, probe: &Probe<'_>, client: NodeId) -> ClientStatus {

@@ -6,18 +6,21 @@
 //!
 //! A playground's timeline records when that result changes, so the status card and the outages on the time bar agree.
 
+mod answer;
 mod clients;
 mod leader;
 mod phrase;
 mod probe;
 mod quorum;
 
+pub use answer::{Answer, Answers};
 pub use clients::Expectation;
 pub use leader::ViewLeader;
 pub use phrase::Phrase;
 pub use probe::Probe;
 pub use quorum::{Quorum, Route};
 
+use netsplit_base::NodeId;
 use serde::Serialize;
 use std::ops::Range;
 
@@ -56,6 +59,8 @@ pub struct Service {
     pub headline: Phrase,
     /// Full sentences.
     pub reason: Vec<Phrase>,
+    /// The running clients that are not served, if the system judges them one by one.
+    pub unserved: Vec<NodeId>,
     /// The key of the time bar's name for this state, if it is an outage.
     pub label: &'static str,
     /// False for processes that only talk to each other.
@@ -75,6 +80,7 @@ impl Service {
             state,
             headline,
             reason: vec![reason],
+            unserved: Vec::new(),
             label,
             has_users: true,
             is_intermittent: false,

@@ -125,7 +125,7 @@ fn a_split_raft_cluster_shows_both_terms_and_the_waiting_client() {
             let wordings = [format!("term {term}"), format!("T{term}")];
             assert!(wordings.iter().any(|text| shown.contains(&text.as_str())), "{servers} servers: {shown:?}");
         }
-        assert!(shown.contains(&"no answer"), "{servers} servers: {shown:?}");
+        assert!(shown.contains(&"No answer"), "{servers} servers: {shown:?}");
         assert!(!shown.contains(&"missing"), "the minority of {servers} shows the awaited write: {shown:?}");
     }
 }

@@ -2,6 +2,7 @@
 
 use super::Complete;
 use crate::ViewInput;
+use crate::service::{Answer, Answers};
 use crate::topology::Group;
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{FieldValue, Fill, NodeStatus, NodeView};
@@ -88,6 +89,9 @@ impl NodeCard {
             card.add_request(view_input, node.id);
         }
         complete(view_input, node, &mut card);
+        if node.client && view_input.options.is_playground && card.values.is_empty() {
+            card.show_answer(view_input, node.id);
+        }
         // A crashed process does nothing, and only a server's data remains.
         if node.status == NodeStatus::Crashed {
             let values = if node.client { Vec::new() } else { card.values };
@@ -166,6 +170,17 @@ impl NodeCard {
         self.brief_request = Some(Line { wordings: vec![format!("{request}: {outcome}"), outcome.clone()], role: Role::Ink });
         wordings.push(outcome);
         self.request = vec![Line { wordings: vec![request], role: Role::Ink }, Line { wordings, role: Role::Muted }];
+    }
+
+    /// Makes what a playground's client gets its large value, above the request.
+    fn show_answer(&mut self, view_input: &ViewInput<'_>, client: NodeId) {
+        let answers = Answers { run: view_input.run, actors: view_input.actors(), attention: view_input.past.attention() };
+        let Some(Answer { result, request, remark, role, .. }) = answers.of(client, None) else { return };
+        let state = if role == Role::Muted { ValueState::Context } else { ValueState::Followed };
+        self.values.push(CardValue::new(result, role, state));
+        self.brief_request = Some(Line { wordings: vec![request.clone()], role: Role::Ink });
+        self.request =
+            vec![Line { wordings: vec![request], role: Role::Ink }, Line { wordings: vec![remark], role: Role::Muted }];
     }
 
     /// The values and lines for screen readers. The node's own label has its faults.
