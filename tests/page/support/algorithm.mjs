@@ -22,9 +22,9 @@ export async function pinLineOf(page, rule) {
     const versions = lines.flatMap(({ id, broken }) => broken.map((version) => ({ ...version, id })));
     return versions.find(({ mutant }) => mutant === rule);
   }, rule);
-  if (await lineOf(page, id).isHidden()) await page.locator(".algorithm-lines summary").click();
-  if ((await lineOf(page, id).getAttribute("aria-pressed")) === "false") await lineOf(page, id).click();
-  await lineOf(page, id).and(page.locator("[aria-pressed=true]")).waitFor();
+  if (await lineOf(page, id).isHidden()) await page.locator(".algorithm-fold").click();
+  if ((await lineOf(page, id).getAttribute("aria-selected")) === "false") await lineOf(page, id).click();
+  await lineOf(page, id).and(page.locator("[aria-selected=true]")).waitFor();
   return text;
 }
 

@@ -12,7 +12,7 @@ import type { LineRow } from "../../netsplit.js";
 import { overflows, tighten } from "../../ui/fit.ts";
 import { card, spokenDecision } from "./card.ts";
 import { type App, playToNextUse } from "./commands.ts";
-import { Follower } from "./follower.ts";
+import { Follower, linesOf } from "./follower.ts";
 import { lineList, revealLine } from "./lines.ts";
 import { cardLinks } from "./links.ts";
 import { RustSource } from "./rust.ts";
@@ -27,6 +27,10 @@ class Algorithm extends Part<keyof App> {
   #unused: { line: string; place: string } | null = null;
   /** The line that was last scrolled into view. */
   #revealed = "";
+  /** Rows for a finger scroll anyway, so none is folded. */
+  #isUnfolded = matchMedia("(pointer: coarse)").matches;
+  /** The pinned line at the previous drawing. */
+  #pinned: string | undefined;
 
   setUp() {
     this.#follower = new Follower(this, () => this.#draw());
@@ -51,7 +55,9 @@ class Algorithm extends Part<keyof App> {
     this.toggleAttribute("data-card-alone", !app.lab.hasAlgorithm());
     this.toggleAttribute("data-neutral", this.#follower.isNeutral);
     this.dataset.hue = decision?.is_broken ? "broken" : String(decision?.hue ?? "");
-    const lines = algorithm && lineList(app, algorithm, decision, pinnedLine);
+    this.#unfoldForPin();
+    const lines =
+      algorithm && lineList(app, this.#follower, algorithm, { isOpen: this.#isUnfolded, toggle: () => this.#toggleFold() });
     const rust = this.#showsRust && pinnedLine ? this.#source.of(app, pinnedLine) : nothing;
     const links = cardLinks(app, this.#follower, {
       showsRust: this.#showsRust,
@@ -74,6 +80,21 @@ class Algorithm extends Part<keyof App> {
     requestFrame(() => this.isConnected && this.#speak(notice));
     this.#fit();
     this.#reveal();
+  }
+
+  /** A folded line is unfolded only if the reader has chosen it. */
+  #unfoldForPin() {
+    const { algorithm, pinnedLine } = this.#follower;
+    if (pinnedLine?.id === this.#pinned) return;
+    this.#pinned = pinnedLine?.id;
+    this.#isUnfolded ||= linesOf(algorithm?.folded ?? []).some(({ id }) => id === this.#pinned);
+  }
+
+  #toggleFold() {
+    this.#isUnfolded = !this.#isUnfolded;
+    this.#draw();
+    const [first] = linesOf(this.#follower.algorithm?.folded ?? []);
+    if (first) revealLine(this, first.id, true);
   }
 
   #notice(line: LineRow | null) {

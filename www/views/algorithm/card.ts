@@ -7,6 +7,7 @@ import { time, unbroken } from "../../base/words.ts";
 import type { DecisionRow } from "../../netsplit.js";
 import { icon } from "../../ui/icons.ts";
 import { activeVersions, type Follower, isBroken, linesOf } from "./follower.ts";
+import { lineButtons } from "./lines.ts";
 
 type App = Parts<"run" | "caption" | "look">;
 
@@ -20,6 +21,7 @@ export function card(app: App, follower: Follower, notice: string, links: unknow
         ${decision ? told(app, follower, decision, notice) : html`<p>${notice || withoutDecision(app, follower)}</p>`}
       </div>
       <div class="algorithm-links">${links}</div>
+      ${follower.algorithm ? lineButtons(app, follower) : nothing}
     </section>`;
 }
 

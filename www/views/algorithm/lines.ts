@@ -1,32 +1,44 @@
-/** The list of pseudocode. A decision changes only colors and a name, so no line moves while the run plays. */
+/**
+ * The list of pseudocode. A decision changes only colors and a name, so no line moves while the run plays.
+ *
+ * The rows are low, so that all fit. The list is therefore one control, whose selection is the pinned line. The arrow keys and two
+ * buttons of the card move that selection.
+ */
 
 import { html, nothing } from "lit-html";
 import type { Parts } from "../../app/app.ts";
 import { t } from "../../base/language.ts";
 import type { AlgorithmRow, DecisionRow, HandlerRow, LineRow } from "../../netsplit.js";
-import { activeVersions, isBroken, linesOf } from "./follower.ts";
+import { icon } from "../../ui/icons.ts";
+import { activeVersions, type Follower, isBroken, linesOf } from "./follower.ts";
 
 type App = Parts<"run" | "look">;
 
-export function lineList(app: App, { handlers, folded }: AlgorithmRow, decision: DecisionRow | null, pinned: LineRow | null) {
-  const tabStop = pinned?.id ?? handlers[0]?.lines[0]?.id;
-  const group = ({ text, lines }: HandlerRow) => html`
-    <h3>${text}</h3>
-    ${lines.map((line) => lineButton(app, line, decision, { isPinned: line.id === pinned?.id, isTabStop: line.id === tabStop }))}`;
+/** The state of the rarer lines. */
+export type Fold = { isOpen: boolean; toggle(): void };
+
+export function lineList(app: App, follower: Follower, { handlers, folded }: AlgorithmRow, fold: Fold) {
+  const { decision, pinnedLine } = follower;
+  const group = ({ text, lines }: HandlerRow, isHidden: boolean) => html`
+    <div role="group" aria-label=${text} ?hidden=${isHidden}>
+      <p class="algorithm-handler" aria-hidden="true">${text}</p>
+      ${lines.map((line) => lineRow(app, line, decision, line.id === pinnedLine?.id))}
+    </div>`;
   const foldedLines = linesOf(folded);
   const isLit = foldedLines.some(({ id }) => id === decision?.line?.id);
   return html`
-    <div class="algorithm-lines" role="group" aria-label=${t("Pseudocode")} @keydown=${moveFocus}>
-      ${noticesOf(app).map(({ text }) => html`<p class="algorithm-notice">${text}</p>`)}
-      ${handlers.map(group)}
-      <details ?hidden=${folded.length === 0}>
-        <summary ?data-lit=${isLit} ?data-broken=${foldedLines.some(isBroken)}>
-          <span class="line-text">${t("{n} more {n|line|lines}", { n: foldedLines.length })}</span>
-          ${isLit ? nameChip(decision) : nothing}
-        </summary>
-        ${folded.map(group)}
-      </details>
-    </div>`;
+    ${noticesOf(app).map(({ text }) => html`<p class="algorithm-notice">${text}</p>`)}
+    <div class="algorithm-lines" role="listbox" tabindex="0" aria-label=${t("Pseudocode")}
+      aria-activedescendant=${pinnedLine ? `line-${pinnedLine.id}` : nothing}
+      @keydown=${(event: KeyboardEvent) => pinByKey(app, follower, event)}>
+      ${handlers.map((handler) => group(handler, false))}
+      ${folded.map((handler) => group(handler, !fold.isOpen))}
+    </div>
+    <button type="button" class="algorithm-fold" aria-expanded=${fold.isOpen} ?hidden=${folded.length === 0}
+      ?data-lit=${isLit} ?data-broken=${foldedLines.some(isBroken)} @click=${fold.toggle}>
+      <span class="line-text">${t("{n} more {n|line|lines}", { n: foldedLines.length })}</span>
+      ${isLit ? nameChip(decision) : nothing}
+    </button>`;
 }
 
 /** Says which broken rules have no effect under the run's settings. */
@@ -35,16 +47,16 @@ function noticesOf({ lab, run }: App) {
   return notices.filter(({ path }) => path.startsWith("plan.mutants"));
 }
 
-function lineButton(app: App, line: LineRow, decision: DecisionRow | null, { isPinned = false, isTabStop = false }) {
+function lineRow(app: App, line: LineRow, decision: DecisionRow | null, isPinned: boolean) {
   const isLit = decision?.line?.id === line.id;
   return html`
-    <button type="button" class="algorithm-line" data-line=${line.id} tabindex=${isTabStop ? 0 : -1}
-      aria-pressed=${isPinned} aria-current=${isLit ? "step" : nothing}
+    <div role="option" class="algorithm-line" id="line-${line.id}" data-line=${line.id}
+      aria-selected=${isPinned} aria-current=${isLit ? "step" : nothing}
       ?data-lit=${isLit} ?data-marked=${decision?.marked.includes(line.id)} ?data-broken=${isBroken(line)} ?data-unused=${!line.is_in_use}
       @click=${() => app.look.setPin(isPinned ? null : { line: line.id })}>
       <span class="line-text">${lineText(line)}</span>
       ${isLit ? nameChip(decision) : nothing}
-    </button>`;
+    </div>`;
 }
 
 /** A line, or the struck line with those that replace it. */
@@ -57,26 +69,46 @@ export function lineText(line: LineRow) {
 export const nameChip = (decision: DecisionRow | null) =>
   decision?.node_name ? html`<span class="line-node">${decision.node_name}</span>` : nothing;
 
-/** The lines are one Tab stop. Left and Right still step through the run. */
-function moveFocus(event: KeyboardEvent) {
+/** The buttons that pin the card to the previous and the next line. */
+export function lineButtons(app: App, follower: Follower) {
+  const button = (label: string, name: "up" | "down", way: 1 | -1) =>
+    html`<button type="button" class="quiet" aria-label=${label} title=${label}
+      @click=${() => pinNeighbor(app, follower, way)}>${icon(name)}</button>`;
+  return html`<div class="line-buttons">${button(t("Previous line"), "up", -1)}${button(t("Next line"), "down", 1)}</div>`;
+}
+
+const allLines = ({ algorithm }: Follower) => (algorithm ? linesOf([...algorithm.handlers, ...algorithm.folded]) : []);
+
+/** Goes on from the card's line, and around at both ends. */
+function pinNeighbor(app: App, follower: Follower, way: 1 | -1) {
+  const lines = allLines(follower);
+  const from = follower.pinnedLine ?? follower.line;
+  const at = lines.findIndex(({ id }) => id === from?.id);
+  pin(app, lines.at(way > 0 ? (at + 1) % lines.length : Math.max(at, 0) - 1));
+}
+
+function pin({ look }: App, line: LineRow | null | undefined) {
+  look.setPin(line ? { line: line.id } : null);
+}
+
+/** Left and Right still step through the run. */
+function pinByKey(app: App, follower: Follower, event: KeyboardEvent) {
   if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
-  const all = (event.currentTarget as Element).querySelectorAll<HTMLElement>("button, summary");
-  const rows = [...all].filter((row) => !row.matches("details:not([open]) > button, [hidden] > *"));
-  const at = rows.indexOf(event.target as HTMLElement);
-  const to = { ArrowDown: (at + 1) % rows.length, ArrowUp: at - 1, Home: 0, End: -1 }[event.key];
-  if (to === undefined) return;
-  rows.at(to)?.focus();
+  if (event.key === "ArrowDown") pinNeighbor(app, follower, 1);
+  else if (event.key === "ArrowUp") pinNeighbor(app, follower, -1);
+  else if (event.key === "Home") pin(app, allLines(follower).at(0));
+  else if (event.key === "End") pin(app, allLines(follower).at(-1));
+  else if (event.key === "Enter") pin(app, follower.pinnedLine ? null : follower.line);
+  else return;
   event.preventDefault();
 }
 
-/** Scrolls the list, and never the page. A folded line is unfolded only if the reader has chosen it. */
+/** Scrolls the list, and never the page. */
 export function revealLine(root: Element, id: string, isChosen: boolean) {
   const list = root.querySelector(".algorithm-lines");
-  const line = list?.querySelector(`[data-line="${id}"]`);
-  const fold = line?.closest("details");
-  if (fold && isChosen) fold.open = true;
+  const line = list?.querySelector(`:not([hidden]) > [data-line="${id}"]`);
   // A reader who points at the lines is about to click one.
-  if (!list || !line || fold?.open === false || (!isChosen && matchMedia("(hover)").matches && list.matches(":hover"))) return;
+  if (!list || !line || (!isChosen && matchMedia("(hover)").matches && list.matches(":hover"))) return;
   const [outer, inner] = [list.getBoundingClientRect(), line.getBoundingClientRect()];
   if (inner.top >= outer.top && inner.bottom <= outer.bottom + 1) return;
   list.scrollTop += inner.top - outer.top - (outer.height - inner.height) / 2;

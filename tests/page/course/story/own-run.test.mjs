@@ -26,7 +26,7 @@ test("break a rule in free play, find a failure, and run the same faults with th
 
   const sign = page.getByRole("button", { name: /^Broken rule: Own vote not recorded/ });
   await sign.click();
-  await page.locator(".algorithm-line[data-broken][aria-pressed=true]").waitFor();
+  await page.locator(".algorithm-line[data-broken][aria-selected=true]").waitFor();
   await page.getByRole("tab", { name: "Space-time" }).click();
   await page.getByRole("tab", { name: "Events" }).click();
   await sign.click();

@@ -96,7 +96,7 @@ test("a key leads to the evidence from wherever the focus is, and says so where 
   const verdict = await caption(page);
   await page.keyboard.press("d");
   await page.getByRole("tab", { name: "Algorithm" }).click();
-  await page.locator(".algorithm-line").first().focus();
+  await page.getByRole("listbox", { name: "Pseudocode" }).focus();
   await page.keyboard.press("ArrowRight");
   await page.locator(".caption-text", { hasNotText: verdict }).waitFor();
   await page.keyboard.press("w");

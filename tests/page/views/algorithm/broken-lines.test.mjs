@@ -61,7 +61,7 @@ test("a broken rule's chip leads to its line, also to a folded one, and a rule w
   await breakRule(page, "joint_as_union");
   await page.getByRole("button", { name: "Close the details" }).click();
   await page.getByRole("button", { name: /^Broken rule: .*Show the line$/ }).click();
-  await lineOf(page, "joint").and(page.locator("[aria-pressed=true]")).waitFor();
+  await lineOf(page, "joint").and(page.locator("[aria-selected=true]")).waitFor();
   assert.match(await page.locator(".algorithm-notice").innerText(), /no effect/);
 });
 
