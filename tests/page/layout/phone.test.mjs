@@ -16,7 +16,7 @@ for (const locale of ["en-US", "de-DE"]) {
       touch: true,
       calm: true,
       locale,
-      path: "#rpc",
+      path: "#rpc/reply-lost",
     });
     const fits = async () => assert.deepEqual(await misplaced(page, { touch: true }), []);
     await page.locator("netsplit-views [role=tab]").nth(3).waitFor({ state: "attached" });

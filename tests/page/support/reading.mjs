@@ -186,6 +186,21 @@ export async function unfoldBoard(page) {
 export const watchFailure = (page, title = "") =>
   page.locator("netsplit-famous-failures .famous-failure", { hasText: title }).first().click();
 
+/** Plays the last moment of the open famous failure, unless it has opened there. */
+export async function endFamousFailure(page) {
+  await page.locator(".famous-failure[aria-current]").waitFor({ state: "attached" });
+  await settled(page);
+  await page.evaluate(async () => {
+    const { lab, time } = document.querySelector("netsplit-lab").app;
+    const { end_us } = lab.rehearse(...lab.playground().famous_failure).value;
+    if (lab.cursor().at_us === end_us) return;
+    await time.seekTime(end_us - 1000);
+    time.play();
+  });
+  await page.locator("netsplit-caption.famous-failure-end").waitFor({ state: "attached" });
+  await settled(page);
+}
+
 /** Chooses Inspect in the small bar that a click on a node, message or link has opened. */
 export async function inspectFromBar(page) {
   await page.getByRole("menuitem", { name: "More", exact: true }).click();

@@ -119,6 +119,10 @@ export class Presenter {
     if (this.walk.isOpen) return this.walk.forward();
     if (this.#search) return this.#search.forward();
     if (this.time.isAtLimit) return false;
+    if (this.#awaitsFamousFailure) {
+      this.time.play();
+      return true;
+    }
     if (!this.hasSteps) return this.#toKeyEvent();
     return !this.isComplete && this.#present("forward");
   }
@@ -180,6 +184,13 @@ export class Presenter {
     if (end_us > 0 && at_us === end_us && !this.#recorded.some((done) => done.at_us >= at_us)) return false;
     void this.time.step("story", { limit_us: end_us > at_us ? end_us : Infinity });
     return true;
+  }
+
+  /** Whether playback rests before the first step of a famous failure. */
+  get #awaitsFamousFailure() {
+    const lab = this.run.need();
+    const { playing, at_us } = lab.cursor();
+    return !playing && lab.famousFailurePhase() === "playing" && this.#recorded.every((done) => done.at_us >= at_us);
   }
 
   get #recorded() {

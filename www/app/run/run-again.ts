@@ -30,7 +30,7 @@ export function runAgain(app: App, plan: Plan, said: string) {
 export function restart(app: App, plan: Plan, said: string, saves = true): boolean {
   const { scenario } = app.run;
   const opened = app.runs.openBeside(scenario?.id ? { scenario: scenario.id, plan } : { plan }, saves);
-  if (opened) app.caption.say(saves ? `${said} ${t("Your previous run is saved.")}` : said);
+  if (opened) app.caption.say(said);
   return opened;
 }
 
@@ -137,11 +137,14 @@ export async function playFamousFailure(app: App, { opens, famous_failure: compu
   // The first caption must be true before any step.
   const [, hasRemedy] = app.run.playground?.famous_failure ?? [];
   const opening = hasRemedy ? `${famousFailure?.remedy}.` : (famousFailure?.question ?? "");
-  app.caption.say(`${opening}${app.caption.current.text}`);
+  // A class needs time to answer the question, which is in the header.
+  const waits = app.settings.values.present && !hasRemedy && !document.documentElement.hasAttribute("data-embed");
+  app.caption.say(waits ? t("What do you expect? Page Down or Play starts the failure.") : opening);
+  if (waits) app.time.pause();
   app.look.setView(computed.view);
   const { speed, by_event } = app.run.need().cursor();
   if (by_event || !app.time.allowsPacingAt(speed)) app.time.setSpeed(app.run.scenario?.pace ?? speed);
-  await playFrom(app, computed.start_us, saves || app.runs.opensPlaying);
+  await playFrom(app, computed.start_us, !waits && (saves || app.runs.opensPlaying));
 }
 
 /** Starts a clean run of a playground, with another option of one setup control. The network's sliders stay where they are. */

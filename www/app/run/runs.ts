@@ -104,10 +104,9 @@ export class Runs {
       return false;
     }
     const scenario = toldOf(opened.value);
-    const kept = this.#leave();
+    this.#leave();
     this.app.address.hash = this.app.address.opened;
     this.#adopt(opened.value, scenario);
-    if (kept) this.app.caption.show({ text: t("Your previous run is saved."), yields_to_lesson: true });
     if (event !== undefined) void this.app.run.onceRunning(() => this.app.time.seekEvent(event, at_us));
     if (event === undefined || this.app.run.awaitsRun) {
       this.#startNodes();
@@ -140,17 +139,13 @@ export class Runs {
     const opened = this.app.wasm.instance.open(exercise ? { scenario: exercise.id, plan } : { plan });
     if (!opened.ok) return refusal(opened.error);
     const scenario = toldOf(opened.value);
-    const kept = this.#leave();
+    this.#leave();
     this.app.address.hash = this.app.address.opened;
     this.#adopt(opened.value, scenario, "hide_answers" in plan && plan.hide_answers === true ? { hidesAnswers: true } : {});
     this.#startNodes();
     this.app.run.hasNoAddress = true;
     this.app.run.file = name;
-    this.app.caption.say(
-      [t("Opened {file} at the start of the run.", { file: name }), ...(kept ? [t("Your previous run is saved.")] : [])].join(
-        " ",
-      ),
-    );
+    this.app.caption.say(t("Opened {file} at the start of the run.", { file: name }));
     document.title = `${name} - Netsplit`;
     return null;
   }
@@ -251,30 +246,26 @@ export class Runs {
     this.#opening = false;
     this.app.look.followChallenge();
     if (this.app.caption.current.text === "") this.app.caption.tell("story");
-    // The time bar also offers the saved run, so the lesson's own caption comes first.
-    const { event, text, yields_to_lesson } = this.app.caption.current;
-    if (event || text === "" || yields_to_lesson) this.app.caption.tell("picture");
+    const { event, text } = this.app.caption.current;
+    if (event || text === "") this.app.caption.tell("picture");
     if (this.#plays && (this.app.run.invitesActions || isReadyToAct(this.app.run.need()))) this.app.time.play();
     document.documentElement.dataset.lab = "ready";
   }
 
-  /**
-   * Leaves the open run.
-   * @returns whether it was saved
-   */
+  /** Leaves the open run. */
   #leave(saves: "always" | "with-actions" | "never" = "with-actions") {
     const { lab, kept, scenario } = this.app.run;
     if (lab) this.app.run.keepPlan();
     if (lab && saves !== "never") this.onLeave();
     this.app.run.lab = null;
-    if (!lab || !kept || !scenario) return false;
+    if (!lab || !kept || !scenario) return;
     lab.pause();
     lab.compare(null);
     const branches = lab.branches();
     const hasActions = branches.length > 1 || Boolean(branches[0]?.interventions.length);
     if (saves === "never" || (saves === "with-actions" && !hasActions)) {
       lab.free();
-      return false;
+      return;
     }
     // A saved run reopens without its comparison.
     const hash = alone(this.app.address.hash);
@@ -284,7 +275,6 @@ export class Runs {
       run.lab?.free();
       run.lab = null;
     }
-    return true;
   }
 
   /** Drops the oldest saved run without actions, or else the oldest of all. The one that was just saved stays. */

@@ -4,6 +4,7 @@ import type { Parts } from "../../app/app.ts";
 import { Part } from "../../app/elements/part.ts";
 import { currentEnding } from "../../app/lesson/ending.ts";
 import { isPredictionDue } from "../../app/lesson/prediction.ts";
+import { famousFailureOf } from "../../app/run/famous-failure.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { unbroken } from "../../base/words.ts";
@@ -49,7 +50,7 @@ class Question extends Part<keyof App> {
   get #text() {
     const { run, runs } = this.app;
     if (runs.trace) return runs.trace.name;
-    return run.playground?.title ?? unbroken(run.scenario?.question ?? "");
+    return unbroken(famousFailureOf(run)?.question ?? run.playground?.title ?? run.scenario?.question ?? "");
   }
 
   #fit() {

@@ -4,18 +4,28 @@ import { html, nothing, render } from "lit-html";
 import { HOME, isCatalogue } from "../../app/address/address.ts";
 import { Part } from "../../app/elements/part.ts";
 import { placeInWords } from "../../app/progress/path.ts";
+import { isPhoneWindow } from "../../app/run/phone.ts";
 import { t } from "../../base/language.ts";
 import { singleKey } from "../../base/preferences.ts";
 import { followCatalogue, openCatalogue } from "../../course/catalog/catalog.ts";
 import { listedSystem, shownSystem, tabOfRun } from "../../course/system-tabs/place.ts";
 import { shareParts } from "../../share/on-demand.ts";
 import { icon } from "../../ui/icons.ts";
-import { openMenu } from "../../ui/menu.ts";
+import { type Item, openMenu } from "../../ui/menu.ts";
 import { button } from "../../ui/templates.ts";
 import { dialogs } from "../common/on-demand.ts";
 import { systemButton, systemRow } from "./systems.ts";
 
 const crumbOf = (place: string, title: string) => html`<span>${place} /</span> <span>${title}</span>`;
+
+/** The tabs and buttons that a phone's playground has no row for. */
+function foldedItems(): Item[] {
+  if (!isPhoneWindow() || !document.querySelector("[data-playground]:not(:has(> #lessons))")) return [];
+  const folded = document.querySelectorAll<HTMLElement>(
+    "netsplit-doors a:not([aria-current]), netsplit-views > :is(.more-views, [aria-expanded]), netsplit-titles:not([hidden]) > button",
+  );
+  return [...folded].map((control) => ({ label: control.ariaLabel ?? control.textContent ?? "", run: () => control.click() }));
+}
 
 class Header extends Part<
   | "settings"
@@ -71,7 +81,7 @@ class Header extends Part<
           <button type="button" class="quiet" aria-keyshortcuts=${singleKey("?") || nothing}
             @click=${help}>${t("Help")}</button>
           <button type="button" class="quiet" data-key="menu" aria-haspopup="menu" aria-label=${t("Menu")}
-            @click=${(event: Event) => openMenu("Netsplit", items, event.currentTarget as Element)}>${icon("menu")}</button>
+            @click=${(event: Event) => openMenu("Netsplit", [...foldedItems(), ...items], event.currentTarget as Element)}>${icon("menu")}</button>
         </nav>`,
       this,
     );

@@ -4,8 +4,10 @@ import { html, nothing, render } from "lit-html";
 import { guard } from "lit-html/directives/guard.js";
 import { linkTo } from "../../app/address/address.ts";
 import { Part } from "../../app/elements/part.ts";
+import { famousFailureOf } from "../../app/run/famous-failure.ts";
 import { playFamousFailure } from "../../app/run/run-again.ts";
 import { language, t } from "../../base/language.ts";
+import { requestFrame } from "../../base/settled.ts";
 import { unbroken } from "../../base/words.ts";
 import type { FamousFailure, Lab, Lang } from "../../netsplit.js";
 import { icon } from "../../ui/icons.ts";
@@ -47,13 +49,16 @@ function forgetUnlessShown() {
   state = emptyState();
 }
 
-class FamousFailures extends Part<
+export class FamousFailures extends Part<
   "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson"
 > {
+  /** The chosen failure's question, result and remedy, for where the list is out of sight. */
+  readonly banner = Object.assign(document.createElement("div"), { className: "failure-banner" });
+
   setUp() {
     this.on(["open"], () => this.#opened());
     this.on(["moment"], () => this.#follow());
-    this.on(["look"], () => this.#draw());
+    this.on(["look", "caption"], () => this.#draw());
     this.#opened();
   }
 
@@ -120,8 +125,7 @@ class FamousFailures extends Part<
     if (state.hasEnded !== hasEnded) this.#draw();
     if (!showing) return;
     showing.follow();
-    const hasRemedy = run.playground?.famous_failures[state.chosen]?.remedy;
-    if (showing.state === "done" && hasRemedy) this.dispatchEvent(new Event("needs-panel"));
+    if (showing.state === "done") requestFrame(() => this.querySelector("button.strong")?.scrollIntoView({ block: "nearest" }));
     if (showing.state === "done" || showing.state === "left") state.showing = null;
     this.#draw();
   }
@@ -141,7 +145,10 @@ class FamousFailures extends Part<
   #draw() {
     const all = this.app.run.playground?.famous_failures ?? [];
     this.hidden = all.length === 0 || !this.app.run.limits.isFree;
-    const items = all.map((famousFailure, n) => this.#item(famousFailure, n));
+    // One that only an address opens is listed while it is the chosen one.
+    const listed = all.filter(({ is_listed }, n) => is_listed || n === state.chosen);
+    const tabStop = all[state.chosen] ?? listed[0];
+    const items = listed.map((famousFailure) => this.#item(famousFailure, all.indexOf(famousFailure), famousFailure === tabStop));
     render(
       html`
         <h3 id="famous-failures">${t("Watch a famous failure")}</h3>
@@ -150,6 +157,21 @@ class FamousFailures extends Part<
         </div>`,
       this,
     );
+    const shown = famousFailureOf(this.app.run);
+    render(shown ? this.#bannerOf(shown) : nothing, this.banner);
+  }
+
+  #bannerOf(famousFailure: FamousFailure) {
+    const result = this.app.caption.ending !== null && !this.app.run.hidesAnswers && state.results.at(-1);
+    return html`
+      <p class="failure-question">${unbroken(famousFailure.question)}</p>
+      ${result ? html`<div class="failure-outcome"><p>${unbroken(result)}</p>${this.#remedyButton(famousFailure)}</div>` : nothing}`;
+  }
+
+  #remedyButton(famousFailure: FamousFailure) {
+    const remedy = this.#dueRemedy(famousFailure);
+    if (!remedy || !this.app.run.limits.isFree) return nothing;
+    return html`<button type="button" class="strong" @click=${() => this.#showRemedy(famousFailure)}>${remedy}</button>`;
   }
 
   /** The famous failures are one Tab stop. */
@@ -162,36 +184,36 @@ class FamousFailures extends Part<
     event.preventDefault();
   }
 
-  #item(famousFailure: FamousFailure, index: number) {
+  #item(famousFailure: FamousFailure, index: number, isTabStop: boolean) {
     const isChosen = index === state.chosen;
     return html`
       <li>
         <button type="button" class="famous-failure" data-key="famous-failure-${index}" aria-current=${isChosen ? "true" : nothing}
-          tabindex=${index === Math.max(state.chosen, 0) ? 0 : -1} @click=${() => this.#show(famousFailure, false)}>${guard([], () => icon("play"))}${famousFailure.title}</button>
+          tabindex=${isTabStop ? 0 : -1} @click=${() => this.#show(famousFailure, false)}>${guard([], () => icon("play"))}${famousFailure.title}</button>
         ${isChosen ? this.#account(famousFailure) : nothing}
       </li>`;
   }
 
-  /** The chosen famous failure's question, step or result, and after the result its remedy and its lesson. */
+  /** The chosen famous failure's question with its step, or its result, and after the result its remedy and its lesson. */
   #account(famousFailure: FamousFailure) {
-    const remedy = this.#dueRemedy(famousFailure);
     return html`
-      <div class="famous-failure-account">
+      <div class="famous-failure-account" ?data-playing=${!state.hasEnded}>
         <div class="famous-failure-text">${this.#sentences(famousFailure).map((text) => html`<p>${unbroken(text)}</p>`)}</div>
-        ${remedy ? html`<button type="button" class="strong" @click=${() => this.#showRemedy(famousFailure)}>${remedy}</button>` : nothing}
+        ${this.#remedyButton(famousFailure)}
         ${state.hasEnded ? this.#lessonLink(famousFailure.lesson) : nothing}
       </div>`;
   }
 
-  /** The remedy's button disappears, so the famous failure's own takes the focus. */
+  /** The remedy's button disappears, so the famous failure's own takes the focus, or else Play. */
   #showRemedy(famousFailure: FamousFailure) {
-    this.querySelector<HTMLElement>("[aria-current]")?.focus();
+    const own = this.querySelector<HTMLElement>("[aria-current]");
+    (own?.checkVisibility() ? own : document.querySelector<HTMLElement>("netsplit-time .play"))?.focus();
     this.#show(famousFailure, true);
   }
 
   #sentences({ question }: FamousFailure) {
     const step = state.showing?.state === "playing" && state.showing.step;
-    if (step) return [step];
+    if (step) return [question, step];
     const [first, second] = state.results;
     if (!state.hasEnded || !first || this.app.run.hidesAnswers) return [question];
     return second ? [t("Before: {result}", { result: first }), t("Now: {result}", { result: second })] : [first];

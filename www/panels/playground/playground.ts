@@ -1,23 +1,26 @@
 /**
  * `<netsplit-playground>`: what clients get, the famous failures and, folded, the board of faults and the setup of a new run. Where the
- * window has no room for a column, it shows only the first of them, and a button unfolds the rest.
+ * window has no room for a column, it shows only the first of them, and a button unfolds the rest. A phone has the famous
+ * failures under a button of their own.
  */
 
 import { followSheet } from "../../app/address/back-button.ts";
 import { Part } from "../../app/elements/part.ts";
+import { isPhoneWindow } from "../../app/run/phone.ts";
 import { h, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { requestFrame } from "../../base/settled.ts";
+import { icon } from "../../ui/icons.ts";
 import { givenForm } from "../on-demand.ts";
+import { FamousFailures } from "./famous-failures.ts";
 import { reopen } from "./take-over.ts";
 import "../fault-board/board.ts";
 import "./service.ts";
 import "./setup.ts";
-import "./famous-failures.ts";
 import "./welcome.ts";
 
-/** The windows in which the story, too, is a strip above the stage. A phone in landscape has a column. */
-const NARROW = "(width < 560px), (width < 960px) and (height >= 500px)";
+/** The windows without room for a column. */
+const NARROW = "(width < 960px), (height < 500px)";
 
 class Playground extends Part<
   "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "walk" | "look" | "runs" | "navigation" | "searchLesson"
@@ -29,7 +32,13 @@ class Playground extends Part<
     t("Faults"),
   );
   #return = h("button", { type: "button", class: "play-return", onclick: () => this.app.walk.back() });
-  #famousFailures = document.createElement("netsplit-famous-failures");
+  #famousFailures = new FamousFailures();
+  #failuresButton = h(
+    "button",
+    { type: "button", class: "failures-button", popovertarget: "failure-list" },
+    icon("play"),
+    t("Famous failures"),
+  );
   #board: HTMLDetailsElement = h(
     "details",
     { class: "all-faults" },
@@ -49,13 +58,14 @@ class Playground extends Part<
     const { app } = this;
     app.walk.reopen = () => reopen(app);
     this.setAttribute("aria-labelledby", this.#heading.id);
-    const head = h("div", { class: "play-head" }, this.#return, document.createElement("netsplit-service"), this.#toggle);
+    this.#famousFailures.id = "failure-list";
+    const parts = [this.#failuresButton, this.#famousFailures.banner, this.#return, document.createElement("netsplit-service")];
+    const head = h("div", { class: "play-head" }, parts, this.#toggle);
     if (!this.closest("[data-embed]")) head.prepend(document.createElement("netsplit-welcome"));
     this.append(this.#heading, head, this.#controls);
     this.#unfold(false);
     this.addEventListener("keydown", (event) => this.#foldOnEscape(event));
     this.#famousFailures.addEventListener("needs-picture", () => this.#foldForPicture());
-    this.#famousFailures.addEventListener("needs-panel", () => this.#revealFamousFailures());
     this.on(["open"], () => this.#opened());
     this.on(["panel", "mode"], () => this.#makeRoom());
     this.on(["settings"], () => this.#chooseLayout());
@@ -69,23 +79,26 @@ class Playground extends Part<
     const isStrip = isSmall || this.app.settings.values.present;
     this.toggleAttribute("data-strip", isStrip);
     if (!isStrip) this.#unfold(false);
+    this.#placeFamousFailures();
+  }
+
+  #placeFamousFailures() {
+    const isPhone = isPhoneWindow();
+    if (isPhone === this.hasAttribute("data-phone")) return;
+    this.toggleAttribute("data-phone", isPhone);
+    this.#famousFailures.popover = isPhone ? "auto" : null;
+    if (isPhone) this.#failuresButton.after(this.#famousFailures);
+    else this.#board.before(this.#famousFailures);
+    // Without the list, the board is what Faults is opened for.
+    if (isPhone) this.#board.open = true;
   }
 
   /** A picture of two parts, such as a ring and its logs, loses one of them to the unfolded controls. */
   #foldForPicture() {
+    if (this.#famousFailures.popover) this.#famousFailures.togglePopover(false);
     if (!this.#isUnfolded || !this.hasAttribute("data-tall")) return;
     this.#unfold(false);
     this.#toggle.focus();
-  }
-
-  #revealFamousFailures() {
-    const remedy = () => this.#famousFailures.querySelector<HTMLElement>("button.strong");
-    const unfolds = this.hasAttribute("data-strip") && !this.#isUnfolded;
-    if (unfolds) this.#unfold(true);
-    requestFrame(() => {
-      if (unfolds) remedy()?.focus();
-      remedy()?.scrollIntoView({ block: "nearest" });
-    });
   }
 
   #opened() {
@@ -100,6 +113,7 @@ class Playground extends Part<
     const hasActions = document.querySelector("netsplit-actions") !== null;
     this.#toggle.hidden = !hasActions;
     this.#controls.hidden = !hasActions;
+    this.#failuresButton.hidden = !this.app.run.playground?.famous_failures.length || !this.app.run.limits.isFree;
     // Limits leave out the famous failures and the setup, so only the board is left.
     if (!this.app.run.limits.isFree) this.#board.open = true;
     this.#offerGivenForm();

@@ -1,6 +1,7 @@
 /** `<netsplit-service>`: what clients get at the cursor, and why. A pair has a card for each run. A typed question has its answer here. */
 
 import { Part } from "../../app/elements/part.ts";
+import { famousFailureOf } from "../../app/run/famous-failure.ts";
 import { givenAnswer } from "../../app/run/given.ts";
 import { h, redraw, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
@@ -79,10 +80,7 @@ class ServiceCard extends Part<"run" | "caption" | "actions" | "look"> {
 
   /** At its last frame, the callout and the panel tell the result. A calm status could contradict them. */
   get #endedFamousFailure() {
-    const { playground } = this.app.run;
-    return this.app.caption.ending === null
-      ? undefined
-      : playground?.famous_failures.find(({ id }) => id === playground.famous_failure?.[0]);
+    return this.app.caption.ending === null ? undefined : famousFailureOf(this.app.run);
   }
 
   #announce() {

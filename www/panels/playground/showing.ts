@@ -2,8 +2,9 @@
 
 import type { Parts } from "../../app/app.ts";
 import type { EventRow, FamousFailureRun } from "../../netsplit.js";
+import { harmedRun } from "../../views/two-runs/figures.ts";
 
-type App = Parts<"settings" | "run" | "caption" | "time">;
+type App = Parts<"settings" | "run" | "caption" | "time" | "look">;
 
 export class Showing {
   /** `left` means that the reader has acted, or has gone to another run or branch. */
@@ -49,9 +50,12 @@ export class Showing {
 
   /** Holds the last frame, once all events of its instant have happened. */
   async #conclude() {
-    const { run, time, caption } = this.app;
+    const { run, time, caption, look } = this.app;
     await time.seekTime(this.computed.end_us);
     if (run.branchKey !== this.#branch || run.hidesAnswers) return;
+    // A single stage must not end on the run of a pair that was spared.
+    const harmed = run.isPair && !look.showsBoth && harmedRun(run.need().summaries());
+    if (harmed) look.focusOn(harmed.run);
     if (caption.violatedCount > 0) caption.tell("violation", { text: this.computed.result });
     else caption.show({ text: this.computed.result, is_result: true });
   }

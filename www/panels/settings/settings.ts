@@ -199,7 +199,7 @@ class Settings extends TabPart<keyof App> {
       const said = otherNodes
         ? t("{setting}: {value}. That takes other nodes, so a new run starts without the scenario.", change)
         : t("{setting}: {value}. This mode has other requests, so a new run starts without the scenario.", change);
-      if (this.app.runs.openBeside({ plan: bare })) this.app.caption.say(`${said} ${t("Your previous run is saved.")}`);
+      if (this.app.runs.openBeside({ plan: bare })) this.app.caption.say(said);
       this.#show(null);
     } else if (tried?.ok) {
       tried.value.free();

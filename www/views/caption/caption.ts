@@ -44,7 +44,7 @@ class CaptionBar extends Part<"run" | "caption" | "time" | "actions" | "look" | 
     this.on(["moment"], () => this.app.lab && this.#offersWhy !== this.#hasReason && this.#draw(), { slow: true });
     this.on(["panel"], () => this.#placeLitLine());
     this.onWindow("resize", () => this.#placeLitLine());
-    this.on(["moment", "caption"], () => this.#text.classList.toggle("muted", this.app.caption.isOvertaken));
+    this.on(["moment", "caption"], () => this.#text.classList.toggle("overtaken", this.app.caption.isOvertaken));
     this.onResize(() => requestFrame(() => this.#fit()));
     this.on(["moment"], () => this.app.lab && this.#drawText(), { slow: true });
     // No newer sentence will come while the run is paused.

@@ -11,6 +11,7 @@ import { tighten } from "../../ui/fit.ts";
 import { icon } from "../../ui/icons.ts";
 import { openMenu } from "../../ui/menu.ts";
 import { verdictIcon } from "../../ui/verdict-icon.ts";
+import { harmedRun, runWith } from "../two-runs/figures.ts";
 import { HideAnswers } from "./hide-answers.ts";
 import { proofLabel } from "./traitor-facts.ts";
 
@@ -29,9 +30,6 @@ function violation(lab: Lab, verdicts: VerdictRow[]) {
   return named && t("Violated: {property}", { property: named.name });
 }
 
-const runWith = (runs: RunSummary[], figure: string) =>
-  runs.find(({ tally }) => tally.some(({ id, value }) => value && id === figure));
-
 /** What the chip says before the checks: a lesson's outcome at its ending, a missed challenge, or a loss that no check forbids. */
 function outcome(lab: Lab, runs: RunSummary[]) {
   const ending = lab.story()?.ending;
@@ -42,7 +40,12 @@ function outcome(lab: Lab, runs: RunSummary[]) {
     return { verdict: ending.verdict, harm, isExplained: isWritten || ending.moved !== "" };
   }
   if (lab.goal() && lab.challenge()?.status === "missed") return { verdict: t("Not solved"), harm: true, isExplained: true };
-  return runWith(runs, "lost") ? { verdict: t("Data lost, but no check fails"), harm: true, isExplained: false } : null;
+  const loser = runWith(runs, "lost");
+  if (!loser) return null;
+  // The stage may show only the other run of a pair.
+  const verdict =
+    runs.length > 1 ? t("{run} lost data, but no check fails", { run: loser.name }) : t("Data lost, but no check fails");
+  return { verdict, harm: true, isExplained: false };
 }
 
 /** Whether all violations are beside the lesson's point. Checks lists them anyway. */
@@ -119,7 +122,7 @@ class Views extends Part<"run" | "time" | "look" | "explorer" | "searchLesson"> 
   #openChecks() {
     const failed = this.app.run.verdicts().find(({ status }) => status === "violated");
     const runs = this.app.lab?.summaries() ?? [];
-    const harmed = failed ?? runWith(runs, "lost") ?? runWith(runs, "stale-reads");
+    const harmed = failed ?? harmedRun(runs);
     if (harmed?.run) this.app.look.focusOn(harmed.run);
     this.app.look.openPanel("properties");
   }
@@ -141,14 +144,14 @@ class Views extends Part<"run" | "time" | "look" | "explorer" | "searchLesson"> 
   #openMore() {
     const { run, look } = this.app;
     const hasTab = (id: string) => this.#tabs.querySelector<HTMLElement>(`#view-${id}`)?.hidden === false;
-    const isShown = (id: string) => (this.#tabs.hidden ? id === look.view : hasTab(id));
+    const isShown = (id: string) => (this.#tabs.checkVisibility() ? hasTab(id) : id === look.view);
     const others = run.system?.view_texts.filter(({ id }) => run.offersView(id) && !isShown(id)) ?? [];
     const items = others.map(({ id, name }) => ({
       label: name,
       note: run.term(`view.${id}`) ?? "",
       run: () => look.setView(id),
     }));
-    openMenu(t("More views"), items, this.#more);
+    openMenu(t("More views"), items, this.#more.checkVisibility() ? this.#more : this);
   }
 
   #drawTabs() {

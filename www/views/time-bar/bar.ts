@@ -14,7 +14,7 @@ import { icon } from "../../ui/icons.ts";
 import { openMenu } from "../../ui/menu.ts";
 import { flags, viewParts } from "../on-demand.ts";
 import { drawSavedRuns } from "./saved-runs.ts";
-import { chooseSpeed, drawSpeeds } from "./speed-menu.ts";
+import { chooseSpeed, drawSpeeds, speedItem } from "./speed-menu.ts";
 import { timeWindow } from "./window.ts";
 
 /** The buttons that a small window has in a menu. */
@@ -106,7 +106,13 @@ class TimeBar extends Part<"run" | "caption" | "time" | "actions" | "presenter" 
   }
 
   #openMore() {
-    openMenu(t("Time"), [...this.querySelectorAll<HTMLButtonElement>(FOLDED)].map(itemFor), this.#more);
+    const items = [...this.querySelectorAll<HTMLButtonElement>(FOLDED)].map(itemFor);
+    // A phone's playground has neither the speed nor the steps in the bar.
+    if (!this.#speed.checkVisibility()) {
+      const steps = [...this.querySelectorAll<HTMLButtonElement>(".transport > .quiet")].map(itemFor);
+      items.unshift(speedItem(this.app, this.#speed), ...steps);
+    }
+    openMenu(t("Time"), items, this.#more);
   }
 
   #drawTime() {

@@ -4,6 +4,7 @@ import type { Parts } from "../../app/app.ts";
 import { h, redraw, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { briefSpeed, offeredSpeeds, speed } from "../../base/words.ts";
+import { type Item, openMenu } from "../../ui/menu.ts";
 
 type App = Parts<"run" | "time">;
 
@@ -13,9 +14,15 @@ const BY_EVENT = "event";
 const SLOWED_BELOW = 0.8;
 const HURRIED_ABOVE = 1.25;
 
-export function chooseSpeed({ time }: App, { value }: HTMLSelectElement) {
+export function chooseSpeed({ time }: App, { value }: { value: string }) {
   if (value === BY_EVENT) time.playByEvent();
   else time.setSpeed(Number(value));
+}
+
+/** The same choice as an item of a menu. */
+export function speedItem(app: App, menu: HTMLSelectElement): Item {
+  const items = [...menu.options].map((option) => ({ label: option.text, run: () => chooseSpeed(app, option) }));
+  return { label: `${t("Speed")}…`, note: menu.selectedOptions[0]?.text ?? "", run: (at) => openMenu(t("Speed"), items, at) };
 }
 
 export function drawSpeeds(app: App, menu: HTMLSelectElement) {

@@ -34,3 +34,9 @@ export function briefFigures(row: RunSummary, other?: RunSummary): Figure[] {
   }
   return figures.sort((a, b) => Number(b.isDecisive) - Number(a.isDecisive));
 }
+
+export const runWith = (runs: RunSummary[], figure: string) =>
+  runs.find(({ tally }) => tally.some(({ id, value }) => value && id === figure));
+
+/** The run whose clients have lost a write, or else read a stale value. */
+export const harmedRun = (runs: RunSummary[]) => runWith(runs, "lost") ?? runWith(runs, "stale-reads");

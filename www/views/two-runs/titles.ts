@@ -5,6 +5,7 @@
  */
 
 import { Part } from "../../app/elements/part.ts";
+import { isPhoneWindow } from "../../app/run/phone.ts";
 import { h, redraw } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { unbroken } from "../../base/words.ts";
@@ -21,6 +22,8 @@ const BOTH_MIN = 700;
 const FULL_MIN = { width: 768, height: 900 };
 /** The least height of a window for two stages one above the other, in logical pixels. */
 const STACK_MIN = 800;
+/** The least length of a phone's window for two stages, in pixels. */
+const PHONE_MIN = 736;
 
 class Titles extends Part<
   "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson"
@@ -38,13 +41,25 @@ class Titles extends Part<
     this.on(["moment"], () => this.#followEnding(), { slow: true });
   }
 
+  /** A phone's playground has no other rows, so it has room for both stages while Details is closed. */
+  get #isOnPhone() {
+    const { run, look } = this.app;
+    const hasRoom = look.tab === null && Math.max(innerWidth, innerHeight) >= PHONE_MIN;
+    return run.traits.panel === "playground" && isPhoneWindow() && hasRoom;
+  }
+
+  /** There, a row is too low for a finger. A tap on a stage turns to its run. */
+  get #hasOnlyHeadings() {
+    return this.#isOnPhone && this.app.look.showsBoth;
+  }
+
   #split() {
     const { run, look, settings } = this.app;
     const stage = document.getElementById("stage");
     if (!stage) return;
     // A comparison needs the second stage for the other branch, and the diagram needs the whole width.
     const free = run.isPair && !run.comparing && look.view !== "space-time";
-    const both = free && (this.parentElement?.clientWidth ?? 0) >= BOTH_MIN * settings.zoom;
+    const both = free && (this.#isOnPhone || (this.parentElement?.clientWidth ?? 0) >= BOTH_MIN * settings.zoom);
     const second = stage.querySelector(":scope > [data-second]");
     this.parentElement?.toggleAttribute("data-both", both);
     look.showsBoth = both;
@@ -60,7 +75,8 @@ class Titles extends Part<
     const isBare = this.closest("[data-embed], [data-present]") !== null;
     const hasRoom = look.showsBoth && !isBare && innerHeight >= STACK_MIN * settings.zoom;
     // A stack folds the runs' settings away. A lesson's switches replace them anyway.
-    const stacks = hasRoom && look.viewText()?.axis === "ahead" && Boolean(lab?.lessonParts()?.switches.length);
+    const stacksLanes = hasRoom && look.viewText()?.axis === "ahead" && Boolean(lab?.lessonParts()?.switches.length);
+    const stacks = stacksLanes || (look.showsBoth && this.#isOnPhone && innerHeight > innerWidth);
     this.toggleAttribute("data-stacked", stacks);
     const folds = isSmall || isBare || stacks;
     if (folds === look.foldsResults) return;
@@ -85,10 +101,11 @@ class Titles extends Part<
     const rows = this.app.lab?.summaries() ?? [];
     // The lanes of a single run have its figures on their card.
     this.hidden = rows.length === 0 || (rows.length === 1 && foldsResults && this.app.look.viewText()?.axis === "ahead");
-    redraw(this, [n, focus, foldsResults, rows.map(({ name, about, violated }) => [name, about, violated])], () => [
-      rows.map((row) => this.#title(row)),
-      foldsResults && resultsButton(),
-    ]);
+    redraw(
+      this,
+      [n, focus, foldsResults, this.#hasOnlyHeadings, rows.map(({ name, about, violated }) => [name, about, violated])],
+      () => [rows.map((row) => this.#title(row)), foldsResults && resultsButton()],
+    );
     for (const [at, row] of rows.entries()) {
       const line = this.children[at]?.querySelector(".run-figures");
       if (line) drawFigures(line, row, rows[1 - at]);
@@ -100,7 +117,7 @@ class Titles extends Part<
     return h(
       "div",
       { "data-focus": row.run === run.focus },
-      run.isPair ? runButton(this.app, row, row.title) : h("strong", null, row.title),
+      run.isPair && !this.#hasOnlyHeadings ? runButton(this.app, row, row.title) : h("strong", null, row.title),
       look.foldsResults ? h("p", { class: "run-figures" }) : aboutRun(this.app, row),
     );
   }

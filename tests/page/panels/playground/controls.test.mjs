@@ -43,7 +43,6 @@ test("a playground has one board, one Repair everything and one place for settin
 test("on a phone, Repair everything is in reach with the board open and closed", async (t) => {
   const page = await open(t, "#lock/play", sizes.phone);
   await button(page, "Faults").click();
-  await page.getByText("All faults").click();
   await button(page, "S2: Crashed").click();
   assert.equal(await button(page, "Repair everything").count(), 1);
   await button(page, "Faults").click();

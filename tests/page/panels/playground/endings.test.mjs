@@ -2,24 +2,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../../support/harness.mjs";
-import { boxOf, settled } from "../../support/reading.mjs";
+import { boxOf, caption, endFamousFailure, settled, watchFailure } from "../../support/reading.mjs";
 
 const lab = laboratory();
 
 /** Opens a famous failure by its address, and plays its last moment unless it has opened there. */
 async function endOf(t, path, options) {
   const { page } = await lab.visit(t, { path, calm: true, ...options });
-  await page.locator(".famous-failure[aria-current]").waitFor({ state: "attached" });
-  await settled(page);
-  await page.evaluate(async () => {
-    const { lab, time } = document.querySelector("netsplit-lab").app;
-    const { end_us } = lab.rehearse(...lab.playground().famous_failure).value;
-    if (lab.cursor().at_us === end_us) return;
-    await time.seekTime(end_us - 1000);
-    time.play();
-  });
-  await page.locator("netsplit-caption.famous-failure-end").waitFor({ state: "attached" });
-  await settled(page);
+  await endFamousFailure(page);
   return page;
 }
 
@@ -82,19 +72,52 @@ test("the time bar has one row of labels, and a flag explains itself on hover an
   await page.locator(".description", { hasText: "Restart S3" }).waitFor();
 });
 
-test("a phone has the track, the speed and Undo in sight, also on the opening page", async (t) => {
+test("a phone has the track and Undo in sight, also on the opening page", async (t) => {
   // The opening page has a row of buttons more.
   for (const [path, stageHeight] of [
-    ["", 300],
-    ["#raft/play", 345],
+    ["", 420],
+    ["#raft/play", 460],
   ]) {
     const { page } = await lab.visit(t, { path, size: { width: 360, height: 740 }, touch: true, calm: true });
     await settled(page);
     await page.getByRole("button", { name: "Crash the leader" }).tap();
     await page.locator("netsplit-time [data-key=undo]:enabled").waitFor();
     assert.equal(await page.evaluate(() => scrollY), 0);
-    for (const part of [".scrubber", "> select", "[data-key=undo]"])
+    for (const part of [".scrubber", ".time-more", "[data-key=undo]"])
       assert.ok((await boxOf(page.locator(`netsplit-time ${part}`))).bottom <= 740, `${path} ${part}`);
     assert.ok((await boxOf(page.locator("#stage"))).height >= stageHeight, path);
   }
+});
+
+const QUESTION = /How many clients hold the lock\?/;
+
+test("a famous failure's question stays on screen while it plays", async (t) => {
+  for (const [path, size, title] of [
+    ["", sizes.laptop, ".famous-failure-text"],
+    ["", sizes.phone, ".failure-question"],
+    ["embed.html?from=0s", { width: 640, height: 420 }, ".failure-question"],
+    ["?present=1", sizes.laptop, "netsplit-question"],
+  ]) {
+    const { page } = await lab.visit(t, { path: `${path}#lock/play?show=forgets`, size, calm: true });
+    await page.locator(".famous-failure[aria-current]").waitFor({ state: "attached" });
+    await page.evaluate(async () => {
+      const { lab, time } = document.querySelector("netsplit-lab").app;
+      await time.seekTime(lab.rehearse(...lab.playground().famous_failure).value.end_us - 1000);
+    });
+    await settled(page);
+    await page.locator(title, { hasText: QUESTION }).waitFor();
+  }
+});
+
+test("in a presentation, a famous failure waits for a press before its fault", async (t) => {
+  const { page } = await lab.visit(t, { path: "?present=1#lock/play", size: sizes.laptop });
+  const isPlaying = () => page.evaluate(() => document.querySelector("netsplit-lab").app.run.playing);
+  await page.getByRole("button", { name: "Faults", exact: true }).click();
+  await watchFailure(page, "A node forgets its keys");
+  await page.locator("netsplit-question", { hasText: QUESTION }).waitFor();
+  await settled(page);
+  assert.equal(await isPlaying(), false);
+  assert.equal(await caption(page), "What do you expect? Page Down or Play starts the failure.");
+  await page.keyboard.press("PageDown");
+  assert.equal(await isPlaying(), true);
 });

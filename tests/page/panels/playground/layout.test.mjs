@@ -70,7 +70,7 @@ test("a phone keeps the card and the picture in sight, with the buttons or with 
   await settled(page);
   const stage = await box(page, "#stage");
   assert.ok((await box(page, "netsplit-service")).top >= 0);
-  assert.ok(stage.height >= 280);
+  assert.ok(stage.height >= 360);
   assert.ok(stage.bottom <= (await box(page, ".play-controls")).top);
   assert.deepEqual(await misplaced(page, { touch: true }), []);
   await visit.assertAccessible();
@@ -181,7 +181,7 @@ test("a phone shows the card, the picture, the caption, the buttons and Play tog
   const { page } = await lab.visit(t, { path: "#raft/play", size: sizes.phone, touch: true, calm: true });
   await settled(page);
   // The grid of logs and the timers need this height.
-  assert.ok((await box(page, "#stage")).height >= 345);
+  assert.ok((await box(page, "#stage")).height >= 460);
   for (const id of MAIN_SYSTEMS) {
     await go(page, id);
     await opens(page, id);
@@ -194,7 +194,7 @@ test("a phone shows the card, the picture, the caption, the buttons and Play tog
         assert.ok(next.top >= bottom && next.bottom <= height, `${id} at ${height}: ${part}`);
         bottom = next.bottom;
       }
-      assert.ok((await box(page, "#stage")).height >= 280);
+      assert.ok((await box(page, "#stage")).height >= height - 280);
     }
   }
 });

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cardLink, cardOf, cardText, lineOf, litLines } from "../../support/algorithm.mjs";
 import { laboratory, sizes } from "../../support/harness.mjs";
-import { boxOf, caption, cursor, cursorWhere, go, placeOf, settled, until } from "../../support/reading.mjs";
+import { misplaced } from "../../support/layout.mjs";
+import { boxOf, caption, cursor, cursorWhere, endFamousFailure, go, placeOf, settled, until } from "../../support/reading.mjs";
 
 const lab = laboratory();
 
@@ -86,9 +87,7 @@ test("playback goes on after Why?, and no line moves meanwhile", async (t) => {
   await page.locator(".algorithm-line").first().waitFor();
   assert.ok(await isPlaying(page));
   const places = () =>
-    page
-      .locator(".algorithm-lines > *, .algorithm-card")
-      .evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
+    page.locator(".algorithm-line, .algorithm-card").evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
   await page.evaluate(() => document.fonts.ready);
   const before = await places();
   const seen = new Set();
@@ -124,13 +123,36 @@ test("the card follows a selected node, and a pinned line before that", async (t
   await cardLink(page, "Stop following S4").waitFor();
   assert.equal(await ringed(page), 3);
 
-  await lineOf(page, "higher_term").focus();
-  for (const key of ["ArrowDown", "ArrowDown", "Enter"]) await page.keyboard.press(key);
-  await lineOf(page, "campaign").and(page.locator("[aria-pressed=true][aria-current]")).waitFor();
+  await lineOf(page, "higher_term").click();
+  for (const key of ["ArrowDown", "ArrowDown"]) await page.keyboard.press(key);
+  await lineOf(page, "campaign").and(page.locator("[aria-selected=true][aria-current]")).waitFor();
   assert.match(await cardText(page), /asks for votes in term 3/);
   await cardLink(page, "Unpin this line").click();
   await cardLink(page, "Stop following S4").click();
   await cardOf(page).getByText(REFUSAL).waitFor();
+});
+
+test("the arrow keys and the card's buttons reach every line, also a folded one", async (t) => {
+  const visit = await lab.visit(t, { path: "?tab=algorithm#raft/play", size: sizes.laptop, calm: true });
+  const { page } = visit;
+  const list = page.getByRole("listbox", { name: "Pseudocode" });
+  await list.waitFor();
+  assert.deepEqual(await misplaced(page), []);
+  const ids = await page.locator(".algorithm-line").evaluateAll((lines) => lines.map(({ id }) => id));
+  const isPinned = (id) => page.locator(`[aria-activedescendant="${id}"] #${id}[aria-selected=true]`).waitFor();
+  await list.press("Home");
+  for (const id of ids) {
+    await isPinned(id);
+    await cardLink(page, "Next line").click();
+  }
+  await isPinned(ids[0]);
+  await cardLink(page, "Previous line").click();
+  await isPinned(ids.at(-1));
+  await list.press("ArrowUp");
+  await isPinned(ids.at(-2));
+  await visit.assertAccessible();
+  await list.press("Enter");
+  await list.getByRole("option", { selected: true }).waitFor({ state: "detached" });
 });
 
 test("Next use plays to the line's next event, or says that none comes", async (t) => {
@@ -239,4 +261,35 @@ test("on a phone, the lit line takes the caption's place, and opens to a sheet",
   await page.getByRole("button", { name: "Show the caption" }).tap();
   await page.locator("netsplit-lit-line").waitFor({ state: "detached" });
   assert.equal(await caption(page), sentence);
+});
+
+test("on a phone, a famous failure's result leaves the lit line and the open sheet in place", async (t) => {
+  for (const opensSheet of [false, true]) {
+    const { page } = await lab.visit(t, { path: "#lock/play?show=paused-holder", size: sizes.phone, touch: true, calm: true });
+    await page.locator(".failure-question").waitFor();
+    await page.evaluate((opensSheet) => {
+      const { look } = document.querySelector("netsplit-lab").app;
+      look.showLitLine(true);
+      if (opensSheet) look.openPanel("algorithm");
+    }, opensSheet);
+    await endFamousFailure(page);
+    await page.locator(".failure-outcome p").waitFor();
+    await page.locator(opensSheet ? ".algorithm-card[data-lit]" : ".lit-open").waitFor();
+    assert.equal(await page.locator("netsplit-playground[data-open]").count(), 0);
+  }
+});
+
+test("on a laptop, Raft's algorithm fits in a presentation and in a walkthrough", async (t) => {
+  for (const [path, leastType] of [
+    ["?tab=algorithm&present=1#raft/play", 15],
+    ["?tab=algorithm#raft/how-it-works", 13],
+  ]) {
+    const { page } = await lab.visit(t, { path, size: sizes.laptop, calm: true });
+    await lineOf(page, "win").waitFor();
+    await settled(page);
+    const [hidden, type] = await page
+      .locator(".algorithm-lines")
+      .evaluate((list) => [list.scrollHeight - list.clientHeight, Number.parseFloat(getComputedStyle(list).fontSize)]);
+    assert.ok(hidden === 0 && type >= leastType, `${path}: ${hidden} px are hidden, at ${type} px`);
+  }
 });
