@@ -59,6 +59,7 @@ algorithm! {
         line hybrid_clock "timestamp = max(wall clock, latest one seen + 1)" if [HYBRID_CLOCK, ONE_WRITER, HOME_REGION] {
             rust: "rules.rs#timestamp",
             paper: "Kulkarni and others 2014",
+            decides: ["clock.remedy": decisions::STAMPS],
             broken "wall_clock_stamps": "timestamp = its own wall clock",
             case own of [decisions::STAMPS] (ahead) {
                 when: ahead == 0,
@@ -73,6 +74,7 @@ algorithm! {
         line too_old "discard it if the stored value has a later timestamp" if [MULTI_ACTIVE] if [WALL_CLOCK, HYBRID_CLOCK] {
             rust: "rules.rs#after_local_write",
             paper: "Shapiro and others 2011",
+            decides: ["clock": notes::DISCARDS_LOCAL],
             broken "local_write_wins": "keep it even if the stored value is later",
             also: [notes::DISCARDS_LOCAL],
             case tie of [decisions::COMPARES_LOCAL_WRITE] (later) {
@@ -98,6 +100,7 @@ algorithm! {
         line acknowledge "acknowledge it once it is on this region's disk" {
             rust: "region/replica/calls.rs#execute rules.rs#acknowledge_after",
             paper: "Amazon DynamoDB, How global tables work",
+            decides: ["failover": decisions::ACKNOWLEDGES],
             broken "ack_before_commit": "acknowledge it before it is on disk",
             also: [notes::ACKNOWLEDGED],
             case disk of [decisions::ACKNOWLEDGES] (waits) {
@@ -113,6 +116,7 @@ algorithm! {
         line session "drop it if its copy lacks a write of the session" if [Is("sessions", 1)] {
             rust: "region/replica/calls.rs#reflects_token rules.rs#may_read",
             paper: "Terry and others 1994",
+            decides: ["own-write.remedy": notes::LACKS_SESSION],
             broken "ignores_token": "ignore the session token",
             also: [notes::LACKS_SESSION],
             case current of [decisions::CHECKS_SESSION] (reflects, serves) {
@@ -131,6 +135,7 @@ algorithm! {
         line local_read "answer from its cache, or else from its own database" {
             rust: "region/replica/calls.rs#execute rules.rs#cache_may_answer",
             paper: "Amazon DynamoDB, DAX and DynamoDB consistency models",
+            decides: ["own-write": notes::USES_CACHE],
             broken "cache_answers_writes": "answer from its cache, and do so for writes too",
             also: [notes::USES_CACHE],
             case write of [decisions::ANSWERS_WRITE_FROM_CACHE] () {
@@ -194,6 +199,7 @@ algorithm! {
         line siblings "replace what it has seen; keep concurrent writes too" if [MULTI_ACTIVE] if [SIBLINGS] {
             rust: "region/replica/incoming.rs#merge rules.rs#after_remote_write",
             paper: "DeCandia and others 2007, section 4.4",
+            decides: ["conflict.remedy": notes::KEEPS_SIBLINGS],
             broken "no_version_check": "the write that arrives last wins",
             also: [notes::APPLIES, notes::KEEPS_SIBLINGS, notes::REPLACES, notes::REPLACES_NOT_LATER, notes::DISCARDS],
         }
@@ -255,6 +261,7 @@ algorithm! {
         line commit "commit an entry that a majority of regions has" {
             rust: "region/consensus.rs#step",
             paper: "Ongaro and Ousterhout 2014, section 5.3",
+            decides: ["failover.remedy": raft_notes::COMMITS],
             case majority of [raft_notes::COMMITS] (count, voters) {
                 when: voters > 0,
                 asks: "is {count} of {voters} a majority?", test: 2 * count > voters, answer: true,
