@@ -183,7 +183,7 @@ fn without_traffic_the_coordinators_crash_asks_for_a_request() {
 
 #[test]
 fn dns_keeps_a_slow_region_and_a_failing_one() {
-    for (kind, headline, figure) in [("slow", "Requests take up to", "Time per request"), ("failing", "15 % of", "180")] {
+    for (kind, headline, figure) in [("slow", "Requests take up to", "Time per request"), ("failing", "15 % of", "15 % fail")] {
         let mut lab = lab_at(plan_of("router/play"), 40 * SECOND);
         apply(&mut lab, Use::Switch(kind, 2));
         wait(&mut lab, 200 * SECOND);
@@ -202,7 +202,7 @@ fn the_overload_famous_failure_ends_on_figures_that_add_up() {
     let scene = lab_at(famous_failure.plan, famous_failure.end_us)
         .scene("map", &ViewOptions::sized(1066.0, 450.0))
         .expect("the router has a map");
-    for text in ["700 /s", "capacity 620 /s", "80 /s fail", "113 %", "London"] {
+    for text in ["700 /s", "capacity 620 /s", "80 /s fail", "7 % fail", "Load: 113 %", "London"] {
         assert!(texts(&scene).contains(&text), "{text}: {:?}", texts(&scene));
     }
 }

@@ -18,6 +18,7 @@ mod key_moments;
 mod lock_cluster;
 mod made_lessons;
 mod manual_figures;
+mod maps;
 mod pacing;
 mod partitions;
 mod pictures;

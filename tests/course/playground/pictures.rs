@@ -283,12 +283,12 @@ fn a_message_to_a_paused_process_waits_beside_it() {
 }
 
 #[test]
-fn the_fullest_region_takes_the_place_of_an_old_failover() {
+fn the_time_of_a_failover_stays() {
     let mut player = Player::of("router/play");
     player.act(Action::Crash(NodeId(2)));
     player.wait_ms(240_000);
     let label = player.scene(LAPTOP).label;
-    assert!(label.contains("Load: 70 %. Ireland keeps up. Capacity: 1000 /s."), "{label}");
+    assert!(label.contains("Failover time: ") && label.contains("Users have left Virginia."), "{label}");
 }
 
 #[test]

@@ -231,12 +231,15 @@ fn cut_words(lang: Lang, cut: &Cut, names: &Names) -> (&'static str, Args) {
         Cut::Islands(sides) => {
             let inside = |id: NodeId| sides.iter().any(|side| side.contains(&id));
             let rest: Vec<NodeId> = (0..names.cluster.nodes() as u16).map(NodeId).filter(|id| !inside(*id)).collect();
-            let all: Vec<String> = sides
-                .iter()
-                .chain(Some(&rest))
-                .filter(|side| !side.is_empty())
-                .map(|side| nodes(lang, side, names.nodes))
-                .collect();
+            let groups = Vec::from_iter(sides.iter().chain(Some(&rest)).filter(|side| !side.is_empty()));
+            let mut all = Vec::from_iter(groups.iter().map(|side| nodes(lang, side, names.nodes)));
+            // A system whose picture lacks some nodes has words for the larger side, which those nodes join.
+            if let [here, there] = groups[..]
+                && let Some(others) = text(lang, &format!("{}.larger-side", names.system))
+            {
+                all.remove(usize::from(there.len() >= here.len()));
+                all.push(others.to_owned());
+            }
             match all.as_slice() {
                 [here, there] => ("world.cut.halves", vec![("here", here.clone().into()), ("there", there.clone().into())]),
                 _ => ("world.cut.islands", vec![("islands", all.join(words::word(lang, "list.versus")).into())]),

@@ -31,6 +31,8 @@ pub struct Chart {
     pub bracket: Option<Bracket>,
     /// The decisive figure and the verdict. Its room stays free while there is none.
     pub card: Option<Figure>,
+    /// Whether the lanes take the card's room, because another part of the picture has the verdict.
+    pub omits_card: bool,
 }
 
 impl Chart {
@@ -166,7 +168,7 @@ pub struct Arrow {
     pub hue: Role,
     pub kind: ArrowKind,
     pub end: ArrowEnd,
-    /// A few words beside the arrow, or beside its cross: `older, discarded`.
+    /// A few words beside the arrow, or beside its cross: `later, wins`.
     pub label: String,
     /// The words beside a cross at which the label has no room: `discarded`. An arrow without a label shows none.
     pub short: String,

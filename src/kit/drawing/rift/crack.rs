@@ -106,7 +106,7 @@ impl Task<'_> {
         lines.into_iter().take(TRIED).map(|(_, line)| line).find(|line| self.has_room_along(*line))
     }
 
-    fn has_room_along(&self, line: Line) -> bool {
+    pub(super) fn has_room_along(&self, line: Line) -> bool {
         let discs = self.discs(line);
         self.distances(line).into_iter().all(|distance| passage(discs.iter(), distance).width() >= GAP_MIN)
     }

@@ -6,6 +6,7 @@
 //! The line that a reader has drawn is a display option, so it changes no run and no link.
 
 mod crack;
+mod map;
 mod paint;
 #[cfg(test)]
 mod tests;
@@ -64,7 +65,7 @@ impl Rift {
         if !(2..=SIDES_IN_PLACE_MAX).contains(&sides) || !(0..sides).all(is_seen) {
             return None;
         }
-        let size = (area.width.min(area.height) / 22.0).clamp(9.0, 20.0);
+        let size = size_in(area);
         let mut grounds = Vec::new();
         let mut remaining = obstacles.clone();
         for _ in 1..sides {
@@ -182,6 +183,11 @@ impl Rift {
         }
         areas
     }
+}
+
+/// Half the greatest width of a crack through an area, pixels.
+fn size_in(area: Area) -> f64 {
+    (area.width.min(area.height) / 22.0).clamp(9.0, 20.0)
 }
 
 /// Finds a side that one crack can split off all others.

@@ -9,6 +9,7 @@ use crate::labels::Labels;
 use crate::layout::{Naming, ViewOptions};
 use crate::quorum::Share;
 use crate::scene::{Anchor, Dash, Role, Scene, Shape};
+use crate::sheet::Sheet;
 use netsplit_words as words;
 
 /// The fraction of a crack's width that is dark.
@@ -38,7 +39,7 @@ pub fn draw_level_crack(scene: &mut Scene, gap: Area) {
     scene.push(Shape::polyline(points.collect()).outlined(Role::Ink, (gap.height / 7.0).max(1.5)));
 }
 
-/// Draws a crack all around a node that cannot leave its place, as on a map or in a table. A square area stands for a circle.
+/// Draws a crack all around a node that cannot leave its place, as in a table. A square area stands for a circle.
 pub fn draw_cut_off(scene: &mut Scene, actors: Actors<'_>, area: Area) {
     const REACHES: [f64; 6] = [0.0, 5.0, 1.0, 4.0, -1.0, 6.0];
     let mut points = outline(area);
@@ -91,6 +92,17 @@ impl Rift {
         for ground in &self.grounds {
             self.label_side(labels, actors.options, ground, &shares[ground.side]);
         }
+    }
+
+    /// Draws the rift of a map. It lets the land show through, and counts no nodes.
+    pub fn draw_on_map(&self, sheet: &mut Sheet, actors: Actors<'_>) {
+        for ground in self.grounds.iter().rev().filter(|ground| !ground.outline.is_empty()) {
+            if ground.crack.is_some() {
+                sheet.push(tint(Shape::polygon(ground.outline.clone()), 0, None, actors.options));
+            }
+            draw_crack(sheet.scene(), actors, ground);
+        }
+        sheet.room.cracks.extend(self.cracks());
     }
 
     /// Says beside the rift that a press heals it, while the pointer or the keyboard is on it.

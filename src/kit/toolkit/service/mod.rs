@@ -73,6 +73,11 @@ pub struct Service {
     pub alarm_us: u64,
 }
 
+/// The share of requests that fail, given that some do. It is 100 only if all fail.
+pub fn failing_percent(failed: u64, requests: u64) -> u64 {
+    if failed >= requests { 100 } else { ((failed * 100 + requests / 2) / requests).clamp(1, 99) }
+}
+
 impl Service {
     pub fn new(state: ServiceState, headline: Phrase, reason: Phrase) -> Service {
         let label = if state == ServiceState::Down { "service.outage.down" } else { "service.outage.partial" };
@@ -102,7 +107,7 @@ impl Service {
         if failed >= requests {
             return Service::new(ServiceState::Down, Phrase::new("service.rate.down"), reason);
         }
-        let percent = ((failed * 100 + requests / 2) / requests).clamp(1, 99);
+        let percent = failing_percent(failed, requests);
         Service::new(ServiceState::Partial, Phrase::new("service.rate.partial").number("percent", percent), reason)
     }
 

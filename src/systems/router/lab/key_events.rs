@@ -24,6 +24,7 @@ const CHANGED_ANSWER: &[&str] = &[
 ];
 
 const CHECKERS: Argument = Argument::of(&[&notes::TAKES_OUT, &notes::PUTS_BACK], "checkers");
+const COUNT: Argument = Argument::of(&[&notes::CHECK_FAILS], "count");
 const OF: Argument = Argument::of(&[&notes::CHECK_FAILS], "of");
 const PERCENT: Argument = Argument::of(&[&notes::MOVE], "percent");
 const REGION: Argument = Argument::of(&[&notes::CHECK_FAILS, &notes::TAKES_OUT, &notes::PUTS_BACK], "region");
@@ -31,7 +32,8 @@ const REGION: Argument = Argument::of(&[&notes::CHECK_FAILS, &notes::TAKES_OUT, 
 pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new(&notes::CHECK_FAILS, "router.meaning.suspected")
         .about("region")
-        .when(|check| is_first_failure(check) && is_still_offered(check)),
+        .when(|check| is_first_failure(check) && is_still_offered(check) && !is_tight(check)),
+    KeyEventKind::new(&notes::CHECK_FAILS, "router.meaning.almost-down").about("region").when(may_yet_pass),
     KeyEventKind::new(&notes::FINDS_NONE_HEALTHY, "router.meaning.none-healthy").about("region"),
     KeyEventKind::new(&notes::TAKES_OUT, "router.meaning.no-fallback").for_each("region").when(lacks_fallback),
     KeyEventKind::new(&notes::TAKES_OUT, "router.meaning.taken-out-connected")
@@ -40,6 +42,9 @@ pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new(&notes::TAKES_OUT, "router.meaning.taken-out-late")
         .for_each("region")
         .when(|drop| has_record(drop) && stay_cause(drop) == Some(Cause::LateCache)),
+    KeyEventKind::new(&notes::TAKES_OUT, "router.meaning.taken-out-tight")
+        .for_each("region")
+        .when(|drop| has_record(drop) && is_tight(drop)),
     KeyEventKind::new(&notes::TAKES_OUT, "router.meaning.taken-out").for_each("region").when(has_record),
     KeyEventKind::new(&notes::PUTS_BACK, "router.meaning.put-back-connected")
         .for_each("region")
@@ -76,6 +81,19 @@ fn is_first_failure(check: &Occurrence<'_>) -> bool {
 /// Whether a failed check leaves its region in DNS for now. A checker may also begin to doubt a region that DNS has dropped already.
 fn is_still_offered(check: &Occurrence<'_>) -> bool {
     check.number(OF) > Some(1) && region_of(check).is_some_and(|region| region.is_healthy && !region.is_drained)
+}
+
+/// Whether a checker lacks only one failure, and the region passes some of its checks.
+fn may_yet_pass(check: &Occurrence<'_>) -> bool {
+    let is_last_but_one = check.number(COUNT).is_some_and(|count| count > 1 && Some(count + 1) == check.number(OF));
+    is_last_but_one && region_of(check).is_some_and(|region| region.runs && (1..100).contains(&region.fails_percent))
+}
+
+/// Whether another region is almost full. The reader's time then goes to the overload, and not to the steps of the failover.
+fn is_tight(occurrence: &Occurrence<'_>) -> bool {
+    let Some(traffic) = traffic_of(occurrence.run) else { return false };
+    let mut others = traffic.regions.iter().filter(|region| Some(region.node) != occurrence.named(REGION));
+    others.any(|region| region.runs && region.is_healthy && (95..=100).contains(&region.load_percent()))
 }
 
 fn lacks_fallback(occurrence: &Occurrence<'_>) -> bool {

@@ -187,8 +187,19 @@ fn a_partition_marks_its_small_side_and_crosses_the_routes_between_the_sides() {
     let cut = r#"{ cut = { islands = [["Ireland", "users in Paris"]] } }"#;
     let (lab, traffic) = lab(4, 12, "ttl_us = 60_000_000", &[cut, CRASH]);
     let scene = legible(&lab, "map", "partition").swap_remove(0);
-    assert_eq!(scene.shapes.iter().filter(|shape| shape.id.as_deref() == Some("rift")).count(), 2);
+    // London stands between the two, so no rift can part them from it.
+    assert!(scene.find("rift").is_none() && shows(&scene, "Side B", false));
     let cut_off = traffic.users.iter().skip(1).filter(|users| users.flows.iter().any(|(region, _)| *region == 1)).count();
     assert!(cut_off > 1 && shows(&scene, "crashed", true));
     assert_eq!(crosses(&scene).len(), cut_off);
+}
+
+#[test]
+fn the_routes_to_a_region_that_is_cut_off_end_at_its_rift() {
+    let (lab, traffic) = lab(4, 12, "ttl_us = 60_000_000", &[r#"{ cut = { isolate = "Ireland" } }"#]);
+    let scene = legible(&lab, "map", "rift").swap_remove(0);
+    let rift = scene.find("rift").expect("a rift").area();
+    let cut_off = traffic.users.iter().filter(|users| users.flows.iter().any(|(region, _)| *region == 1)).count();
+    assert_eq!(crosses(&scene).len(), cut_off);
+    assert!(crosses(&scene).into_iter().all(|at| rift.nearest(at).distance(at) < 20.0));
 }

@@ -80,13 +80,19 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "service.unreachable" => is_offered(region) && is_cut_off(region),
         "service.errors" | "service.is-failing" => is_offered(region) && region.fails_percent > 0,
         "service.overloaded" | "headline.overloaded" => region.rate.requests > region.capacity,
-        "headline.within-capacity" => run.runs(region.node) && region.rate.requests <= region.capacity,
+        "headline.percent-fail" => (percent(failed)..=percent(failed + doomed) + 1).contains(&said.number("n")),
+        "headline.all-served" => failed == 0 && requests > 0,
         "headline.capacity" => regions.iter().any(|one| one.capacity as usize == said.number("n")),
         "service.slow" => is_offered(region) && region.slower_us > 0 && region.rate.errors > 0,
         "service.latency" => regions.iter().any(|one| (1..=said.duration_us("time")).contains(&one.slower_us)),
         "service.latency.why" => is_offered(region) && region.slower_us > 0 && failed == 0,
         "service.failing" => run.runs(region.node) && region.rate.errors > 0,
         "meaning.suspected" => run.setting("check_threshold") > 1 && is_offered(region),
+        "meaning.almost-down" | "meaning.almost-down.title" => run.setting("check_threshold") > 2,
+        "meaning.taken-out-tight.title" => all_named(&is_gone),
+        "meaning.taken-out-tight" => {
+            all_named(&is_gone) && regions.iter().any(|one| one.is_healthy && 100 * one.rate.requests >= 94 * one.capacity)
+        }
         "meaning.none-healthy" | "headline.none-healthy" => regions.iter().all(|one| !one.is_healthy),
         "meaning.taken-out.title" | "meaning.taken-out-connected.title" | "meaning.taken-out-late.title" => {
             all_named(&|one| is_gone(one) && !one.is_drained)

@@ -281,7 +281,7 @@ async function assertAligned(page, flag) {
 }
 
 test("a playground's flag stands below its time in the lanes, at rest, in the past and in hand", async (t) => {
-  const { page } = await open(t, "#region/play");
+  const { page } = await open(t, "?view=lanes#region/play");
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.pause());
   await act(page, [8e6, { crash: 0 }]);
   await assertAligned(page, flags(page));

@@ -73,9 +73,10 @@ impl Layout {
         let font = if is_roomy { 14.0 } else { 12.0 };
         let name_font = if is_narrow { font } else { font + 1.0 };
 
-        let card_width = (width * 0.165).clamp(124.0, 170.0).floor();
+        let card_width = if chart.omits_card { 0.0 } else { (width * 0.165).clamp(124.0, 170.0).floor() };
+        let strip = if chart.omits_card { 0.0 } else { STRIP };
         let card = if is_narrow {
-            Area { left: 5.0, top: height - STRIP - 3.0, width: width - 10.0, height: STRIP }
+            Area { left: 5.0, top: height - strip - 3.0, width: width - 10.0, height: strip }
         } else {
             Area { left: width - card_width - 8.0, top: 0.0, width: card_width, height }
         };
@@ -86,7 +87,7 @@ impl Layout {
         let left = names_width(chart, width, name_font) + name_margins;
         let top = font * 2.0 + bracket_margins;
         let right = if is_narrow { width - 6.0 } else { width - card_width - 22.0 };
-        let bottom = if is_narrow { height - STRIP - 4.0 } else { height };
+        let bottom = if is_narrow { height - strip - 4.0 } else { height };
         let plot = Area { left, top, width: (right - left).max(1.0), height: (bottom - TICKS - top).max(1.0) };
         let mut layout = Layout { plot, card, is_narrow, font, name_font, lanes: Vec::new(), pitch: 0.0 };
         layout.stack(chart, height);

@@ -169,6 +169,12 @@ impl<'a> Frame<'a> {
         self.config.regions().iter().min_by_key(distance).unwrap_or(0)
     }
 
+    /// The region that DNS has named to a user, or the nearest one before the first answer.
+    pub(super) fn region_of(&self, user: NodeId) -> u8 {
+        let named = if let Node::User(core) = self.world.core(user) { core.region() } else { None };
+        named.and_then(|node| self.config.routing.region_at(node)).unwrap_or_else(|| self.nearest(user))
+    }
+
     pub(super) fn is_selected(&self, region: u8) -> bool {
         let node = self.config.node(region);
         let selected = self.options.selected.as_deref().and_then(Selectable::parse);

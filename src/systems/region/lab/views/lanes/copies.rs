@@ -79,6 +79,7 @@ impl Reader<'_> {
         let first_batch = flights.iter().find(|flight| self.may_carry(flight, transfer));
         if let Some(batch) = first_batch
             && matches!(batch.fate, past::Fate::Lost(_))
+            && transfer.arrival.is_none_or(|arrival| arrival.at_us > batch.sent_us)
         {
             chart.arrows.push(Arrow {
                 end: ArrowEnd::Lost,
@@ -105,10 +106,13 @@ impl Reader<'_> {
     }
 
     /// The time at which a copy that is in flight, or still waits for its batch, will arrive if nothing stops it. `None` if its
-    /// batch is no longer in flight, or its region is not working and so cannot send one.
+    /// link is cut, its batch is no longer in flight, or its region is not working and so cannot send one.
     fn due_us(&self, transfer: &Transfer<'_>, batch: Option<&Flight>) -> Option<u64> {
         let frame = self.frame;
         let write = transfer.write;
+        if frame.world.kernel().links.is_cut((frame.config.node(write.region), frame.config.node(transfer.target))) {
+            return None;
+        }
         match batch {
             Some(batch) if batch.fate == past::Fate::InFlight => Some(batch.end_us),
             None if frame.works(write.region) => {

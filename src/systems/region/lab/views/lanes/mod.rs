@@ -5,11 +5,13 @@
 mod backlog;
 mod card;
 mod copies;
+mod present;
 mod requests;
 mod traffic;
 mod trips;
 mod values;
 
+pub(super) use self::present::{Answer, Present};
 use self::requests::Request;
 use super::frame::Frame;
 use crate::core::config::Mode;
@@ -33,19 +35,22 @@ fn draw_view(input: &ViewInput<'_>) -> Scene {
     chart.draw(input.actors(), input.run)
 }
 
+/// The lanes below a playground's map, which shows all regions and what their users get.
+pub(super) fn draw_below_map(input: &ViewInput<'_>) -> Scene {
+    let chart = Chart { card: None, omits_card: true, left_out: Vec::new(), ..read(input) };
+    chart.draw(input.actors(), input.run)
+}
+
 fn read(input: &ViewInput<'_>) -> Chart {
     let Some(frame) = Frame::new(input) else { return Chart::default() };
     let is_steady = frame.config.has_steady_traffic;
-    let span_us = lanes::span(input, if is_steady { 60 * SECOND } else { 5 * SECOND });
-    let (key, requests) = (frame.key(input.past.first_key()), Request::latest(&frame));
-    let mut reader = Reader { frame: &frame, span_us, key, requests, chosen: input.past.lanes(), regions: Vec::new() };
-    // Of simultaneous pins, the last one gets the best place.
-    sorted::sort_by_key(&mut reader.requests, |request| (request.at_us, !request.op.is_read(), Some(request.key()) == key));
+    let mut reader = Reader::new(&frame, input);
+    reader.span_us = lanes::span(input, reader.usual_span_us());
     reader.regions = if is_steady { reader.traffic_lanes() } else { reader.key_lanes() };
 
     let left_out = frame.config.regions().iter().filter(|region| reader.lane_of(*region).is_none());
     let mut chart = Chart {
-        span_us,
+        span_us: reader.span_us,
         lanes: reader.regions.iter().map(|region| region.map_or_else(Lane::default, |region| reader.lane(region))).collect(),
         left_out: left_out.map(|region| frame.region_name(region)).collect(),
         card: reader.card(),
@@ -73,7 +78,29 @@ struct Reader<'a> {
     regions: Vec<Option<u8>>,
 }
 
-impl Reader<'_> {
+impl<'a> Reader<'a> {
+    fn new(frame: &'a Frame<'a>, input: &ViewInput<'_>) -> Reader<'a> {
+        let key = frame.key(input.past.first_key());
+        let mut requests = Request::latest(frame);
+        // Of simultaneous pins, the last one gets the best place.
+        sorted::sort_by_key(&mut requests, |request| (request.at_us, !request.op.is_read(), Some(request.key()) == key));
+        Reader { frame, span_us: (0, 0), key, requests, chosen: input.past.lanes(), regions: Vec::new() }
+    }
+
+    /// The length of the time axis. In a playground without traffic it grows, so that a write stays in view during a failover.
+    fn usual_span_us(&self) -> u64 {
+        let plan = self.frame.world.plan();
+        if self.frame.config.has_steady_traffic {
+            return 60 * SECOND;
+        }
+        match self.requests.first() {
+            Some(first) if plan.is_playground() && plan.workload.generator.is_none() => {
+                (self.frame.now_us.saturating_sub(first.at_us) / 4 * 5).clamp(5 * SECOND, 10 * SECOND)
+            }
+            _ => 5 * SECOND,
+        }
+    }
+
     /// The regions with a reason to be shown, and at least two.
     fn key_lanes(&self) -> Vec<Option<u8>> {
         let routing = &self.frame.config.routing;

@@ -118,7 +118,7 @@ impl<'a> Reader<'a> {
         self.requests.iter().any(|request| Some(request.key()) != self.key)
     }
 
-    fn with_key(&self, key: u32, value: String) -> String {
+    pub(super) fn with_key(&self, key: u32, value: String) -> String {
         match keys::is_seat(key) {
             true if !self.has_other_keys() => value,
             true => format!("{}: {value}", keys::name(key)),

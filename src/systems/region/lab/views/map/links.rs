@@ -3,7 +3,6 @@
 use super::{DATA, FEW, Frame, Stage, regions};
 use crate::checks::ledger::Lag;
 use crate::core::config::Mode;
-use crate::core::node::Node;
 use netsplit_base::sorted;
 use netsplit_contract::inspect::LinkView;
 use netsplit_contract::shared_fault;
@@ -11,8 +10,8 @@ use netsplit_drawing::chip::{Chip, Fill};
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
-use netsplit_drawing::layout::NARROW;
 use netsplit_drawing::marks::Head;
+use netsplit_drawing::rift::Rift;
 use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
@@ -40,22 +39,16 @@ struct Link {
     line: Vec<Point>,
 }
 
-pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage) {
+pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage, rift: Option<&Rift>) {
     let faults = shared_fault::remove(frame.run, frame.run.links_beside_cuts());
     let mut links: Vec<Link> = pairs(frame).into_iter().map(|pair| Link::new(frame, stage, pair, &faults)).collect();
     sorted::sort_by_key(&mut links, |link| (!link.is_blocked, link.fault.is_none()));
     let is_crowded = links.len() > 3;
     for link in links.iter().rev() {
-        let line = Shape::polyline(link.line.clone());
-        sheet.push(match (link.is_blocked, &link.fault) {
-            (true, _) => line.stroked(Role::Ink, if is_crowded { 1.2 } else { 2.0 }, Dash::Dashed),
-            (_, Some(_)) => line.stroked(DATA, 2.0, Dash::Dashed),
-            _ if is_crowded => line.outlined(DATA, 1.5),
-            _ => line.outlined(DATA, 3.5),
-        });
+        link.draw(sheet, rift, is_crowded);
     }
-    let moves = draw_users(sheet, frame, stage);
-    for link in links.iter().filter(|link| link.is_cut).take(LABELS_UP_TO) {
+    let moves = if stage.is_playground() { Vec::new() } else { draw_users(sheet, frame, stage) };
+    for link in links.iter().filter(|link| link.is_cut && rift.is_none()).take(LABELS_UP_TO) {
         let at = along(&link.line, 0.75);
         if sheet.is_free(Area::around(at, 5.5, 5.5)) {
             sheet.push(Shape::circle(at, 11.0).filled(Role::Paper));
@@ -66,8 +59,12 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage) {
     for link in &links {
         let mut texts = link.texts(frame);
         texts.truncate(if is_crowded && link.lag.waiting == 0 { 1 } else { usize::MAX });
-        let is_wanted = !is_crowded || (written.len() < LABELS_UP_TO && !written.contains(&texts[0]));
-        let area = is_wanted.then(|| link.draw_label(sheet, &texts, stage.area.width >= NARROW && !is_crowded)).flatten();
+        // In a playground, the lanes show the usual lag.
+        let is_first_backlog = link.is_blocked && link.lag.waiting > 0 && written.is_empty();
+        let is_news = !stage.is_playground() || link.fault.is_some() || is_first_backlog;
+        let is_wanted = is_news && (!is_crowded || (written.len() < LABELS_UP_TO && !written.contains(&texts[0])));
+        let is_large = !stage.is_narrow() && !is_crowded && !stage.is_playground();
+        let area = is_wanted.then(|| link.draw_label(sheet, &texts, is_large)).flatten();
         written.extend(area.map(|_| texts[0].clone()));
         let [from, to] = [link.from, link.to].map(|region| frame.config.node(region));
         let text = || words::link_words(frame.options.lang, &texts[0], from, to, &frame.names);
@@ -132,6 +129,24 @@ impl Link {
         }
     }
 
+    /// Draws the line. If it is cut, it runs from both regions only as far as the rift.
+    fn draw(&self, sheet: &mut Sheet, rift: Option<&Rift>, is_crowded: bool) {
+        let mut lines = vec![self.line.clone()];
+        if let Some(rift) = rift.filter(|_| self.is_cut)
+            && rift.stop(&mut lines[0])
+        {
+            lines.push(self.line.iter().rev().copied().collect());
+            rift.stop(&mut lines[1]);
+        }
+        for line in lines.into_iter().map(Shape::polyline) {
+            sheet.push(match (self.is_blocked, &self.fault) {
+                (true, _) => line.stroked(Role::Ink, if is_crowded { 1.2 } else { 2.0 }, Dash::Dashed),
+                (_, Some(_)) => line.stroked(DATA, 2.0, Dash::Dashed),
+                _ => line.outlined(DATA, if is_crowded { 1.5 } else { 3.5 }),
+            });
+        }
+    }
+
     /// Alternative labels, longest first.
     fn texts(&self, frame: &Frame<'_>) -> Vec<String> {
         let lag = |key| frame.lasting(key, self.lag.us);
@@ -174,8 +189,7 @@ fn draw_users(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage) -> Vec<(Vec<P
     let (mut drawn, mut moves) = (Vec::new(), Vec::new());
     let routing = &frame.config.routing;
     for (node, place) in routing.users.iter().enumerate().map(|(at, user)| (routing.users(at), user.place)) {
-        let Node::User(core) = frame.world.core(node) else { continue };
-        let Some(region) = core.region().and_then(|node| routing.region_at(node)) else { continue };
+        let region = frame.region_of(node);
         if place == frame.place(region) || drawn.contains(&(place, region)) {
             continue;
         }

@@ -61,6 +61,9 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, routes: &[Stream], link
             sheet.reserve(Area::around(point, MARGIN, MARGIN));
         }
     }
+    if frame.stage.is_narrow() {
+        add_landmarks(sheet, frame);
+    }
     // A few names may take their places before the cards. More could leave no room for the most important card.
     if routes.len() <= EARLY_NAMES_MAX {
         name_users_on_routes(sheet, frame, routes, &mut named_places);
@@ -83,11 +86,17 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, routes: &[Stream], link
     }
     draw_unresolved_cards(sheet, frame, &mut connectors);
 
-    // A name that stands nearer to other users than to its own would be misread.
-    sheet.room.landmarks.extend(traffic.users.iter().map(|users| frame.spots[users.node.index()].center));
+    if !frame.stage.is_narrow() {
+        add_landmarks(sheet, frame);
+    }
     name_users_on_routes(sheet, frame, routes, &mut named_places);
     name_other_users(sheet, frame, &mut named_places);
     sheet.scene().shapes.insert(beneath_cards, Shape::hatch(connectors).outlined(Role::Ink, 1.0));
+}
+
+/// Keeps later labels away from users, because a name that stands nearer to them than to its own node would be misread.
+fn add_landmarks(sheet: &mut Sheet, frame: &Frame<'_>) {
+    sheet.room.landmarks.extend(frame.input.traffic.users.iter().map(|users| frame.spots[users.node.index()].center));
 }
 
 /// Draws the card of each visible node that is pointed at, if need be over other nodes.
@@ -242,17 +251,23 @@ fn name_place(sheet: &mut Sheet, frame: &Frame<'_>, users: &UsersTraffic, labels
     if !frame.sees(users.node) || named_places.contains(&users.place) {
         return;
     }
-    if write_first_near(sheet, labels, frame.spots[users.node.index()], &NAME_GAPS) {
-        named_places.push(users.place);
+    let spot = frame.spots[users.node.index()];
+    for label in labels {
+        let Some(area) = sheet.room.near(spot, (label.width() + 1.0, label.height() + 1.0), &NAME_GAPS) else { continue };
+        // On a narrow stage the nodes are so close that a name must be left out rather than stand at another one.
+        if !frame.stage.is_narrow() || sheet.room.strangers(spot.center, area) == 0 {
+            sheet.label(label, &[(area.middle(), Anchor::Middle)]);
+            return named_places.push(users.place);
+        }
     }
 }
 
-/// Writes the first label that has room, at the best free place around a spot. Returns whether one had.
-fn write_first_near(sheet: &mut Sheet, labels: &[Label], spot: Placement, gaps: &[f64]) -> bool {
+/// Writes the first label that has room, at the best free place around a spot.
+fn write_first_near(sheet: &mut Sheet, labels: &[Label], spot: Placement, gaps: &[f64]) {
     for label in labels {
         if let Some(area) = sheet.room.near(spot, (label.width() + 1.0, label.height() + 1.0), gaps) {
-            return sheet.label(label, &[(area.middle(), Anchor::Middle)]).is_some();
+            sheet.label(label, &[(area.middle(), Anchor::Middle)]);
+            return;
         }
     }
-    false
 }

@@ -1,5 +1,6 @@
 //! The headline of the map: the quantity that matters most at the cursor, and the parts that it consists of.
 
+use super::doubts::Doubts;
 use super::routes::{self, Route};
 use super::stage::Stage;
 use super::{MapInput, TRAFFIC, says, sum};
@@ -22,10 +23,8 @@ use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
 use netsplit_drawing::scene::{Anchor, Role};
 use netsplit_drawing::sheet::{Sheet, rounded};
+use netsplit_toolkit::service::failing_percent;
 use netsplit_words::{self as words, render};
-
-/// The time for which a playground keeps a finished failover as its headline.
-const FAILOVER_SHOWN_US: u64 = 60 * SECOND;
 
 /// A figure and its bar.
 #[derive(Default)]
@@ -33,6 +32,8 @@ pub(super) struct Headline {
     figure: Figure,
     /// At most two parts.
     parts: Vec<Part>,
+    /// They take the place of the parts.
+    doubts: Option<Doubts>,
     /// The region that the figure is about.
     pub(super) subject: Option<NodeId>,
     /// The routes that one group of users has taken.
@@ -55,13 +56,13 @@ impl Headline {
     }
 
     /// The first headline that applies.
-    pub(super) fn of(input: &MapInput<'_>, run: &dyn Run) -> Headline {
+    pub(super) fn of(input: &MapInput<'_>, run: &dyn Run, is_playground: bool) -> Headline {
         let votes_needed = input.traffic.regions.first().and_then(|region| votes_needed(run, region.voters as u32));
         let writer = Writer { input, votes_needed };
-        let headline = writer
+        let mut headline = writer
             .double_charge(run)
             .or_else(|| writer.losses(run))
-            .or_else(|| writer.load_after_failover(run))
+            .or_else(|| writer.overload().filter(|_| is_playground))
             .or_else(|| writer.failover())
             .or_else(|| writer.failures())
             .or_else(|| writer.open_dns())
@@ -70,7 +71,14 @@ impl Headline {
             .or_else(|| writer.share())
             .or_else(|| writer.latency(run))
             .or_else(|| writer.new_fault())
-            .unwrap_or_else(|| writer.traffic());
+            .unwrap_or_else(|| if is_playground { writer.all_served() } else { writer.traffic() });
+        if is_playground {
+            writer.lead_with_failures(&mut headline.figure);
+            let mut gray = input.traffic.regions.iter().filter(|region| region.runs && (1..100).contains(&region.fails_percent));
+            if let Some(region) = gray.find(|region| region.is_healthy && headline.subject == Some(region.node)) {
+                headline.doubts = Doubts::about(input, run, region.node);
+            }
+        }
         Headline { votes_needed, ..headline }
     }
 
@@ -98,6 +106,10 @@ impl Headline {
         }
         self.figure.draw(sheet, stage.figure);
         sheet.push(rounded(stage.figure, 6.0).outlined(Role::Line, 1.0));
+        if let Some((doubts, area)) = self.doubts.as_ref().zip(stage.bar) {
+            sheet.reserve(area);
+            return doubts.draw(sheet, input, area);
+        }
         let Some(area) = stage.bar.filter(|_| self.parts.len() > 1) else { return };
         let (above, bar) = area.split_top(20.0);
         sheet.reserve(area);
@@ -173,23 +185,39 @@ impl Writer<'_> {
         })
     }
 
-    /// In a playground, the load of the fullest region, some time after a failover has ended without errors.
-    fn load_after_failover(&self, run: &dyn Run) -> Option<Headline> {
-        let traffic = self.input.traffic;
-        let failover = traffic.failover.filter(|failover| failover.is_over)?;
-        let ended_us = traffic.regions.iter().find(|region| region.node == failover.region)?.trouble.last_request_us?;
-        let is_recent = (self.input.now_us as u64).saturating_sub(ended_us) < FAILOVER_SHOWN_US;
-        let has_errors = traffic.users.iter().any(|users| users.rate().errors > 0);
-        if is_recent || has_errors || !CheckedWorld::<Router>::of(run)?.world().plan().is_playground() {
-            return None;
+    /// Makes the share of failing requests the large value. The figure's own value becomes its remark, unless it counts them too.
+    fn lead_with_failures(&self, figure: &mut Figure) {
+        let all = sum(self.input.traffic.users.iter().map(UsersTraffic::rate));
+        if all.errors == 0 || figure.is_violated {
+            return;
         }
-        let fullest = traffic.regions.iter().max_by_key(|region| region.load_percent())?;
-        Some(Headline { figure: self.load(fullest), ..Headline::about(fullest.node) })
+        if figure.title != self.word("failures") {
+            figure.remark = format!("{}: {}", figure.title, figure.value);
+        }
+        figure.title = self.word("all-users");
+        figure.value = self.numbered("percent-fail", failing_percent(all.errors.into(), all.requests.into()));
+        figure.is_violated = true;
     }
 
-    /// A region's requests as a share of its capacity.
+    fn all_served(&self) -> Headline {
+        let mut headline = self.traffic();
+        if headline.parts[0].amount > 0 {
+            let finding = headline.parts[0].label.clone();
+            headline.figure = self.figure("all-users", self.word("all-served"), finding, String::new());
+        }
+        headline
+    }
+
+    /// A region that rejects requests for lack of capacity. That outranks the failover which has caused it.
+    fn overload(&self) -> Option<Headline> {
+        let mut regions = self.input.traffic.regions.iter();
+        let region = regions.find(|region| region.is_overloaded() && region.rate.errors > 0 && region.fails_percent == 0)?;
+        Some(Headline { subject: Some(region.node), figure: self.load(region), ..self.traffic() })
+    }
+
+    /// An overloaded region's requests as a share of its capacity.
     fn load(&self, region: &RegionTraffic) -> Figure {
-        let finding = self.about(if region.is_overloaded() { "overloaded" } else { "within-capacity" }, region);
+        let finding = self.about("overloaded", region);
         let capacity = self.say("capacity", &[("n", &self.count(region.capacity))]);
         self.figure("load", format!("{} %", self.count(region.load_percent())), finding, capacity)
     }

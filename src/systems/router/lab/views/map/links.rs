@@ -1,5 +1,4 @@
-//! Faulty links: one dashed line for all those between two places. A fault without a line is a mark on its nodes,
-//! and a partition is a crack around those of its smaller sides.
+//! Faulty links: one dashed line for all those between two places. A fault without a line or a rift is a mark on its nodes.
 
 use super::Frame;
 use super::faults::{FaultLine, LINES_UP_TO};
@@ -8,8 +7,7 @@ use super::way::{End, Way};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::LinkView;
 use netsplit_drawing::frame::ViewFrame;
-use netsplit_drawing::geometry::{Area, Point};
-use netsplit_drawing::rift;
+use netsplit_drawing::geometry::Point;
 use netsplit_drawing::scene::{Dash, Role, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
@@ -22,8 +20,6 @@ const BOW: f64 = -0.06;
 const CROSSED_LINE_LENGTH_MIN: f64 = 36.0;
 /// The radius of the disc behind a cross.
 const CROSS: f64 = 7.0;
-/// The distance from a separated node to the crack around it.
-const ISLAND: f64 = 10.0;
 
 // Further sizes, in pixels.
 const LINE_WIDTH: f64 = 1.5;
@@ -37,26 +33,6 @@ const MARK_CROSS_ARM: f64 = 2.5;
 pub(super) struct LinkName {
     pub(super) near: Point,
     pub(super) text: String,
-}
-
-/// Draws a crack around each node that a partition separates from the largest side.
-pub(super) fn draw_sides(sheet: &mut Sheet, frame: &Frame<'_>) {
-    for (_, node) in separated_in_view(frame) {
-        let spot = frame.spots[node.index()];
-        let reach = spot.radius + ISLAND;
-        let is_dns = node == frame.input.traffic.dns;
-        let island = if is_dns { frame.stage.dns.area.inset(-ISLAND) } else { Area::around(spot.center, reach, reach) };
-        rift::draw_cut_off(sheet.scene(), frame.input.actors(), island);
-    }
-}
-
-/// The visible nodes outside a partition's largest side, as (side index, node). A partition that the viewer is still drafting
-/// replaces the real one.
-fn separated_in_view(frame: &Frame<'_>) -> Vec<(usize, NodeId)> {
-    let sides = frame.input.options.draft.as_ref().unwrap_or(&frame.faults.sides);
-    let mut nodes = separated_nodes(sides);
-    nodes.retain(|(_, node)| frame.sees(*node));
-    nodes
 }
 
 /// Draws the lines of faulty links, and a cross on each line or traffic stream that is cut. Returns the labels that remain to be
@@ -82,13 +58,15 @@ pub(super) fn draw_lines(sheet: &mut Sheet, frame: &Frame<'_>, streams: &[Stream
         }
     }
     for stream in streams.iter().filter(|stream| input.is_cut(stream.users, stream.region)).take(LINES_UP_TO) {
-        crosses.push(clearest_point(frame, &stream.way, streams, Some(stream)));
+        crosses.push(stream.stop.unwrap_or_else(|| clearest_point(frame, &stream.way, streams, Some(stream))));
     }
     for center in crosses {
         sheet.push(Shape::circle(center, CROSS).filled(Role::Paper));
         sheet.cross(center, CROSS_ARM);
     }
-    add_side_names(&mut names, frame);
+    if frame.rift.is_none() {
+        add_side_names(&mut names, frame);
+    }
     names
 }
 
@@ -99,7 +77,7 @@ fn joins(stream: &Stream, a: NodeId, b: NodeId) -> bool {
 
 /// The point and the place at which a line to a node ends. For a node that is drawn in the footer below the map, the line leads
 /// to its location in the world.
-fn line_end(frame: &Frame<'_>, node: NodeId) -> End {
+pub(super) fn line_end(frame: &Frame<'_>, node: NodeId) -> End {
     let place = frame.places[node.index()].unwrap_or_default();
     if frame.input.is_on_map(node) {
         return End { point: frame.spots[node.index()].center, place };
@@ -123,9 +101,10 @@ fn draw_line(sheet: &mut Sheet, frame: &Frame<'_>, link: &LinkView, from: End, t
     way
 }
 
-/// Adds the letter of each small side of a partition, below its first visible node.
+/// Adds the letter of each small side below its first visible node, for a partition whose sides no rift can part.
 fn add_side_names(names: &mut Vec<LinkName>, frame: &Frame<'_>) {
-    let mut first_nodes = separated_in_view(frame);
+    let mut first_nodes = separated_nodes(&frame.faults.sides);
+    first_nodes.retain(|(_, node)| frame.sees(*node));
     first_nodes.dedup_by_key(|(side, _)| *side);
     for (side, node) in first_nodes {
         let spot = frame.spots[node.index()];
@@ -168,6 +147,7 @@ pub(super) fn draw_marks(sheet: &mut Sheet, frame: &Frame<'_>) {
     for (spot, mark) in frame.spots.iter().zip(&frame.faults.marks) {
         if let Some(link) = mark
             && frame.stage.sees(spot.center)
+            && !(link.cut && frame.rift.is_some())
         {
             let center = spot.center.by(spot.radius + 1.0, -spot.radius - 1.0);
             let disc = Shape::circle(center, MARK_RADIUS).filled(Role::Paper).outlined(Role::Ink, 1.0);

@@ -1,14 +1,16 @@
 //! The map: regions with their load, users with their cached answers, DNS, and the requests as flowing dots. A corner shows one
 //! large figure. The foot has the other nodes that are drawn at no place: the payment service and the health checkers.
 //!
-//! Drawn from below: land, streams, faulty links, nodes, figure, foot, DNS, cards. A card looks for a free place and says less where there
+//! Drawn from below: land, rift, streams, faulty links, nodes, figure, foot, DNS, cards. A card looks for a free place and says less where there
 //! is little room; the card of a node that is pointed at is always there.
 
 pub mod atlas;
 mod card_texts;
 mod cards;
+mod crop;
 mod dns;
 mod dots;
+mod doubts;
 mod faults;
 mod foot;
 mod headline;
@@ -17,6 +19,7 @@ mod links;
 pub mod nodes;
 mod routes;
 pub(super) mod says;
+mod sides;
 mod stage;
 mod streams;
 pub mod way;
@@ -36,6 +39,7 @@ use netsplit_contract::system::CheckedWorld;
 use netsplit_drawing::actors::Actors;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::layout::{Naming, Placement, ViewOptions};
+use netsplit_drawing::rift::Rift;
 use netsplit_drawing::scene::{Role, Scene};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
@@ -139,6 +143,7 @@ struct Frame<'a> {
     spots: Vec<Placement>,
     places: Vec<Option<u8>>,
     faults: Faults<'a>,
+    rift: Option<Rift>,
     headline: Headline,
     answers: Answers,
     /// The requests per second of each region before the subject's trouble began; may be empty.
@@ -187,23 +192,28 @@ fn sum(rates: impl IntoIterator<Item = Rate>) -> Rate {
 /// Draws the map. Ids: `node:0`; `link:2:30` for traffic and for what is wrong with a link. `speed` is that of playback.
 fn scene(input: &MapInput<'_>, run: &dyn Run, speed: f64) -> Scene {
     let (options, traffic) = (input.options, input.traffic);
-    let stage = Stage::new(input);
+    let places = input.places();
+    let faults = Faults::new(input, &places);
+    let is_playground = CheckedWorld::<Router>::of(run).is_some_and(|live| live.world().plan().is_playground());
+    let stage = Stage::new(input, crop::close_up(input, &faults.sides, is_playground));
     let foot = Foot::new(input, stage.dns.width_in_foot());
-    let (headline, places) = (Headline::of(input, run), input.places());
-    let frame = Frame {
+    let headline = Headline::of(input, run, is_playground);
+    let mut frame = Frame {
         input,
         spots: stage.spots(input, &foot),
         stage,
-        faults: Faults::new(input, &places),
+        faults,
+        rift: None,
         places,
         before: headline.rates_before(input, run).unwrap_or_default(),
         headline,
         answers: Answers::of(run, input.now_us as u64).unwrap_or_default(),
         pointed: [&options.selected, &options.focus, &options.hover].map(|id| id.as_deref().and_then(Selectable::parse)),
     };
+    frame.rift = sides::rift(&frame);
     let mut sheet = Sheet::new(options);
     frame.stage.atlas.draw_land(&mut sheet, frame.stage.area);
-    links::draw_sides(&mut sheet, &frame);
+    sides::draw(&mut sheet, &frame);
     streams::draw_idle(&mut sheet, &frame);
     let mut routes = streams::draw(&mut sheet, &frame, speed);
     let link_names = links::draw_lines(&mut sheet, &frame, &routes);

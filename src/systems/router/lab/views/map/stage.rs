@@ -1,7 +1,8 @@
-//! The layout of the map. It depends only on the picture's size and the places in use, so nothing moves during a run.
+//! The layout of the map. It depends only on the picture's size and the places that it shows.
 
 use super::MapInput;
 use super::atlas::Atlas;
+use super::crop::all_places;
 use super::dns::DnsCard;
 use super::foot::{self, Foot};
 use netsplit_drawing::geometry::{Area, Point};
@@ -34,10 +35,13 @@ pub(super) struct Stage {
     /// The left and right edge of the whole map, by which traffic crosses the Pacific.
     pub(super) edges: (f64, f64),
     is_large: bool,
+    is_close_up: bool,
 }
 
 impl Stage {
-    pub(super) fn new(input: &MapInput<'_>) -> Stage {
+    pub(super) fn new(input: &MapInput<'_>, close_up: Option<Vec<u8>>) -> Stage {
+        let is_close_up = close_up.is_some();
+        let places = &close_up.unwrap_or_else(|| all_places(input));
         let &ViewOptions { width, height, camera, .. } = input.options;
         let area = Area { left: 0.0, top: 0.0, width, height: (height - foot::HEIGHT).max(1.0) };
         let figure = figure_area(area, height);
@@ -47,12 +51,22 @@ impl Stage {
             // A single group of users leaves room to compare its routes in large.
             corner = corner.union(routes_area(area, figure));
         }
-        let whole = crop(input, area, corner);
+        let whole = crop(input, places, area, corner);
         let is_free = |card: Area| !card.overlaps(corner) && is_vacant(input, &whole, card);
         let dns = DnsCard::place(input, area, is_large(input.options), &is_free);
         let atlas = whole.zoomed(input.options);
         let edge = |x: f64| camera.look(Point::new(x, 0.0), width, height).x;
-        Stage { area, figure, bar, corner, dns, atlas, edges: (edge(0.0), edge(width)), is_large: is_large(input.options) }
+        Stage {
+            area,
+            figure,
+            bar,
+            corner,
+            dns,
+            atlas,
+            edges: (edge(0.0), edge(width)),
+            is_large: is_large(input.options),
+            is_close_up,
+        }
     }
 
     pub(super) fn is_narrow(&self) -> bool {
@@ -107,7 +121,11 @@ impl Stage {
         const RADII_PER_HEIGHT: f64 = 24.0;
         const RADIUS_MIN: f64 = 6.5;
         const RADIUS_MAX: f64 = 17.0;
+        const CLOSE_UP_RADIUS: f64 = 11.0;
 
+        if self.is_close_up {
+            return CLOSE_UP_RADIUS;
+        }
         (self.area.width / RADII_PER_WIDTH).min(self.area.height / RADII_PER_HEIGHT).clamp(RADIUS_MIN, RADIUS_MAX)
     }
 }
@@ -180,7 +198,7 @@ fn routes_area(map: Area, figure: Area) -> Area {
 
 /// Crops the world map to the regions and users so that the headline in the lower right `corner` covers none of them. They are
 /// squeezed upward or to the left in growing steps, and as a last resort into the room above the corner.
-fn crop(input: &MapInput<'_>, area: Area, corner: Area) -> Atlas {
+fn crop(input: &MapInput<'_>, places: &[u8], area: Area, corner: Area) -> Atlas {
     /// The shares of the corner's height or width that the places give up, in the order in which they are tried.
     const SHARES: [f64; 4] = [0.0, 0.25, 0.5, 0.75];
 
@@ -188,14 +206,14 @@ fn crop(input: &MapInput<'_>, area: Area, corner: Area) -> Atlas {
     if has_room_beside_corner {
         for share in SHARES {
             for (free_right, free_below) in [(0.0, share * corner.height), (share * corner.width, 0.0)] {
-                let atlas = fit(input, area, free_right, free_below);
+                let atlas = fit(places, area, free_right, free_below);
                 if is_vacant(input, &atlas, corner) {
                     return atlas;
                 }
             }
         }
     }
-    fit(input, area, 0.0, corner.height)
+    fit(places, area, 0.0, corner.height)
 }
 
 /// Whether no region or group of users stands in or right beside an area.
@@ -204,12 +222,12 @@ fn is_vacant(input: &MapInput<'_>, atlas: &Atlas, area: Area) -> bool {
     const SMALL_CLEARANCE: f64 = 12.0;
 
     let clearance = if is_large(input.options) { LARGE_CLEARANCE } else { SMALL_CLEARANCE };
-    used_places(input).all(|place| !area.overlaps(Area::around(atlas.place(place), clearance, clearance)))
+    all_places(input).into_iter().all(|place| !area.overlaps(Area::around(atlas.place(place), clearance, clearance)))
 }
 
-/// The map projection that fits all regions and users into `area` with margins, and leaves this many more pixels free on the
+/// The map projection that fits places into `area` with margins, and leaves this many more pixels free on the
 /// right and below.
-fn fit(input: &MapInput<'_>, area: Area, free_right: f64, free_below: f64) -> Atlas {
+fn fit(places: &[u8], area: Area, free_right: f64, free_below: f64) -> Atlas {
     const LEFT_SHARE: f64 = 0.08;
     const TOP_SHARE: f64 = 0.14;
     const TOP_MAX: f64 = 56.0;
@@ -222,11 +240,5 @@ fn fit(input: &MapInput<'_>, area: Area, free_right: f64, free_below: f64) -> At
     let top = (area.height * TOP_SHARE).min(TOP_MAX);
     let width = area.width - HORIZONTAL_MARGINS * left - free_right;
     let height = area.height - VERTICAL_MARGINS * top - free_below;
-    Atlas::cropped(used_places(input), Area { left, top, width, height }, FLATTENING_MAX)
-}
-
-/// The places of all regions and users.
-fn used_places(input: &MapInput<'_>) -> impl Iterator<Item = u8> {
-    let regions = input.traffic.regions.iter().map(|region| region.place);
-    regions.chain(input.traffic.users.iter().map(|users| users.place))
+    Atlas::cropped(places.iter().copied(), Area { left, top, width, height }, FLATTENING_MAX)
 }

@@ -33,6 +33,8 @@ pub(super) struct Stream {
     pub(super) region: NodeId,
     rate: Rate,
     pub(super) way: Way,
+    /// The point at which a rift ends it.
+    pub(super) stop: Option<Point>,
     /// Whether it fails, leads to the subject, or avoids a nearer region that is in trouble.
     pub(super) matters: bool,
 }
@@ -53,7 +55,9 @@ fn traffic_streams(frame: &Frame<'_>) -> Vec<Stream> {
             let Some(region) = traffic.regions.get(usize::from(index)) else { continue };
             let fails = rate.errors > 0;
             let matters = is_sparse(frame) && (fails || frame.is_subject(region) || is_diverted(frame, users, region));
-            let stream = Stream { users: users.node, region: region.node, rate, matters, way: way(frame, users, region) };
+            let mut way = way(frame, users, region);
+            let stop = if frame.input.is_cut(users.node, region.node) { end_at_rift(frame, &mut way) } else { None };
+            let stream = Stream { users: users.node, region: region.node, rate, matters, way, stop };
             if fails {
                 failing.push(stream);
             } else {
@@ -63,6 +67,14 @@ fn traffic_streams(frame: &Frame<'_>) -> Vec<Stream> {
     }
     streams.append(&mut failing);
     streams
+}
+
+/// Shortens a way that meets the rift, and returns its new end.
+fn end_at_rift(frame: &Frame<'_>, way: &mut Way) -> Option<Point> {
+    let rift = frame.rift.as_ref()?;
+    let last = way.lines.iter_mut().position(|line| rift.stop(line))?;
+    way.lines.truncate(last + 1);
+    way.lines[last].last().copied()
 }
 
 /// Whether users send requests to this region while their nearest one is another, and in trouble.
@@ -90,8 +102,14 @@ fn way(frame: &Frame<'_>, users: &UsersTraffic, region: &RegionTraffic) -> Way {
 }
 
 /// Whether a way stays below the picture's top and off the headline's figure and DNS, and touches no visible node between its ends.
+/// Between two nodes on one side of a rift, it must also stay on that side.
 fn is_clear(frame: &Frame<'_>, way: &Way, ends: [Point; 2]) -> bool {
+    let side_at = |point: Point| frame.rift.as_ref()?.side_at(point);
+    let stays_on_side = side_at(ends[0]) == side_at(ends[1]);
     for point in way.points() {
+        if stays_on_side && side_at(point) != side_at(ends[0]) {
+            return false;
+        }
         let is_covered = [frame.stage.figure, frame.stage.dns.area].iter().any(|card| card.nearest(point) == point);
         if point.y <= 0.0 || is_covered {
             return false;
