@@ -3,6 +3,7 @@
 use super::pacing::Pacer;
 use super::rows::TickRow;
 use crate::playground::OpenPlayground;
+use crate::playground::famous_failures::FamousFailures;
 use crate::run::{OpenRun, SLICE, Spent};
 use netsplit_timeline::{BranchId, Progress, Stop};
 use serde::Serialize;
@@ -161,6 +162,12 @@ impl Transport {
                 }
                 Some(Stop::Goal(_)) if self.by_event => {}
                 Some(Stop::Goal(_)) => {
+                    run.session_mut().play_begin(until_us);
+                    continue;
+                }
+                // A famous failure plays on to the frame that proves its result.
+                Some(Stop::Violation) if !self.by_event && FamousFailures::of(run).end_ahead_us().is_some() => {
+                    run.focus_on_latest();
                     run.session_mut().play_begin(until_us);
                     continue;
                 }

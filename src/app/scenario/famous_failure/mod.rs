@@ -122,6 +122,9 @@ fn compiled(playground: &Scenario, famous_failure: &FamousFailure, with_remedy: 
     let mut scenario = without_famous_failures(playground);
     scenario.steps = famous_failure.steps.clone();
     scenario.plan = changed(scenario.plan, famous_failure.plan.clone());
+    if !famous_failure.view.is_empty() {
+        scenario.view = famous_failure.view.clone();
+    }
     if famous_failure.by_hand {
         scenario.plan.generator = None;
     }

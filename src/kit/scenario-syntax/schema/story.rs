@@ -71,6 +71,8 @@ tables! {
         optional by_hand: bool,
         /// Whether only its address opens it, and no button. Default: false.
         optional unlisted: bool,
+        /// The view that shows it. Default: the playground's.
+        optional view: String = Text("cluster"),
         /// The steps that the page performs.
         required steps: Vec<Step>,
         /// What the run shows after the last step. It may contain measures.
