@@ -172,6 +172,19 @@ impl ViewOptions {
         }
     }
 
+    /// Keeps only the left part of the stage. Moved nodes and the drawn line keep their places.
+    pub fn narrow_to(&mut self, width: f64) {
+        let stretch = self.width / width;
+        self.width = width;
+        for (_, x, _) in &mut self.moved {
+            *x *= stretch;
+        }
+        if let Some((from, to)) = &mut self.cut_line {
+            from.x *= stretch;
+            to.x *= stretch;
+        }
+    }
+
     /// Whether a part may be drawn. It is given by its id, such as `size:quorum`, or by its kind, such as `cache`.
     pub fn shows(&self, part: &str) -> bool {
         !self.withheld.iter().any(|id| id == part || id.split(':').next() == Some(part))

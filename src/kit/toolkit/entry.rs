@@ -251,7 +251,8 @@ pub struct Pictures {
     pub lent_views: &'static [(&'static str, View)],
     /// The painter that replaces the shared cluster view on this stage.
     pub cluster: fn(&ViewInput<'_>) -> Option<DrawCluster>,
-    /// The strip that a playground shows below the shared cluster view, if this stage has room.
+    /// The strip that a playground shows below the shared cluster view, if this stage has room. One that is narrower than the stage
+    /// stands at its right instead.
     pub below_ring: fn(&ViewInput<'_>) -> Option<Scene>,
     /// The groups of its nodes, and which nodes talk. By default all servers are peers.
     pub topology: fn(&dyn Run) -> Option<Topology>,

@@ -7,6 +7,7 @@ mod causes;
 mod clock_cluster;
 mod clock_lines;
 mod clock_order;
+mod consensus;
 mod consequences;
 mod cues;
 mod expiries;

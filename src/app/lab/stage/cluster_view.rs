@@ -4,6 +4,7 @@ use super::Stage;
 use super::chips::Chips;
 use crate::board::controls::SystemControls;
 use crate::pair::tally::Tallies;
+use crate::playground::famous_failures::FamousFailures;
 use netsplit_base::{Level, NodeId, RunSide};
 use netsplit_contract::cost::Cost;
 use netsplit_contract::holds::faulty_links;
@@ -55,7 +56,7 @@ impl<'a> ClusterView<'a> {
             && options.shows(LOGS)
             && let Some(strip) = (pictures_of(view_input.run).below_ring)(&view_input)
         {
-            return above_strip(strip, options, |above| self.peers_scene(links, evidence, above));
+            return with_strip(strip, options, |rest| self.peers_scene(links, evidence, rest));
         }
         let Some(draw) = (pictures_of(view_input.run).cluster)(&view_input) else {
             return self.peers_scene(links, evidence, options);
@@ -133,7 +134,8 @@ impl<'a> ClusterView<'a> {
 
     /// An ending explains the cause of a violation, which its evidence may not name. *Show evidence* selects a node, and still dims.
     fn shows_all_nodes(&self, options: &ViewOptions) -> bool {
-        self.stage.run.story().is_at_ending() && options.selected.is_none()
+        let is_ending = self.stage.run.story().is_at_ending() || FamousFailures::of(self.stage.run).ended().is_some();
+        is_ending && options.selected.is_none()
     }
 
     /// The facts from beyond the run that choose the picture's headline and emphasis: the other run, the lesson and the playback.
@@ -204,15 +206,20 @@ impl<'a> ClusterView<'a> {
     }
 }
 
-/// Puts a strip at the foot of the stage, and draws a picture in the rest.
-fn above_strip(mut strip: Scene, stage: &ViewOptions, draw: impl FnOnce(&ViewOptions) -> Scene) -> Scene {
-    let mut above = ViewOptions { height: stage.height - strip.height, ..stage.clone() };
-    let stretch = stage.height / above.height;
-    above.convert_heights(&|y| y * stretch);
-    let mut scene = draw(&above);
-    strip.lower(above.height);
-    scene.height = stage.height;
-    scene.shapes.extend(strip.shapes);
+/// Puts a strip at the foot of the stage or, if it is narrower, at its right. Draws a picture in the rest.
+fn with_strip(strip: Scene, stage: &ViewOptions, draw: impl FnOnce(&ViewOptions) -> Scene) -> Scene {
+    let mut rest = stage.clone();
+    let corner = if strip.width < stage.width {
+        rest.narrow_to(stage.width - strip.width);
+        Point::new(rest.width, 0.0)
+    } else {
+        rest.height -= strip.height;
+        let stretch = stage.height / rest.height;
+        rest.convert_heights(&|y| y * stretch);
+        Point::new(0.0, rest.height)
+    };
+    let mut scene = Scene { width: stage.width, height: stage.height, ..draw(&rest) };
+    scene.shapes.extend(strip.shapes.into_iter().map(|shape| shape.moved(corner.x, corner.y)));
     if !strip.label.is_empty() {
         scene.label += &format!(" {}", strip.label);
     }

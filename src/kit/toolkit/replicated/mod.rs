@@ -4,4 +4,5 @@ pub mod calls;
 pub mod log_grid;
 pub mod majorities;
 pub mod requests;
+pub mod server_table;
 pub mod text;

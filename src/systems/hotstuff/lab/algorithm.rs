@@ -108,6 +108,7 @@ algorithm! {
         line certify "a quorum of votes is the block's certificate" {
             rust: "replica/voting.rs#on_vote rules.rs#quorum",
             paper: "Yin and others 2019, section 4",
+            decides: ["fork": decisions::TALLIES_VOTES, "fork.remedy": decisions::TALLIES_VOTES],
             broken "short_quorum": "one vote less than a quorum is a certificate",
             also: [notes::COUNTS_VOTE, notes::CERTIFIES],
             case tally of [decisions::TALLIES_VOTES] (count, replicas, f, is_quorum) {
@@ -124,6 +125,7 @@ algorithm! {
         line next_view "enter the next view; the leader changes every few views" {
             rust: "replica/pacemaker.rs#move_to config.rs#turn rules.rs#views_per_leader",
             paper: "Yin and others 2019, section 6",
+            decides: ["rotation": decisions::NAMES_LEADER],
             broken "rotates_every_view": "enter the next view; the leader changes every view",
             also: [notes::LEADS, notes::FOLLOWS],
             case leader of [decisions::NAMES_LEADER] (view, leader, turn, replicas) {
@@ -148,6 +150,7 @@ algorithm! {
         line commit "commit its grandparent if the 3 views are consecutive" {
             rust: "rules.rs#committed_block replica/chain.rs#commit",
             paper: "Yin and others 2019, section 5",
+            decides: ["two-blocks": notes::EXECUTES, "two-blocks.remedy": notes::EXECUTES, "rotation.remedy": notes::EXECUTES],
             broken "any_three_blocks": "commit its grandparent, even across a gap in the views",
             broken "two_blocks": "commit its parent if the 2 views are consecutive",
             also: [notes::EXECUTES, notes::COMMITS_EMPTY],

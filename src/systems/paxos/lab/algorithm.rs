@@ -111,6 +111,7 @@ algorithm! {
         line adopt "if any reports a vote, propose the highest one's value" {
             rust: "rules.rs#value_to_propose rules.rs#replaces_reported_vote",
             paper: "Lamport 2001, section 2.2",
+            decides: ["adopt": notes::IGNORES_VOTE, "adopt.remedy": notes::ADOPTS],
             broken "own_value": "ignore the reported votes",
             broken "first_reported": "if any reports a vote, propose the first one's value",
             also: [notes::ADOPTS, notes::ADOPTS_SAME, notes::IGNORES_VOTE, notes::PASSES_OVER],
@@ -171,6 +172,7 @@ algorithm! {
         line fill_holes "fill the holes between those slots with no-ops" {
             rust: "rules.rs#value_for_hole",
             paper: "Lamport 2001, section 3",
+            decides: ["hole": notes::LEAVES_HOLES, "hole.remedy": notes::FILLS_HOLES],
             broken "leaves_holes": "leave the holes between those slots empty",
             case fills of [notes::FILLS_HOLES] (count) {
                 asks: "do the reported votes leave a hole?", test: count > 0, answer: true,
@@ -210,6 +212,7 @@ algorithm! {
         line reject_accept "reject it if it has promised a higher ballot" {
             rust: "rules.rs#may_vote",
             paper: "Lamport 2001, section 2.2",
+            decides: ["duel": notes::REJECTS_ACCEPT],
             broken "breaks_promise": "never reject it, whatever it has promised",
             also: [notes::REJECTS_ACCEPT],
             case first of [decisions::CHECKS_ACCEPT] (promised) {
@@ -239,6 +242,7 @@ algorithm! {
         line chosen "a quorum of votes in one ballot chooses the value" {
             rust: "proposer.rs#on_vote rules.rs#counts_toward rules.rs#majority",
             paper: "Lamport 2001, section 2.3",
+            decides: ["duel.remedy": notes::LEARNS],
             broken "mixed_ballots": "a quorum of votes from any ballots chooses the value",
             broken "even_majority": "half of the votes in one ballot choose the value",
             also: [notes::COUNTS_VOTE, notes::LEARNS],

@@ -76,6 +76,7 @@ pub static ENTRY: Entry = Entry {
         views: &[views::BALLOTS, views::lanes::VIEW, log_grid::SLOTS_VIEW, views::SLOTS],
         lent_views: &[("raft", View { draw: views::draw_raft, ..views::SLOTS })],
         cluster: views::cluster::of,
+        below_ring: views::draw_acceptors,
         topology: views::cluster::topology,
         overlay: views::overlay,
         ..Pictures::NONE

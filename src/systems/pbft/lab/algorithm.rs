@@ -21,6 +21,7 @@ algorithm! {
         line replies "wait for f + 1 equal replies, until the deadline" {
             rust: "../byzantine/core/client.rs#on_reply rules.rs#replies_needed",
             paper: "Castro and Liskov 1999, section 4.1",
+            decides: ["liar": shared_decisions::COUNTS_REPLIES, "liar.remedy": shared_decisions::COUNTS_REPLIES],
             broken "first_reply": "believe the first reply",
             also: [
                 shared_notes::CLIENT_COUNTS, shared_notes::CLIENT_SEES_CONFLICT, shared_notes::CLIENT_ACCEPTS,
@@ -100,6 +101,7 @@ algorithm! {
         line same_request "count it only for the request that it names" {
             rust: "replica/ordering.rs#voters rules.rs#vote_matches",
             paper: "Castro and Liskov 1999, section 4.2",
+            decides: ["two-faced": decisions::COMPARES_VOTE, "two-faced.remedy": decisions::COMPARES_VOTE],
             broken "ignores_digest": "count it for any request with that number",
             also: [notes::VOTE_DIFFERS],
             case digest of [decisions::COMPARES_VOTE] (request, accepted, counts) {
@@ -127,6 +129,7 @@ algorithm! {
         line execute "with a quorum of COMMITs, execute in order and reply" {
             rust: "replica/ordering.rs#execute rules.rs#may_execute rules.rs#quorum",
             paper: "Castro and Liskov 1999, section 4.2",
+            decides: ["traitors": notes::EXECUTES, "traitors.remedy": notes::LEARNS],
             broken "skips_commit": "once prepared, execute without waiting for COMMITs",
             broken "small_quorum": "with f + 1 COMMITs, execute in order and reply",
             broken "fixed_quorum": "with 2f + 1 COMMITs for any n, execute and reply",

@@ -63,7 +63,11 @@ pub static ENTRY: Entry = Entry {
     usual_verb: "put",
     numbers: requests::NUMBERS,
     playground: Playground { setup: Some(&playground::SETUP), board: board::spec, ..Playground::NONE },
-    pictures: Pictures { views: &[views::REPLICAS, views::PHASES, views::NUMBERS], ..Pictures::NONE },
+    pictures: Pictures {
+        views: &[views::REPLICAS, views::PHASES, views::NUMBERS],
+        below_ring: views::draw_tally,
+        ..Pictures::NONE
+    },
     narration: Narration {
         key_events: key_events::EVENTS,
         failures: &[&shared_notes::CLIENT_ABANDONS, &shared_notes::CLIENT_GIVES_UP],

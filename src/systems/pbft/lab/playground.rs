@@ -3,7 +3,7 @@
 use netsplit_toolkit::playground::{Control, Options, Setup, TRAFFIC, Target};
 
 pub(super) static SETUP: Setup = Setup {
-    tabs: &[],
+    tabs: &["cluster", "replicas", "phases", "numbers", "space-time", "history"],
     omitted: |_| &[],
     is_tall: false,
     controls: &[

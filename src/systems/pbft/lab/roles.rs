@@ -26,7 +26,7 @@ static REPLICA: NodeKind = NodeKind {
 
 node_roles! {
     pub(crate) const ALL;
-    PRIMARY = "pbft.role.primary", 'P', Solid, [Of(&REPLICA), Wears(RoleEmblem::Crown), Leads];
+    PRIMARY = "pbft.role.primary", 'P', Solid, [Of(&REPLICA), Wears(RoleEmblem::Crown), Leads, SplitOff];
     BACKUP = "pbft.role.backup", 'B', Outline, [Of(&REPLICA)];
     CHANGING = "pbft.role.changing", 'C', Half, [Of(&REPLICA)];
     RETIRED = byzantine::roles::RETIRED, [Of(&REPLICA)];

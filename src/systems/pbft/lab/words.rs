@@ -74,6 +74,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("pbft.legend.numbers.tick", "The replica's stable checkpoint"),
     ("pbft.legend.numbers.violated-bar", "Honest replicas have executed different requests for this number"),
     ("pbft.picture.number", "Sequence number {n}"),
+    ("pbft.picture.tally.number", "Number {n}"),
+    ("pbft.picture.tally.proposal", "proposed"),
     ("pbft.picture.numbers", "Sequence numbers"),
     ("pbft.picture.phase.proposal", "the proposal"),
     ("pbft.picture.phase.prepare", "first vote"),

@@ -1,10 +1,10 @@
-//! The newest blocks, as a strip below the playground's ring of replicas.
+//! The newest blocks, as a strip below the playground's ring of replicas. A bracket marks the three that a commit needs.
 //!
 //! A block with a request has the color of its view, as its proposal and its votes have in the ring. Empty blocks stay pale.
 
 use super::frame::Frame;
 use super::layout::{Layout, Placed};
-use super::tree;
+use super::{reasons, tree};
 use crate::core::block::BlockId;
 use netsplit_drawing::chip::Fill;
 use netsplit_drawing::geometry::{Area, Point};
@@ -19,7 +19,9 @@ pub(crate) fn draw(input: &ViewInput<'_>) -> Option<Scene> {
     let options = input.options;
     let height = strip_height(options)?;
     let frame = Frame::new(input)?;
-    let layout = Layout::strip(&frame, height);
+    let mut reasons = reasons::find(&frame);
+    reasons.truncate(1);
+    let layout = Layout::strip(&frame, &reasons, height);
     let mut sheet = Sheet::new(options);
     sheet.push(
         Shape::line(Point::new(layout.head.left, 2.0), Point::new(layout.head.right(), 2.0)).outlined(Role::Line, 1.0).faded(0.3),
@@ -28,6 +30,7 @@ pub(crate) fn draw(input: &ViewInput<'_>) -> Option<Scene> {
     for placed in &layout.placed {
         draw_block(&mut sheet, &frame, placed, layout.block(placed));
     }
+    reasons::draw(&mut sheet, &reasons, &layout);
     let summary = if options.naming == Naming::Full { tree::summary(&frame) + "." } else { String::new() };
     Some(Scene { height, ..sheet.finish(summary) })
 }
@@ -35,8 +38,9 @@ pub(crate) fn draw(input: &ViewInput<'_>) -> Option<Scene> {
 /// In the highest strip, both branches of a fork tell their blocks' states. `None` if the ring needs the whole stage.
 fn strip_height(stage: &ViewOptions) -> Option<f64> {
     match (stage.width, stage.height) {
-        (600.0.., 410.0..) => Some(116.0),
-        (300.0.., 360.0..) => Some(88.0),
+        (600.0.., 410.0..) => Some(136.0),
+        (300.0.., 400.0..) => Some(104.0),
+        (300.0.., 340.0..) => Some(96.0),
         (300.0.., 300.0..) | (700.0.., 265.0..) => Some(76.0),
         _ => None,
     }
@@ -47,11 +51,18 @@ fn draw_block(sheet: &mut Sheet, frame: &Frame<'_>, placed: &Placed, area: Area)
     let fill = fill(frame, placed);
     sheet.panel(area, fill);
 
+    let mut room = area;
+    if placed.block.is_certified && id.view > 0 && area.height >= tree::CERTIFIED_HEIGHT {
+        let (above, below) = area.split_top(area.height * 0.6);
+        tree::draw_certificate(sheet, frame, placed, below);
+        room = above;
+    }
+
     let states = tree::state(frame, placed);
     let titles = titles(frame, id, fill.ink());
     let with_state = titles.iter().flat_map(|title| states.iter().map(|state| title.clone().line(state, 12.0, fill.ink())));
-    if let Some(label) = fitting(with_state.chain(titles.clone()), area.width - 2.0, area.height + 1.0) {
-        sheet.write(&label, area.middle(), Anchor::Middle);
+    if let Some(label) = fitting(with_state.chain(titles.clone()), room.width - 2.0, room.height + 1.0) {
+        sheet.write(&label, room.middle(), Anchor::Middle);
     }
     sheet.describe(area, || format!("block:{}", frame.block_name(id)), || tree::sentence(frame, placed, &states[0]));
 }

@@ -16,6 +16,8 @@ const NEWEST_MAX: usize = 16;
 /// The greatest number of blocks in a chain that is shown whole, and the least width of its columns.
 const WHOLE_MAX: usize = 10;
 const SLIM: f64 = 20.0;
+/// The least height of a strip with a line for a reason.
+const STRIP_WITH_REASON: f64 = 90.0;
 /// The least height of a row with words in it.
 pub(super) const LETTERED: f64 = 15.0;
 
@@ -132,18 +134,21 @@ impl Layout {
         Layout { is_narrow, columns, placed, names, head, tree, reasons, rows, key, lanes, room }
     }
 
-    /// Only the heads and the blocks of the newest views, in a strip of this height.
-    pub(super) fn strip(frame: &Frame<'_>, height: f64) -> Layout {
+    /// Only the heads and the blocks of the newest views, in a strip of this height. A strip that is high enough has a line for one
+    /// reason.
+    pub(super) fn strip(frame: &Frame<'_>, reasons: &[Reason], height: f64) -> Layout {
         let stage = Area { left: MARGIN, top: MARGIN, width: frame.options.width - 2.0 * MARGIN, height: height - MARGIN };
         let is_narrow = stage.width < 600.0;
         let names = 48.0;
         let wide = if is_narrow { [44.0, 52.0] } else { [92.0, 108.0] };
         let room = Widths { width: stage.width - names, narrow: 44.0, wide };
-        let columns = columns(frame, &[], &room);
+        let columns = columns(frame, reasons, &room);
         let placed = place(frame, &columns);
         let lanes = placed.iter().map(|placed| placed.lane + 1).max().unwrap_or(1);
-        let (head, tree) = stage.split_top(30.0);
-        Layout { is_narrow, columns, placed, names, head, tree, reasons: Vec::new(), rows: tree, key: None, lanes, room }
+        let (head, below) = stage.split_top(30.0);
+        let (tree, line) = below.split_top(below.height - if height >= STRIP_WITH_REASON { 23.0 } else { 0.0 });
+        let reasons = if line.height > 0.0 { vec![line] } else { Vec::new() };
+        Layout { is_narrow, columns, placed, names, head, tree, reasons, rows: tree, key: None, lanes, room }
     }
 
     /// The column with this index, from the head down to the last row.

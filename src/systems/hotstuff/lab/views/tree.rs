@@ -14,7 +14,7 @@ use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_words as words;
 
 /// The least height of a block that shows its certificate below its job, pixels.
-const CERTIFIED_HEIGHT: f64 = 60.0;
+pub(super) const CERTIFIED_HEIGHT: f64 = 60.0;
 
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, jobs: &[Job]) {
     draw_columns_and_arrows(sheet, frame, layout);
@@ -134,7 +134,7 @@ fn draw_block(sheet: &mut Sheet, frame: &Frame<'_>, placed: &Placed, area: Area,
 }
 
 /// Draws a block's certificate as a tag, which may overhang a narrow block.
-fn draw_certificate(sheet: &mut Sheet, frame: &Frame<'_>, placed: &Placed, area: Area) {
+pub(super) fn draw_certificate(sheet: &mut Sheet, frame: &Frame<'_>, placed: &Placed, area: Area) {
     let title = frame.word("pin.certificate");
     let [votes, short] = ["signed", "signed.short"].map(|key| frame.numbered(key, frame.config.quorum() as u64));
     let labels = [

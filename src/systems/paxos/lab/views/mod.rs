@@ -7,5 +7,5 @@ mod slots;
 mod time_bar;
 
 pub(super) use ballots::VIEW as BALLOTS;
-pub(super) use slots::{VIEW as SLOTS, draw_raft};
+pub(super) use slots::{VIEW as SLOTS, draw_acceptors, draw_raft};
 pub(super) use time_bar::overlay;

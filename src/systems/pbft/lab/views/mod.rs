@@ -8,3 +8,4 @@ mod standing;
 pub(super) use numbers::VIEW as NUMBERS;
 pub(super) use replicas::VIEW as REPLICAS;
 pub(super) use replicas::phases::VIEW as PHASES;
+pub(super) use replicas::tally::draw as draw_tally;

@@ -1,14 +1,16 @@
 //! The picture of the multi mode: a few large slots with their chosen commands, above each server's votes.
 //!
 //! [`facts`] reads the run, [`layout`] gives everything its place, and [`chosen`] and [`servers`] draw. [`raft`] draws the other
-//! run of a pair.
+//! run of a pair, and [`acceptors`] a small form for the playground.
 
+mod acceptors;
 mod chosen;
 mod facts;
 mod layout;
 mod raft;
 mod servers;
 
+pub(crate) use self::acceptors::draw as draw_acceptors;
 pub(crate) use self::raft::draw as draw_raft;
 
 use self::facts::{Facts, Reason};

@@ -55,7 +55,9 @@ fn draw_content(
     if let Some(operation) = operation {
         let id = RequestId { client: node.0 - frame.config.group.replicas, n: operation.n };
         let request = Digest::of_request(Some(id));
-        let is_held = operation.returned_us.is_some() || holds(frame, story.speaker, id);
+        let is_held = operation.returned_us.is_some()
+            || holds(frame, frame.config.primary(story.view), id)
+            || holds(frame, story.speaker, id);
         let fill = if is_held { Fill::Solid(hue_of(request)) } else { Fill::Hollow(hue_of(request)) };
         let chip = Chip::new(name_of(request), fill, (tile.height - 2.0 * margin).clamp(LETTERED, 26.0));
         if tile.width < 90.0 || tile.height < LETTERED + 2.0 {

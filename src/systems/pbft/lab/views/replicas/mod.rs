@@ -12,6 +12,7 @@ mod messages;
 mod nodes;
 pub(super) mod phases;
 mod story;
+pub(super) mod tally;
 mod told;
 mod view_change;
 mod votes;

@@ -37,7 +37,7 @@ struct SidePatch {
 }
 
 /// Draws each replica's disc, and a pill with its state if the disc is large enough. The speaker, which is the featured traitor
-/// or else the primary, gets its pill at a smaller size than the others.
+/// or else R0, gets its pill at a smaller size than the others.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
     for standing in &story.standings {
         let place = layout.disc(standing.node);

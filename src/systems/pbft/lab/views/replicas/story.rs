@@ -8,14 +8,14 @@ use crate::views::frame::Frame;
 use crate::views::standing::{SlotStatus, Stage};
 use netsplit_base::NodeId;
 
-/// The greatest number of replicas among which a traitor takes an honest primary's place in the picture.
+/// The greatest number of replicas among which a traitor that is not the primary takes R0's place in the picture.
 const FEW: u16 = 13;
 
 pub(super) struct Story<'a> {
     /// The latest view that an honest replica has entered.
     pub(super) view: u64,
     pub(super) number: u64,
-    /// The replica at the top left: a traitor, or else the primary.
+    /// The replica at the top left: a traitor, or else R0.
     pub(super) speaker: NodeId,
     /// By replica.
     pub(super) standings: Vec<SlotStatus<'a>>,
@@ -46,7 +46,7 @@ impl<'a> Story<'a> {
 }
 
 /// The replica that the picture features at its top left: a traitor with a message to send, else one that the viewer plays.
-/// Failing that it is the primary, but in a small cluster an honest primary gives that place to the first traitor.
+/// Failing that it is a lying primary, or the first traitor of a small cluster. Otherwise R0 keeps that place in every view.
 fn speaker(frame: &Frame<'_>, primary: NodeId) -> NodeId {
     let traitors = || frame.config.group.ids().filter(|node| frame.world.is_traitor(*node));
     if let Some(traitor) = traitors().find(|node| has_turn(frame, *node)) {
@@ -55,10 +55,10 @@ fn speaker(frame: &Frame<'_>, primary: NodeId) -> NodeId {
     if let Some(played) = traitors().find(|node| frame.is_you(*node)) {
         return played;
     }
-    if frame.config.group.replicas > FEW || frame.world.is_traitor(primary) {
+    if frame.world.is_traitor(primary) {
         return primary;
     }
-    traitors().next().unwrap_or(primary)
+    traitors().next().filter(|_| frame.config.group.replicas <= FEW).unwrap_or(NodeId(0))
 }
 
 /// Whether a node is a traitor with a drafted message that waits to be sent.

@@ -1,0 +1,103 @@
+//! The opening pictures of Paxos, PBFT and HotStuff show what sets each apart from Raft.
+
+use super::famous_failures::playground;
+use super::presses::{open, press};
+use crate::support::lab::seek;
+use crate::support::legibility::assert_legible;
+use crate::support::scenes::{assert_shows, texts};
+use netsplit_base::time::{MS, SECOND};
+use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::scene::Scene;
+use netsplit_lab::playback::Playback;
+use netsplit_scenario::famous_failure::{FamousFailureRun, famous_failures, run_famous_failure};
+use netsplit_words::Lang;
+
+const LAPTOP: (f64, f64) = (1026.0, 434.0);
+const STAGES: [(f64, f64); 3] = [LAPTOP, (360.0, 430.0), (470.0, 350.0)];
+
+fn picture(lab: &Playback, view: &str, (width, height): (f64, f64)) -> Scene {
+    lab.scene(view, &ViewOptions::sized(width, height)).expect(view)
+}
+
+fn label<'a>(scene: &'a Scene, id: &str) -> &'a str {
+    scene.find(id).and_then(|shape| shape.label.as_deref()).expect(id)
+}
+
+fn famous_failure(system: &str, id: &str) -> FamousFailureRun {
+    let playground = playground(system);
+    let famous_failure = famous_failures(&playground).iter().find(|known| known.id == id).expect(id);
+    run_famous_failure(&playground, famous_failure, false, Lang::En).expect(id)
+}
+
+fn at_end_of(system: &str, id: &str) -> Playback {
+    let run = famous_failure(system, id);
+    let mut lab = open(&format!("{system}/play"), Some(run.plan), Lang::En);
+    seek(&mut lab, run.end_us);
+    lab
+}
+
+#[test]
+fn paxos_shows_what_each_acceptor_has_promised_and_accepted() {
+    let lab = at_end_of("paxos", "hole");
+    for size in STAGES {
+        let scene = picture(&lab, "cluster", size);
+        assert!(label(&scene, "promises").starts_with("Acceptors, promised, S1: 1, S2: "));
+        assert_eq!(label(&scene, "slot:2"), "Acceptors, slot 2: hole, S1: y=2");
+        assert_eq!(label(&scene, "slot:3"), "Acceptors, slot 3, S1: z=3, S2: z=3, S3: z=3");
+    }
+}
+
+#[test]
+fn pbfts_tally_shows_what_the_honest_replicas_have_executed() {
+    let lab = at_end_of("pbft", "traitors");
+    for size in STAGES {
+        assert_eq!(label(&picture(&lab, "cluster", size), "tally:3"), "Number 1, executed, R0: ?, R1: ?, R2: x=1, R3: x=2");
+    }
+}
+
+#[test]
+fn pbfts_replicas_keep_their_places_after_a_view_change() {
+    let before = open("pbft/play", None, Lang::En);
+    let after = at_end_of("pbft", "primary");
+    for view in ["cluster", "replicas"] {
+        for size in STAGES {
+            let order = |lab| {
+                let [r0, r1] = ["node:0", "node:1"].map(|id| picture(lab, view, size).find(id).expect(id).area().middle());
+                (r0.x < r1.x, r0.y < r1.y)
+            };
+            assert_eq!(order(&before), order(&after), "{view} at {size:?}");
+        }
+    }
+}
+
+#[test]
+fn a_famous_failure_opens_its_own_view_or_else_the_playgrounds() {
+    assert_eq!(famous_failure("pbft", "primary").view, "replicas");
+    assert_eq!(famous_failure("pbft", "liar").view, "cluster");
+}
+
+#[test]
+fn hotstuff_marks_certificates_and_the_chain_of_three() {
+    let mut lab = open("hotstuff/play", None, Lang::En);
+    seek(&mut lab, SECOND);
+    assert_shows(&picture(&lab, "cluster", LAPTOP), &["certificate"]);
+    for size in STAGES {
+        let scene = picture(&lab, "cluster", size);
+        assert!(label(&scene, "reason:0").contains("certifi"), "{:?}", texts(&scene));
+    }
+}
+
+#[test]
+fn the_pictures_are_legible_after_a_split() {
+    for system in ["paxos", "pbft", "hotstuff"] {
+        for lang in Lang::ALL {
+            let mut lab = open(&format!("{system}/play"), None, lang);
+            press(&mut lab, "split");
+            let later_us = lab.cursor().at_us + 600 * MS;
+            seek(&mut lab, later_us);
+            for size in STAGES {
+                assert_legible(&picture(&lab, "cluster", size), system);
+            }
+        }
+    }
+}
