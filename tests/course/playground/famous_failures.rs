@@ -62,9 +62,8 @@ fn watch(playground: &Scenario, famous_failure: &FamousFailure, with_remedy: boo
         Some(remedy) if with_remedy => (&remedy.callout, &remedy.callout_at),
         _ => (&famous_failure.callout, &famous_failure.callout_at),
     };
-    if subject.starts_with("second ") {
-        lab.run_mut().set_focus(RunSide::Second);
-    }
+    assert_eq!(run.focus == RunSide::Second, subject.starts_with("second "), "{}", famous_failure.id);
+    lab.run_mut().set_focus(run.focus);
     let scene = lab.scene(&run.view, &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
     assert_eq!(scene.find("callout").and_then(|shape| shape.label.as_ref()), Some(text), "{}", famous_failure.id);
     assert_eq!(lab.pacing().ending.as_ref(), Some(text), "{}", famous_failure.id);

@@ -2,7 +2,6 @@
 
 import type { Parts } from "../../app/app.ts";
 import type { EventRow, FamousFailureRun } from "../../netsplit.js";
-import { harmedRun } from "../../views/two-runs/figures.ts";
 
 type App = Parts<"settings" | "run" | "caption" | "time" | "look">;
 
@@ -53,9 +52,7 @@ export class Showing {
     const { run, time, caption, look } = this.app;
     await time.seekTime(this.computed.end_us);
     if (run.branchKey !== this.#branch || run.hidesAnswers) return;
-    // A single stage must not end on the run of a pair that was spared.
-    const harmed = run.isPair && !look.showsBoth && harmedRun(run.need().summaries());
-    if (harmed) look.focusOn(harmed.run);
+    if (run.isPair) look.focusOn(this.computed.focus);
     if (caption.violatedCount > 0) caption.tell("violation", { text: this.computed.result });
     else caption.show({ text: this.computed.result, is_result: true });
   }

@@ -8,8 +8,9 @@ use crate::compile::{Compiled, compile};
 use crate::diagnostic::Diagnostic;
 use crate::fix::changed;
 use crate::lesson::Lesson;
-use crate::measure::Reading;
+use crate::measure::{Reading, split_run};
 use crate::schema::{FamousFailure, Scenario};
+use netsplit_base::RunSide;
 use netsplit_contract::inspect::FieldValue;
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::{Config, Session, Stop};
@@ -41,6 +42,8 @@ pub struct FamousFailureRun {
     pub steps: Vec<FamousFailureStep>,
     /// What the run shows at its end.
     pub result: String,
+    /// The run of a pair that its last callout is about.
+    pub focus: RunSide,
     /// The amount of harm by then, if the famous failure has a remedy.
     pub harm: Option<i64>,
 }
@@ -82,10 +85,12 @@ pub fn run_famous_failure(
     let problem = |message: String| Diagnostic::at(famous_failure.id.as_str(), message, "");
     let text = |part: &str, english| translated(lang, playground, famous_failure, part, english);
     let mut claim = &famous_failure.claim;
+    let mut subject = &famous_failure.callout_at;
     let mut result = text("result", &famous_failure.result);
     if with_remedy {
         let remedy = famous_failure.remedy.as_ref().ok_or_else(|| problem("it has no remedy".to_owned()))?;
         claim = &remedy.claim;
+        subject = &remedy.callout_at;
         result = text("remedy.result", &remedy.result);
     }
     let Compiled { plan, lesson } = compiled(playground, famous_failure, with_remedy)?;
@@ -109,7 +114,17 @@ pub fn run_famous_failure(
         _ => None,
     };
     let end_us = session.cursor().moment.at_us;
-    Ok(FamousFailureRun { plan: session.plan(), view: lesson.view, start_us: lesson.start_us, end_us, steps, result, harm })
+    let (focus, _) = split_run(subject);
+    Ok(FamousFailureRun {
+        plan: session.plan(),
+        view: lesson.view,
+        start_us: lesson.start_us,
+        end_us,
+        steps,
+        result,
+        focus,
+        harm,
+    })
 }
 
 /// The time at which each famous failure of a playground takes its first step.

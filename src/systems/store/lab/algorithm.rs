@@ -232,6 +232,7 @@ algorithm! {
         line overwrite "replace the versions that the client has seen" if [Is("conflicts", 0)] {
             rust: "ap/update.rs#replaces rules.rs#after_write",
             paper: DOTS,
+            decides: ["siblings": decisions::CHECKS_CONTEXT, "siblings.remedy": decisions::CHECKS_CONTEXT],
             broken "server_vectors": "replace no version if the client has missed one",
             case known of [decisions::CHECKS_CONTEXT] (is_known, replaces) {
                 when: is_known == 1,
@@ -281,6 +282,7 @@ algorithm! {
         line read_quorum "ask the N replicas; merge and return the first R" {
             rust: "ap/replica/coordinator.rs#count_reply rules.rs#read_may_return",
             paper: "DeCandia et al. 2007, section 4.5",
+            decides: ["stale": decisions::COUNTS_COPIES, "stale.remedy": decisions::COUNTS_COPIES],
             broken "first_copy": "ask the N replicas; return the first copy",
             also: [ap::ANSWERS_FROM],
             case count of [decisions::COUNTS_COPIES] (count, r, is_enough) {
@@ -313,7 +315,7 @@ algorithm! {
         line last_writer "keep only the write with the later timestamp" if [BY_WALL_CLOCK, BY_HYBRID_CLOCK] {
             rust: "rules.rs#last_writer rules.rs#merged",
             paper: CRDTS,
-            decides: ["partition": ap::DISCARDS],
+            decides: ["partition": ap::DISCARDS, "zombie.remedy": ap::MERGES],
             broken "no_tie_break": "keep the later write, but on a tie its own",
             also: [ap::MERGES, ap::DISCARDS],
             case later of [decisions::COMPARES_STAMPS] (stamp, own_stamp, takes) {
@@ -346,6 +348,7 @@ algorithm! {
         line siblings "keep concurrent values side by side, as siblings" if [Is("conflicts", 0)] {
             rust: "rules.rs#survives ap/object.rs#has_conflict",
             paper: DOTS,
+            decides: ["partition.remedy": ap::CONFLICT],
             broken "last_arrival": "of concurrent copies, keep the last to arrive",
             also: [ap::CONFLICT],
         }
@@ -410,6 +413,7 @@ algorithm! {
         line keep_old "keep its tombstone and its whole version vector" {
             rust: "rules.rs#when_old",
             paper: CRDTS,
+            decides: ["zombie": ap::PURGES],
             broken "purge_by_age": "purge it if it is a tombstone",
             broken "prune_by_age": "prune the old entries from its version vector",
             case purges of [ap::PURGES] () {

@@ -1,8 +1,10 @@
 //! The events at which the playground slows down.
 
+use crate::Store;
 use crate::core::ap::notes as ap_notes;
 use crate::core::cp::notes as cp_notes;
-use netsplit_toolkit::key_events::{KeyEventKind, has_reader_acted};
+use netsplit_contract::system::CheckedWorld;
+use netsplit_toolkit::key_events::{KeyEventKind, Occurrence, has_reader_acted};
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new(&cp_notes::REFUSED, "store.meaning.refused"),
@@ -10,4 +12,14 @@ pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new(&ap_notes::WRITES_AGAIN, "store.meaning.retry"),
     KeyEventKind::new(&ap_notes::FAILS_OVER, "store.meaning.retry"),
     KeyEventKind::new(&ap_notes::DISCARDS, "store.meaning.conflict").when(has_reader_acted),
+    KeyEventKind::new(&ap_notes::READS, "store.meaning.stale").when(is_stale_read),
+    KeyEventKind::new(&ap_notes::PURGES, "store.meaning.purged"),
 ];
+
+/// Whether the read that has just returned to the note's client missed an acknowledged write.
+fn is_stale_read(occurrence: &Occurrence<'_>) -> bool {
+    let Some(live) = CheckedWorld::<Store>::of(occurrence.run) else { return false };
+    let history = live.world().history();
+    let Some(&place) = history.returns().last() else { return false };
+    live.checks().reads().is_stale(history.operations()[place as usize].op)
+}

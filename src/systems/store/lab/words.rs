@@ -665,6 +665,10 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("store.meaning.unknown", "A timeout undoes nothing. Some replicas may have the value."),
     ("store.meaning.retry.title", "A client retries"),
     ("store.meaning.retry", "Any replica takes requests. There is no leader to wait for."),
+    ("store.meaning.stale.title", "A stale read"),
+    ("store.meaning.stale", "The answer is stale. It misses a write that was already acknowledged."),
+    ("store.meaning.purged.title", "A tombstone is purged"),
+    ("store.meaning.purged", "{me} forgets the delete. It can no longer tell deleted from never written."),
     ("store.meaning.conflict.title", "A lost write"),
     ("store.meaning.conflict", "Two writes conflict, and only one survives. Nobody tells {loser}."),
     // What clients get

@@ -3,7 +3,7 @@
 use super::headline::Headline;
 use super::observer::Observer;
 use super::template::Arguments;
-use netsplit_base::NodeId;
+use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::FieldValue;
 
 pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Option<bool> {
@@ -20,12 +20,20 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "meaning.refused" => is_recent("store.cp.refused"),
         "meaning.unknown" => is_recent("store.cp.unknown"),
         "meaning.retry" => is_recent("store.ap.writes-again") || is_recent("store.ap.fails-over"),
+        "meaning.stale" => run.recent("store.ap.reads").is_some_and(|read| has_read_stale(run, read.node)),
+        "meaning.purged" => is_recent("store.ap.purges"),
         "meaning.conflict.title" => is_recent("store.ap.discards"),
         "meaning.conflict" => {
             run.recent("store.ap.discards").is_some_and(|note| note.number("loser") == u64::from(run.node(said, "loser").0))
         }
         _ => return None,
     })
+}
+
+/// Whether a client of the AP store has had a stale read. The observer's own nodes may be those of the other store.
+fn has_read_stale(run: &Observer<'_>, client: NodeId) -> bool {
+    let fields = run.lab.run().session().part(RunSide::Second).node(client).expect("it exists").fields;
+    fields.iter().any(|field| field.key == "store.field.stale" && matches!(field.value, FieldValue::Int(1..)))
 }
 
 /// A replica's value, or the result of a client's latest request.
@@ -38,7 +46,7 @@ pub(super) fn headline(run: &Observer<'_>, headline: &Headline) -> Option<bool> 
             let latest = run.run.latest_operations(node).into_iter().max_by_key(|operation| operation.n)?;
             Some(match text {
                 "Waiting" => latest.outcome == "pending",
-                "Done" => latest.outcome == "ok" && latest.request.starts_with("put"),
+                "Done" => latest.outcome == "ok" && ["put", "delete"].iter().any(|verb| latest.request.starts_with(verb)),
                 "No value" => latest.outcome == "ok" && !latest.response?.contains(|letter: char| letter.is_ascii_digit()),
                 "Refused" => latest.outcome == "fail",
                 "Unknown" => latest.outcome == "unknown",

@@ -33,6 +33,9 @@ const BESIDE: f64 = 215.0;
 const SPREAD: f64 = 320.0;
 /// The least distance between replicas and clients at which messages show their contents, pixels.
 const PAYLOAD_ROOM: f64 = 50.0;
+/// The height of the lowest stage for up to three replicas, pixels, and the scale of its rows. A phone stacks two such stages.
+const LOW_STAGE: f64 = 166.0;
+const LOW_SCALE: f64 = -0.1;
 
 /// The nodes of a side of the partition, of a place, or of neither.
 pub(super) struct Group {
@@ -120,7 +123,7 @@ impl Layout {
         let has_room = |(groups, unit): (Vec<Group>, f64)| {
             unit >= PITCH_MIN && groups.iter().all(|group| group.area.width >= CELL_MIN * group.clients.len() as f64)
         };
-        is_few && input.options.height >= 190.0 && has_room(groups(input))
+        is_few && input.options.height >= if cluster.servers > 3 { 190.0 } else { LOW_STAGE } && has_room(groups(input))
     }
 
     pub(super) fn new(input: &ViewInput<'_>) -> Layout {
@@ -146,7 +149,7 @@ impl Layout {
             _ => 0.0,
         };
         let foot = (stage.height - least).clamp(0.0, foot);
-        let scale = ((stage.height - foot - least) / (most - least)).clamp(0.0, 1.25);
+        let scale = ((stage.height - foot - least) / (most - least)).clamp(if has_quorums { 0.0 } else { LOW_SCALE }, 1.25);
         let [head, value, arrows, client, outcome] = rows.map(|[least, most]| (least + (most - least) * scale).floor());
         let top = stage.top + ((stage.height - foot - head - value - arrows - client - outcome) * 0.4).max(0.0) + head;
         let pitch = unit.min(if has_quorums { value * 1.3 + 36.0 } else { SPREAD });
@@ -175,7 +178,7 @@ impl Layout {
         let (radius, margin) = ((12.0 + 6.0 * scale.min(1.0)).min(width / 2.6).floor(), ((pitch - width) / 2.0 - 1.0).min(16.0));
         let is_cp = config.is_some_and(|config| config.mode == Mode::Cp);
         let has_payloads = is_cp && !has_quorums && arrows >= PAYLOAD_ROOM;
-        Layout { groups, boxes, outcomes, radius, margin, scale: scale.min(1.0), has_quorums, has_payloads }
+        Layout { groups, boxes, outcomes, radius, margin, scale: scale.clamp(0.0, 1.0), has_quorums, has_payloads }
     }
 
     /// The bodies, sides and places for the diagram, with the nodes where the user has moved them.

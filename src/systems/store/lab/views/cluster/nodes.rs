@@ -18,7 +18,9 @@ use netsplit_toolkit::diagram::Body;
 use netsplit_words as words;
 
 /// The least width of each of several values side by side, pixels.
-const SIBLING: f64 = 24.0;
+pub(super) const SIBLING: f64 = 24.0;
+/// The least height of a value that shows its version in a phone's playground, pixels.
+const VERSION_FROM: f64 = 52.0;
 /// The room around a client that its remarks leave for a badge, pixels.
 const BADGE: f64 = 5.0;
 /// The width of a value that has room for a remark beside its replica's circle, pixels.
@@ -52,6 +54,7 @@ pub(super) fn draw_copy(sheet: &mut Sheet, frame: &Frame<'_>, node: &NodeView, a
     homes.dedup();
     let notes = match &homes[..] {
         _ if frame.input.run.abstains(node.id) => vec![frame.word("stays-out")],
+        [] if frame.input.options.is_compact() && area.height < VERSION_FROM => other_keys(frame, node.id),
         [] => other_keys(frame, node.id).into_iter().chain(frame.version_at(node.id)).collect(),
         _ => Vec::from(["hint", "hint.short"].map(|key| frame.say(key, &[("node", &homes.join(", "))]))),
     };

@@ -42,7 +42,8 @@ pub(super) fn draw_outcome(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout
     let word =
         |width: f64| Label::new(wording::outcome(frame, request), (height * 0.8).min(28.0).floor(), role).bold().flowed(width);
     let letters = values.iter().map(|value| Text::width_of(&value.text, (height * 0.5).min(20.0) * Text::BOLD) + 16.0);
-    let wanted = if values.is_empty() { word(f64::MAX).width() } else { letters.map(|it| it.max(height)).sum() };
+    let wanted =
+        if values.is_empty() { word(f64::MAX).width() } else { letters.map(|it| it.max(height).max(nodes::SIBLING + 1.0)).sum() };
     // The outcome shrinks a little for the mark beside it. Beyond that, the mark loses its word.
     let harm = harm.map(|label| if wanted * 0.7 + label.width() + 36.0 <= room.width { label } else { Label::default() });
     let mark = harm.as_ref().map_or(0.0, |label| label.width() + 32.0);
