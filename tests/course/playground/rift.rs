@@ -1,11 +1,13 @@
 //! A partition in the picture: its rift, its sides, and the places of the nodes.
 
-use super::presses::{open, press};
+use super::presses::{open, press, seek};
 use crate::support::legibility::assert_legible;
 use crate::support::scenes::assert_shows;
+use netsplit_base::RunSide;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::rift;
 use netsplit_drawing::scene::Scene;
+use netsplit_lab::inspect::availability::Availability;
 use netsplit_lab::playback::Playback;
 use netsplit_words::Lang;
 
@@ -59,6 +61,37 @@ fn a_split_opens_a_rift_in_the_flow_of_the_bus() {
     }
     press(&mut lab, "heal");
     assert!(flow(&lab, LAPTOP).find(rift::ID).is_none());
+}
+
+#[test]
+fn a_split_holds_the_orders_at_the_bus_and_says_so_at_every_size() {
+    for (lang, figure) in [(Lang::En, "1 order waits"), (Lang::De, "1 wartet")] {
+        let mut lab = open("bus/play", None, lang);
+        press(&mut lab, "split");
+        let later_us = lab.cursor().at_us + 2_000_000;
+        seek(&mut lab, later_us);
+        for (width, height) in [LAPTOP, PHONE, (360.0, 430.0), (470.0, 350.0)] {
+            let scene = lab.scene("flow", &ViewOptions::sized(width, height)).expect("the bus has it");
+            assert!(scene.find(rift::ID).is_some(), "{width} x {height}");
+            assert_shows(&scene, &[figure]);
+            assert_legible(&scene, "the flow");
+        }
+        let status = Availability::of(lab.run()).service(RunSide::First).expect("it has one");
+        assert!(lang == Lang::De || status.headline == "Events wait at the bus", "{}", status.headline);
+    }
+}
+
+#[test]
+fn a_split_soon_shows_a_refusal_in_a_store_that_has_half_of_a_phone() {
+    let mut lab = open("store/play", None, Lang::En);
+    press(&mut lab, "split");
+    let later_us = lab.cursor().at_us + 1_400_000;
+    seek(&mut lab, later_us);
+    for size in [(360.0, 170.0), (360.0, 215.0), (235.0, 350.0)] {
+        let scene = picture(&lab, size);
+        assert_shows(&scene, &["Refused"]);
+        assert_legible(&scene, "the CP store");
+    }
 }
 
 #[test]

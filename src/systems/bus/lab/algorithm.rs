@@ -37,6 +37,7 @@ algorithm! {
         line outbox "save the order and its event in one transaction" {
             rust: "orders.rs#on_order rules.rs#publishing",
             paper: RICHARDSON,
+            decides: ["unpublished": notes::SAVES_ORDER, "unpublished.remedy": notes::SAVES_BOTH],
             broken "commit_then_publish": "save the order, and keep its event only in memory",
             broken "publish_then_commit": "publish the event, and only then save the order",
             also: [notes::SAVES_BOTH, notes::SAVES_CANCELLATION, notes::SAVES_ORDER, notes::PUBLISHES_FIRST],
@@ -135,6 +136,7 @@ algorithm! {
         line dead_letter "after too many receives, make it a dead letter" if [Above("max_receives", 0)] {
             rust: "rules.rs#is_dead_letter",
             paper: SQS,
+            decides: ["poison.remedy": decisions::COUNTS_RECEIVES],
             also: [notes::DEAD_LETTERS],
             case count of [decisions::COUNTS_RECEIVES] (receives, most, is_dead) {
                 asks: "has order {order} reached the limit of {most} with {receives} {receives|receive|receives}?",
@@ -166,6 +168,7 @@ algorithm! {
         line version "skip an event that is not newer than the status" if [Is("versions", 1)] if [STATUS] {
             rust: "jobs.rs#track rules.rs#is_newer",
             paper: RICHARDSON,
+            decides: ["order.remedy": notes::KEEPS_STATUS],
             case older of [notes::KEEPS_STATUS] (version, stored) {
                 asks: "is version {version} of order {order} above its version {stored}?", test: version > stored, answer: false,
                 no: "it keeps the status",
@@ -178,6 +181,7 @@ algorithm! {
         line apply "work on each event, and save its effect" {
             rust: "consumer.rs#start jobs.rs#react",
             paper: RICHARDSON,
+            decides: ["order": notes::TRACKS_PLACED],
             also: [
                 notes::POSTPONES, notes::RECEIVES, notes::HANDLES, notes::CHARGES, notes::SHIPS, notes::CHECKS, notes::IGNORES,
                 notes::TRACKS_PLACED, notes::TRACKS_CANCELED,
@@ -227,6 +231,7 @@ algorithm! {
         line delete_batch "then delete the batch, if it has handled all of it" if [Is("report_failures", 0)] {
             rust: "consumer.rs#finish rules.rs#may_delete rules.rs#deletes_before_handling",
             paper: LAMBDA,
+            decides: ["poison": decisions::SETTLES_BATCH],
             broken "delete_first": "delete the batch as soon as it is received",
             broken "ignore_partial_failures": "then delete the batch, even after a failure",
             also: [notes::FAILS, notes::DELETES_FIRST],

@@ -16,17 +16,27 @@ pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<EventBus>) -> Service
     if service.state.is_outage() {
         return service;
     }
-    let Some(gap) = first_gap(probe, live) else { return Service { watched: 0..usize::MAX, ..service } };
-    let mut service = Service::impaired("bus.service.stuck", "bus.service.outage.stuck", gap);
+    let Some((headline, gap)) = first_gap(probe, live) else { return Service { watched: 0..usize::MAX, ..service } };
+    let mut service = Service::impaired(headline, "bus.service.outage.stuck", gap);
     service.reason.push(Phrase::new("bus.service.still-accepted"));
     service
 }
 
-/// The first gap at which an event waits. A gap that no event has come to is no outage.
-fn first_gap(probe: &Probe<'_>, live: &CheckedWorld<EventBus>) -> Option<Phrase> {
-    let mut queues = 0..live.world().deployment().design.queues.len();
-    before_bus(probe, live)
-        .or_else(|| queues.find_map(|at| before_queue(probe, live, at).or_else(|| after_queue(probe, live, at))))
+/// The first gap at which an event waits, after the key of a headline that names the place. A gap that no event has come to is no
+/// outage.
+fn first_gap(probe: &Probe<'_>, live: &CheckedWorld<EventBus>) -> Option<(&'static str, Phrase)> {
+    if let Some(gap) = before_bus(probe, live) {
+        return Some(("bus.service.unpublished", gap));
+    }
+    for queue in 0..live.world().deployment().design.queues.len() {
+        if let Some(gap) = before_queue(probe, live, queue) {
+            return Some(("bus.service.at-bus", gap));
+        }
+        if let Some(gap) = after_queue(probe, live, queue) {
+            return Some(("bus.service.in-queue", gap));
+        }
+    }
+    None
 }
 
 fn gap(probe: &Probe<'_>, from: NodeId, to: NodeId) -> Option<Phrase> {

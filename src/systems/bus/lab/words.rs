@@ -673,6 +673,11 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.view.figure.parcels", "{n|parcel|parcels} for {all} {all|order|orders}"),
     ("bus.view.figure.checks", "{n|check|checks} for {all} {all|order|orders}"),
     ("bus.view.figure.backlog", "{n|event|events} waiting in {what}"),
+    ("bus.view.figure.status", "is the status that customers see for order {n}"),
+    ("bus.view.figure.held", "{n} {n|order waits|orders wait}"),
+    ("bus.view.figure.held.why", "at the bus, cut off from {n|its|their} consumers"),
+    ("bus.view.figure.no-reply", "No reply"),
+    ("bus.view.figure.no-reply.why", "to the customer of order {n}"),
     ("bus.view.empty-again", "empty again"),
     ("bus.view.from-queue", "from {queue}"),
     ("bus.view.for-queue", "for {queue}"),
@@ -856,7 +861,9 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // What clients get
     ("bus.service.up", "Orders are accepted"),
     ("bus.service.down", "No order is confirmed"),
-    ("bus.service.stuck", "Events are stuck"),
+    ("bus.service.unpublished", "Events are not published"),
+    ("bus.service.at-bus", "Events wait at the bus"),
+    ("bus.service.in-queue", "Events wait in a queue"),
     ("bus.service.still-accepted", "Orders are still accepted."),
     ("bus.service.outage.stuck", "events held up"),
     // The cluster view

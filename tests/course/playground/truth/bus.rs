@@ -14,7 +14,9 @@ const QUEUES: [(NodeId, NodeId); 3] = [(NodeId(3), NodeId(6)), (NodeId(4), NodeI
 pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Option<bool> {
     let me = run.node(said, "me");
     Some(match key.strip_prefix("bus.")? {
-        "service.stuck" => has_stuck_event(run),
+        "service.unpublished" => run.number(ORDERS, "unsent") > 0 && !(passes(run, ORDERS, RELAY) && passes(run, RELAY, BUS)),
+        "service.at-bus" => run.number(BUS, "pending") > 0 && QUEUES.into_iter().any(|(queue, _)| !passes(run, BUS, queue)),
+        "service.in-queue" => QUEUES.into_iter().any(|(queue, consumer)| is_filled(run, queue) && !passes(run, queue, consumer)),
         "service.still-accepted" => run.runs(ORDERS) && run.running_clients().iter().all(|client| run.reaches(*client, ORDERS)),
         "meaning.dead-letter" => run.recent("bus.dead-letters").is_some_and(|note| run.number(note.node, "dead") > 0),
         "meaning.redelivered" => run.recent("bus.visible-again").is_some(),
@@ -30,25 +32,34 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
     })
 }
 
-/// Whether some node has an event for a next node that it cannot reach.
-fn has_stuck_event(run: &Observer<'_>) -> bool {
-    let passes = |from: NodeId, to: NodeId| run.runs(from) && run.reaches(from, to);
-    if run.number(ORDERS, "unsent") > 0 && !(passes(ORDERS, RELAY) && passes(RELAY, BUS)) {
-        return true;
-    }
-    QUEUES.into_iter().any(|(queue, consumer)| {
-        let queued = run.number(queue, "waiting") + run.number(queue, "hidden");
-        (run.number(BUS, "pending") > 0 && !passes(BUS, queue)) || (queued > 0 && !passes(queue, consumer))
-    })
+fn passes(run: &Observer<'_>, from: NodeId, to: NodeId) -> bool {
+    run.runs(from) && run.reaches(from, to)
 }
 
-/// The count of a consumer's effects, and of all orders.
+fn is_filled(run: &Observer<'_>, queue: NodeId) -> bool {
+    run.number(queue, "waiting") + run.number(queue, "hidden") > 0
+}
+
+/// The count of a consumer's effects and of all orders, or what a fault does to the customers.
 pub(super) fn headline(run: &Observer<'_>, headline: &Headline) -> Option<bool> {
     let saved = |key: &str| run.notes(key).filter(|note| run.is_saved(note)).count();
-    let orders = run.notes("bus.saves-both").count();
+    let orders = run.notes("bus.saves-both").count() + run.notes("bus.saves-order").count();
     let label = &headline.label;
     if let Some(said) = parse("{n} {n|order|orders} so far", label) {
         return Some(headline.is_in_label() && said.number("n") == orders);
+    }
+    if let Some(said) = parse("{n} {n|order waits|orders wait} at the bus, cut off from {n|its|their} consumers", label) {
+        let is_cut = QUEUES.into_iter().any(|(queue, _)| !run.reaches(BUS, queue));
+        return Some(headline.is_in_label() && is_cut && (1..=run.number(BUS, "pending") as usize).contains(&said.number("n")));
+    }
+    if let Some(said) = parse("No reply to the customer of order {n}", label) {
+        let is_confirmed = run.notes("bus.confirmed").any(|note| note.number("order") as usize == said.number("n"));
+        return Some(headline.is_in_label() && !is_confirmed);
+    }
+    if let Some(said) = parse("{status} is the status that customers see for order {n}", label) {
+        let latest = |key| run.notes(key).find(|note| note.number("order") as usize == said.number("n")).map(|note| note.event);
+        let status = if latest("bus.tracks-canceled") > latest("bus.tracks-placed") { "canceled" } else { "placed" };
+        return Some(headline.is_in_label() && said.text("status") == status);
     }
     for (pattern, key) in [
         ("{n} {n|charge|charges} for {all} {all|order|orders}", "bus.charges"),

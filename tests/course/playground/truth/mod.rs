@@ -494,7 +494,7 @@ fn rpc() {
 
 #[test]
 fn bus() {
-    check(BUS, 8, &["headline figure ", "service.stuck"]);
+    check(BUS, 8, &["headline figure ", "service.at-bus", "service.in-queue"]);
 }
 
 #[test]

@@ -2,16 +2,19 @@
 
 use super::layout::Layout;
 use super::panel::Panel;
-use crate::core::jobs::Job;
+use crate::core::config::{BUS, ORDERS};
+use crate::core::event::Kind;
+use crate::core::jobs::{Change, Job};
 use crate::views::canvas::{Canvas, HUE, LINE, Phrase, Tone};
-use crate::views::followed::dead_letters;
-use crate::views::frame::{DeadLetter, Frame};
+use crate::views::followed::{dead_letters, requests};
+use crate::views::frame::{DeadLetter, Frame, READ_MAX};
 use crate::views::outcome;
 use netsplit_drawing::chip::Fill;
 use netsplit_drawing::figure::Figure;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Area;
 use netsplit_drawing::scene::Role;
+use netsplit_node::Outcome;
 
 /// The height that a panel needs for its title and two facts.
 const TWO_FACTS_HEIGHT: f64 = 3.0 * LINE;
@@ -21,11 +24,45 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     if let Some(area) = layout.dead_letters {
         draw_dead_letters(canvas, area);
     }
-    figure(canvas.frame).draw(&mut canvas.sheet, layout.figure);
+    let frame = canvas.frame;
+    let figure = unanswered(frame).or_else(|| held_at_bus(frame)).unwrap_or_else(|| figure(frame));
+    figure.draw(&mut canvas.sheet, layout.figure);
+}
+
+/// The latest request, if it has no reply and its client cannot reach the order service.
+fn unanswered(frame: &Frame<'_>) -> Option<Figure> {
+    let (request, order) = requests(frame.world).next()?;
+    let has_reply = matches!(request.returned, Some((.., Outcome::Ok(_) | Outcome::Fail)));
+    if has_reply || !(frame.is_down(ORDERS) || frame.is_cut(request.op.client, ORDERS)) {
+        return None;
+    }
+    Some(worded_figure(frame.word("figure.no-reply"), frame.counted("figure.no-reply.why", order)))
+}
+
+/// The number of orders whose events a cut link keeps from a queue. `None` if there are none, or more than a frame reads.
+fn held_at_bus(frame: &Frame<'_>) -> Option<Figure> {
+    let mut orders = Vec::new();
+    for pending in &frame.stuck {
+        let event = pending.delivery.envelope.event;
+        let queue = frame.target(pending).queue;
+        let has_arrived = frame.ledger.trace(event.id).is_some_and(|trace| trace.queues >> queue & 1 == 1);
+        if !has_arrived && frame.is_cut(BUS, frame.design.queue_node(queue)) && !orders.contains(&event.order) {
+            orders.push(event.order);
+        }
+    }
+    if orders.is_empty() || frame.bus()?.pending.len() > READ_MAX {
+        return None;
+    }
+    Some(worded_figure(frame.counted("figure.held", orders.len()), frame.counted("figure.held.why", orders.len())))
+}
+
+/// A large value that its title continues.
+fn worded_figure(value: String, title: String) -> Figure {
+    Figure { title, value, is_value_first: true, ..Figure::default() }
 }
 
 /// The view's headline number: the charges, parcels or checks of the consumer in trouble, or else of the first one. Other jobs
-/// show their queue's backlog, and a saga shows its parcels. Without an order or a consumer, it is the number of orders.
+/// show a status or a backlog, and a saga shows its parcels. Without an order or a consumer, it is the number of orders.
 fn figure(frame: &Frame<'_>) -> Figure {
     let design = frame.design;
     let consumer = frame.troubled().unwrap_or(0);
@@ -42,10 +79,21 @@ fn figure(frame: &Frame<'_>) -> Figure {
             Job::Charge => ("charges", effects),
             Job::Ship => ("parcels", effects),
             Job::Check => ("checks", effects),
-            _ => return backlog_figure(frame, design.consumers[consumer].queue),
+            _ => {
+                return status_figure(frame, consumer).unwrap_or_else(|| backlog_figure(frame, design.consumers[consumer].queue));
+            }
         }
     };
     Figure { is_violated: is_harmed(frame, consumer), ..count_figure(frame, key, count, "") }
+}
+
+/// The status of the followed order at a tracking consumer, once it has one.
+fn status_figure(frame: &Frame<'_>, consumer: usize) -> Option<Figure> {
+    let order = frame.order?;
+    let core = frame.consumer(frame.design.consumer_node(consumer))?;
+    let Change::Status(kind, _) = core.state.orders.value(order) else { return None };
+    let status = frame.word(if kind == Kind::ORDER_CANCELED { "canceled" } else { "placed" });
+    Some(Figure { is_violated: is_harmed(frame, consumer), ..worded_figure(status, frame.counted("figure.status", order)) })
 }
 
 /// The number of messages that wait in the queue with this index.
@@ -60,7 +108,7 @@ fn count_figure(frame: &Frame<'_>, key: &str, count: i64, queue_name: &str) -> F
     let value = count.to_string();
     let orders = frame.ledger.known.len().to_string();
     let title = frame.say(&format!("figure.{key}"), &[("n", &value), ("all", &orders), ("what", queue_name)]);
-    Figure { title, value, is_value_first: true, ..Figure::default() }
+    worded_figure(value, title)
 }
 
 /// Whether a violation names a consumer, or the followed order has gone wrong there or was lost before the bus.

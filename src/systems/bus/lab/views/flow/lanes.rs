@@ -27,13 +27,18 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
             draw_queue(canvas, lane.queue_station, lane.queue, queue);
         }
         if let Some(consumer) = lane.consumer {
-            draw_consumer(canvas, lane.consumer_station, consumer);
+            draw_consumer(
+                canvas,
+                lane.consumer_station,
+                consumer,
+                if layout.is_downward { Anchor::Middle } else { Anchor::Start },
+            );
         }
     }
 }
 
 /// A consumer with its status, and with its result for the followed order.
-fn draw_consumer(canvas: &mut Canvas<'_>, station: Station, consumer: usize) {
+fn draw_consumer(canvas: &mut Canvas<'_>, station: Station, consumer: usize, anchor: Anchor) {
     let frame = canvas.frame;
     let area = station.texts;
     let (node, outcome) = (frame.design.consumer_node(consumer), Outcome::new(frame, &frame.traces, consumer));
@@ -51,7 +56,7 @@ fn draw_consumer(canvas: &mut Canvas<'_>, station: Station, consumer: usize) {
         Tone::Plain
     };
     canvas.node(station, node, tone, || panel.text());
-    panel.draw(canvas, area);
+    panel.draw_anchored(canvas, area, anchor);
 }
 
 /// The followed order, if a consumer is working on it.

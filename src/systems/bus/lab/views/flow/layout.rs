@@ -16,10 +16,15 @@ const PITCH_MIN: f64 = 34.0;
 const QUEUE_CARD_FROM: f64 = 130.0;
 /// The width below which the queues give a part of their column to the consumers.
 const PHONE_BELOW: f64 = 560.0;
+/// The least size of a stage on which the flow runs downward, and the most rules or lanes that then stand side by side.
+const DOWNWARD_FROM: (f64, f64) = (340.0, 300.0);
+const ABREAST_MAX: usize = 3;
 
 pub(super) struct Layout {
     /// On a wide stage the order service is left of the bus, and on a narrow one above it.
     pub(super) is_wide: bool,
+    /// On a phone the bus, the queues and the consumers are rows, so that a straight line can part any two of them.
+    pub(super) is_downward: bool,
     /// The rows above the order service, the queues and the consumers.
     pub(super) headings: [Area; 3],
     /// The part of the picture that a rift divides.
@@ -93,13 +98,14 @@ impl Layout {
         let heading_top = if is_wide { body.top - 20.0 } else { body.top };
         let heading = |below: Area| Area { top: heading_top, height: 18.0, ..below };
         let Service { client, orders, relay } = service;
-        Layout {
+        let mut layout = Layout {
             is_wide,
+            is_downward: false,
             headings: [Area { top: orders.texts.top - 22.0, height: 18.0, ..orders.texts }, heading(queues), heading(consumers)],
             ground: Area { left: 1.0, top: 1.0, width: width - 2.0, height: main.bottom().midpoint(foot.top) - 1.0 },
             client,
             orders,
-            relay: if frame.has_outbox() { relay } else { Station::alone(Contour::Card, relay.whole(), relay.whole()) },
+            relay: publisher_station(frame, relay),
             bus,
             bus_station: bus_station(bus, is_wide),
             rules: rules
@@ -110,7 +116,39 @@ impl Layout {
             return_x: stage.right() - if is_wide { 6.0 } else { 1.0 },
             dead_letters: has_dead.then(|| columns(foot, 0.0, split - 0.004)),
             figure: if has_dead { columns(foot, split + 0.004, 1.0) } else { foot },
+        };
+        let is_small_design = frame.design.rules.len().max(pairs(frame).len()) <= ABREAST_MAX && !has_return;
+        if is_small_design && (DOWNWARD_FROM.0..PHONE_BELOW).contains(&width) && height >= DOWNWARD_FROM.1 {
+            layout.turn_downward(frame, main, radius);
         }
+        layout
+    }
+
+    /// Moves all parts into rows.
+    fn turn_downward(&mut self, frame: &Frame<'_>, main: Area, radius: f64) {
+        /// The least and the greatest height of the bus, the queues and the consumers, each after the gap above it.
+        const ROWS: [(f64, f64); 6] = [(14.0, 24.0), (58.0, 80.0), (24.0, 52.0), (36.0, 52.0), (10.0, 20.0), (58.0, 84.0)];
+        const ROWS_LEAST: f64 = 200.0;
+        const ROWS_GROWTH: f64 = 112.0;
+        let (service, mut rest) = main.split_top(if main.height >= 320.0 { 78.0 } else { 40.0 });
+        let scale = ((rest.height - ROWS_LEAST) / ROWS_GROWTH).min(1.5);
+        let [_, bus, _, queues, _, consumers] = ROWS.map(|(least, most)| {
+            let row;
+            (row, rest) = rest.split_top((least + (most - least) * scale).floor());
+            row
+        });
+        let Service { client, orders, relay } = Service::in_row(service, radius);
+        self.is_downward = true;
+        self.client = client;
+        self.orders = orders;
+        self.relay = publisher_station(frame, relay);
+        self.bus = bus;
+        let capsule = Area { left: bus.left + 10.0, top: bus.top - 9.0, width: bus.width * 0.42, height: 19.0 };
+        self.bus_station = Station { contour: Contour::Capsule, body: capsule, card: Some(bus), texts: capsule };
+        let rules = Area { top: bus.top + 21.0, height: bus.height - 25.0, ..bus };
+        let count = frame.design.rules.len();
+        self.rules = Vec::from_iter((0..count).map(|rule| (rule, cell(rules, rule, count))));
+        self.lanes = lanes_abreast(frame, queues, consumers, radius);
     }
 
     /// The first lane of each queue in view.
@@ -163,6 +201,37 @@ impl Service {
     }
 }
 
+/// The relay, or in its place a plain card for the service's memory.
+fn publisher_station(frame: &Frame<'_>, relay: Station) -> Station {
+    if frame.has_outbox() { relay } else { Station::alone(Contour::Card, relay.whole(), relay.whole()) }
+}
+
+/// One of `count` areas side by side in a row.
+fn cell(row: Area, index: usize, count: usize) -> Area {
+    let pitch = row.width / count as f64;
+    let middle = Point::new(row.left + pitch * (index as f64 + 0.5), row.middle().y);
+    Area::around(middle, (pitch - 7.0).min(220.0) / 2.0, row.height / 2.0)
+}
+
+/// All lanes side by side. A queue is centered above its consumers, each of which stands on the upper edge of its card.
+fn lanes_abreast(frame: &Frame<'_>, queues: Area, consumers: Area, radius: f64) -> Vec<Lane> {
+    let pairs = pairs(frame);
+    let mut lanes = Vec::new();
+    for (index, &(queue, consumer)) in pairs.iter().enumerate() {
+        let first = cell(queues, pairs.partition_point(|pair| pair.0 < queue), pairs.len());
+        let last = cell(queues, pairs.partition_point(|pair| pair.0 <= queue) - 1, pairs.len());
+        let cylinder = Area::around(first.union(last).middle(), first.width.min(120.0) * 0.42, queues.height / 2.0);
+        let area = cell(consumers, index, pairs.len());
+        let body = Area::around(Point::new(area.middle().x, area.top + radius), radius, radius);
+        let card = Some(area.split_top(radius).1);
+        // The texts are centered, so a long name may use their margins.
+        let texts = Area { left: area.left - 5.0, width: area.width + 10.0, ..area.split_top(body.height).1 };
+        let consumer_station = Station { contour: Contour::Circle, body, card, texts };
+        lanes.push(Lane { queue, queue_station: queue_station(cylinder, radius), consumer, consumer_station });
+    }
+    lanes
+}
+
 /// The columns of the bus, the queues and the consumers. The bus begins at the fraction `from` of the width.
 fn bus_columns(body: Area, from: f64, is_wide: bool) -> [Area; 3] {
     let fractions = if is_wide {
@@ -211,6 +280,7 @@ fn above_foot(frame: &Frame<'_>, stage: Area) -> (Area, Area) {
     let (height, gap) = match stage.height {
         all if all < 120.0 + 38.0 * pairs(frame).len().clamp(2, 4) as f64 => (21.0, 3.0),
         all if all < 380.0 => ((all * 0.15).max(38.0), 5.0),
+        _ if stage.width < PHONE_BELOW => (60.0, 8.0),
         _ => (64.0, 18.0),
     };
     (stage.split_top(stage.height - height - gap).0, stage.split_top(stage.height - height).1)

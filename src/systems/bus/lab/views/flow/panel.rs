@@ -34,15 +34,19 @@ impl Panel {
 
     /// Writes the facts below the title or, in a box of one line, the first that fits beside it.
     pub(super) fn draw(&self, canvas: &mut Canvas<'_>, area: Area) {
+        self.draw_anchored(canvas, area, Anchor::Start);
+    }
+
+    pub(super) fn draw_anchored(&self, canvas: &mut Canvas<'_>, area: Area, anchor: Anchor) {
         let (size, facts) = (sizes(area).0, Vec::from_iter(self.facts.iter().filter(|fact| !fact.text.is_empty())));
         let line = size * 1.25 + 0.1;
         let rows = spread(padded(area), &vec![line; ((area.height / line) as usize).clamp(1, 1 + facts.len())]);
-        let rest = canvas.write(rows[0], Anchor::Start, &Tone::Strong.of(&self.title).sized(size));
+        let rest = canvas.write(rows[0], anchor, &Tone::Strong.of(&self.title).sized(size));
         if rows.len() == 1 {
             canvas.write_whole(rest, Anchor::End, &facts);
         }
         for (fact, row) in facts.iter().zip(&rows[1..]) {
-            canvas.write_whole(*row, Anchor::Start, &[&fact.sized(fact_size(area))]);
+            canvas.write_whole(*row, anchor, &[&fact.sized(fact_size(area))]);
         }
     }
 }

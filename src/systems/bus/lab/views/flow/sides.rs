@@ -1,4 +1,4 @@
-//! A partition: the rift between its sides or, where they are too entangled, a crack around each node that is cut off.
+//! A partition: the rift between its sides. Where they are too entangled for one, only the wires show the cuts.
 
 use super::layout::Layout;
 use crate::core::config::{BUS, ORDERS, RELAY};
@@ -8,16 +8,13 @@ use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Area;
 use netsplit_drawing::labels::Labels;
 use netsplit_drawing::quorum::Share;
-use netsplit_drawing::rift::{self, Obstacle, Rift};
+use netsplit_drawing::rift::{Obstacle, Rift};
 use netsplit_drawing::scene::Scene;
-use netsplit_drawing::sides::separated_nodes;
 use netsplit_words as words;
 
 /// The partition at the cursor, or the one that the reader is drawing.
 pub(super) struct Sides {
     all: Vec<Vec<NodeId>>,
-    /// The nodes in view, each with the box around it and its card.
-    boxes: Vec<(NodeId, Area)>,
     pub(super) rift: Option<Rift>,
 }
 
@@ -25,7 +22,7 @@ impl Sides {
     pub(super) fn new(frame: &Frame<'_>, layout: &Layout) -> Sides {
         let mut all = frame.actors().sides(frame.input.run);
         all.retain(|side| !side.is_empty());
-        let mut sides = Sides { all, boxes: boxes(frame, layout), rift: None };
+        let mut sides = Sides { all, rift: None };
         sides.rift = sides.find_rift(frame, layout);
         sides
     }
@@ -37,7 +34,7 @@ impl Sides {
     /// A bridge is on no side, so its partition has no rift.
     fn find_rift(&self, frame: &Frame<'_>, layout: &Layout) -> Option<Rift> {
         let mut obstacles = Vec::new();
-        for &(node, area) in &self.boxes {
+        for (node, area) in boxes(frame, layout) {
             obstacles.push(Obstacle { area, side: self.side_of(node)?, is_node: true });
         }
         if !frame.has_outbox() {
@@ -50,12 +47,7 @@ impl Sides {
     pub(super) fn draw(&self, ground: &mut Scene, labels: &mut Labels, frame: &Frame<'_>) {
         if let Some(rift) = &self.rift {
             let shares = Vec::from_iter(self.all.iter().map(|side| Share::of_nodes(frame.lang(), side.len())));
-            return rift.draw(ground, labels, frame.actors(), &shares);
-        }
-        for (_, node) in separated_nodes(&self.all) {
-            if let Some((_, area)) = self.boxes.iter().find(|(own, _)| *own == node) {
-                rift::draw_cut_off(ground, frame.actors(), area.inset(-2.0));
-            }
+            rift.draw(ground, labels, frame.actors(), &shares);
         }
     }
 
@@ -70,6 +62,7 @@ impl Sides {
     }
 }
 
+/// The nodes in view, each with the box around it and its card.
 fn boxes(frame: &Frame<'_>, layout: &Layout) -> Vec<(NodeId, Area)> {
     let mut boxes = vec![(ORDERS, layout.orders.whole()), (BUS, layout.bus_station.whole())];
     if frame.has_outbox() {

@@ -31,6 +31,19 @@ fn right(area: Area) -> Point {
     Point::new(area.right(), area.middle().y)
 }
 
+fn top(area: Area) -> Point {
+    Point::new(area.middle().x, area.top)
+}
+
+fn bottom(area: Area) -> Point {
+    Point::new(area.middle().x, area.bottom())
+}
+
+/// A path downward, which moves sideways at the height `y` if it must.
+fn downward(start: Point, y: f64, end: Point) -> Path {
+    if (start.x - end.x).abs() > 0.5 { vec![start, Point::new(start.x, y), Point::new(end.x, y), end] } else { vec![start, end] }
+}
+
 /// The point at a part of a path's length.
 fn along(path: &[Point], part: f64) -> Point {
     let mut rest = part * path.windows(2).map(|ends| ends[0].distance(ends[1])).sum::<f64>();
@@ -52,6 +65,9 @@ impl Layout {
 
     /// The point at which the order service's events reach that line.
     fn entrance(&self) -> Point {
+        if self.is_downward {
+            return Point::new(self.relay.whole().middle().x, self.bus.top);
+        }
         Point::new(
             self.trunk_x(),
             if self.is_wide {
@@ -82,6 +98,9 @@ impl Layout {
     fn to_bus(&self) -> Path {
         let end = self.entrance();
         let relay = self.relay.whole();
+        if self.is_downward {
+            return vec![bottom(relay), end];
+        }
         if self.is_wide {
             let (start, x) = (right(relay), (relay.right() + self.bus.left) / 2.0);
             return vec![start, Point::new(x, start.y), Point::new(x, end.y), Point::new(self.bus.left, end.y)];
@@ -90,10 +109,24 @@ impl Layout {
         vec![start, Point::new(start.x, y), Point::new(end.x, y), end]
     }
 
+    fn to_rule(&self, rule: Area) -> Path {
+        let entrance = self.entrance();
+        if self.is_downward {
+            return downward(entrance, rule.top - 6.0, top(rule));
+        }
+        let start = Point::new(if self.is_wide { self.bus.left } else { entrance.x }, entrance.y);
+        vec![start, entrance, Point::new(entrance.x, left(rule).y), left(rule)]
+    }
+
     /// From a rule, or from the bus's edge if the rule is out of view.
     fn to_queue(&self, rule: Option<usize>, lane: &Lane) -> Path {
+        let rule = self.rules.iter().find(|(own, _)| Some(*own) == rule).map(|(_, area)| *area);
+        if self.is_downward {
+            let end = top(lane.queue_station.body);
+            return downward(rule.map_or(Point::new(end.x, self.bus.bottom()), bottom), end.y - 13.0, end);
+        }
         let end = left(lane.queue_station.body);
-        match self.rules.iter().find(|(own, _)| Some(*own) == rule).map(|(_, area)| right(*area)) {
+        match rule.map(right) {
             Some(start) if (start.y - end.y).abs() > 0.5 => {
                 vec![start, Point::new(self.bus.right() + 2.0, start.y), end.by(-11.0, 0.0), end]
             }
@@ -105,12 +138,20 @@ impl Layout {
         let (start, y) = (right(lane.consumer_station.whole()), self.bus.top + 8.0);
         vec![start, Point::new(self.return_x, start.y), Point::new(self.return_x, y), Point::new(self.bus.right(), y)]
     }
-}
 
-fn to_consumer(lane: &Lane) -> Path {
-    let (start, end) = (right(lane.queue_station.whole()), left(lane.consumer_station.body));
-    let x = start.x + (end.x - start.x) / 3.0;
-    if (start.y - end.y).abs() > 0.5 { vec![start, Point::new(x, start.y), Point::new(x, end.y), end] } else { vec![start, end] }
+    fn to_consumer(&self, lane: &Lane) -> Path {
+        if self.is_downward {
+            let start = bottom(lane.queue_station.body);
+            return downward(start, start.y + 3.0, top(lane.consumer_station.body));
+        }
+        let (start, end) = (right(lane.queue_station.whole()), left(lane.consumer_station.body));
+        let x = start.x + (end.x - start.x) / 3.0;
+        if (start.y - end.y).abs() > 0.5 {
+            vec![start, Point::new(x, start.y), Point::new(x, end.y), end]
+        } else {
+            vec![start, end]
+        }
+    }
 }
 
 /// The use that the followed order has made of a wire.
@@ -179,14 +220,7 @@ fn wires(frame: &Frame<'_>, layout: &Layout) -> Vec<Wire> {
         wires.push(wire(layout.to_orders(), !traces.is_empty(), Some((client, ORDERS))));
     }
     for (rule, area) in &layout.rules {
-        let (entrance, end) = (layout.entrance(), left(*area));
-        let path = vec![
-            Point::new(layout.bus.left.max(if layout.is_wide { 0.0 } else { entrance.x }), entrance.y),
-            entrance,
-            Point::new(entrance.x, end.y),
-            end,
-        ];
-        wires.push(Wire { has_head: false, ..wire(path, has_matched(frame, *rule), None) });
+        wires.push(Wire { has_head: false, ..wire(layout.to_rule(*area), has_matched(frame, *rule), None) });
     }
     for lane in &layout.lanes {
         let queue = design.queue_node(lane.queue);
@@ -194,7 +228,7 @@ fn wires(frame: &Frame<'_>, layout: &Layout) -> Vec<Wire> {
             wires.push(wire(layout.to_queue(Some(target.rule), lane), has_matched(frame, target.rule), Some((BUS, queue))));
         }
         let Some((consumer, node)) = lane.consumer.map(|consumer| (consumer, design.consumer_node(consumer))) else { continue };
-        wires.push(wire(to_consumer(lane), traces.iter().any(|trace| trace.at(node).delivered > 0), Some((queue, node))));
+        wires.push(wire(layout.to_consumer(lane), traces.iter().any(|trace| trace.at(node).delivered > 0), Some((queue, node))));
         if publishes(frame, consumer) {
             let has_published = traces.iter().any(|trace| trace.event.id.source == node && trace.published > 0);
             let back = wire(layout.back_to_bus(lane), has_published, Some((node, BUS)));
@@ -206,7 +240,8 @@ fn wires(frame: &Frame<'_>, layout: &Layout) -> Vec<Wire> {
         }
     }
     let down = |x: f64, to: Area| vec![Point::new(x, layout.bus.bottom()), Point::new(x, to.top)];
-    let Some(dead) = layout.dead_letters else { return wires };
+    // In a downward flow, the consumers are in the way.
+    let Some(dead) = layout.dead_letters.filter(|_| !layout.is_downward) else { return wires };
     let letters = |queue: Option<usize>| frame.dead.iter().filter(move |letter| letter.receives.map(|_| letter.queue) == queue);
     let from_queues = layout.queues().map(|lane| {
         let cylinder = lane.queue_station.body;
@@ -268,7 +303,7 @@ pub(super) fn path_between(frame: &Frame<'_>, layout: &Layout, (from, to): (Node
             let first = if let Message::Deliver(all) | Message::Accepted(all) = message { all.first() } else { None };
             Some(layout.to_queue(first.map(|own| frame.design.targets[usize::from(own.target)].rule), layout.lane(queue)?))
         }
-        (Part::Queue(_), Part::Consumer(consumer)) => layout.lane_of(consumer).map(to_consumer),
+        (Part::Queue(_), Part::Consumer(consumer)) => layout.lane_of(consumer).map(|lane| layout.to_consumer(lane)),
         (Part::Consumer(consumer), Part::Bus) => layout.lane_of(consumer).map(|lane| layout.back_to_bus(lane)),
         _ => None,
     }
