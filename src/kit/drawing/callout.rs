@@ -1,4 +1,4 @@
-//! A speech bubble that touches its subject. A picture has at most one.
+//! A speech bubble that touches its subject. A picture has at most one, and it never lies on a rift.
 
 use super::geometry::{Area, Point};
 use super::label::Label;
@@ -133,7 +133,7 @@ fn best_place(sheet: &Sheet, subject: Area, labels: &[(Label, f64)], tails: &[f6
             around(subject, size, tail).map(move |area| (sheet.room.pulled_in(area), label))
         });
         let free = places.filter(|(area, _)| {
-            sheet.room.is_free_for_card(*area) && !area.overlaps(subject.inset(-6.0)) && !sheet.room.blocks(ends(*area, subject))
+            sheet.is_free(*area) && !area.overlaps(subject.inset(-6.0)) && !sheet.room.blocks(ends(*area, subject))
         });
         free.min_by_key(|(area, _)| sheet.room.covered(*area)).map(|(area, label)| (area, label.clone()))
     })

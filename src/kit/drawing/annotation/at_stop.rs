@@ -1,6 +1,6 @@
 //! Adds a whole callout to a finished picture, where playback stops: in a walkthrough, and at a playground's decisive event.
 
-use super::{Obstacles, avoid_lines, find, has_id_or_kind, obstacles};
+use super::{Obstacles, avoid_lines, cracks, find, has_id_or_kind, obstacles};
 use crate::callout::{self, Callout};
 use crate::geometry::{Area, Point};
 use crate::label::Label;
@@ -9,7 +9,8 @@ use crate::scene::{Anchor, Form, Role, Scene, Shape};
 use crate::sheet::{Sheet, rounded};
 
 /// The font sizes and the widths of the text beside a subject, best first.
-const FORMS: [(f64, f64); 5] = [(16.0, 300.0), (16.0, 230.0), (15.0, 420.0), (14.0, 250.0), (14.0, 180.0)];
+const FORMS: [(f64, f64); 8] =
+    [(16.0, 300.0), (16.0, 230.0), (15.0, 420.0), (14.0, 250.0), (14.0, 180.0), (14.0, 620.0), (13.0, 320.0), (13.0, 130.0)];
 /// The same for a callout that lies over a small picture.
 const SMALL_FORMS: [(f64, f64); 5] = [(14.0, 310.0), (13.0, 250.0), (13.0, 190.0), (13.0, 140.0), (13.0, 105.0)];
 /// The width below which a stage is small, pixels.
@@ -35,34 +36,108 @@ const BLOCKED_COST: f64 = 90.0;
 /// The same for a hidden square pixel of a major and of a minor obstacle.
 const MAJOR_COST: f64 = 0.5;
 const MINOR_COST: f64 = 0.2;
+/// The same for a text of which any part is hidden. Almost any place without texts is better.
+const TEXT_COST: f64 = 10_000.0;
 
 /// The shapes of a callout that stays only for a moment, so that the picture does not make room for it. It hides as little as it can,
-/// and never a node. If need be it loses its reason, and then its place.
+/// and never a node, a rift or a text that it quotes. If need be it loses its reason, and then its place.
 pub fn over(scene: &Scene, callout: &Callout, subject: Option<Area>) -> Vec<Shape> {
     let near = subject.unwrap_or(Area::around(Point::new(scene.width / 2.0, 0.0), 0.0, 0.0));
-    let mut sheet = sheet_over(scene, near);
-    // Idle links may be covered, or else the inside of a ring would never be used.
-    sheet.room.avoided.clear();
-    for shape in scene.shapes.iter().filter(|shape| shape.stroke.as_ref().is_none_or(|stroke| stroke.role != Role::Line)) {
-        avoid_lines(shape, &mut sheet.room.avoided);
-    }
-    let Obstacles { major, minor } = obstacles(scene, near);
-    let mut nodes = Vec::from_iter(scene.shapes.iter().filter(|shape| has_id_or_kind(shape, "node:")).map(Shape::area));
-    // A lane is no body, and has room for a callout.
-    nodes.retain(|node| node.width < scene.width / 2.0);
-    let hiding_cost = |area: Area| {
-        if nodes.iter().any(|node| node.overlaps(area)) {
-            return f64::INFINITY;
-        }
-        MAJOR_COST * hidden_by(area, &major) + MINOR_COST * hidden_by(area, &minor)
-    };
-    let forms = if scene.width < SMALL_WIDTH { &SMALL_FORMS[..] } else { &FORMS };
+    let search = Search::new(scene, callout, near);
     let brief = Callout { reason: String::new(), ..callout.clone() };
-    let place = |text: &Callout| best_place(scene, &sheet, text, forms, near, &hiding_cost);
-    match place(callout).or_else(|| place(&brief)) {
-        Some((area, label)) => paint(sheet, callout, &label, area, subject),
+    match search.best_place(callout).or_else(|| search.best_place(&brief)) {
+        Some((area, label)) => paint(search.sheet, callout, &label, area, subject),
         None => Vec::new(),
     }
+}
+
+/// The search for a callout's place in a finished picture.
+struct Search<'a> {
+    scene: &'a Scene,
+    subject: Area,
+    /// An empty sheet on which everything that the picture shows is reserved.
+    sheet: Sheet,
+    obstacles: Obstacles,
+    /// The areas that the callout never covers.
+    barred: Vec<Area>,
+    texts: Vec<Area>,
+}
+
+impl<'a> Search<'a> {
+    fn new(scene: &'a Scene, callout: &Callout, subject: Area) -> Search<'a> {
+        let obstacles = obstacles(scene, subject);
+        let mut barred = cracks(scene);
+        let mut sheet = Sheet::new(&ViewOptions::sized(scene.width, scene.height));
+        for area in barred.iter().chain(&obstacles.major).chain(&obstacles.minor) {
+            sheet.reserve(*area);
+        }
+        let told = callout.text();
+        let mut texts = Vec::new();
+        for shape in &scene.shapes {
+            let area = shape.area();
+            // A lane is no body, and has room for a callout.
+            let is_body = has_id_or_kind(shape, "node:") && area.width < scene.width / 2.0;
+            if is_body || is_quoted(shape, &told) {
+                barred.push(area);
+            } else if matches!(shape.form, Form::Text(_)) {
+                texts.push(area);
+            }
+            // Idle links may be covered, or else the inside of a ring would never be used.
+            if shape.stroke.is_none_or(|stroke| stroke.role != Role::Line) {
+                avoid_lines(shape, &mut sheet.room.avoided);
+            }
+            if shape.stroke.is_some_and(|stroke| stroke.width >= BAND_STROKE) {
+                sheet.reserve(area);
+            }
+        }
+        Search { scene, subject, sheet, obstacles, barred, texts }
+    }
+
+    /// The area and the form of the bubble that cost least.
+    fn best_place(&self, callout: &Callout) -> Option<(Area, Label)> {
+        let forms = if self.scene.width < SMALL_WIDTH { &SMALL_FORMS[..] } else { &FORMS };
+        let mut best = None;
+        let mut least_cost = f64::INFINITY;
+        for (rank, &(size, width)) in forms.iter().enumerate() {
+            let label = callout.label(size, width);
+            let bubble = bubble_of(&label);
+            let form_cost = rank as f64 * FORM_COST;
+            for top in grid(self.scene.height - bubble.height) {
+                for left in grid(self.scene.width - bubble.width) {
+                    let area = Area { left, top, ..bubble };
+                    if let Some(cost) = self.cost_below(least_cost - form_cost, area) {
+                        least_cost = form_cost + cost;
+                        best = Some((area, label.clone()));
+                    }
+                }
+            }
+        }
+        best
+    }
+
+    /// The cost of a bubble in this area, in pixels of distance; `None` if it reaches the limit. The cheap tests come first.
+    fn cost_below(&self, limit: f64, area: Area) -> Option<f64> {
+        let padded = area.inset(-MARGIN);
+        let mut cost = area.nearest(self.subject.middle()).distance(self.subject.middle());
+        if cost >= limit || area.overlaps(self.subject.inset(-GRID)) || self.barred.iter().any(|it| it.overlaps(padded)) {
+            return None;
+        }
+        cost += TEXT_COST * self.texts.iter().filter(|text| text.overlaps(area)).count() as f64;
+        cost += MAJOR_COST * hidden_by(padded, &self.obstacles.major) + MINOR_COST * hidden_by(padded, &self.obstacles.minor);
+        if cost >= limit {
+            return None;
+        }
+        cost += self.sheet.room.covered(area) as f64 * LINE_COST;
+        if self.sheet.room.blocks(callout::ends(area, self.subject)) {
+            cost += BLOCKED_COST;
+        }
+        (cost < limit).then_some(cost)
+    }
+}
+
+/// Whether a shape is a name or a value that a callout's text has too. A single character is in any text.
+fn is_quoted(shape: &Shape, told: &str) -> bool {
+    matches!(&shape.form, Form::Text(text) if text.content.len() > 1 && told.contains(&text.content))
 }
 
 /// The square pixels of these obstacles that an area covers.
@@ -74,45 +149,6 @@ fn hidden_by(area: Area, obstacles: &[Area]) -> f64 {
         hidden += width * height;
     }
     hidden
-}
-
-/// The area and the form of the bubble that cost least.
-fn best_place(
-    scene: &Scene,
-    sheet: &Sheet,
-    callout: &Callout,
-    forms: &[(f64, f64)],
-    subject: Area,
-    hiding_cost: &dyn Fn(Area) -> f64,
-) -> Option<(Area, Label)> {
-    let mut best = None;
-    let mut least_cost = f64::INFINITY;
-    for (rank, &(size, width)) in forms.iter().enumerate() {
-        let label = callout.label(size, width);
-        let bubble = bubble_of(&label);
-        for top in grid(scene.height - bubble.height) {
-            for left in grid(scene.width - bubble.width) {
-                let area = Area { left, top, ..bubble };
-                let mut cost = rank as f64 * FORM_COST + area.nearest(subject.middle()).distance(subject.middle());
-                if cost >= least_cost || area.overlaps(subject.inset(-GRID)) {
-                    continue;
-                }
-                cost += hiding_cost(area.inset(-MARGIN));
-                if cost >= least_cost {
-                    continue;
-                }
-                cost += sheet.room.covered(area) as f64 * LINE_COST;
-                if sheet.room.blocks(callout::ends(area, subject)) {
-                    cost += BLOCKED_COST;
-                }
-                if cost < least_cost {
-                    least_cost = cost;
-                    best = Some((area, label.clone()));
-                }
-            }
-        }
-    }
-    best
 }
 
 /// The height of the band that a callout needs on a stage of this width.
@@ -148,25 +184,11 @@ fn bubble_of(label: &Label) -> Area {
     Area { left: 0.0, top: 0.0, width: label.width() * SLACK + 2.0 * PADDING, height: label.height() + 1.5 * PADDING }
 }
 
-/// The coordinates that are tried, up to `end`.
+/// The coordinates that are tried, up to `end`. The last one is at the edge, where a picture often has its only free strip.
 fn grid(end: f64) -> impl Iterator<Item = f64> {
-    (0..u16::MAX).map(|n| MARGIN + GRID * f64::from(n)).take_while(move |at| *at < end)
-}
-
-/// An empty sheet on which everything that the picture shows is reserved.
-fn sheet_over(scene: &Scene, subject: Area) -> Sheet {
-    let mut sheet = Sheet::new(&ViewOptions::sized(scene.width, scene.height));
-    let Obstacles { major, minor } = obstacles(scene, subject);
-    for area in major.into_iter().chain(minor) {
-        sheet.reserve(area);
-    }
-    for shape in &scene.shapes {
-        avoid_lines(shape, &mut sheet.room.avoided);
-        if shape.stroke.as_ref().is_some_and(|stroke| stroke.width >= BAND_STROKE) {
-            sheet.reserve(shape.area());
-        }
-    }
-    sheet
+    let last = end - MARGIN;
+    let steps = (0..u16::MAX).map(|n| MARGIN + GRID * f64::from(n)).take_while(move |at| *at < last);
+    steps.chain((last > 0.0).then_some(last))
 }
 
 fn paint(mut sheet: Sheet, callout: &Callout, label: &Label, area: Area, subject: Option<Area>) -> Vec<Shape> {

@@ -17,6 +17,8 @@ const SIDE_MIN: f64 = 24.0;
 const STROKE: f64 = 2.5;
 /// The space between a circle and its halo, as a part of its radius, and in pixels at least and at most.
 const HALO_PADDING: (f64, f64, f64) = (0.4, 6.0, 15.0);
+/// The same at the edge of the picture, pixels.
+const HALO_PADDING_MIN: f64 = 3.0;
 const HALO_OPACITY: f64 = 0.14;
 /// The opacity of the paper that covers all but the subjects. The rest stays legible, because a stop may compare with it.
 const VEIL_OPACITY: f64 = 0.55;
@@ -32,8 +34,7 @@ pub fn mark(scene: &mut Scene, subjects: &[String]) {
 pub fn ring(scene: &mut Scene, id: &str, hue: Role) {
     let Some(index) = scene.shapes.iter().position(|shape| shape.id.as_deref() == Some(id)) else { return };
     let halo = if let Form::Circle { center, radius } = scene.shapes[index].form {
-        let (part, least, most) = HALO_PADDING;
-        Shape::circle(center, radius + (radius * part).clamp(least, most))
+        halo_around(scene, center, radius)
     } else if let Some(frame) = frame_around(scene, &scene.shapes[index], PADDING) {
         rounded(frame, 12.0)
     } else {
@@ -41,6 +42,21 @@ pub fn ring(scene: &mut Scene, id: &str, hue: Role) {
     };
     scene.shapes.insert(index, halo.clone().outlined(hue, STROKE));
     scene.shapes.insert(index, halo.filled(hue).faded(HALO_OPACITY));
+}
+
+/// A circle around another one. At the edge of the picture it is tighter, and then moves inward, so that it stays whole.
+fn halo_around(scene: &Scene, center: Point, radius: f64) -> Shape {
+    let (part, least, most) = HALO_PADDING;
+    let padding = (radius * part).clamp(least, most);
+    let room = center.x.min(center.y).min(scene.width - center.x).min(scene.height - center.y);
+    // In a zoomed view, the edge cuts the node itself.
+    if room < radius - STROKE {
+        return Shape::circle(center, radius + padding);
+    }
+    let reach = radius + (room - radius - STROKE).clamp(HALO_PADDING_MIN, padding);
+    let stage = Area { left: 0.0, top: 0.0, width: scene.width, height: scene.height };
+    let shift = stage.inset(STROKE / 2.0).pull(Area::around(center, reach, reach));
+    Shape::circle(center.by(shift.x, shift.y), reach)
 }
 
 /// Dims all of the picture but the subjects. Fading each shape instead would let the lines beneath the nodes show through.

@@ -10,9 +10,10 @@ pub use at_stop::{add_in_band, band_height, over, subject_area};
 pub use frames::{dim_around, mark, ring};
 
 use crate::callout::{self, Callout};
-use crate::geometry::{Area, Point};
+use crate::geometry::{Area, Point, edges};
 use crate::layout::ViewOptions;
-use crate::scene::{Form, Scene, Shape};
+use crate::rift;
+use crate::scene::{Form, Role, Scene, Shape};
 use crate::sheet::Sheet;
 
 /// The font size from which a label is never removed.
@@ -37,6 +38,8 @@ const PALE_OPACITY: f64 = 0.3;
 const BACKGROUNDS_PER_PICTURE: f64 = 8.0;
 /// The least space between a subject and the edge of a background around it, pixels.
 const BACKGROUND_PADDING: f64 = 12.0;
+/// The least number of corners of a crack that is only a line.
+const ZIGZAG_CORNERS_MIN: usize = 8;
 /// The most points that stand for one straight line.
 const LINE_POINTS_MAX: f64 = 100.0;
 
@@ -84,9 +87,10 @@ pub fn annotate(scene: &mut Scene, caption: &str, subject: &str) {
     scene.shapes.extend(added);
 }
 
-/// An empty sheet on which a callout must keep off the major obstacles, and prefers to keep off lines and minor ones.
+/// An empty sheet on which a callout must keep off the rift and the major obstacles, and prefers to keep off lines and minor ones.
 fn sheet_around(scene: &Scene, obstacles: &Obstacles) -> Sheet {
     let mut sheet = Sheet::new(&ViewOptions::sized(scene.width, scene.height));
+    sheet.room.cracks = cracks(scene);
     for area in &obstacles.major {
         sheet.reserve(*area);
     }
@@ -122,10 +126,7 @@ fn obstacles(scene: &Scene, subject: Area) -> Obstacles {
         }
     }
     let mut major = Vec::new();
-    // The grounds and cracks of a partition come first in a scene, and are background.
-    let above_rift =
-        scene.shapes.iter().rposition(|shape| shape.id.as_deref() == Some(crate::rift::ID)).map_or(0, |last| last + 1);
-    for solid in scene.shapes[above_rift..].iter().filter(|shape| is_solid(shape, subject, scene)) {
+    for solid in scene.shapes.iter().filter(|shape| is_solid(shape, subject, scene)) {
         let area = solid.area();
         let is_part_of_message = minor.iter().any(|message| message.contains(area));
         if !is_part_of_message {
@@ -142,6 +143,32 @@ fn obstacles(scene: &Scene, subject: Area) -> Obstacles {
         }
     }
     Obstacles { major, minor }
+}
+
+/// The pieces of all rifts, also of healed ones on a time axis. Each is the area around one edge of a crack.
+fn cracks(scene: &Scene) -> Vec<Area> {
+    let mut pieces = Vec::new();
+    for shape in scene.shapes.iter().filter(|shape| is_crack(shape)) {
+        let (Form::Polygon { points } | Form::Line { points }) = &shape.form else { continue };
+        // A line has no edge from its end back to its start.
+        let count = points.len().saturating_sub(usize::from(shape.fill.is_none()));
+        for (from, to) in edges(points).take(count) {
+            pieces.push(Area::around(from, 1.0, 1.0).union(Area::around(to, 1.0, 1.0)));
+        }
+    }
+    pieces
+}
+
+/// Whether a shape is the dark part of a rift. Its id is on the gap around that part, unless the rift is only an outline.
+/// Between the rows of a table, it is a flat zigzag.
+fn is_crack(shape: &Shape) -> bool {
+    if let Some(stroke) = shape.stroke {
+        let is_zigzag = matches!(&shape.form, Form::Line { points } if points.len() >= ZIGZAG_CORNERS_MIN);
+        let is_level = shape.area().height < MARK_SIZE && !is_small(shape.area());
+        return shape.id.as_deref() == Some(rift::ID) || (stroke.role == Role::Ink && is_zigzag && is_level);
+    }
+    let is_dark = shape.fill == Some(Role::Ink) && shape.opacity >= PALE_OPACITY;
+    is_dark && matches!(shape.form, Form::Polygon { .. }) && !is_small(shape.area())
 }
 
 fn is_small(area: Area) -> bool {
@@ -189,7 +216,9 @@ fn is_solid(shape: &Shape, subject: Area, scene: &Scene) -> bool {
     }
     match shape.form {
         Form::Circle { .. } | Form::Rect { .. } => true,
-        Form::Polygon { .. } => shape.fill.is_some(),
+        // The grounds and the gap of a partition are bare paper, and its cracks have their own pieces.
+        Form::Polygon { .. } if shape.stroke.is_none() && shape.fill == Some(Role::Paper) => false,
+        Form::Polygon { .. } => shape.fill.is_some() && !is_crack(shape),
         Form::Hatch { .. } => is_small(area),
         _ => false,
     }
@@ -259,6 +288,31 @@ mod tests {
         assert_eq!(texts(|line| line, "node:"), ["S1 leads."]);
         assert_eq!(texts(|line| line, "node:1"), ["remark"; 2]);
         assert_eq!(texts(Shape::bold, "node:0"), ["remark"; 2]);
+    }
+
+    #[test]
+    fn no_callout_lies_on_a_rift() {
+        let mut scene = Scene::new(600.0, 120.0, "");
+        let crack = [(140.0, 0.0), (146.0, 0.0), (156.0, 120.0), (150.0, 120.0)].map(|(x, y)| Point::new(x, y));
+        scene.push(Shape::polygon(crack.into()).filled(Role::Ink));
+        scene.push(Shape::circle(Point::new(110.0, 60.0), 15.0).named("node:0", ""));
+        let mut stopped = scene.clone();
+        stopped.shapes.extend(over(&scene, &Callout::new("S1 is cut off.", "It has no majority."), find(&scene, "node:0")));
+        annotate(&mut scene, "S1 leads.", "node:0");
+        for scene in [scene, stopped] {
+            assert!(!scene.find(callout::ID).expect("it has room").area().overlaps(scene.shapes[0].area()));
+        }
+    }
+
+    #[test]
+    fn a_ring_at_the_edge_is_whole() {
+        for x in [20.0, 27.0, 50.0] {
+            let mut scene = Scene::new(100.0, 100.0, "");
+            scene.push(Shape::circle(Point::new(x, 50.0), 20.0).named("node:0", ""));
+            ring(&mut scene, "node:0", Role::Ink);
+            let halo = scene.shapes[1].area();
+            assert!(halo.left >= 1.25 && halo.width > 44.0, "{halo:?}");
+        }
     }
 
     #[test]

@@ -159,7 +159,8 @@ impl<'a> Quorums<'a> {
         let x = layout.cut_between(pair.write.client, pair.read.client).unwrap_or(gap);
         let below = one.bottom().max(other.bottom()) + SPOT_RADIUS;
         let foot = frame.input.options.height - FOOT_HEIGHT;
-        [below, foot].map(|y| Area::around(Point::new(x, y), SPOT_RADIUS, SPOT_RADIUS)).into()
+        let edge = frame.input.options.height - FOOT_HEIGHT / 2.0;
+        [below, foot, edge].map(|y| Area::around(Point::new(x, y), SPOT_RADIUS, SPOT_RADIUS)).into()
     }
 }
 
