@@ -1,12 +1,13 @@
 //! The Cluster view of locks, compared with the state of the nodes.
 
 use super::famous_failures::playground;
+use super::presses::{open, press};
 use super::random_play::{assert_always_legible, assert_nodes_stay, edges, ending, field, picture, play, texts_within};
 use super::service::{wait, with};
 use crate::support::lab::{lab_at, lab_of};
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::{from_toml, plan_of};
-use crate::support::scenes::{assert_shows, label_of, texts};
+use crate::support::scenes::{assert_shows, label_of, text_of, texts};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{FieldValue, NodeStatus, NodeView};
 use netsplit_drawing::layout::ViewOptions;
@@ -60,10 +61,11 @@ fn assert_client_agrees(scene: &Scene, client: &NodeView, is_first: bool, runnin
     let holds = field(client, "lock.field.believes") == Some(&FieldValue::Bool(true));
     let (left, top, right, bottom) = edges(scene, client.id);
     // The first of the round clients has its texts above it, and the others have them below.
-    let caption = if right - left > bottom - top + 1.0 { 0.0 } else { 60.0 };
+    let caption = if right - left > bottom - top + 1.0 { 0.0 } else { 68.0 };
     let (above, below) = if is_first { (caption, 0.0) } else { (0.0, caption) };
     let own = texts_within(scene, (left - caption, top - above, right + caption, bottom + below));
-    assert_eq!(own.contains(&"holds the lock"), holds, "{client:?}");
+    let says_it_holds = ["holds the lock", "cannot write"].iter().any(|text| own.contains(text));
+    assert_eq!(says_it_holds, holds, "{client:?}");
     let Some(FieldValue::Int(token)) = field(client, "lock.field.own-fence").filter(|_| holds) else { return false };
     let shown = own.join("|");
     let spoken = label_of(scene, &format!("node:{}", client.id.0));
@@ -112,7 +114,7 @@ fn a_lease_runs_out_while_no_event_happens() {
 fn the_callout_tells_of_two_holders_and_of_a_lost_value() {
     assert_shows(
         &picture(&ending("lock/clock-jump")),
-        &["x has 2 holders.", "2 of 3 keys left, token 1", "3 of 5 keys, token 2"],
+        &["x has 2 holders.", "2 of 5 keys left, token 1", "3 of 5 keys, token 2"],
     );
     assert!(picture(&ending("lock/pause-unfenced")).label.contains("The newer value 34 is lost."));
     assert!(picture(&ending("lock/raft-semaphore")).find("callout").is_none());
@@ -152,7 +154,29 @@ fn a_holder_is_safe_while_the_node_that_lost_its_key_abstains() {
     let [unsafe_run, safe_run] = [false, true].map(|with_remedy| picture(&famous_failure_at("forgets", with_remedy, 3)));
     assert!(unsafe_run.label.contains("Too few keys are left."));
     assert!(!safe_run.label.contains("Too few keys are left."));
-    assert_shows(&safe_run, &["2 of 3 keys left, token 1", "lost its keys, does not vote yet"]);
+    assert_shows(&safe_run, &["2 of 5 keys left, token 1", "lost its keys, does not vote yet"]);
+}
+
+#[test]
+fn what_the_clients_get_is_the_largest_text() {
+    let mut lab = open("lock/play", None, Lang::En);
+    wait(&mut lab, 1_000_000);
+    press(&mut lab, "split S1, S2, client 1");
+    assert_shows(&picture(&lab), &["cannot write", "5 of 5 keys, token 1"]);
+    let has_holder = (0..100).any(|_| {
+        wait(&mut lab, 250_000);
+        ["holds the lock", "locked out"].iter().all(|text| texts(&picture(&lab)).contains(text))
+    });
+    assert!(has_holder, "client 2 gets the lock while client 1 is cut off");
+    for (width, height) in [(1026.0, 434.0), (360.0, 430.0), (470.0, 350.0)] {
+        let scene = lab.scene("cluster", &ViewOptions::sized(width, height)).expect("it exists");
+        let mut shown = Vec::from_iter(scene.shapes.iter().filter_map(text_of));
+        shown.sort_by(|a, b| b.size.total_cmp(&a.size));
+        let mut largest = [&shown[0].content, &shown[1].content];
+        largest.sort();
+        assert!(largest[0].starts_with("hold") && largest[1] == "locked out", "{width}: {largest:?}");
+        assert!(shown[1].size > shown[2].size, "{width}: {:?}", shown[2]);
+    }
 }
 
 #[test]

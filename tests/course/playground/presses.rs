@@ -37,7 +37,7 @@ fn press_with(lab: &mut Playback, words: &str, context: &Context) -> Result<Pres
     lab.presser().press(intent, context)
 }
 
-pub(super) fn press(lab: &mut Playback, words: &str) -> Pressed {
+pub(crate) fn press(lab: &mut Playback, words: &str) -> Pressed {
     press_with(lab, words, &Context::default()).unwrap_or_else(|problem| panic!("{words}: {}", problem.message))
 }
 

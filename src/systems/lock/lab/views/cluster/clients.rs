@@ -2,6 +2,7 @@
 
 use super::Picture;
 use super::facts::{Claim, Client, Stage, Support};
+use super::layout::CAPTION;
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::keys;
 use netsplit_drawing::emblem::Emblem;
@@ -9,7 +10,7 @@ use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
 use netsplit_drawing::node::{padlock_badge, person};
-use netsplit_drawing::scene::{Anchor, Dash, Role};
+use netsplit_drawing::scene::{Anchor, Dash, Role, Text};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_drawing::text::joined;
 use netsplit_toolkit::diagram::{Body, name_detail};
@@ -17,6 +18,8 @@ use netsplit_toolkit::diagram::{Body, name_detail};
 /// The heights from which a box has two lines of text, and three.
 const TWO_LINES: f64 = 32.0;
 const THREE_LINES: f64 = 47.0;
+/// What a client gets is the largest text. It takes a shorter wording before its font gets smaller than this.
+const OUTCOME_SIZE_MIN: f64 = 16.0;
 
 pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, client: &Client, body: &Body) {
     let claim = main_claim(picture, client);
@@ -57,6 +60,7 @@ pub(super) fn describe(picture: &Picture<'_>, client: &Client) -> String {
         let [support, _] = support(picture, claim);
         parts.push(joined([named_activity(picture, claim), support, token(picture, claim)], ", "));
     }
+    parts.extend(harm(picture, client).map(|key| picture.word(key)));
     if client.claims.is_empty() {
         parts.extend(past(picture, client).into_iter().next());
     }
@@ -72,21 +76,30 @@ fn main_claim<'a>(picture: &Picture<'_>, client: &'a Client) -> Option<&'a Claim
 /// The lines in a client's box, from the top.
 fn lines(picture: &Picture<'_>, client: &Client, area: Area, ink: Role) -> Vec<Label> {
     let width = area.width - 8.0;
-    let line =
-        |wordings: &[String], size: f64| Label::first_within(wordings.iter().map(|text| Label::new(text, size, ink)), width);
+    let line = |wordings: &[String]| Label::first_within(wordings.iter().map(|text| Label::new(text, 12.0, ink)), width);
     let [name, short_name] = picture.titles(client.id);
-    let activity = activity(picture, client);
     if area.height < TWO_LINES {
-        let brief = activity.last().map_or("", String::as_str);
-        return vec![line(&[format!("{name} {brief}"), format!("{short_name} {brief}"), short_name], 12.0)];
+        let brief = activity(picture, client).pop().unwrap_or_default();
+        return vec![line(&[format!("{name} {brief}"), format!("{short_name} {brief}"), short_name])];
     }
-    let names = [name, short_name].map(|text| Label::new(text, (area.height * 0.27).floor(), ink).bold());
-    let mut lines = vec![Label::first_within(names, width), line(&activity, (area.height * 0.19).floor())];
+    let outcome = outcome(picture, client, (area.height * 0.29).floor(), ink, width);
+    let mut lines = vec![line(&[name, short_name]), outcome];
     let details = details(picture, client);
     if area.height >= THREE_LINES && !details.is_empty() {
-        lines.push(line(&details, 12.0));
+        lines.push(line(&details));
     }
     lines
+}
+
+/// What a client gets, in a large font. A walkthrough's text quotes the long wording.
+fn outcome(picture: &Picture<'_>, client: &Client, size: f64, ink: Role, width: f64) -> Label {
+    let mut wordings = activity(picture, client);
+    let least_size = size.min(OUTCOME_SIZE_MIN) * Text::BOLD;
+    while !picture.is_narrated && wordings.len() > 1 && Text::width_of(&wordings[0], least_size) > width {
+        wordings.remove(0);
+    }
+    let role = if harm(picture, client).is_some() && ink == Role::Ink { Role::Violated } else { ink };
+    Label::first_within(wordings.into_iter().map(|text| Label::new(text, size, role).bold()), width)
 }
 
 /// The wordings of a client's third line, longest first.
@@ -120,16 +133,17 @@ fn backing(picture: &Picture<'_>, claim: &Claim) -> [String; 3] {
 /// Writes a round client's name next to it, and further out what it does and what backs it.
 fn draw_caption(sheet: &mut Sheet, picture: &Picture<'_>, client: &Client, body: &Body, area: Area) {
     let hue = if client.is_down { Role::Muted } else { picture.hue(client.id) };
-    let size = if picture.is_narrow() { 12.0 } else { 13.0 };
+    let size = if area.height > CAPTION && !picture.is_narrow() { 13.0 } else { 12.0 };
+    let outcome_size = if area.height > CAPTION { 22.0 } else { 17.0 };
     let claim = main_claim(picture, client);
     let mut name = picture.title(client.id);
     if picture.view_input.run.status(client.id) == Some(NodeStatus::Paused) && !picture.is_narrow() {
         name = picture.say("paused", &[("client", &name)]);
     }
-    let name = Label::new(name, size + 2.0, hue).bold().within(area.width);
-    let activity = activity(picture, client).into_iter().map(|text| Label::new(text, size, Role::Ink));
-    let details = details(picture, client).into_iter().map(|text| Label::new(text, size, hue).bold());
-    let lines = [name, Label::first_within(activity, area.width), Label::first_within(details, area.width)];
+    let name = Label::new(name, size, hue).bold().within(area.width);
+    let outcome = outcome(picture, client, outcome_size, Role::Ink, area.width);
+    let details = details(picture, client).into_iter().map(|text| Label::new(text, size, hue));
+    let lines = [name, outcome, Label::first_within(details, area.width)];
     let (mut edge, way) = if area.top < body.area.top { (area.bottom(), -1.0) } else { (area.top, 1.0) };
     let mut last = area;
     for line in &lines {
@@ -143,8 +157,20 @@ fn draw_caption(sheet: &mut Sheet, picture: &Picture<'_>, client: &Client, body:
     }
 }
 
+/// The key of the words for what a partition takes from a client. A holder in conflict must still say that it holds the lock.
+fn harm(picture: &Picture<'_>, client: &Client) -> Option<&'static str> {
+    if client.is_locked_out {
+        return Some("locked-out");
+    }
+    let is_sole_holder = client.claims.iter().any(Claim::is_held) && !picture.facts.is_in_conflict(client.id);
+    (is_sole_holder && client.lacks_storage).then_some("cannot-write")
+}
+
 /// The wordings of what a client does, longest first.
 fn activity(picture: &Picture<'_>, client: &Client) -> Vec<String> {
+    if let Some(key) = harm(picture, client) {
+        return vec![picture.word(key), picture.word("cut-off")];
+    }
     let Some(claim) = main_claim(picture, client) else {
         return vec![picture.word(if client.is_down { "down" } else { "idle" })];
     };
@@ -178,12 +204,9 @@ fn stage_key(picture: &Picture<'_>, claim: &Claim) -> &'static str {
 
 /// The long and the short wording of a claim's keys or place. Both are empty once its turn in the queue has come.
 fn support(picture: &Picture<'_>, claim: &Claim) -> [String; 2] {
-    let mut all = picture.facts.nodes.len();
+    let all = picture.facts.nodes.len();
     let (wordings, n) = match claim.support {
-        Support::Remains { left, granted } => {
-            all = granted;
-            (["remains", "remains.short"], left)
-        }
+        Support::Remains(n) => (["remains", "remains.short"], n),
         Support::Grants(n) => (["grants", "grants.short"], n),
         Support::Keys(n) => (["keys", "keys.short"], n),
         Support::Place(_) if claim.is_held() || claim.stage == Stage::Releases => return Default::default(),

@@ -69,6 +69,10 @@ pub(super) struct Entry {
 pub(super) struct Client {
     pub(super) id: NodeId,
     pub(super) is_down: bool,
+    /// Whether it lacks a lock on a side of a partition that has too few nodes to grant one.
+    pub(super) is_locked_out: bool,
+    /// Whether a partition parts it from the storage.
+    pub(super) lacks_storage: bool,
     /// On Raft, the server that it believes is the leader.
     pub(super) server: Option<NodeId>,
     /// The most important one comes first.
@@ -112,10 +116,7 @@ pub(super) enum Support {
     /// The number of Redlock nodes with its key.
     Keys(usize),
     /// The same for a holder that got a majority and has lost it.
-    Remains {
-        left: usize,
-        granted: usize,
-    },
+    Remains(usize),
     /// Its place in the newest queue, from 1.
     Place(usize),
     NotQueued,
@@ -208,6 +209,10 @@ impl Client {
 }
 
 impl Claim {
+    pub(super) fn is_unanswered(&self) -> bool {
+        matches!(self.stage, Stage::Asks | Stage::Waits | Stage::BacksOff)
+    }
+
     pub(super) fn is_held(&self) -> bool {
         matches!(self.stage, Stage::Holds | Stage::Shares)
     }

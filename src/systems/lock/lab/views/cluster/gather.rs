@@ -24,7 +24,8 @@ pub(super) fn facts(view_input: &ViewInput<'_>, live: &CheckedWorld<Locks>) -> F
     let now_us = view_input.run.now_us().max(view_input.now_us as u64);
     let moment =
         Moment { run: view_input.run, past: view_input.past, live, world, config, history: live.checks().leases(), now_us };
-    let on_sides = view_input.actors().sides(view_input.run).concat();
+    let sides = view_input.actors().sides(view_input.run);
+    let on_sides = sides.concat();
     let messages = view_input.run.brief_messages();
     let mut facts = Facts {
         is_raft: config.variant == Variant::Raft,
@@ -40,6 +41,9 @@ pub(super) fn facts(view_input: &ViewInput<'_>, live: &CheckedWorld<Locks>) -> F
         wordless: Vec::new(),
         incident: None,
     };
+    if view_input.options.draft.is_none() {
+        mark_cut_off(&mut facts, &sides, config.rules.quorum(config.nodes()) as usize);
+    }
     facts.keys = moment.keys(&facts);
     facts.wordless = wordless(&facts, &messages);
     let conflict = facts.keys.iter().find_map(|key| facts.too_many_holders(*key));
@@ -48,6 +52,19 @@ pub(super) fn facts(view_input: &ViewInput<'_>, live: &CheckedWorld<Locks>) -> F
         .or_else(|| moment.expiry_in_pause(&facts))
         .or_else(|| moment.lost_majority(&facts));
     facts
+}
+
+/// Notes what a partition takes from each running client. A lock needs `needed` nodes.
+fn mark_cut_off(facts: &mut Facts, sides: &[Vec<NodeId>], needed: usize) {
+    for side in sides {
+        let is_minority = facts.voters_reached_from(side) < needed;
+        // A bridge is on no side, and all reach it.
+        let lacks_storage = sides.concat().contains(&facts.storage) && !side.contains(&facts.storage);
+        for client in facts.clients.iter_mut().filter(|client| !client.is_down && side.contains(&client.id)) {
+            client.is_locked_out = is_minority && client.claims.iter().all(Claim::is_unanswered);
+            client.lacks_storage = lacks_storage;
+        }
+    }
 }
 
 /// When a client saves a token, renews or releases at all nodes, only the message that arrives last carries the word. A release
@@ -175,7 +192,7 @@ impl Moment<'_> {
         let last_write = decided.last().map(|write| (write.write, write.accepted));
         let is_down = self.core(id).is_none();
         let left_at_crash_us = if is_down { self.left_at_crash_us(id) } else { None };
-        Client { id, is_down, server, claims, last_write, left_at_crash_us }
+        Client { id, is_down, is_locked_out: false, lacks_storage: false, server, claims, last_write, left_at_crash_us }
     }
 
     fn left_at_crash_us(&self, client: NodeId) -> Option<u64> {
@@ -234,7 +251,7 @@ impl Moment<'_> {
         let Some(hold) = self.history.beliefs().find(|hold| hold.token == session.token) else { return Support::Keys(left) };
         let grants = expiry::grants_of(self.live, hold);
         let granted = self.node_ids().filter(|node| grants.iter().any(|grant| grant.node == Some(*node))).count();
-        if granted > left { Support::Remains { left, granted } } else { Support::Keys(left) }
+        if granted > left { Support::Remains(left) } else { Support::Keys(left) }
     }
 
     fn has_key(&self, node: NodeId, session: &Session) -> bool {
@@ -259,7 +276,7 @@ impl Moment<'_> {
         let needed = self.config.rules.quorum(self.config.nodes()) as usize;
         for client in &facts.clients {
             for claim in client.claims.iter().filter(|claim| claim.is_held()) {
-                if matches!(claim.support, Support::Keys(left) | Support::Remains { left, .. } if left + silent < needed) {
+                if matches!(claim.support, Support::Keys(left) | Support::Remains(left) if left + silent < needed) {
                     return Some(Incident::LostMajority { key: claim.key, client: client.id });
                 }
             }

@@ -23,7 +23,10 @@ const ROW_MIN: f64 = 16.0;
 const HEAD: f64 = 72.0;
 /// The height of a row from which a client is a circle, and the height of the three lines that then stand above or below it.
 const TALL_ROW: f64 = 92.0;
-const CAPTION: f64 = 52.0;
+pub(super) const CAPTION: f64 = 52.0;
+/// The same for a client with larger texts.
+const LARGE_ROW: f64 = 130.0;
+const LARGE_CAPTION: f64 = 60.0;
 /// From this width, Raft's servers leave room for a callout beside the clients.
 const ROOMY: f64 = 860.0;
 /// The most locks that are shown side by side.
@@ -210,13 +213,14 @@ fn storage_area(cell: Area, options: &ViewOptions, facts: &Facts) -> Area {
 /// A circle with its caption. Lines lead toward the middle of the stage, so the first of several clients has its caption above.
 fn round_client(facts: &Facts, cell: &Cell, row: f64) -> Body {
     const GAP: f64 = 6.0;
-    let radius = ((row - CAPTION - GAP) / 2.0 - 2.0).min(cell.area.width * 0.06 + 12.0).min(34.0);
+    let height = if row >= LARGE_ROW { LARGE_CAPTION } else { CAPTION };
+    let radius = ((row - height - GAP) / 2.0 - 2.0).min(cell.area.width * 0.06 + 12.0).min(34.0);
     let is_above = facts.clients.len() > 1 && facts.clients[0].id == cell.node;
     let way = if is_above { -1.0 } else { 1.0 };
-    let spare = (row - CAPTION - GAP) / 2.0 - radius;
-    let center = cell.area.middle().by(0.0, -way * ((CAPTION + GAP) / 2.0 - spare).max(0.0));
-    let middle = center.by(0.0, way * (radius + GAP + CAPTION / 2.0));
-    let caption = Anchor::Middle.area(middle, (cell.area.width - 4.0).min(190.0), CAPTION);
+    let spare = (row - height - GAP) / 2.0 - radius;
+    let center = cell.area.middle().by(0.0, -way * ((height + GAP) / 2.0 - spare).max(0.0));
+    let middle = center.by(0.0, way * (radius + GAP + height / 2.0));
+    let caption = Anchor::Middle.area(middle, (cell.area.width - 4.0).min(190.0), height);
     Body { attachment: Some(caption), ..Body::circle(cell.node, center, radius) }
 }
 

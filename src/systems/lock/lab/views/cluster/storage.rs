@@ -38,6 +38,8 @@ pub(super) fn draw(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'
         return;
     }
     let (place, foot) = rest.split_top(rest.height - (rest.height * 0.32).max(16.0));
+    // The value stays smaller than what the clients get.
+    let place = Anchor::Middle.area(place.middle(), place.width, place.height.min(if picture.is_narrow() { 28.0 } else { 34.0 }));
     match values.first() {
         Some(value) => draw_value(sheet, picture, value, place, foot),
         None => Value::new(&picture.word("empty"), Role::Line, ValueState::Missing).draw(sheet, place),
