@@ -1,4 +1,5 @@
 //! The key moments of every lesson, incident and challenge in small windows: each text can be read, and the decisive ones are there.
+//! `splits` checks the playgrounds.
 //!
 //! `NETSPLIT_SHEETS=FOLDER cargo test legibility` also writes a contact sheet for each moment and language.
 //! `NETSPLIT_SCENARIO=ID` draws only that scenario.
@@ -7,6 +8,7 @@ mod decisive;
 mod definition;
 mod moments;
 mod predictions;
+mod splits;
 mod subjects;
 mod variants;
 mod walkthroughs;
@@ -78,7 +80,7 @@ fn assert_finite_when_tiny(lab: &Playback, lesson: &Lesson, id: &str) {
 
 /// Writes pictures in rows into one file, if sheets are asked for.
 pub(crate) fn write_sheet(name: &str, scenes: &[Scene]) {
-    const WIDTH: f64 = 1820.0;
+    const WIDTH: f64 = 1880.0;
     let Ok(folder) = std::env::var("NETSPLIT_SHEETS") else { return };
     let (mut at, mut bottom, mut body) = (Point::default(), 0.0_f64, String::new());
     for scene in scenes {
@@ -165,6 +167,13 @@ macro_rules! systems {
         fn $system() {
             check(stringify!($system));
         })*
+
+        mod split {
+            $(#[test]
+            fn $system() {
+                super::splits::check(stringify!($system));
+            })*
+        }
 
         #[test]
         fn every_system_is_drawn() {
