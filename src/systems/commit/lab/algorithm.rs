@@ -21,6 +21,7 @@ algorithm! {
         line vote_no "vote no if it cannot write, or if the key is locked" {
             rust: "rules.rs#votes_yes",
             paper: "Gray 1978",
+            decides: ["no": notes::FINDS_LOCK],
             also: [notes::VOTES_NO],
             case locked of [notes::FINDS_LOCK] (n, holder) {
                 asks: "does a transaction other than T{n} hold the lock on {key}?", test: holder != n, answer: true,
@@ -92,6 +93,10 @@ algorithm! {
         line ask "keep the lock; on a timeout, ask for the decision" {
             rust: "participant.rs#on_timeout rules.rs#after_timeout participant.rs#recover",
             paper: "Bernstein, Hadzilacos and Goodman 1987, section 7.4",
+            decides: [
+                "no.remedy": notes::ASKS_PEERS, "decided": notes::ASKS, "timeout": notes::ABORTS_ALONE,
+                "timeout.remedy": notes::ASKS_PEERS
+            ],
             broken "abort_on_timeout": "on a timeout, abort and unlock by itself",
             broken "never_asks": "keep the lock, and wait without asking",
             also: [notes::ASKS, notes::ASKS_PEERS, notes::LOCKS_AGAIN],
@@ -119,6 +124,7 @@ algorithm! {
         line answer_peer "say what it knows; abort first if it has not voted" {
             rust: "participant.rs#on_inquire rules.rs#without_vote",
             paper: "Bernstein, Hadzilacos and Goodman 1987, section 7.4",
+            decides: ["decided.remedy": decisions::ANSWERS_PEER],
             also: [notes::ABORTS_UNVOTED],
             case knows of [decisions::ANSWERS_PEER] (knows) {
                 when: knows == 1,

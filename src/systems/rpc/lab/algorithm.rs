@@ -170,6 +170,7 @@ algorithm! {
         line at_once "otherwise retry at once" if [Is("backoff", 0)] {
             rust: "client/retries.rs#fail",
             paper: BROOKER,
+            decides: ["storm": decisions::RETRIES_AT_ONCE],
             case retries of [decisions::RETRIES_AT_ONCE] () {
                 says: "{me} has no backoff, so it retries at once.",
             }
@@ -177,6 +178,7 @@ algorithm! {
         line backoff "otherwise retry after a delay that grows up to a cap" if [Above("backoff", 0)] {
             rust: "backoff.rs#range_us rules.rs#delay_us",
             paper: BROOKER,
+            decides: ["jitter": decisions::DOUBLES_DELAY],
             broken "no_cap": "otherwise retry after a delay that doubles forever",
             also: [notes::BACKS_OFF],
             case doubles of [decisions::DOUBLES_DELAY] (base, retries, cap) {
@@ -188,6 +190,7 @@ algorithm! {
         line jitter "randomize that delay (jitter)" if [Above("backoff", 1)] {
             rust: "rules.rs#drawn_from_us",
             paper: BROOKER,
+            decides: ["jitter.remedy": decisions::DRAWS_DELAY],
             broken "no_jitter": "always wait for the longest delay",
             broken "no_cap": "always wait for the doubled delay",
             case draws of [decisions::DRAWS_DELAY] (least, most, is_random) {
@@ -204,6 +207,7 @@ algorithm! {
         line open "open it if too many recent attempts have failed" {
             rust: "breaker.rs#counts",
             paper: NYGARD,
+            decides: ["storm.remedy": decisions::TRIPS],
             also: [notes::BREAKER_OPENS],
             case rate of [decisions::TRIPS] (failed, of, percent) {
                 asks: "is {failed} of {of} at least {percent} %?", test: 100 * failed >= of * percent, answer: true,
@@ -266,6 +270,7 @@ algorithm! {
         line forward "forward it once, and leave retries to the caller" {
             rust: "relay.rs#receive rules.rs#attempts_between",
             paper: BUILDERS,
+            decides: ["tiers": decisions::FORWARDS, "tiers.remedy": decisions::FORWARDS],
             broken "retry_at_every_tier": "forward it, and retry on its own",
             also: [notes::PASSES_ON],
             case once of [decisions::FORWARDS] (attempts) {
