@@ -28,6 +28,8 @@ pub struct Figure {
     pub remark: String,
     /// True if the value shows a violation, which makes the card red.
     pub is_violated: bool,
+    /// True if the value is what a harmed client gets, which makes only the value red.
+    pub is_harm: bool,
 }
 
 /// The places of a card's contents.
@@ -79,7 +81,8 @@ impl Figure {
         if area.height >= STACKED_FROM {
             return stacked();
         }
-        self.beside(area, 0.45).or_else(stacked).or_else(|| self.beside(area, 0.3).filter(|_| self.remark.is_empty()))
+        let share = if self.is_harm { 0.6 } else { 0.45 };
+        self.beside(area, share).or_else(stacked).or_else(|| self.beside(area, 0.3).filter(|_| self.remark.is_empty()))
     }
 
     /// Adds the finding and the remark to a label, in these font sizes.
@@ -121,7 +124,8 @@ impl Figure {
         let size = (area.height / 1.25).min(76.0).floor();
         let struck = Label::first_within([Label::new(&self.struck, (size * 0.45).floor(), Role::Muted)], area.width * 0.35);
         let room = area.width - if self.struck.is_empty() { 0.0 } else { struck.width() + 8.0 };
-        (Label::new(&self.value, size, self.role()).bold().within(room), struck)
+        let role = if self.is_harm { Role::Violated } else { self.role() };
+        (Label::new(&self.value, size, role).bold().within(room), struck)
     }
 
     fn draw_value(&self, sheet: &mut Sheet, area: Area) {

@@ -1,6 +1,7 @@
 //! A playground's pictures and captions are about the present, and about what the reader has just done.
 
-use crate::support::lab::stored;
+use crate::support::lab::{lab_at, seek, stored};
+use crate::support::scenarios::plan_of;
 use crate::support::scenes::text_of;
 use netsplit_base::NodeId;
 use netsplit_base::time::MS;
@@ -148,6 +149,29 @@ fn an_earlier_success_gives_way_to_an_unanswered_request() {
         (0..player.client().0).for_each(|server| player.act(Action::Crash(NodeId(server))));
         player.wait_ms(1_500);
         player.assert_shows(&[now], &[success]);
+    }
+}
+
+#[test]
+fn what_a_cut_off_client_gets_is_the_largest_text() {
+    for (id, view, cut_off, at_ms, result) in
+        [("rpc/play", "requests", 1, 2_900, "No answer"), ("commit/play", "votes", 3, 2_800, "Aborted")]
+    {
+        let mut lab = lab_at(plan_of(id), 1_200 * MS);
+        lab.act(Action::Cut(Cut::Isolate(NodeId(cut_off)))).expect("it is connected");
+        seek(&mut lab, at_ms * MS);
+        for (width, height) in [(1026.0, 434.0), (360.0, 430.0), (470.0, 350.0)] {
+            let scene = lab.scene(view, &ViewOptions::sized(width, height)).expect("the view exists");
+            let mut largest = (0.0, "");
+            for shape in &scene.shapes {
+                if let Form::Text(text) = &shape.form
+                    && text.size > largest.0
+                {
+                    largest = (text.size, &text.content);
+                }
+            }
+            assert_eq!(largest.1, result, "{id} at {width} px");
+        }
     }
 }
 

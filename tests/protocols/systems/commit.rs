@@ -12,6 +12,7 @@ use netsplit_contract::inspect::FieldValue;
 use netsplit_contract::run::Run;
 use netsplit_contract::verdict::Status;
 use netsplit_drawing::layout::ViewOptions;
+use netsplit_drawing::rift;
 use netsplit_drawing::scene::Scene;
 use netsplit_sim::plan::{
     Action, ChannelPatch, ChannelRule, Cluster, Cut, DiskAct, Operation, Plan, Selector, Setting, Workload,
@@ -275,5 +276,29 @@ fn the_picture_names_the_sides_of_a_partition_that_is_being_drawn() {
     let options = ViewOptions { draft: Some(vec![vec![C, P1, CLIENT], vec![P2, P3]]), ..ViewOptions::sized(1100.0, 600.0) };
     let scene = picture(&*run(&plan_with(3, &[]), MS), &options);
     let count = |side| texts(&scene).into_iter().filter(|text| *text == side_letter(Lang::En, side)).count();
-    assert_eq!([0, 1].map(count), [2, 2]);
+    assert_eq!([0, 1].map(count), [1, 1]);
+    assert!(scene.find(rift::ID).is_none(), "a draft cannot be healed");
+}
+
+#[test]
+fn every_partition_into_two_sides_is_one_rift() {
+    for chosen in 1..16_u16 {
+        let side = Vec::from_iter([P1, P2, P3, CLIENT].into_iter().filter(|node| chosen >> (node.0 - 1) & 1 == 1));
+        let run = run(&with_faults(&[PUT], [(20, Action::Cut(Cut::Islands(vec![side.clone()])))]), 30 * MS);
+        for (width, height) in [(1026.0, 434.0), (360.0, 430.0), (470.0, 350.0)] {
+            let scene = picture(&*run, &ViewOptions::sized(width, height));
+            let rifts = scene.shapes.iter().filter(|shape| shape.id.as_deref() == Some(rift::ID));
+            assert_eq!(rifts.count(), 1, "{side:?} at {width} px");
+        }
+    }
+}
+
+#[test]
+fn participants_are_blocked_once_their_timeout_has_passed_and_the_client_has_no_answer() {
+    let plan = with_faults(&[PUT], [(17, Action::Crash(C))]);
+    for (at_ms, blocked, result) in [(17, 0, "Waiting"), (1_500, 3, "No answer")] {
+        let scene = picture(&*run(&plan, at_ms * MS), &ViewOptions::sized(1100.0, 600.0));
+        assert_eq!(texts(&scene).into_iter().filter(|text| *text == "blocked").count(), blocked);
+        assert_eq!(scene.find("result").and_then(|shape| shape.label.as_deref()), Some(result));
+    }
 }

@@ -13,8 +13,9 @@ use netsplit_toolkit::service::{Expectation, Phrase, Probe, Service};
 pub(super) fn judge(probe: &Probe<'_>, live: &CheckedWorld<TwoPhaseCommit>) -> Service {
     let config = &live.world().deployment().config;
     let missing = config.servers().find_map(|server| probe.obstacle(COORDINATOR, server));
-    // An abort before the timeout is a participant's vote.
-    let expectation = Expectation { refusal_us: config.vote_timeout_us, ..Expectation::within(probe, 8, 0) };
+    // An abort before the timeout is a participant's vote. No broken rule commits without all votes.
+    let expectation =
+        Expectation { refusal_us: config.vote_timeout_us, may_defy_rules: false, ..Expectation::within(probe, 8, 0) };
     let mut service = expectation.judge(probe, missing, &|client| probe.obstacle(client, COORDINATOR));
     if !service.state.is_outage()
         && let Some(reason) = config.participants().find_map(|participant| stale_lock(live.world(), participant))

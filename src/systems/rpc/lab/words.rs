@@ -402,6 +402,9 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("requests.for-calls", "Sent to {server} for {n} {n|call|calls}"),
     ("requests.of-calls", "Out of {n} {n|call|calls}"),
     ("requests.after-attempts", "{n} {n|attempt|attempts} at {server}"),
+    ("requests.gets.done", "Done"),
+    ("requests.gets.waiting", "Waiting"),
+    ("requests.gets.nothing", "No answer"),
     ("requests.failed-calls", "Failed"),
     ("requests.succeeded", "succeeded"),
     ("requests.failed", "failed"),
@@ -908,6 +911,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("rpc.meaning.gives-up", "No more retries. The server may still have done the work."),
     ("rpc.meaning.timeout.title", "An attempt times out"),
     ("rpc.meaning.timeout", "Silence tells {me} nothing. The request or only its reply may be lost."),
+    ("rpc.meaning.full.title", "A server is full"),
+    ("rpc.meaning.full", "{me} is overloaded. Each retry adds to its load."),
     ("rpc.meaning.duplicate.title", "A duplicate is recognized"),
     ("rpc.meaning.duplicate", "The duplicate charges nothing. The server already knows its request id."),
     // What clients get

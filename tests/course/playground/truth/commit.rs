@@ -8,7 +8,7 @@ use netsplit_sim::plan::Action;
 
 const COORDINATOR: NodeId = NodeId(0);
 /// The notes with which a participant ends its doubt.
-const DECISIONS: [&str; 2] = ["commit.commits", "commit.aborts"];
+const DECISIONS: [&str; 3] = ["commit.commits", "commit.aborts", "commit.aborts-alone"];
 
 pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Option<bool> {
     let is_in_doubt = |node: NodeId| run.role(node) == "in-doubt";
@@ -36,9 +36,12 @@ pub(super) fn has_route(run: &Observer<'_>, client: NodeId) -> bool {
 pub(super) fn headline(run: &Observer<'_>, headline: &Headline) -> Option<bool> {
     let is_true = match headline.kind() {
         "doubt" => doubt(run, &headline.label)?,
+        "result" => client(run, run.run.cluster().client(0), &headline.label)?,
         "decision" => disk(run, headline.label.split_once("C's disk: ")?.1)?,
         "node" if headline.index()? == COORDINATOR.0 => headline.label.starts_with("C, coordinator"),
-        "node" if run.view(NodeId(headline.index()?)).client => client(run, NodeId(headline.index()?), &headline.label)?,
+        "node" if run.view(NodeId(headline.index()?)).client => {
+            client(run, NodeId(headline.index()?), headline.label.splitn(3, ' ').nth(2).unwrap_or_default())?
+        }
         "node" => participant(run, NodeId(headline.index()?), &headline.sentences())?,
         _ => return None,
     };
@@ -61,6 +64,7 @@ fn doubt(run: &Observer<'_>, label: &str) -> Option<bool> {
     let is_true = match state {
         "committed" => is_latest && !has_doubter && has(run, "commit.saves-commit", number),
         "aborted" => is_latest && !has_doubter && !has(run, "commit.saves-commit", number),
+        "decisions differ" => has(run, "commit.saves-commit", number) && has(run, "commit.aborts-alone", number),
         "no vote is saved" => is_latest && !has_doubter,
         _ => {
             let waiting = parse("{n} of {all} must wait", state)?;
@@ -87,14 +91,15 @@ fn disk(run: &Observer<'_>, state: &str) -> Option<bool> {
     })
 }
 
-fn client(run: &Observer<'_>, node: NodeId, label: &str) -> Option<bool> {
+fn client(run: &Observer<'_>, node: NodeId, result: &str) -> Option<bool> {
     let newest = run.run.latest_operations(node).into_iter().max_by_key(|operation| operation.n);
     let outcome = newest.map_or("none", |operation| operation.outcome);
-    Some(match label.splitn(3, ' ').nth(2).unwrap_or_default() {
+    Some(match result {
         "" => outcome == "none",
-        "told: committed" => outcome == "ok",
-        "told: aborted" => outcome == "fail",
-        "has no answer" => ["pending", "unknown"].contains(&outcome),
+        "Committed" => outcome == "ok",
+        "Aborted" => outcome == "fail",
+        "Waiting" => outcome == "pending",
+        "No answer" => ["pending", "unknown"].contains(&outcome),
         _ => return None,
     })
 }
@@ -112,7 +117,7 @@ fn participant(run: &Observer<'_>, node: NodeId, cells: &[&str]) -> Option<bool>
     };
     let is_decision_true = match decision.strip_prefix("Decision: ")?.split(',').next()? {
         "commit" => has_noted("commit.commits"),
-        "abort" => !has_noted("commit.commits") && !has(run, "commit.saves-commit", number),
+        "abort" => has_noted("commit.aborts-alone") || !(has_noted("commit.commits") || has(run, "commit.saves-commit", number)),
         "in doubt" => may_doubt(run, node, number),
         "–" => !has_noted("commit.commits") || is_blank,
         _ => return None,

@@ -1,4 +1,5 @@
-//! What the Votes view says about a transaction: the large figure, the coordinator's disk, and the cells of the table.
+//! What the Votes view says about a transaction: the client's result, the time in doubt, the coordinator's disk, and the
+//! cells of the table.
 
 use crate::TwoPhaseCommit;
 use crate::checks::ledger::{Entry, Ledger, Part};
@@ -14,6 +15,7 @@ use netsplit_drawing::actors::Actors;
 use netsplit_drawing::chip::Fill;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::scene::Role;
+use netsplit_node::Outcome;
 use netsplit_sim::World;
 use netsplit_sim::kernel::Process;
 use netsplit_toolkit::ViewInput;
@@ -37,6 +39,8 @@ pub(super) enum Style {
     Negative,
     /// A lock that is held: filled with ink.
     Locked,
+    /// A doubt that has outlasted its timeout: tinted red.
+    Blocked,
     /// A decision that another node contradicts: red.
     Violated,
 }
@@ -64,6 +68,7 @@ impl Fact {
             Style::Saved => Fill::Solid(hue),
             Style::Negative => Fill::Hollow(Role::Line),
             Style::Locked => Fill::Solid(Role::Ink),
+            Style::Blocked => Fill::Tinted(Role::Violated),
             Style::Violated => Fill::Solid(Role::Violated),
         }
     }
@@ -139,7 +144,7 @@ impl<'a> Frame<'a> {
         self.say(name, &[args, &[("n", &number), ("key", &key)]].concat())
     }
 
-    /// The transaction of the large figure. An older one that is still in doubt comes first.
+    /// The transaction whose time in doubt is shown. An older one that is still in doubt comes first.
     fn timed(&self) -> Option<&'a Entry> {
         if self.ledger.violator.is_some() { self.entry } else { self.oldest_in_doubt().or(self.entry) }
     }
@@ -148,12 +153,46 @@ impl<'a> Frame<'a> {
         self.timed().map_or(0, |entry| entry.transaction.number)
     }
 
-    pub(super) fn figure_hue(&self) -> Role {
+    pub(super) fn doubt_hue(&self) -> Role {
         Role::epoch(self.timed_number().into())
     }
 
+    /// What the client gets, and its color. The text is empty before the first request.
+    pub(super) fn result(&self) -> (String, Role) {
+        let history = self.world.history();
+        let operation = match self.entry {
+            Some(entry) if self.unanswered.is_none() => history.find_before(entry.transaction.op, u64::MAX),
+            _ => history.operations().last(),
+        };
+        let Some(operation) = operation else { return (String::new(), Role::Ink) };
+        let waited_us = (self.input.now_us as u64).saturating_sub(operation.invoked.0);
+        let (key, role) = match operation.returned {
+            Some((.., Outcome::Ok(()))) => ("result.committed", Role::Ink),
+            Some((.., Outcome::Fail)) => ("result.aborted", Role::Violated),
+            None if waited_us < self.world.deployment().config.vote_timeout_us => {
+                let mut needed = self.participants().chain([operation.op.client]);
+                let is_cut = needed.any(|node| self.world.kernel().links.is_cut((COORDINATOR, node)));
+                ("result.waiting", if is_cut { Role::Violated } else { Role::Muted })
+            }
+            _ => ("result.none", Role::Violated),
+        };
+        (self.word(key), role)
+    }
+
+    /// Whether a participant has been in doubt for longer than its timeout.
+    pub(super) fn is_blocked(&self, node: NodeId) -> bool {
+        let oldest = self.ledger.doubts.iter().find(|(_, participant)| *participant == node);
+        let entry = oldest.and_then(|(number, _)| self.ledger.entry(*number));
+        let doubt_us = entry.and_then(|entry| entry.parts[node.index()].doubt_us());
+        doubt_us.is_some_and(|(from_us, _)| self.is_overdue(node, from_us)) && !self.has_lost_log(node)
+    }
+
+    fn is_overdue(&self, node: NodeId, from_us: u64) -> bool {
+        (self.input.now_us as u64).saturating_sub(from_us) > self.world.deployment().doubt_timeouts_us[node.index()]
+    }
+
     /// The time for which a participant has been, or was, in doubt.
-    pub(super) fn figure(&self) -> Fact {
+    pub(super) fn doubt(&self) -> Fact {
         let idle = if self.unanswered.is_some() { "unstarted" } else { "idle" };
         let Some(entry) = self.timed() else { return Fact { above: self.text(idle, &[]), ..Fact::default() } };
         let (from_us, to_us) = entry.doubt_us().unwrap_or((0, Some(0)));
@@ -214,7 +253,8 @@ impl<'a> Frame<'a> {
             (None, Some(heard), _) => Fact { style: Style::Open, ..self.decided(heard, "saving") },
             (None, None, Some((from_us, _))) => {
                 let below = self.text("since", &[("time", &self.elapsed(from_us, None))]);
-                Fact { below, ..self.fact("in-doubt", "", Style::Open) }
+                let style = if self.is_overdue(node, from_us) { Style::Blocked } else { Style::Open };
+                Fact { below, ..self.fact("in-doubt", "", style) }
             }
             (None, None, None) => self.fact("none", "", Style::Empty),
         }

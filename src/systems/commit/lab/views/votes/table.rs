@@ -44,7 +44,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
 pub(super) fn draw_card(sheet: &mut Sheet, frame: &Frame<'_>, area: Area, fact: &Fact) {
     let (fill, size) = (fact.fill(frame.hue()), if area.height > 62.0 { 14.0 } else { Text::LEAST });
     let [above, below] = [&fact.above, &fact.below].map(|text| Label::new(text, size, fill.ink()));
-    let main = Label::new(&fact.main, (area.height * 0.32).floor().min(32.0), fill.ink());
+    let main = Label::new(&fact.main, (area.height * 0.32).floor().min(22.0), fill.ink());
     let main =
         fitting([main.clone().bold()], area.width - PADDING, f64::MAX).filter(|_| fact.style != Style::Empty).unwrap_or(main);
     let is_first = fact.above.is_empty() || above.height() + main.height() + 3.0 > area.height;

@@ -41,7 +41,7 @@ pub(super) fn draw(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode) {
         draw_layer(stage, layout, episode, charge, layer);
         steps.push((layer.corner(), charge.after, if charge.times > 1 { Role::Violated } else { Role::Ink }));
     }
-    let size = (lane.height * 0.24).floor().clamp(14.0, 48.0);
+    let size = stage.number_size((lane.height * 0.24).floor().clamp(14.0, 48.0));
     for (corner, balance, role) in steps.into_iter().rev() {
         let label = Label::new(balance.to_string(), size, role).bold();
         let at = corner.by(0.0, -label.height() / 2.0 - 1.0);

@@ -180,6 +180,20 @@ impl Episode {
     }
 }
 
+impl Call {
+    pub(super) fn has_timeout(&self) -> bool {
+        self.phases.iter().any(|phase| matches!(phase.kind, PhaseKind::Attempt(_, AttemptEnd::Timeout(_))))
+    }
+
+    /// Whether it has ended without success, or is still open after a timeout.
+    pub(super) fn is_harmed(&self) -> bool {
+        match &self.end {
+            Some((_, outcome)) => !matches!(outcome, Outcome::Ok(_)),
+            None => self.has_timeout(),
+        }
+    }
+}
+
 impl Arrow {
     fn is_copy(&self) -> bool {
         self.flight.id.place().kind() == PlaceKind::Copy

@@ -1,6 +1,6 @@
 //! The state at the cursor: one large figure on a card and, on a wide stage, a count beside each lane.
 
-use super::calls::{AttemptEnd, Episode, PhaseKind};
+use super::calls::{Call, Episode};
 use super::diagram::Layout;
 use super::stage::Stage;
 use super::tally::{Counts, Tally};
@@ -38,7 +38,7 @@ impl Count {
     /// Draws the count at a height if there is room, and returns its text.
     fn draw(&self, stage: &mut Stage<'_>, y: f64) -> String {
         let (side, noun) = (stage.columns.side, stage.counted(self.noun, self.n));
-        let size = (side.height / 10.0).floor().min(40.0);
+        let size = stage.number_size((side.height / 10.0).floor().min(40.0));
         let number = Label::new(self.n.to_string(), size, self.role).bold().within(side.width * 0.35);
         let row = Area { top: y.max(side.top + 26.0) - 45.0, height: 90.0, ..side };
         let place = [(Point::new(side.left, row.middle().y), Anchor::Start)];
@@ -85,6 +85,7 @@ pub(super) fn of_episode(stage: &mut Stage<'_>, layout: &Layout, episode: &Episo
         _ if shows_balance => balance(stage, episode),
         sent => late_replies(stage, episode, at_worker).filter(|_| !sent.is_violated).unwrap_or(sent),
     };
+    let figure = client_result(stage, episode, &figure).unwrap_or(figure);
     let client = layout.focus.map_or(layout.nodes.get(usize::from(stage.tiers())), |focus| Some(&layout.calls[focus].strip));
     let mut counts: Vec<_> = client.map(|strip| (strip.middle().y, calls_count(stage, layout, episode))).into_iter().collect();
     let hops = (0..).map(NodeId).zip(&layout.hops).zip(&attempts).take(attempts.len() - usize::from(!shows_balance));
@@ -109,6 +110,35 @@ pub(super) fn of_episode(stage: &mut Stage<'_>, layout: &Layout, episode: &Episo
         }
     }
     draw(stage, &figure, &counts)
+}
+
+/// What a playground's client gets: the latest call, unless another client's is harmed. A violation keeps the `usual` card, and so
+/// does a chain of tiers.
+fn client_result(stage: &Stage<'_>, episode: &Episode, usual: &Figure) -> Option<Figure> {
+    if !stage.circumstances.is_playground || usual.is_violated || stage.tiers() > 1 {
+        return None;
+    }
+    let mut shown = episode.calls.last()?;
+    for (index, call) in episode.calls.iter().enumerate() {
+        let is_latest = episode.calls[index + 1..].iter().all(|later| later.client != call.client);
+        if is_latest && call.is_harmed() {
+            shown = call;
+        }
+    }
+    let key = match shown.end {
+        Some((_, Outcome::Ok(_))) => "gets.done",
+        Some((_, Outcome::Fail)) => "failed-calls",
+        _ if shown.is_harmed() => "gets.nothing",
+        _ => "gets.waiting",
+    };
+    Some(Figure {
+        title: words::render::capital(stage.name(shown.client)),
+        value: stage.word(key),
+        finding: format!("{}: {}", usual.title, usual.value),
+        remark: usual.finding.clone(),
+        is_harm: shown.is_harmed(),
+        ..Figure::default()
+    })
 }
 
 fn calls_count(stage: &Stage<'_>, layout: &Layout, episode: &Episode) -> Count {
@@ -201,6 +231,7 @@ fn failures(stage: &Stage<'_>, tally: &Tally, calls: usize, attempts: usize) -> 
         value: failed.len().to_string(),
         finding: if cluster.clients == 2 && !failed.is_empty() { shares() } else { stage.counted("of-calls", calls) },
         remark: attempts_text(stage, attempts),
+        is_harm: !failed.is_empty() && stage.circumstances.is_playground,
         is_violated: !failed.is_empty() && !stage.circumstances.violations.is_empty(),
         ..Figure::default()
     }
@@ -208,8 +239,7 @@ fn failures(stage: &Stage<'_>, tally: &Tally, calls: usize, attempts: usize) -> 
 
 /// The replies that came too late, once one of several clients of a single server has timed out.
 fn late_replies(stage: &Stage<'_>, episode: &Episode, attempts: usize) -> Option<Figure> {
-    let mut phases = episode.calls.iter().flat_map(|call| &call.phases);
-    let has_timeout = phases.any(|phase| matches!(phase.kind, PhaseKind::Attempt(_, AttemptEnd::Timeout(_))));
+    let has_timeout = episode.calls.iter().any(Call::has_timeout);
     (has_timeout && stage.tiers() == 1 && stage.input.names.cluster.clients > 1).then(|| Figure {
         title: stage.word("late-replies"),
         value: episode.late_replies.to_string(),

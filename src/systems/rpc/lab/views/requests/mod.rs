@@ -78,6 +78,7 @@ struct Circumstances {
     outages: Vec<Outage>,
     slowdown: Option<Trigger>,
     violations: Vec<Verdict>,
+    is_playground: bool,
 }
 
 /// Draws the view of a state without a trace: the lanes are empty, and the figures say what is open. Ids: `node:0`.
@@ -113,6 +114,7 @@ impl Source<'_> {
             outages: self.past.outages(),
             slowdown: Some(self.world.deployment().config().trigger).filter(|trigger| trigger.for_us > 0),
             violations,
+            is_playground: self.world.plan().is_playground(),
         }
     }
 

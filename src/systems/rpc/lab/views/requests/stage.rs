@@ -62,6 +62,12 @@ impl<'a> Stage<'a> {
         if self.columns.is_narrow { 12.0 } else { wide.min((self.columns.plot.height / 18.0).floor()) }
     }
 
+    /// The font size of a large number. In a playground it stays below that of what the client gets.
+    pub(super) fn number_size(&self, wanted: f64) -> f64 {
+        let largest = if self.columns.is_narrow { 16.0 } else { 20.0 };
+        if self.circumstances.is_playground { wanted.min(largest) } else { wanted }
+    }
+
     pub(super) fn tiers(&self) -> u16 {
         self.input.names.cluster.servers
     }

@@ -26,7 +26,7 @@ const ATTEMPTS: [Series; 4] = [
     Series { role: RETRY, is_solid: false },
 ];
 
-/// Draws the summary. Ids: `node:0`, `bar:0:1`, `figure`.
+/// Draws the summary. Ids: `node:0`, `bar:0:1`, `latest-calls`, `figure`.
 pub(super) fn draw(mut stage: Stage<'_>, tally: &Tally) -> Scene {
     let last_us = tally.ends.first().map(|end| end.0).max(tally.attempts.last().map(|attempt| attempt.at_us));
     let axis = stage.axis(tally.from_us, last_us.filter(|_| stage.open_calls() == 0));
@@ -72,6 +72,11 @@ fn draw_clients(stage: &mut Stage<'_>, slices: &Slices, lane: Area, tally: &Tall
     let failed = if stage.circumstances.violations.is_empty() { Role::Ink } else { Role::Violated };
     let ends = [Series { role: SUCCEEDED, is_solid: true }, Series { role: failed, is_solid: false }];
     draw_bars(stage, &mut bars, &ends, top);
+    if let Some(bar) = bars.last() {
+        let text = [stage.counted("n.succeeded", bar.counts[0]), stage.counted("n.failed", bar.counts[1])].join(", ");
+        let text = format!("{}: {text}.", stage.time(bar.first_us));
+        stage.sheet.describe(bar.area, || "latest-calls".to_owned(), || text);
+    }
     for (series, key) in [(1, "failed"), (0, "succeeded")] {
         let label = Label::new(stage.word(key), stage.size(14.0), ends[series].role).bold();
         let mut candidates = bars.iter().rev().filter(|bar| bar.counts[series] > 0);
