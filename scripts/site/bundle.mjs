@@ -151,6 +151,7 @@ const SHEETS = {
   glossary: "course/glossary/glossary.css",
   "make-lesson": "share/make-lesson/make-lesson.css",
   manual: "entries/manual/manual.css",
+  phone: "panels/playground/phone.css",
   play: "panels/playground/playground.css",
   program: "views/program/program.css",
   scorm: "entries/host-page/scorm.css",

@@ -501,7 +501,7 @@ fn the_page_holds_a_picture_of_its_opening_moment() {
     let mut session = session_of(compiled.plan.clone());
     session.seek_time(compiled.lesson.start_us);
     let playback = Playback::of_lesson(session, Lang::En, compiled);
-    for (name, width, height) in [("wide", 1100.0, 616.0), ("low", 1026.0, 429.0), ("narrow", 360.0, 359.0)] {
+    for (name, width, height) in [("wide", 1100.0, 616.0), ("low", 1026.0, 429.0), ("narrow", 360.0, 432.0)] {
         let scene = playback.scene(&view, &ViewOptions::sized(width, height)).expect("the view exists");
         let svg = to_inline_svg(&scene);
         assert!(!svg.contains('#') && !svg.contains("style="), "colours come from the page's style sheet");

@@ -11,7 +11,7 @@ import { h, setText } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
 import { requestFrame } from "../../base/settled.ts";
 import { icon } from "../../ui/icons.ts";
-import { givenForm } from "../on-demand.ts";
+import { givenForm, loadPhoneStyles } from "../on-demand.ts";
 import { FamousFailures } from "./famous-failures.ts";
 import { reopen } from "./take-over.ts";
 import "../fault-board/board.ts";
@@ -86,6 +86,7 @@ class Playground extends Part<
     const isPhone = isPhoneWindow();
     if (isPhone === this.hasAttribute("data-phone")) return;
     this.toggleAttribute("data-phone", isPhone);
+    void loadPhoneStyles();
     this.#famousFailures.popover = isPhone ? "auto" : null;
     if (isPhone) this.#failuresButton.after(this.#famousFailures);
     else this.#board.before(this.#famousFailures);

@@ -3,7 +3,17 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../../support/harness.mjs";
 import { misplaced } from "../../support/layout.mjs";
-import { boxOf, drawn, go, opens, pressAction, settled, unfoldBoard } from "../../support/reading.mjs";
+import {
+  boxOf,
+  drawn,
+  endFamousFailure,
+  go,
+  opens,
+  pressAction,
+  settled,
+  unfoldBoard,
+  watchFailure,
+} from "../../support/reading.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -57,6 +67,25 @@ test("a laptop shows the famous failures and both folds of the four main systems
     assert.deepEqual(await misplaced(page), [], id);
   }
   await visit.assertAccessible();
+});
+
+test("a laptop has room for each playground's famous failures, also with the results before and after a remedy", async (t) => {
+  const { page } = await lab.visit(t, { path: "?lang=de#raft/play", size: sizes.laptop, calm: true });
+  const playgrounds = await page.evaluate(() => document.querySelector("netsplit-lab").app.wasm.course.playgrounds);
+  for (const { id } of playgrounds) {
+    await go(page, id);
+    await opens(page, id);
+    await settled(page);
+    const all = await page.evaluate(() => document.querySelector("netsplit-lab").app.run.playground.famous_failures);
+    const remedied = all.find(({ remedy, is_listed }) => remedy && is_listed);
+    if (remedied) {
+      await watchFailure(page, remedied.title);
+      await endFamousFailure(page);
+      await page.locator(".famous-failure-account > button").click();
+      await endFamousFailure(page);
+    }
+    assert.ok((await box(page, "netsplit-famous-failures ul")).bottom <= (await box(page, "netsplit-time")).top, id);
+  }
 });
 
 test("a phone keeps the card and the picture in sight, with the buttons or with the board", async (t) => {

@@ -106,5 +106,5 @@ test("the menus have the tabs, the views, Details and the speed", async (t) => {
   await pressInHeader(page, "Details");
   await button(page, "Close the details").tap();
   await pressInHeader(page, "How it works");
-  await opens(page, "raft/how-it-works");
+  await page.locator("netsplit-walkthrough .walk-text").waitFor();
 });

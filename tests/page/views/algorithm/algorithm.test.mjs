@@ -281,8 +281,8 @@ test("on a phone, a famous failure's result leaves the lit line and the open she
 
 test("on a laptop, Raft's algorithm fits in a presentation and in a walkthrough", async (t) => {
   for (const [path, leastType] of [
-    ["?tab=algorithm&present=1#raft/play", 15],
-    ["?tab=algorithm#raft/how-it-works", 13],
+    ["?tab=algorithm&present=1#raft/play", 16],
+    ["?tab=algorithm#raft/step-by-step", 13],
   ]) {
     const { page } = await lab.visit(t, { path, size: sizes.laptop, calm: true });
     await lineOf(page, "win").waitFor();
