@@ -146,6 +146,16 @@ impl Lab {
     ) -> JsValue {
         self.list(|opened, read| Ok(targets(&opened.picture(read, &view, &options, Naming::Full)?.scene.targets())))
     }
+
+    /// Where the nodes stand in a view, with ids such as `stand:0`. A box is a point or a lane. Empty if a line cannot cut the view.
+    #[wasm_bindgen(unchecked_return_type = "Target[]")]
+    pub fn stands(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "ViewName")] view: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue,
+    ) -> JsValue {
+        self.list(|opened, read| Ok(targets(&opened.picture(read, &view, &options, Naming::Ids)?.scene.stands())))
+    }
 }
 
 /// The option `algorithm` of a picture or a deck.

@@ -12,8 +12,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen]
 impl Lab {
-    /// A view's items in reading order: nodes, messages, then the rest. If there are more than `most`, only those around a given
-    /// item.
+    /// A view's items in reading order: nodes, the rift, messages, then the rest. If there are more than `most`, only those around
+    /// a given item.
     /// `aside` is the text of a callout for which the picture has too little room, or empty.
     #[wasm_bindgen(unchecked_return_type = "{ targets: Target[]; aside: string } | null")]
     pub fn twin(

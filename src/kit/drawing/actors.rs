@@ -7,7 +7,7 @@ use super::label::Label;
 use super::layout::{Naming, Placement, ViewOptions};
 use super::node::{BADGE_TURNS, Contour, Disc, client, time_ring};
 use super::room::beside;
-use super::scene::{Dash, Role, Shape};
+use super::scene::{Dash, Role, STAND, Scene, Shape};
 use super::selectable::Selectable;
 use super::sheet::{Sheet, rounded};
 use super::sides::sides_of;
@@ -61,6 +61,13 @@ impl Actors<'_> {
         match &self.options.draft {
             Some(draft) => draft.iter().map(known).collect(),
             None => sides_of(count, &run.cut_links(), &run.cuts()),
+        }
+    }
+
+    /// Says where a node stands, so that a dragged line can cut it off. The area is a point, or a lane without height or width.
+    pub fn stand(&self, scene: &mut Scene, node: NodeId, area: Area) {
+        if self.options.naming != Naming::None {
+            scene.push(Shape::rect(area.corner(), area.width, area.height, 0.0).named(format!("{STAND}{}", node.0), ""));
         }
     }
 

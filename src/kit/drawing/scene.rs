@@ -10,6 +10,9 @@ use std::collections::BTreeSet;
 /// The distance in pixels within which a line is hit before the shapes beneath it.
 const LINE_REACH: f64 = 6.0;
 
+/// The start of the id of an invisible shape that says where a node stands: `stand:0`. Nothing can point at such a shape.
+pub const STAND: &str = "stand:";
+
 /// What a color stands for. A palette says which color that is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
@@ -385,6 +388,11 @@ impl Shape {
         self
     }
 
+    /// Whether it only says where a node stands.
+    pub fn is_stand(&self) -> bool {
+        self.id.as_ref().is_some_and(|id| id.starts_with(STAND))
+    }
+
     /// How far a point is from the shape, 0 inside of it.
     fn distance(&self, p: Point) -> f64 {
         match &self.form {
@@ -461,7 +469,8 @@ impl Scene {
     /// What is at this point: the topmost named shape there; else the nearest one that is too small or thin to be hit exactly.
     pub fn hit(&self, x: f64, y: f64) -> Option<&str> {
         let p = Point { x, y };
-        let named = || self.shapes.iter().rev().filter_map(|shape| Some((shape, shape.id.as_deref()?)));
+        let named =
+            || self.shapes.iter().rev().filter(|shape| !shape.is_stand()).filter_map(|shape| Some((shape, shape.id.as_deref()?)));
         // A line gets some width, or the area beneath it would take every click.
         let is_there =
             |shape: &Shape| shape.distance(p) <= if matches!(shape.form, Form::Line { .. }) { LINE_REACH } else { 0.0 };
@@ -490,7 +499,7 @@ impl Scene {
         let mut seen: BTreeSet<&str> = BTreeSet::new();
         for shape in &self.shapes {
             let Some(id) = &shape.id else { continue };
-            if !seen.insert(id) {
+            if shape.is_stand() || !seen.insert(id) {
                 continue;
             }
             let (left, top, right, bottom) = shape.bounds();
@@ -507,14 +516,32 @@ impl Scene {
         targets
     }
 
-    /// The targets in reading order: nodes, messages, then the rest. If there are more than `most`, returns those near the id
-    /// `around`, or else the first ones.
+    /// Where the nodes stand, each with its exact box. A dragged line can cut only a picture that has some.
+    pub fn stands(&self) -> Vec<Target> {
+        let mut stands = Vec::new();
+        for shape in self.shapes.iter().filter(|shape| shape.is_stand()) {
+            let Area { left, top, width, height } = shape.area();
+            stands.push(Target {
+                id: shape.id.clone().unwrap_or_default(),
+                label: String::new(),
+                x: left,
+                y: top,
+                width,
+                height,
+            });
+        }
+        stands
+    }
+
+    /// The targets in reading order: nodes, the rift, messages, then the rest. If there are more than `most`, returns those
+    /// near the id `around`, or else the first ones.
     pub fn reading_order(&self, around: Option<&str>, most: usize) -> Vec<Target> {
         let mut targets = self.targets();
         let rank = |target: &Target| match target.id.split(':').next() {
             Some("node") => 0,
-            Some("message") => 1,
-            _ => 2,
+            Some(crate::rift::ID) => 1,
+            Some("message") => 2,
+            _ => 3,
         };
         sorted::sort_by_key(&mut targets, rank);
         let at = around.and_then(|id| targets.iter().position(|target| target.id == id)).unwrap_or(0);
@@ -564,6 +591,23 @@ mod tests {
         assert_eq!(ids(Some("message:a"), 2), ["node:3", "message:a"]);
         assert_eq!(ids(Some("link:0:1"), 3), ["message:a", "message:b", "link:0:1"]);
         assert_eq!(ids(Some("gone"), 2), ["node:1", "node:2"]);
+    }
+
+    #[test]
+    fn the_rift_is_read_before_the_messages() {
+        let mut scene = Scene::new(100.0, 100.0, "test");
+        for id in ["rift", "message:a", "node:1"] {
+            scene.push(Shape::circle(Point::default(), 9.0).named(id, id));
+        }
+        assert_eq!(Vec::from_iter(scene.reading_order(None, 9).into_iter().map(|t| t.id)), ["node:1", "rift", "message:a"]);
+    }
+
+    #[test]
+    fn a_stand_is_listed_but_is_no_target() {
+        let mut scene = scene();
+        scene.push(Shape::line(Point::new(0.0, 50.0), Point::new(200.0, 50.0)).named("stand:0", ""));
+        assert_eq!((scene.hit(50.0, 50.0), scene.targets().len()), (Some("message"), 3));
+        assert_eq!(Vec::from_iter(scene.stands().iter().map(|stand| (stand.y, stand.width, stand.height))), [(50.0, 200.0, 0.0)]);
     }
 
     #[test]

@@ -60,7 +60,7 @@ fn write(scene: &Scene, paints: Paints<'_>, viewer: Viewer) -> String {
     if let Paints::Palette(palette) = paints {
         let _ = writeln!(svg, r#"<rect width="{width}" height="{height}" fill="{}"/>"#, palette.paper);
     }
-    for shape in &scene.shapes {
+    for shape in scene.shapes.iter().filter(|shape| !shape.is_stand()) {
         if let (Viewer::Any, Paints::Palette(palette)) = (viewer, paints) {
             write_halo(&mut svg, shape, palette);
         }

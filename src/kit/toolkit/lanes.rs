@@ -8,8 +8,9 @@ use super::fault_log::{Change, Skew};
 use super::past::{Fate, Flight};
 use netsplit_base::{NodeId, OpId, sorted};
 use netsplit_drawing::frame::ViewFrame;
-use netsplit_drawing::lanes::chart::{Arrow, ArrowEnd, Bracket, Chart, Hatch, HatchPlace};
+use netsplit_drawing::lanes::chart::{Arrow, ArrowEnd, Bracket, Chart, Hatch, HatchLook, HatchPlace};
 use netsplit_drawing::scene::Role;
+use netsplit_drawing::sides::sides_of;
 use netsplit_words::{self as words, Lang, render};
 use std::ops::RangeInclusive;
 
@@ -96,6 +97,7 @@ pub fn add_faults(chart: &mut Chart, input: &ViewInput<'_>) {
         for (lane, _) in nodes.iter().filter(|(_, node)| *node == outage.node) {
             chart.hatches.push(Hatch {
                 place: HatchPlace::On(*lane),
+                look: HatchLook::Band,
                 from_us: outage.from_us,
                 to_us: outage.to_us,
                 texts: texts.clone(),
@@ -104,7 +106,8 @@ pub fn add_faults(chart: &mut Chart, input: &ViewInput<'_>) {
     }
     input.past.read_faults(input.run, |log| {
         for &(lane, node) in &nodes {
-            let along = |skew: &Skew| Vec::from_iter(skew_text(lang, *skew).map(|text| (HatchPlace::Along(lane), text)));
+            let along =
+                |skew: &Skew| Vec::from_iter(skew_text(lang, *skew).map(|text| (HatchPlace::Along(lane), HatchLook::Band, text)));
             chart.hatches.extend(hatches(log.skews(node, span_us), first_us, &along));
         }
         chart.hatches.extend(hatches(log.cuts(span_us), first_us, &|cut| cuts(input, cut, &nodes)));
@@ -115,8 +118,11 @@ fn with_length(lang: Lang, key: &str, us: u64) -> String {
     words::format(lang, key, &[("length", &words::duration(lang, us))])
 }
 
-/// The hatches for a series of states, given the places and texts that each state calls for.
-fn hatches<T>(changes: &[Change<T>], first_us: u64, wanted: &dyn Fn(&T) -> Vec<(HatchPlace, String)>) -> Vec<Hatch> {
+/// A hatch without its times.
+type Wanted = (HatchPlace, HatchLook, String);
+
+/// The hatches for a series of states, given those that each state calls for.
+fn hatches<T>(changes: &[Change<T>], first_us: u64, wanted: &dyn Fn(&T) -> Vec<Wanted>) -> Vec<Hatch> {
     let mut hatches = Vec::new();
     changes.iter().for_each(|change| update(&mut hatches, first_us, change.at_us, wanted(&change.state)));
     hatches
@@ -124,17 +130,26 @@ fn hatches<T>(changes: &[Change<T>], first_us: u64, wanted: &dyn Fn(&T) -> Vec<(
 
 /// Ends the open hatches that are not among the `present` ones, and begins the new ones.
 /// A hatch that ended before `first_us` stays only until another takes its place, which keeps the layout steady.
-fn update(hatches: &mut Vec<Hatch>, first_us: u64, at_us: u64, mut present: Vec<(HatchPlace, String)>) {
-    let is_replaced = |hatch: &Hatch| present.iter().any(|(place, _)| *place == hatch.place);
+fn update(hatches: &mut Vec<Hatch>, first_us: u64, at_us: u64, mut present: Vec<Wanted>) {
+    let is_replaced = |hatch: &Hatch| present.iter().any(|(place, ..)| *place == hatch.place);
     hatches.retain(|hatch| hatch.to_us.is_none_or(|to_us| to_us >= first_us) || !is_replaced(hatch));
     for hatch in hatches.iter_mut().filter(|hatch| hatch.to_us.is_none()) {
-        match present.iter().position(|(place, text)| *place == hatch.place && hatch.texts.first() == Some(text)) {
+        match present
+            .iter()
+            .position(|(place, look, text)| (*place, *look) == (hatch.place, hatch.look) && hatch.texts.first() == Some(text))
+        {
             Some(lasting) => drop(present.remove(lasting)),
             None => hatch.to_us = Some(at_us),
         }
     }
     hatches.retain(|hatch| hatch.to_us != Some(hatch.from_us));
-    hatches.extend(present.into_iter().map(|(place, text)| Hatch { place, from_us: at_us, to_us: None, texts: vec![text] }));
+    hatches.extend(present.into_iter().map(|(place, look, text)| Hatch {
+        place,
+        look,
+        from_us: at_us,
+        to_us: None,
+        texts: vec![text],
+    }));
 }
 
 /// The words for a wall clock that is wrong.
@@ -147,17 +162,20 @@ fn skew_text(lang: Lang, Skew { offset_us, drift_ppm }: Skew) -> Option<String> 
 }
 
 /// The hatches for these cut links: between neighboring lanes, or else along the first lane that has lost a server.
-fn cuts(input: &ViewInput<'_>, cut: &[(NodeId, NodeId)], nodes: &[(usize, NodeId)]) -> Vec<(HatchPlace, String)> {
+fn cuts(input: &ViewInput<'_>, cut: &[(NodeId, NodeId)], nodes: &[(usize, NodeId)]) -> Vec<Wanted> {
     let lang = input.options.lang;
     let directions = |a: NodeId, b: NodeId| [(a, b), (b, a)].iter().filter(|link| cut.contains(link)).count();
+    let sides = sides_of(input.names.cluster.nodes(), cut, &[]);
     let between = |pair: &[(usize, NodeId)]| {
         let key = [None, Some("lanes.one-way"), Some("lanes.partition")][directions(pair[0].1, pair[1].1)]?;
-        Some((HatchPlace::Above(pair[1].0), words::format(lang, key, &[])))
+        let are_apart = sides.iter().any(|side| side.contains(&pair[0].1) != side.contains(&pair[1].1));
+        let look = if are_apart { HatchLook::Rift } else { HatchLook::Crack };
+        Some((HatchPlace::Above(pair[1].0), look, words::format(lang, key, &[])))
     };
     let along = |&(lane, node): &(usize, NodeId)| {
         let lost: Vec<NodeId> = (0..input.names.cluster.servers).map(NodeId).filter(|peer| directions(node, *peer) > 0).collect();
         let text = || words::format(lang, "lanes.cut-off", &[("nodes", &render::nodes(lang, &lost, input.names.nodes))]);
-        (!lost.is_empty()).then(|| (HatchPlace::Along(lane), text()))
+        (!lost.is_empty()).then(|| (HatchPlace::Along(lane), HatchLook::Crack, text()))
     };
     let hatches: Vec<_> = nodes.windows(2).filter_map(between).collect();
     if hatches.is_empty() { nodes.iter().find_map(along).into_iter().collect() } else { hatches }

@@ -5,19 +5,7 @@ use netsplit_base::NodeId;
 use netsplit_drawing::sides::sides_of;
 use netsplit_words::{self as words, Lang, Names, render};
 
-/// A period in which the same links are cut. Times are in microseconds.
-#[derive(Clone, Debug)]
-pub struct Partition {
-    pub from_us: u64,
-    /// `u64::MAX` if it lasts at the cursor.
-    pub until_us: u64,
-    /// Empty if all nodes still reach each other somehow, as after a cut of one link.
-    pub sides: Vec<Vec<NodeId>>,
-    /// The nodes outside the largest side or, without sides, one end of the cut links.
-    pub apart: Vec<NodeId>,
-    /// Its name: `S1 cut off`.
-    pub text: String,
-}
+pub use netsplit_drawing::lanes::faults::Partition;
 
 /// The partitions that last beyond `from_us`, oldest first, each with its cut-off nodes and a caption. One that has not healed
 /// ends at `u64::MAX`. Only links among the first `nodes` nodes count. Empty if the run was not recorded.

@@ -101,8 +101,6 @@ pub enum Axis {
     /// The view fits its time axis to the latest events. It takes a requested span, but decides itself whether a lesson's span
     /// suits it.
     CloseUp,
-    /// The whole network is visible, and a line through it makes a partition. Its scene must give every node an id.
-    Network,
     /// The stage, through a camera: [`ViewOptions::camera`].
     Stage,
     /// Log positions: [`ViewOptions::log`].

@@ -16,6 +16,7 @@ mod given_logs;
 mod growth;
 mod hidden_answers;
 mod key_moments;
+mod lane_rifts;
 mod lock_cluster;
 mod made_lessons;
 mod manual_figures;

@@ -1,4 +1,4 @@
-/** What the tests and the benchmark of moving an action share. */
+/** What the tests and the benchmark of dragging share: an action along the time axis, and a line through the picture. */
 import { hurry, main } from "./course.mjs";
 import { isComplete } from "./lesson-layout.mjs";
 import { boxOf, settled } from "./reading.mjs";
@@ -45,4 +45,36 @@ export async function grasp(page, flag) {
   await page.mouse.move(x, y);
   await page.mouse.down();
   return async (at_us) => page.mouse.move((await xOf(page, at_us)) + offset, y, { steps: 2 });
+}
+
+/**
+ * A short line that parts two nodes of the main stage, on the page: along the first gap between lanes, or else across the way from
+ * the first node to the farthest one.
+ */
+export const partingLine = (page) =>
+  page.locator("#stage").evaluate((stage) => {
+    const { lab } = stage.app;
+    const all = stage.view === "cluster" ? lab.targets(stage.view, stage.options()) : lab.stands(stage.view, stage.options());
+    const places = all
+      .filter(({ id }) => /^(node|stand):/.test(id))
+      .map(({ id, x, y, width, height }) => ({ node: Number(id.split(":")[1]), x: x + width / 2, y: y + height / 2 }));
+    if (places.length < 2) throw new Error(`the view ${stage.view} has no places`);
+    const [first] = places;
+    const distance = ({ x, y }) => Math.hypot(x - first.x, y - first.y);
+    const others = places.filter((place) => distance(place) > 0).sort((a, b) => distance(a) - distance(b));
+    const hasLanes = stage.view !== "cluster" && all.some(({ width }) => width > 0);
+    const other = hasLanes ? others[0] : others.at(-1);
+    const box = stage.getBoundingClientRect();
+    const end = (reach) => ({
+      x: box.x + (first.x + other.x) / 2 + (reach * (other.y - first.y)) / distance(other),
+      y: box.y + (first.y + other.y) / 2 - (reach * (other.x - first.x)) / distance(other),
+    });
+    return { from: end(-50), to: end(50), nodes: [first.node, other.node] };
+  });
+
+/** Presses the mouse at one point, and moves it to another. */
+export async function holdDrag(page, { from, to }) {
+  await page.mouse.move(from.x, from.y);
+  await page.mouse.down();
+  await page.mouse.move(to.x, to.y, { steps: 4 });
 }

@@ -8,6 +8,8 @@ import { viewParts } from "../on-demand.ts";
 import { cutGroups } from "./cut-groups.ts";
 
 type Point = { x: number; y: number };
+/** Where a node stands: at a point, or along a lane that has either a width or a height. */
+export type Place = { node: number; width: number; height: number } & Point;
 type App = Parts<"run" | "time" | "actions" | "look">;
 
 /** The id of the shape between the sides of a partition. A press on it heals the partition. */
@@ -63,8 +65,14 @@ export function switchSide(app: App, nodes: number[]) {
   app.look.setCut({ kind: cut.kind === "isolate" ? "islands" : cut.kind, sides });
 }
 
-/** The partition whose sides are the nodes left and right of a line; null if all nodes are on one side. */
-export function cutAlong(centres: ({ node: number } & Point)[], a: Point, b: Point): CutMode | null {
+/**
+ * The partition whose sides are the nodes left and right of a line; null if all nodes are on one side, or if the line crosses lanes.
+ * @param nodes all nodes. Those without a place join the larger side.
+ */
+export function cutAlong(places: Place[], nodes: number[], a: Point, b: Point): CutMode | null {
+  const isFlat = Math.abs(b.x - a.x) > Math.abs(b.y - a.y);
+  if (places.some(({ width, height }) => (isFlat ? height > width : width > height))) return null;
+  const centres = places.map((place) => nearest(place, { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 }));
   // Side A is the left or the upper one, whichever way the line was drawn.
   const isLevel = Math.abs(b.x - a.x) > 2 * Math.abs(b.y - a.y);
   const way = (isLevel ? b.x > a.x : b.y < a.y) ? -1 : 1;
@@ -74,7 +82,14 @@ export function cutAlong(centres: ({ node: number } & Point)[], a: Point, b: Poi
   // The line goes on beyond its ends, but the drawn part must pass between two nodes.
   const passesBetween = (p: Point, q: Point) => turn(p, q, a) * turn(p, q, b) <= 0;
   if (!first.some((p) => second.some((q) => passesBetween(p, q)))) return null;
-  return { kind: "islands", sides: new Map(centres.map((centre) => [centre.node, side(centre)])) };
+  const sides = new Map<number, number>(nodes.map((node) => [node, first.length > second.length ? A : B]));
+  for (const centre of centres) sides.set(centre.node, side(centre));
+  return { kind: "islands", sides };
+}
+
+/** The point of a place that is nearest to another point. */
+function nearest({ node, x, y, width, height }: Place, to: Point) {
+  return { node, x: Math.min(Math.max(to.x, x), x + width), y: Math.min(Math.max(to.y, y), y + height) };
 }
 
 /** Positive if `p` lies to the right of the way from `a` to `b`, and negative to its left. */

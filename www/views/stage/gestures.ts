@@ -5,7 +5,7 @@
  * *Select more* adds to the selection. Dragging the selected node moves it. Any other drag splits the network, selects a
  * rectangle with Shift, or pans when zoomed in. Ctrl+wheel and pinching zoom. While editing a partition, a click moves a node to
  * the other side. In a view that compares two items, a click or Enter picks one of them. Outside the cluster
- * view, dragging from one server to another sends a message, if the system has such an action.
+ * view, dragging from one server or its lane to another sends a message, if the system has such an action.
  *
  * Shift+Up/Down extends the selection, Shift+Space toggles a node, Alt+arrows move a node, Z and Shift+Z zoom, Ctrl+arrows pan,
  * and 0 shows everything.
@@ -19,6 +19,7 @@ import { canSend, picksOnStage, pickToSend, send } from "../actions/sending.ts";
 import { Choosing, nodeOf } from "./choosing.ts";
 import { Knife } from "./knife.ts";
 import { Lens } from "./lens.ts";
+import { laneAt, standsOf } from "./places.ts";
 import type { Stage } from "./stage.ts";
 import { stageTools } from "./tools.ts";
 
@@ -134,15 +135,14 @@ export class Gestures {
     this.#app.look.hover(id);
     const clickable = this.#app.look.cut ? nodeOf(id) !== null : isInspected(id) || isPickable(id) || id === RIFT;
     const movable = this.#stage.zooms && this.#lens.zoom > 1;
-    const idle = this.#cuts ? "crosshair" : "";
-    this.#stage.style.cursor = clickable ? "pointer" : movable ? "grab" : idle;
+    if (clickable || movable) this.#stage.style.cursor = clickable ? "pointer" : "grab";
+    else this.#stage.style.cursor = this.#cuts ? "crosshair" : "";
   }
 
   /** Whether a line through the picture would split the network. */
   get #cuts() {
-    const { view } = this.#stage;
-    const showsAll = view === "cluster" ? this.#lens.zoom === 1 : this.#app.look.viewText(view)?.axis === "network";
-    return showsAll && this.#app.run.limits.offers("cut");
+    if (!this.#app.run.limits.offers("cut")) return false;
+    return this.#stage.view === "cluster" ? this.#lens.zoom === 1 : standsOf(this.#stage).length > 0;
   }
 
   #down(event: PointerEvent) {
@@ -230,7 +230,20 @@ export class Gestures {
     if (this.#dragsNode(press)) return view === "cluster" ? "move" : "send";
     if (view === "cluster" && press.shift && !press.touch) return "band";
     if (zooms && this.#lens.zoom > 1) return "look";
-    return far >= LINE_MIN && this.#cuts ? "line" : "press";
+    if (far < LINE_MIN) return "press";
+    const isSteep = Math.abs(at.y - press.y) > Math.abs(at.x - press.x);
+    const sender = isSteep && !this.#app.look.cut ? this.#nodeAt(press, press.id) : null;
+    if (view !== "cluster" && sender !== null && canSend(this.#app, sender)) {
+      press.id = `node:${sender}`;
+      return "send";
+    }
+    // In a view without places, the release says that a line cuts nothing there.
+    return this.#app.run.limits.offers("cut") ? "line" : "press";
+  }
+
+  /** The node whose shape or lane is at a point. */
+  #nodeAt(at: Point, id = this.#hit(at)) {
+    return nodeOf(id) ?? laneAt(this.#stage, at);
   }
 
   #drag(press: Press, at: Point) {
@@ -243,8 +256,8 @@ export class Gestures {
 
   /** Draws the way of a message, and outlines the server that would receive it. */
   #aim(press: Press, at: Point) {
-    const id = this.#hit(at);
-    this.#app.look.hover(nodeOf(id) === null ? null : id);
+    const node = this.#nodeAt(at);
+    this.#app.look.hover(node === null ? null : `node:${node}`);
     this.#overlay.removeAttribute("hidden");
     this.#outline(this.#line, { x1: press.x, y1: press.y, x2: at.x, y2: at.y });
   }
@@ -256,7 +269,7 @@ export class Gestures {
 
   #draw(press: Press, at: Point) {
     if (Math.hypot(at.x - press.x, at.y - press.y) < LINE_MIN && !this.#knife) return;
-    this.#knife ??= new Knife(this.#stage, this.#choosing.centres(), press);
+    this.#knife ??= new Knife(this.#stage, press);
     this.#app.look.hover(null);
     // Once the line parts two sides, the picture draws it.
     this.#overlay.toggleAttribute("hidden", this.#knife.aim(at));
@@ -294,13 +307,13 @@ export class Gestures {
     const press = this.#press;
     const at = this.#at(event);
     if (press?.what === "line" && this.#pointers.size === 1) {
-      this.#knife?.release(at);
+      this.#knife?.release(at, new DOMRect(event.clientX, event.clientY));
       this.#knife = null;
     }
     this.#release(event);
     if (!press || this.#pointers.size > 0) return;
     const sender = press.what === "send" ? nodeOf(press.id) : null;
-    if (sender !== null) send(this.#app, sender, nodeOf(this.#hit(at)));
+    if (sender !== null) send(this.#app, sender, this.#nodeAt(at));
     if (press.what === "menu" || press.what === "press") {
       // A message or an event moves on between press and release.
       const isMoving = press.id?.startsWith("message:") || (isPickable(press.id) && this.#app.run.playing);

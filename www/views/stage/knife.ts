@@ -1,7 +1,9 @@
 /** Cuts the network along a dragged line. While the pointer moves, the picture shows both sides and the run is paused. */
 
 import { t } from "../../base/language.ts";
+import { openMenu } from "../../ui/menu.ts";
 import { applyCut, cutAlong, nodesOn } from "../actions/cutting.ts";
+import { placesOf } from "./places.ts";
 import type { Stage } from "./stage.ts";
 
 type Point = { x: number; y: number };
@@ -10,23 +12,29 @@ type Point = { x: number; y: number };
 export class Knife {
   /** The line of the partition from before the drag, which returns if the drag cuts nothing. */
   readonly #earlierLine;
+  /** The nodes as they stood when the drag began. */
+  readonly #places;
 
-  /** @param centres the nodes as they stood when the drag began */
   constructor(
     private readonly stage: Stage,
-    private readonly centres: ({ node: number } & Point)[],
     private readonly from: Point,
   ) {
     this.#earlierLine = this.#viewport.cutLine;
+    this.#places = placesOf(stage);
   }
 
   get #viewport() {
     return this.stage.app.look.viewport;
   }
 
+  #cutTo(to: Point) {
+    const nodes = (this.stage.app.run.system?.nodes ?? []).map(({ id }) => id);
+    return cutAlong(this.#places, nodes, this.from, to);
+  }
+
   /** Shows the sides that a release at this point would part. Returns whether there are two. */
   aim(to: Point) {
-    const cut = cutAlong(this.centres, this.from, to);
+    const cut = this.#cutTo(to);
     const { width, height } = this.stage.options();
     this.#viewport.aimed = cut ? [nodesOn(cut, 0), nodesOn(cut, 1)] : null;
     this.#viewport.cutLine = cut ? [this.from.x / width, this.from.y / height, to.x / width, to.y / height] : this.#earlierLine;
@@ -34,14 +42,25 @@ export class Knife {
     return cut !== null;
   }
 
-  release(to: Point) {
+  /** @param pointer the same point on the page */
+  release(to: Point, pointer: DOMRect) {
     const { app } = this.stage;
-    const cut = cutAlong(this.centres, this.from, to);
+    const cut = this.#cutTo(to);
     this.aim(to);
     this.#viewport.aimed = null;
-    if (!cut) app.caption.say(t("To split the network, drag the line between its nodes."));
+    if (this.#places.length === 0) this.#offerCluster(pointer);
+    else if (!cut) app.caption.say(t("To split the network, drag the line between its nodes."));
     else if (app.look.cut) app.look.setCut(cut);
     else applyCut(app, cut);
+  }
+
+  #offerCluster(at: DOMRect) {
+    const { look, run, caption } = this.stage.app;
+    const text = t("A line cannot split the network in this view.");
+    caption.say(text);
+    if (look.figure || look.viewFixed || !run.offersView("cluster")) return;
+    // The click that follows the release would close the menu.
+    setTimeout(() => openMenu(text, [{ label: t("Show the cluster"), run: () => look.setView("cluster") }], at));
   }
 
   cancel() {

@@ -56,6 +56,8 @@ export class Stage extends Part<
   });
   #size = { width: 0, height: 0, dpr: 1 };
   #twinAt = 0;
+  /** The ids of the items when the selected one was last among them. */
+  #order: string[] = [];
   /** Created on first use. */
   #gestures: Gestures | null = null;
 
@@ -208,6 +210,7 @@ export class Stage extends Part<
     // Position each option over its drawing, for touch screen readers and magnifiers.
     for (const [n, target] of targets.entries()) place(this.#twin.children[n] as HTMLElement, target, this.app.settings.zoom);
     const active = targets.some(({ id }) => id === selected) ? selected : null;
+    if (active) this.#order = targets.map(({ id }) => id);
     if (active) this.#twin.setAttribute("aria-activedescendant", this.#twinId(active));
     else this.#twin.removeAttribute("aria-activedescendant");
   }
@@ -236,13 +239,13 @@ export class Stage extends Part<
     if (selected === null || isGone) this.walk(0);
   }
 
-  /** @param way how many items to move by; 0 goes to the first */
+  /** @param way 1 goes to the next item, -1 to the previous one, and 0 to the first */
   walk(way: number) {
     const ids = this.targets().map(({ id }) => id);
-    const at = ids.indexOf(this.app.look.selected ?? "");
-    const to = way === 0 ? 0 : at < 0 ? (way > 0 ? 0 : -1) : Math.min(ids.length - 1, Math.max(0, at + way));
+    const to = way === 0 ? ids[0] : nextItem(ids, this.#order, this.app.look.selected ?? "", way);
+    this.#order = ids;
     closeBar();
-    this.app.look.select(ids.at(to) ?? null);
+    this.app.look.select(to ?? null);
   }
 
   /** Cycles through the messages only, skipping nodes and links. */
@@ -322,6 +325,15 @@ export class Stage extends Part<
   }
 }
 customElements.define("netsplit-stage", Stage);
+
+/** The item after or before the selected one. If that has left the picture, the walk goes on from its place in the earlier order. */
+function nextItem(ids: string[], earlier: string[], selected: string, way: number) {
+  const order = ids.includes(selected) ? ids : earlier;
+  const at = order.indexOf(selected);
+  if (at < 0) return ids.at(way > 0 ? 0 : -1);
+  const onward = way > 0 ? order.slice(at + 1) : order.slice(0, at).reverse();
+  return onward.find((id) => ids.includes(id)) ?? ids.at(way > 0 ? -1 : 0);
+}
 
 /** Whether `gestures.ts` handles this key. */
 function isGesture({ key, shiftKey, altKey, ctrlKey, metaKey }: KeyboardEvent) {

@@ -57,7 +57,7 @@ impl<'a> LessonAxis<'a> {
         match *axis {
             Axis::Time(least_us) => self.scripted_span(least_us, CHART_LEAD_PERCENT),
             Axis::Ahead | Axis::CloseUp => self.scripted_span(0, LANES_LEAD_PERCENT),
-            Axis::None | Axis::Network | Axis::Stage | Axis::Positions => None,
+            Axis::None | Axis::Stage | Axis::Positions => None,
         }
     }
 

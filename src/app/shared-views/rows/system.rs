@@ -257,7 +257,6 @@ impl RowContext {
             Axis::None if id == "space-time" => (Some("time"), 0),
             Axis::None if id == "cluster" => (Some("stage"), 0),
             Axis::None | Axis::CloseUp => (None, 0),
-            Axis::Network => (Some("network"), 0),
             Axis::Stage => (Some("stage"), 0),
             Axis::Positions => (Some("positions"), 0),
             Axis::Time(least_us) => (Some("time"), least_us),

@@ -210,6 +210,7 @@ pub enum ArrowEnd {
 #[derive(Clone, Debug)]
 pub struct Hatch {
     pub place: HatchPlace,
+    pub look: HatchLook,
     pub from_us: u64,
     /// `None` if it lasts at the cursor.
     pub to_us: Option<u64>,
@@ -217,12 +218,23 @@ pub struct Hatch {
     pub texts: Vec<String>,
 }
 
+/// How a fault is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum HatchLook {
+    /// A crash, a pause or a clock skew.
+    Band,
+    /// A partition with the lanes above and below it on different sides.
+    Rift,
+    /// Any other cut.
+    Crack,
+}
+
 /// The place of a hatch, by a lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HatchPlace {
     /// A crash or a pause, which covers the lane's bands.
     On(usize),
-    /// A clock skew, as a strip along the lane's top.
+    /// A clock skew or a cut from nodes without a lane, as a strip along the lane's top.
     Along(usize),
     /// A partition, in the gap above the lane.
     Above(usize),

@@ -1,13 +1,14 @@
 //! The parts of views that show lanes on a time axis.
 //!
-//! A view divides the stage into [`Columns`], maps time to x with a [`TimeAxis`], and draws on a [`Sheet`]: first the axis and the
-//! lanes, then spans and arrows, then the figure, and last the [`Label`]s, the most important one first. A label takes the first
+//! A view divides the stage into [`Columns`], maps time to x with a [`TimeAxis`], and draws on a [`Sheet`]: first the [`faults`], the
+//! axis and the lanes, then spans and arrows, then the figure, and last the [`Label`]s, the most important one first. A label takes the first
 //! of its places that is free, or is left out.
 //!
 //! A view of data that is copied between nodes only fills a [`Chart`](chart::Chart), which paints itself.
 
 mod axis;
 pub mod chart;
+pub mod faults;
 pub(super) mod marks;
 mod paint;
 

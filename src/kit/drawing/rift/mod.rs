@@ -6,11 +6,13 @@
 //! The line that a reader has drawn is a display option, so it changes no run and no link.
 
 mod crack;
+mod level;
 mod map;
 mod paint;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use level::draw_level;
 pub use paint::{draw_break, draw_cut_off, draw_level_crack, tint};
 
 use crate::arrangement::Panel;

@@ -82,12 +82,7 @@ pub fn draw_break(scene: &mut Scene, at: Point, way: Point, strength: f64) {
 impl Rift {
     /// Draws the rift beneath all else, and keeps labels off its cracks. `shares` has one for each side.
     pub fn draw(&self, scene: &mut Scene, labels: &mut Labels, actors: Actors<'_>, shares: &[Share]) {
-        for ground in self.grounds.iter().rev().filter(|ground| !ground.outline.is_empty()) {
-            let shape = Shape::polygon(ground.outline.clone());
-            scene.push(shape.clone().filled(Role::Paper));
-            scene.push(tint(shape, ground.side, shares[ground.side].has_majority, actors.options));
-            draw_crack(scene, actors, ground);
-        }
+        self.draw_grounds(scene, actors, shares);
         labels.sheet.room.cracks.extend(self.cracks());
         for ground in &self.grounds {
             self.label_side(labels, actors.options, ground, &shares[ground.side]);
@@ -103,6 +98,17 @@ impl Rift {
             draw_crack(sheet.scene(), actors, ground);
         }
         sheet.room.cracks.extend(self.cracks());
+    }
+
+    /// Draws the grounds and the cracks. A side without a share is gray.
+    pub(super) fn draw_grounds(&self, scene: &mut Scene, actors: Actors<'_>, shares: &[Share]) {
+        for ground in self.grounds.iter().rev().filter(|ground| !ground.outline.is_empty()) {
+            let shape = Shape::polygon(ground.outline.clone());
+            let has_majority = shares.get(ground.side).and_then(|share| share.has_majority);
+            scene.push(shape.clone().filled(Role::Paper));
+            scene.push(tint(shape, ground.side, has_majority, actors.options));
+            draw_crack(scene, actors, ground);
+        }
     }
 
     /// Says beside the rift that a press heals it, while the pointer or the keyboard is on it.

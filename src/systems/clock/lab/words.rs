@@ -102,7 +102,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("legend.clocks.burst", "A lost message"),
     ("legend.clocks.band", "The events and messages that A or B has seen"),
     ("legend.clocks.ring", "A message is held back, or its copy is dropped"),
-    ("legend.clocks.stripes", "A crash or a pause on a lane, or a partition between lanes"),
+    ("legend.clocks.stripes", "A crash or a pause"),
     ("clocks.none", "The processes of this run have no logical clocks."),
     ("clocks.summary", "The latest events of each process, with their clocks."),
     ("clocks.hint.two", "Select any two events to compare them."),
@@ -562,7 +562,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     // The Intervals view
     ("view.intervals.name", "Intervals"),
     ("legend.intervals.hollow-bar", "A TrueTime interval or an error bound"),
-    ("legend.intervals.stripes", "A commit wait, a clock skew, a partition, or a server that does not run"),
+    ("legend.intervals.stripes", "A commit wait, a clock skew, or a server that does not run"),
     ("legend.intervals.dashed-bar", "A wait that was skipped"),
     ("legend.intervals.disc", "An event with its hybrid counter, in the color of the clock that supplied its time"),
     ("legend.intervals.tick", "The current time"),

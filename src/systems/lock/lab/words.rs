@@ -7,7 +7,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("legend.leases.hollow-bar", "A client believes it holds the lock"),
     ("legend.leases.dashed-bar", "A client waits for the lock"),
     ("legend.leases.violated-bar", "A client believes it holds the lock, but should not"),
-    ("legend.leases.stripes", "A pause, a crash, a partition, a lock delay or a time without a leader"),
+    ("legend.leases.stripes", "A pause, a crash, a lock delay or a time without a leader"),
     ("legend.leases.arrow", "A grant, a renewal, or a write with its fencing token"),
     ("legend.leases.cross", "A fault, a failed attempt or a rejected write"),
     ("legend.leases.tick", "The current time"),

@@ -37,8 +37,8 @@ async function click(page, { x, y }) {
 
 test("a drag to another process sends a message, unless it ends elsewhere or with Escape", async (t) => {
   const page = await open(t);
-  const s3 = await placeOf(page, /^S3:/);
-  await dragFromS1(page, { x: s3.x - 300, y: s3.y });
+  const [s2, s3] = [await placeOf(page, /^S2:/), await placeOf(page, /^S3:/)];
+  await dragFromS1(page, { x: s3.x - 300, y: (s2.y + s3.y) / 2 });
   await page.mouse.up();
   await settled(page);
   assert.match(await caption(page), /Nothing was sent/);

@@ -3,7 +3,7 @@
 use super::{Painter, in_two_lines, shape_id};
 use crate::geometry::{Area, Point};
 use crate::label::Label;
-use crate::lanes::chart::{Arrow, ArrowEnd, ArrowKind, HatchPlace};
+use crate::lanes::chart::{Arrow, ArrowEnd, ArrowKind, HatchLook, HatchPlace};
 use crate::layout::Naming;
 use crate::marks::Head;
 use crate::scene::{Dash, Role, Shape};
@@ -161,7 +161,8 @@ impl<'a> Painter<'a> {
         // An implied step, such as a timeout, is not a message in flight, so the cursor does not clip it.
         let shown_until_us = if arrow.kind == ArrowKind::Implied { last_us } else { self.actors.now_us.min(last_us) };
 
-        let final_part = if arrow.end == ArrowEnd::Lost { self.lost_at(arrow, start.y, end.y) } else { 1.0 };
+        let is_stopped = arrow.end == ArrowEnd::Lost || (arrow.end == ArrowEnd::Arrives && self.is_held_by_rift(arrow));
+        let final_part = if is_stopped { self.lost_at(arrow, start.y, end.y) } else { 1.0 };
         let from_part = if (from_us as f64) < first_us { progress(arrow, first_us) } else { 0.0 };
         let to_part = progress(arrow, shown_until_us).min(final_part);
         if from_part >= to_part {
@@ -174,6 +175,14 @@ impl<'a> Painter<'a> {
         };
         let has_cross = arrow.end != ArrowEnd::Arrives && to_part == final_part;
         Some(Stroke { arrow, from: point_at(from_part), to: point_at(to_part), has_cross })
+    }
+
+    /// Whether an arrow in flight has a lasting rift before its receiver. Across two rifts, it may return to its own side.
+    fn is_held_by_rift(&self, arrow: &Arrow) -> bool {
+        let crossed = arrow.from.0.min(arrow.to.0) + 1..=arrow.from.0.max(arrow.to.0);
+        let lasting = self.chart.hatches.iter().filter(|hatch| hatch.look == HatchLook::Rift && hatch.to_us.is_none());
+        let on_way = lasting.filter(|hatch| matches!(hatch.place, HatchPlace::Above(lane) if crossed.contains(&lane)));
+        arrow.kind != ArrowKind::Implied && arrow.to.1 > self.now_us && on_way.count() == 1
     }
 
     /// Where a lost arrow ends in its cross, from 0 at the sender to 1 at the receiver: at the edge of the first partition that

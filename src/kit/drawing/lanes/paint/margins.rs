@@ -17,6 +17,7 @@ impl Painter<'_> {
         let plot = self.layout.plot;
         // The page pans and zooms over the shape that has the view's name.
         sheet.describe(self.layout.axis(), || "lanes".to_owned(), || words::word(self.lang(), "view.lanes.name").to_owned());
+        self.draw_rifts(sheet);
         match &self.chart.card {
             Some(card) if self.layout.is_narrow => self.draw_strip(sheet, card),
             Some(card) => self.draw_card(sheet, card),

@@ -24,7 +24,7 @@ use netsplit_drawing::text::joined;
 use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 
 /// The view.
-pub(crate) const VIEW: View = View { id: "flow", tab: Tab::First, axis: Axis::Network, draw };
+pub(crate) const VIEW: View = View { id: "flow", tab: Tab::First, axis: Axis::None, draw };
 
 fn draw(input: &ViewInput<'_>) -> Scene {
     let Some(frame) = &Frame::new(input) else { return Scene::new(input.options.width, input.options.height, "") };
@@ -42,7 +42,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
 
     // A heading gives way to a crack and to the count of a side.
     let mut ground = Scene::new(input.options.width, input.options.height, "");
-    with_labels(&mut canvas, |labels| sides.draw(&mut ground, labels, frame));
+    with_labels(&mut canvas, |labels| sides.draw(&mut ground, labels, frame, &layout));
     draw_headings(&mut canvas, &layout);
     with_labels(&mut canvas, |labels| {
         labels.protect_texts();

@@ -43,8 +43,11 @@ impl Sides {
         Rift::around(layout.ground, obstacles, self.all.len(), frame.input.options)
     }
 
-    /// Draws the grounds and cracks, and puts each side's count among the labels.
-    pub(super) fn draw(&self, ground: &mut Scene, labels: &mut Labels, frame: &Frame<'_>) {
+    /// Says where the nodes stand, draws the grounds and cracks, and puts each side's count among the labels.
+    pub(super) fn draw(&self, ground: &mut Scene, labels: &mut Labels, frame: &Frame<'_>, layout: &Layout) {
+        for (node, area) in boxes(frame, layout) {
+            frame.actors().stand(ground, node, Area::around(area.middle(), 0.0, 0.0));
+        }
         if let Some(rift) = &self.rift {
             let shares = Vec::from_iter(self.all.iter().map(|side| Share::of_nodes(frame.lang(), side.len())));
             rift.draw(ground, labels, frame.actors(), &shares);

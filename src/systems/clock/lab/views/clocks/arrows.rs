@@ -144,7 +144,13 @@ impl Placer<'_> {
         if !is_cut {
             return None;
         }
-        self.diagram.splits.iter().find_map(|split| split.edge_for(flight, self.diagram))
+        let diagram = self.diagram;
+        diagram.lanes(self.frame).edge(
+            &diagram.splits,
+            (flight.sent_us, flight.end_us),
+            diagram.y(flight.from),
+            diagram.y(flight.to),
+        )
     }
 
     /// The y of a message at a time, on its way to its receiver's lane or to a rift.

@@ -6,7 +6,6 @@ use super::chips::Cells;
 use super::comparison::Comparison;
 use super::heads::{self, Heads};
 use super::order_axis::{OrderAxis, Stop};
-use super::rifts::{self, Split};
 use super::{ClockKind, EVENTS_MAX, Frame, bands, selection};
 use crate::given::events::name_of;
 use crate::journal::event_log::{Activity, LogEntry, Subject};
@@ -16,6 +15,7 @@ use netsplit_drawing::chip::Fill;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
+use netsplit_drawing::lanes::faults::{self, Lanes, Partition};
 use netsplit_drawing::layout::Placement;
 use netsplit_drawing::scene::{Anchor, Role, Shape};
 use netsplit_drawing::selectable::Selectable;
@@ -65,20 +65,20 @@ pub(super) struct Diagram<'a> {
     pub(super) axis: OrderAxis,
     pub(super) marks: Vec<Mark<'a>>,
     pub(super) arrows: Vec<Arrow>,
-    /// The partitions that are drawn as rifts.
-    pub(super) splits: Vec<Split>,
+    /// The partitions at whose rifts lost messages end.
+    pub(super) splits: Vec<Partition>,
 }
 
 /// Draws the lanes. Labels come last, the most important ones first.
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>, comparison: &Comparison, area: Area) {
     let mut diagram = Diagram::new(frame, past, area);
     if frame.has_heads {
-        diagram.splits = rifts::in_view(frame, past, &diagram);
+        diagram.splits = diagram.partitions(frame, past);
     } else {
         diagram.axis.mark(sheet, diagram.plot);
     }
     diagram.arrows = arrows::arrows(frame, past, &diagram);
-    let mut partitions = Vec::from_iter(diagram.splits.iter().filter_map(|split| split.draw(sheet, frame, &diagram, area)));
+    let rifts = diagram.draw_rifts(sheet, frame, past, area);
     bands::draw(sheet, frame, &diagram);
     if frame.has_heads {
         Heads::new(frame, area).draw(sheet, frame, &diagram);
@@ -86,9 +86,6 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>, compari
         diagram.draw_lanes(sheet, frame, area);
     }
     let outages = diagram.draw_spans(sheet, frame, past);
-    if !frame.has_heads {
-        partitions = diagram.draw_partitions(sheet, frame, past);
-    }
     arrows::draw(sheet, frame, &diagram);
     diagram.marks.iter().for_each(|mark| draw_mark(sheet, frame, comparison, mark));
     diagram.count_omitted(sheet, frame, area);
@@ -96,7 +93,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>, compari
     for mark in diagram.marks.iter().filter(|mark| mark.is_origin) {
         chips.push((mark, diagram.draw_chip(sheet, frame, mark)));
     }
-    outages.iter().chain(&partitions).rev().for_each(|(text, span)| diagram.label_fault(sheet, text, *span));
+    diagram.name_faults(sheet, &rifts, &outages);
     let mut others = Vec::from_iter(diagram.marks.iter().filter(|mark| !mark.is_origin));
     // The latest clocks matter most. But where events glide, a new one must not push the others' clocks around.
     if !(frame.has_heads && frame.has_traffic()) {
@@ -212,9 +209,6 @@ impl<'a> Diagram<'a> {
         for node in (0..frame.servers() as u16).map(NodeId) {
             let (center, id) =
                 (Point::new(area.left + radius + self.sized(1.0, 12.0), self.y(node)), Selectable::Node(node).id());
-            if let Some(side) = frame.input.options.draft.iter().flatten().position(|side| side.contains(&node)) {
-                sheet.tint_side(Area { top: center.y - self.pitch / 2.0, height: self.pitch, ..area }.inset(1.5), side);
-            }
             let line = Shape::line(center.by(radius, 0.0), Point::new(self.plot.right(), center.y));
             sheet.push(line.outlined(Role::Line, self.sized(1.0, 2.0)).faded(0.7));
             if has_circles {
@@ -240,7 +234,7 @@ impl<'a> Diagram<'a> {
     }
 
     /// Draws the periods in which a message is held back or a server does not run. Returns the latter with their names.
-    pub(super) fn draw_spans(&self, sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>) -> Vec<(String, Area)> {
+    pub(super) fn draw_spans(&self, sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>) -> Vec<faults::Mark> {
         let height = self.sized(10.0, 18.0).min(self.pitch);
         let span = |left: f64, right: f64, y: f64| Area { left, top: y - height / 2.0, width: (right - left).max(2.0), height };
         let outages = past.outages();
@@ -265,52 +259,50 @@ impl<'a> Diagram<'a> {
                 if frame.has_heads {
                     area.width = area.width.min(self.plot.right() + heads::NECK - area.left);
                 }
-                sheet.span(area, Fill::Hatched, &[]);
-                if let Some(to_us) = outage.to_us.filter(|_| !frame.has_heads) {
-                    sheet.mark_repair(to_us, area);
-                }
+                sheet.fault_band(area, outage.to_us.filter(|_| !frame.has_heads));
+                sheet.reserve(area);
                 let key = if outage.is_pause { "status.paused" } else { "status.crashed" };
-                labels.push((words::word(frame.lang(), key).to_owned(), area));
+                labels.push(faults::Mark { text: words::word(frame.lang(), key).to_owned(), area });
             }
         }
         labels
     }
 
-    /// The strip of a fault around `y`. One that has not ended reaches beyond the cursor, so that it shows from its first moment.
+    /// The strip of a fault around `y`.
     fn period(&self, from_us: u64, until_us: u64, y: f64, height: f64) -> Area {
-        let left = self.axis.x(from_us as f64);
-        let right = self.axis.x(until_us as f64) + if until_us == u64::MAX { self.sized(24.0, 56.0) } else { 0.0 };
-        Area { left, top: y - height / 2.0, width: (right - left).max(2.0), height }
+        let left = self.fault_x(from_us);
+        Area { left, top: y - height / 2.0, width: (self.fault_x(until_us) - left).max(2.0), height }
     }
 
-    /// Draws each partition as walls between the lanes of its sides. Returns the first wall of each, with the partition's name.
-    pub(super) fn draw_partitions(&self, sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>) -> Vec<(String, Area)> {
-        let height = self.sized(8.0, 14.0).min(self.pitch / 3.0);
-        let all = partitions::since(self.axis.start_us(), past, frame.servers(), frame.lang(), frame.input.names);
-        let mut labels = Vec::new();
-        for (n, partition) in all.iter().filter(|partition| !self.axis.ends_before(partition.from_us)).enumerate() {
-            let is_apart = |lane: u16| partition.apart.contains(&NodeId(lane));
-            let below_walls = (1..frame.servers() as u16).filter(|lane| is_apart(lane - 1) != is_apart(*lane));
-            let wall = |lane| self.period(partition.from_us, partition.until_us, self.y(NodeId(lane)) - self.pitch / 2.0, height);
-            let walls: Vec<Area> = below_walls.map(wall).collect();
-            walls.iter().for_each(|wall| sheet.panel(*wall, Fill::Hatched));
-            if let Some(first) = walls.first() {
-                sheet.describe(*first, || format!("partition:{n}"), || partition.text.clone());
-                labels.push((partition.text.clone(), *first));
-            }
-            walls.into_iter().for_each(|wall| sheet.reserve(wall));
+    /// A fault that has not ended reaches beyond the cursor, so that it shows from its first moment.
+    fn fault_x(&self, at_us: u64) -> f64 {
+        self.axis.x(at_us as f64) + if at_us == u64::MAX { self.sized(24.0, 56.0) } else { 0.0 }
+    }
+
+    pub(super) fn lanes(&self, frame: &Frame<'_>) -> Lanes {
+        Lanes::even(Area { height: self.pitch * frame.servers() as f64, ..self.plot }, frame.servers())
+    }
+
+    /// The partitions in view, oldest first.
+    fn partitions(&self, frame: &Frame<'_>, past: Past<'_>) -> Vec<Partition> {
+        let mut all = partitions::since(self.axis.start_us(), past, frame.servers(), frame.lang(), frame.input.names);
+        all.retain(|partition| frame.has_heads || !self.axis.ends_before(partition.from_us));
+        all
+    }
+
+    /// Draws the rifts within an area. A lasting one also parts the processes at the heads of the lines.
+    pub(super) fn draw_rifts(&self, sheet: &mut Sheet, frame: &Frame<'_>, past: Past<'_>, area: Area) -> Vec<faults::Mark> {
+        let mut lanes = self.lanes(frame);
+        lanes.area = Area { left: area.left, width: area.width, ..lanes.area };
+        let x = |at_us| if at_us == u64::MAX && frame.has_heads { area.right() } else { self.fault_x(at_us).min(area.right()) };
+        lanes.draw(sheet, frame.actors(), &self.partitions(frame, past), &x)
+    }
+
+    /// Names the rifts and then the outages, the latest first.
+    pub(super) fn name_faults(&self, sheet: &mut Sheet, rifts: &[faults::Mark], outages: &[faults::Mark]) {
+        for fault in outages.iter().chain(rifts).rev() {
+            sheet.name_fault(&fault.text, fault.area, self.sized(12.0, 14.0));
         }
-        labels
-    }
-
-    /// Names a fault above or below its strip, or else before it.
-    pub(super) fn label_fault(&self, sheet: &mut Sheet, text: &str, span: Area) {
-        let label = Label::new(text, self.sized(12.0, 14.0), Role::Ink).bold();
-        let (half, dy) = (label.width() / 2.0, (span.height + label.height()) / 2.0 + 1.0);
-        let xs = [span.middle().x, span.right() - half, span.left + half];
-        let mut places = xs.map(|x| [dy, -dy].map(|dy| Point::new(x, span.middle().y + dy))).concat();
-        places.push(Point::new(span.left - half - 6.0, span.middle().y));
-        sheet.label_clear(&label, &places);
     }
 
     /// Says how many events lie before the picture, in the first free corner or gap between lanes.

@@ -5,7 +5,7 @@
 //!
 //! A run with named events, and any run of processes without its answers, is drawn by `exercise`.
 //!
-//! In the playground, each process stands at the head of its line (`heads`), and a partition is a rift (`rifts`).
+//! In the playground, each process stands at the head of its line (`heads`).
 //!
 //! Three more views show the same events with one kind of clock each. Their card explains the latest timestamp, unless it compares.
 
@@ -18,7 +18,6 @@ mod diagram;
 mod exercise;
 mod heads;
 mod order_axis;
-mod rifts;
 mod rule;
 mod selection;
 

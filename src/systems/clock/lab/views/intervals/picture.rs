@@ -151,10 +151,7 @@ impl<'a> Picture<'a> {
         for outage in self.moment.past.outages().iter().filter(|outage| outage.node == node) {
             let period = (outage.from_us as f64, outage.to_us.unwrap_or(self.moment.now_us) as f64);
             let Some(area) = self.axis.bar(period, lane.middle().y, lane.height.min(22.0)) else { continue };
-            self.sheet.panel(area, Fill::Hatched);
-            if let Some(to_us) = outage.to_us {
-                self.sheet.mark_repair(to_us, area);
-            }
+            self.sheet.fault_band(area, outage.to_us);
             let status = if outage.is_pause { NodeStatus::Paused } else { NodeStatus::Crashed };
             self.faults.push((area, words::status(self.moment.lang(), status).to_owned()));
         }
@@ -162,7 +159,7 @@ impl<'a> Picture<'a> {
             let Some(area) = self.axis.bar((partition.from_us as f64, partition.until_us as f64), lane.bottom(), 7.0) else {
                 continue;
             };
-            self.sheet.span(area, Fill::Hatched, &[]);
+            self.sheet.crack(area);
             self.faults.push((area, partition.text.clone()));
         }
     }

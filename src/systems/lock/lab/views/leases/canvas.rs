@@ -2,7 +2,7 @@
 
 use super::chart::Chart;
 use super::layout::{Lane, Layout, Subject};
-use super::{failover, state};
+use super::{failover, partitions, state};
 use crate::journal::history::OPEN;
 use netsplit_base::{NodeId, sorted};
 use netsplit_drawing::actors::Actors;
@@ -10,6 +10,7 @@ use netsplit_drawing::callout::Callout;
 use netsplit_drawing::chip::Fill;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
+use netsplit_drawing::lanes::faults::Mark;
 use netsplit_drawing::layout::{Naming, ViewOptions};
 use netsplit_drawing::room::beside;
 use netsplit_drawing::scene::{Anchor, Role, Scene, Shape, Text};
@@ -37,7 +38,7 @@ pub(super) enum BarKind {
     State(Role),
     /// A client lacks the lock, or the storage has no value.
     Absence(Role),
-    /// A pause, a crash, a partition or a lock delay.
+    /// A pause, a crash or a lock delay.
     Obstacle,
 }
 
@@ -74,6 +75,8 @@ pub(super) struct Canvas<'a> {
     pub(super) sheet: Sheet,
     /// The callout and its subject.
     pub(super) callout: Option<(Callout, Area)>,
+    /// The rifts and cracks, which get their names last.
+    pub(super) rifts: Vec<Mark>,
     options: &'a ViewOptions,
     bars: Vec<(Area, Bar)>,
     /// The x positions of vertical lines.
@@ -86,36 +89,36 @@ pub(super) struct Canvas<'a> {
 
 impl<'a> Canvas<'a> {
     pub(super) fn new(chart: &'a Chart, layout: &'a Layout, options: &'a ViewOptions) -> Canvas<'a> {
-        let mut sheet = Sheet::new(options);
-        failover::draw_gaps(&mut sheet, chart, layout);
-        layout.axis.draw(&mut sheet, chart.lang);
-        for lane in &layout.lanes {
-            if let Some(side) =
-                options.draft.iter().flatten().position(|side| side.iter().any(|node| lane.node(chart) == Some(*node)))
-            {
-                sheet.tint_side(lane.target(), side);
-            }
-            if !matches!(lane.subject, Subject::Storage | Subject::Timer) {
-                sheet.lane_line(lane.bar);
-            }
-        }
         let mut canvas = Canvas {
             chart,
             layout,
-            sheet,
+            sheet: Sheet::new(options),
             callout: None,
+            rifts: Vec::new(),
             options,
             bars: Vec::new(),
             lines: Vec::new(),
             labels: Vec::new(),
             notes: Vec::new(),
         };
+        partitions::draw(&mut canvas);
+        failover::draw_gaps(&mut canvas.sheet, chart, layout);
+        layout.axis.draw(&mut canvas.sheet, chart.lang);
+        for lane in
+            layout.lanes.iter().filter(|lane| !matches!(lane.subject, Subject::Storage | Subject::Timer | Subject::Network))
+        {
+            canvas.sheet.lane_line(lane.bar);
+        }
         let logs_from_us = layout.lane(Subject::Timer).map_or(0, |_| chart.logs_from_us);
         if layout.axis.span().0 < chart.complete_from_us.max(logs_from_us) as f64 {
             let at = layout.columns.plot.corner().by(4.0, 8.0);
             canvas.label(vec![Label::new(chart.text("forgotten", &[]), 12.0, Role::Muted)], vec![(at, Anchor::Start)]);
         }
         canvas
+    }
+
+    pub(super) fn actors(&self) -> Actors<'a> {
+        Actors { names: self.chart.names, now_us: self.chart.now_us as f64, options: self.options }
     }
 
     pub(super) fn x(&self, at_us: u64) -> f64 {
@@ -260,6 +263,10 @@ impl<'a> Canvas<'a> {
         if let Some((callout, subject)) = &self.callout {
             callout.draw(&mut self.sheet, &[*subject]);
         }
+        let font = self.font();
+        for rift in self.rifts.iter().rev() {
+            self.sheet.name_rift(rift, font);
+        }
         for (alternatives, places) in &self.labels {
             alternatives.iter().find_map(|label| self.sheet.label(label, places));
         }
@@ -295,7 +302,7 @@ impl<'a> Canvas<'a> {
 
     /// Makes a lane selectable, and outlines it while it is selected or pointed at.
     fn describe(&mut self, lane: &Lane) {
-        let (chart, options) = (self.chart, self.options);
+        let (chart, actors) = (self.chart, self.actors());
         let id = match lane.subject {
             Subject::Client(node) | Subject::Node(node) | Subject::Log(node) => format!("node:{}", node.0),
             Subject::Storage => format!("node:{}", chart.storage().0),
@@ -307,11 +314,6 @@ impl<'a> Canvas<'a> {
         let notes = self.notes.iter().filter(|(subject, ..)| *subject == lane.subject);
         let note = |(_, at_us, text): &(Subject, u64, String)| format!(" {}: {text}.", words::time(chart.lang, *at_us));
         let text = || state::sentence(chart, self.layout, lane.subject) + &notes.map(note).collect::<String>();
-        Actors { names: chart.names, now_us: chart.now_us as f64, options }.describe_lane(
-            &mut self.sheet,
-            lane.target(),
-            id,
-            text,
-        );
+        actors.describe_lane(&mut self.sheet, lane.target(), id, text);
     }
 }

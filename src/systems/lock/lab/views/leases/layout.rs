@@ -1,6 +1,7 @@
 //! Chooses the visible times and the lanes, and divides the stage among them.
 
 use super::chart::{Chart, Hold};
+use super::partitions;
 use crate::journal::history::OPEN;
 use netsplit_base::{NodeId, sorted};
 use netsplit_drawing::geometry::Area;
@@ -24,6 +25,8 @@ const NAMES_NARROW: f64 = 58.0;
 const FIGURE_GAP: f64 = 12.0;
 /// The least height of the timer and all headroom together, beyond that of a bar, pixels.
 const TIMER_MIN: f64 = 80.0;
+/// The least weight of a headroom through which a rift runs.
+const RIFT_HEADROOM: f64 = 0.4;
 /// The time that stays in view before a fault on Raft, in lengths of a lease.
 const LEASES_SHOWN: u64 = 2;
 
@@ -92,11 +95,14 @@ impl Layout {
         let (plot, overhang) = without_overhang(columns.plot, options);
         let axis = axis(chart, options, plot);
         let from_us = (axis.span().0 as u64).max(chart.complete_from_us);
-        // While the reader draws a partition, each node needs a lane to be picked by.
+        // While the reader edits a partition, each node needs a lane to be picked by.
         // A playground keeps those lanes, because they would come and go with each race between its clients.
-        let nodes_agree = chart.is_on_raft || (options.draft.is_none() && !chart.is_live && chart.nodes_agree(from_us));
+        let is_edited = options.draft.is_some() && options.cut_line.is_none();
+        let nodes_agree = chart.is_on_raft || (!is_edited && !chart.is_live && chart.nodes_agree(from_us));
         let has_partition = chart.partitions.iter().any(|partition| partition.until_us > from_us);
-        let lanes = stack(&choose(chart, nodes_agree, has_partition, &columns, options.is_short()), columns.plot);
+        let mut weights = choose(chart, nodes_agree, has_partition, &columns, options.is_short());
+        make_room_for_rifts(chart, &mut weights, from_us, columns.plot);
+        let lanes = stack(&weights, columns.plot);
         let figure = figure_area(&lanes, &columns);
         Layout { columns, axis, overhang, lanes, figure, nodes_agree }
     }
@@ -109,13 +115,14 @@ impl Layout {
         let columns = Columns::new(options, options.width >= NARROW).with_names(NAMES_NARROW);
         let (plot, overhang) = without_overhang(columns.plot, options);
         let axis = options.span.map_or_else(|| failover_axis(chart, plot), |span| TimeAxis::new(plot, span));
-        let has_partition = chart.partitions.iter().any(|partition| partition.until_us as f64 > axis.span().0);
         let mut clients = chart.clients().map(|client| (Subject::Client(client), 0.24, 0.26));
         let mut weights: Vec<Weights> = clients.next().into_iter().collect();
         weights.push((Subject::Timer, 0.42, 1.1));
         weights.extend(chart.lock_nodes().map(|node| (Subject::Log(node), if node.0 == 0 { 0.16 } else { 0.04 }, 0.22)));
+        let has_partition = chart.partitions.iter().any(|partition| partition.until_us as f64 > axis.span().0);
         weights.extend(has_partition.then_some((Subject::Network, 0.1, 0.22)));
         weights.extend(clients);
+        make_room_for_rifts(chart, &mut weights, axis.span().0 as u64, columns.plot);
         if weights.len() as f64 * BAR_MIN + TIMER_MIN > columns.plot.height {
             return None;
         }
@@ -144,6 +151,19 @@ impl Layout {
 
     pub(super) fn is_folded(&self, client: NodeId) -> bool {
         self.lane(Subject::Client(client)).is_none()
+    }
+}
+
+/// Widens each headroom through which a rift runs after `from_us`.
+fn make_room_for_rifts(chart: &Chart, weights: &mut [Weights], from_us: u64, plot: Area) {
+    let lanes = stack(weights, plot);
+    let places = partitions::places(chart, &lanes, plot);
+    for partition in chart.partitions.iter().filter(|partition| partition.until_us > from_us) {
+        for y in places.borders(&partition.sides) {
+            if let Some(index) = lanes.iter().position(|lane| y <= lane.bar.top) {
+                weights[index].1 = weights[index].1.max(RIFT_HEADROOM);
+            }
+        }
     }
 }
 

@@ -54,11 +54,10 @@ fn draw(chart: &Chart, options: &ViewOptions) -> Scene {
             Subject::Leader => service::draw_leaders(&mut canvas, lane),
             Subject::Timer => failover::draw_timer(&mut canvas, lane),
             Subject::Log(node) => failover::draw_log(&mut canvas, lane, node),
-            Subject::Network => partitions::draw(&mut canvas, lane),
+            Subject::Network => {}
             Subject::Storage => storage::draw_values(&mut canvas, lane),
         }
     }
-    partitions::draw_without_lane(&mut canvas);
     layout.axis.draw_cursor(&mut canvas.sheet, chart.now_us as f64);
     service::draw_expiries(&mut canvas);
     clients::draw_grants(&mut canvas);

@@ -18,6 +18,7 @@ use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
 use netsplit_drawing::lanes::TimeAxis;
+use netsplit_drawing::lanes::faults::Lanes;
 use netsplit_drawing::layout::NARROW;
 use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
@@ -128,6 +129,7 @@ fn draw(input: &ViewInput<'_>, view: &str, subject: Subject) -> Scene {
     let layout = &frame.layout;
     // The page pans and zooms over the shape that has the view's name.
     sheet.describe(layout.plot, || view.to_owned(), || words::format(frame.lang(), &format!("view.{view}.name"), &[]));
+    let has_rift = frame.draw_partitions(&mut sheet, input.past);
     frame.axis.draw(&mut sheet, frame.lang());
     frame.axis.draw_cursor(&mut sheet, input.now_us);
 
@@ -137,8 +139,7 @@ fn draw(input: &ViewInput<'_>, view: &str, subject: Subject) -> Scene {
         Subject::Terms => frame.draw_terms(&mut sheet),
         Subject::Voters => frame.draw_voters(&mut sheet),
     };
-    frame.draw_partitions(&mut sheet, input.past);
-    frame.draw_servers(&mut sheet);
+    frame.draw_servers(&mut sheet, has_rift);
     frame.draw_writes(&mut sheet);
     // Two lines must fit.
     let size = layout.font.min(layout.headline.height / 2.5).floor();
@@ -206,15 +207,17 @@ impl<'a> Frame<'a> {
         sheet.label(&label.within(lane.left - margin - 4.0), &[(Point::new(margin, lane.middle().y), Anchor::Start)]);
     }
 
-    fn draw_partitions(&self, sheet: &mut Sheet, past: Past<'_>) {
-        let lane = self.layout.partitions.split_top(self.layout.partitions.height * 0.2).1;
-        let first_us = self.axis.span().0 as u64;
+    /// Draws the rifts between the servers, and names each in the strip above them. Returns whether there is one.
+    fn draw_partitions(&self, sheet: &mut Sheet, past: Past<'_>) -> bool {
         let nodes = self.input.run.cluster().nodes();
-        for partition in partitions::since(first_us, past, nodes, self.lang(), self.input.names) {
-            let to_us = (partition.until_us < u64::MAX).then_some(partition.until_us);
-            let band =
-                Band { is_fault: true, from_us: partition.from_us, to_us, fill: Fill::Hatched, texts: vec![partition.text] };
-            self.draw_band(sheet, lane, "partition", words::word(self.lang(), "lanes.partition"), &band);
+        let all = partitions::since(self.axis.span().0 as u64, past, nodes, self.lang(), self.input.names);
+        let lanes = Lanes::even(self.layout.servers, self.roles.len());
+        let y = self.layout.partitions.middle().y;
+        let rifts = lanes.draw_on(sheet, self.actors(), &all, &self.axis);
+        for rift in rifts.iter().rev() {
+            let places = [(Point::new(rift.area.left, y), Anchor::Start), (Point::new(rift.area.right(), y), Anchor::End)];
+            sheet.label(&Label::new(&rift.text, self.layout.font.min(14.0), Role::Ink).bold(), &places);
         }
+        !rifts.is_empty()
     }
 }

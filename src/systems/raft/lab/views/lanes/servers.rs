@@ -15,20 +15,20 @@ use netsplit_words as words;
 
 /// The greatest height of a band.
 const HEIGHT_MAX: f64 = 46.0;
+/// The gap between two bands that a rift needs, and the height below which no band shrinks for it.
+const RIFT_GAP: f64 = 13.0;
+const HEIGHT_BESIDE_RIFT_MIN: f64 = 20.0;
 
 impl Frame<'_> {
-    pub(super) fn draw_servers(&self, sheet: &mut Sheet) {
+    pub(super) fn draw_servers(&self, sheet: &mut Sheet, has_rift: bool) {
         let area = self.layout.servers;
         let pitch = area.height / self.roles.len().max(1) as f64;
-        let height = (pitch * 0.8).min(HEIGHT_MAX);
-        let sides = self.actors().sides(self.input.run);
+        let room = if has_rift { (pitch - RIFT_GAP).max(HEIGHT_BESIDE_RIFT_MIN) } else { pitch };
+        let height = (pitch * 0.8).min(room).min(HEIGHT_MAX);
         for (node, periods) in self.input.run.brief_nodes().iter().zip(self.roles) {
             let top = area.top + pitch * (f64::from(node.id.0) + 0.5) - height / 2.0;
             let lane = Area { top, height, ..area };
             let head = Area { left: 2.0, width: lane.left - 5.0, ..lane };
-            if let Some(side) = sides.iter().position(|side| side.contains(&node.id)) {
-                sheet.tint_side(head, side);
-            }
             self.draw_name(sheet, lane, &self.name(node.id));
             sheet.outline(head, 6.0, self.actors().node_highlight(node.id));
             sheet.describe(head, || Selectable::Node(node.id).id(), || words::node_label(self.lang(), node, &self.input.names));

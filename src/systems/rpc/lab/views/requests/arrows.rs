@@ -3,6 +3,7 @@
 use super::calls::{Arrow, Content, Episode};
 use super::diagram::Layout;
 use super::request_ids;
+use super::rifts;
 use super::stage::Stage;
 use netsplit_base::NodeId;
 use netsplit_drawing::chip::Fill;
@@ -94,9 +95,12 @@ fn draw_arrow(stage: &mut Stage<'_>, layout: &Layout, arrow: Arrow, room: f64) -
     let (flight, now) = (arrow.flight, stage.circumstances.now_us as f64);
     let (sent, end) = (flight.sent_us as f64, flight.end_us as f64);
     let from = Point::new(layout.axis.x(sent), edge(stage, layout, &arrow, flight.from));
-    let arrival = Point::new(layout.axis.x(end.min(now)), edge(stage, layout, &arrow, flight.to));
+    let receiver_y = edge(stage, layout, &arrow, flight.to);
+    let stop = rifts::stop(stage, &flight, from.y, receiver_y);
+    let arrival = Point::new(layout.axis.x(end.min(now)), stop.unwrap_or(receiver_y));
     let to = match flight.fate {
         Fate::InFlight => Point::new(arrival.x, from.y + (arrival.y - from.y) * ((now - sent) / (end - sent).max(1.0)).min(0.96)),
+        _ if stop.is_some() => arrival,
         // The cross stands halfway, at the time of the loss.
         Fate::Lost(Loss::Chance | Loss::Cut | Loss::Hand) => {
             Point::new((2.0 * arrival.x - from.x).min(stage.columns.plot.right()), arrival.y)
@@ -108,6 +112,10 @@ fn draw_arrow(stage: &mut Stage<'_>, layout: &Layout, arrow: Arrow, room: f64) -
     let (hue, is_lost) = (layout.hue(arrow.origin), matches!(flight.fate, Fate::Lost(_)));
     let mut cross = None;
     match arrow.content {
+        _ if is_lost && stop.is_some() => {
+            stage.sheet.push(Shape::line(from, to).outlined(hue, width));
+            cross = Some(stage.sheet.cross(to, 2.0 + 2.0 * width));
+        }
         Content::Cancellation if is_lost => cross = Some(stage.sheet.lost(from, to, Role::Muted, 1.0)),
         Content::Cancellation => stage.sheet.push(Shape::line(from, to).stroked(Role::Muted, 1.5, Dash::Dashed)),
         _ if is_lost => cross = Some(stage.sheet.lost(from, to, hue, width)),

@@ -2,7 +2,7 @@
 
 use super::calls::{Episode, Job, JobResult, Origin, Remark};
 use super::stage::Stage;
-use super::{account, arrows, clients, figures, request_ids};
+use super::{account, arrows, clients, figures, request_ids, rifts};
 use netsplit_base::{NodeId, sorted};
 use netsplit_drawing::chip::Fill;
 use netsplit_drawing::frame::ViewFrame;
@@ -233,6 +233,10 @@ fn event_times(stage: &Stage<'_>, episode: &Episode) -> Vec<u64> {
         times.push(outage.from_us);
         times.extend(outage.to_us);
     }
+    for partition in &stage.circumstances.partitions {
+        times.push(partition.from_us);
+        times.extend(Some(partition.until_us).filter(|until_us| *until_us < u64::MAX));
+    }
     times
 }
 
@@ -245,6 +249,7 @@ pub(super) fn draw(mut stage: Stage<'_>, episode: &Episode) -> Scene {
     let layout = Layout::new(&stage, episode);
 
     // The order matters, because each label avoids what is already on the sheet.
+    rifts::draw(&mut stage, &layout.axis, &layout.nodes);
     stage.draw_axis(&layout.axis);
     draw_names(&mut stage, &layout);
     let stems = arrows::draw_stems(&mut stage, &layout, episode);

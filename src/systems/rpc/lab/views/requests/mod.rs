@@ -3,7 +3,7 @@
 //! - A few calls are shown one by one. `reader` takes the `calls` from the trace, and `diagram` draws them with `clients`,
 //!   `arrows`, `request_ids` and `account`.
 //! - Many calls fold into bars per time slice. `tally` counts them, and `summary` draws them as `bars`.
-//! - Both draw on a `stage` and end with their `figures`.
+//! - Both draw on a `stage`, begin with the `rifts`, and end with their `figures`.
 
 mod account;
 mod arrows;
@@ -15,6 +15,7 @@ mod figures;
 mod note_keys;
 mod reader;
 mod request_ids;
+mod rifts;
 mod stage;
 mod summary;
 mod tally;
@@ -23,12 +24,14 @@ use crate::Calls;
 use crate::core::config::Trigger;
 use crate::requests::{RequestsView, requests_of};
 use calls::Episode;
+use netsplit_base::EventId;
 use netsplit_contract::inspect::{NodeView, Verdict};
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
 use netsplit_sim::World;
+use netsplit_toolkit::partitions::{self, Partition};
 use netsplit_toolkit::past::{Outage, Past};
 use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 use netsplit_words::Names;
@@ -76,6 +79,9 @@ struct Circumstances {
     /// The shortest time axis, microseconds.
     least_us: u64,
     outages: Vec<Outage>,
+    partitions: Vec<Partition>,
+    /// The messages in flight that will be lost.
+    doomed: Vec<EventId>,
     slowdown: Option<Trigger>,
     violations: Vec<Verdict>,
     is_playground: bool,
@@ -97,7 +103,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     let input = RequestsInput { requests: &requests, nodes: &run.brief_nodes(), names, options };
     let Some(checked) = CheckedWorld::<Calls>::of(run) else { return requests_scene(&input) };
     let source = Source { run, world: checked.world(), past, now_us: (now_us as u64).max(run.now_us()) };
-    let stage = Stage::new(&input, source.circumstances());
+    let stage = Stage::new(&input, source.circumstances(&input));
     match source.episode_start_us(options.width) {
         Some(from_us) => diagram::draw(stage, &reader::read(source, from_us)),
         None => summary::draw(stage, &Tally::read(source)),
@@ -105,10 +111,14 @@ fn draw(input: &ViewInput<'_>) -> Scene {
 }
 
 impl Source<'_> {
-    fn circumstances(self) -> Circumstances {
+    fn circumstances(self, input: &RequestsInput<'_>) -> Circumstances {
         let mut violations = if self.run.violation_count() > 0 { self.run.verdicts() } else { Vec::new() };
         violations.retain(|verdict| verdict.evidence.is_some());
+        let partitions = partitions::since(0, self.past, input.names.cluster.nodes(), input.options.lang, input.names);
+        let messages = if partitions.is_empty() { Vec::new() } else { self.run.brief_messages() };
         Circumstances {
+            partitions,
+            doomed: messages.iter().filter(|message| message.lost).map(|message| message.id).collect(),
             now_us: self.now_us,
             least_us: self.world.plan().network.default.delay_us_max.saturating_mul(4),
             outages: self.past.outages(),

@@ -11,6 +11,7 @@ use netsplit_drawing::chip::Fill;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
+use netsplit_drawing::lanes::faults::{Lanes, Mark};
 use netsplit_drawing::lanes::{Columns, TimeAxis};
 use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::selectable::Selectable;
@@ -26,7 +27,11 @@ pub(super) struct Stage<'a> {
     pub(super) circumstances: Circumstances,
     pub(super) columns: Columns,
     pub(super) sheet: Sheet,
-    actors: Actors<'a>,
+    pub(super) actors: Actors<'a>,
+    /// The places of the nodes, once the rifts are drawn.
+    pub(super) lanes: Option<Lanes>,
+    /// The rifts, which get their names last.
+    pub(super) rifts: Vec<Mark>,
 }
 
 impl ViewFrame for Stage<'_> {
@@ -40,7 +45,15 @@ impl ViewFrame for Stage<'_> {
 impl<'a> Stage<'a> {
     pub(super) fn new(input: &'a RequestsInput<'a>, circumstances: Circumstances) -> Stage<'a> {
         let actors = Actors { names: input.names, now_us: circumstances.now_us as f64, options: input.options };
-        Stage { actors, input, circumstances, columns: Columns::new(input.options, true), sheet: Sheet::new(input.options) }
+        Stage {
+            actors,
+            input,
+            circumstances,
+            columns: Columns::new(input.options, true),
+            sheet: Sheet::new(input.options),
+            lanes: None,
+            rifts: Vec::new(),
+        }
     }
 
     pub(super) fn request(&self, request: &Request) -> String {
@@ -133,13 +146,7 @@ impl<'a> Stage<'a> {
         let slow = slowdown.map(|slow| (slow.at_us, slow.at_us.saturating_add(slow.for_us).min(now_us), "requests.slow"));
         for (from_us, to_us, key) in outages.chain(slow).collect::<Vec<_>>() {
             let Some(bar) = axis.bar((from_us as f64, to_us as f64), strip.middle().y, strip.height) else { continue };
-            self.sheet.mark_repair(to_us, bar);
-            // A high strip is the background of bars, and has no outline.
-            if bar.height > 60.0 {
-                self.sheet.hatch(bar)
-            } else {
-                self.sheet.panel(bar, Fill::Hatched)
-            }
+            self.sheet.fault_band(bar, Some(to_us));
             let label = Label::new(words::word(self.lang(), key), self.size(14.0), Role::Ink).bold();
             let inside = Point::new(bar.middle().x, bar.middle().y.min(bar.top + 24.0));
             let outside = [bar.bottom() + 9.0, bar.top - 9.0].map(|y| (Point::new(inside.x, y), Anchor::Middle));
@@ -188,7 +195,11 @@ impl<'a> Stage<'a> {
     }
 
     /// The finished scene, whose label ends with the figures' texts.
-    pub(super) fn finish(self, figure: &str) -> Scene {
+    pub(super) fn finish(mut self, figure: &str) -> Scene {
+        let size = self.size(14.0);
+        for rift in self.rifts.iter().rev() {
+            self.sheet.name_rift(rift, size);
+        }
         let (waiting, late) = self.input.requests.server.as_ref().map_or((0, 0), |server| server.waiting);
         let counts = [self.open_calls(), waiting, late].map(|count| count.to_string());
         let state = self.say("label", &[("open", &counts[0]), ("waiting", &counts[1]), ("late", &counts[2])]);

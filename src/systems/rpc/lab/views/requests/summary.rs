@@ -1,9 +1,9 @@
 //! Many calls, folded into bars per time slice: how the calls end at the clients, and the attempts at each tier.
 
 use super::bars::{Bar, Series, Slices, draw_bars, draw_floor, label_part, unit};
-use super::figures;
 use super::stage::Stage;
 use super::tally::{Attempt, AttemptFate, Counts, Tally};
+use super::{figures, rifts};
 use netsplit_base::{NodeId, sorted};
 use netsplit_drawing::chip::Fill;
 use netsplit_drawing::frame::ViewFrame;
@@ -35,6 +35,9 @@ pub(super) fn draw(mut stage: Stage<'_>, tally: &Tally) -> Scene {
     let busiest = (1..=stage.tiers()).rev().max_by_key(load);
     let weights: Vec<f64> = (0..=stage.tiers()).map(|lane| if Some(lane) == busiest { 1.9 } else { 1.0 }).collect();
     let lanes = stage.columns.lanes(&weights);
+    let mut strips = lanes[1..].to_vec();
+    strips.resize(stage.input.names.cluster.nodes(), lanes[0]);
+    rifts::draw(&mut stage, &axis, &strips);
     stage.draw_axis(&axis);
     let figure = figures::of_tally(&mut stage, &lanes, tally);
     draw_clients(&mut stage, &slices, lanes[0], tally);

@@ -89,9 +89,9 @@ pub(super) fn draw(frame: &Frame<'_>, past: Past<'_>) -> Scene {
     let notes = notes(frame, &all, &items, &layout);
     draw_notes(&mut sheet, &notes, footer);
     diagram.axis.mark(&mut sheet, diagram.plot);
+    let rifts = diagram.draw_rifts(&mut sheet, frame, past, diagram.plot);
     draw_lanes(&mut sheet, frame, &diagram, &layout);
-    let mut faults = diagram.draw_spans(&mut sheet, frame, past);
-    faults.extend(diagram.draw_partitions(&mut sheet, frame, past));
+    let outages = diagram.draw_spans(&mut sheet, frame, past);
     diagram.arrows = arrows::loose_ends(frame, past, &diagram);
     let routes = messages::routes(&mut sheet, &diagram, &items, &layout);
     messages::draw_shafts(&mut sheet, &routes, &layout);
@@ -102,9 +102,7 @@ pub(super) fn draw(frame: &Frame<'_>, past: Past<'_>) -> Scene {
     if let Some(area) = layout.table {
         table::draw(&mut sheet, &items, area);
     }
-    for (text, span) in &faults {
-        diagram.label_fault(&mut sheet, text, *span);
-    }
+    diagram.name_faults(&mut sheet, &rifts, &outages);
     arrows::label_losses(&mut sheet, frame, &diagram);
     sheet.finish(format!("{} {}", frame.word("exercise"), notes.join(" ")))
 }
@@ -152,9 +150,6 @@ fn draw_lanes(sheet: &mut Sheet, frame: &Frame<'_>, diagram: &Diagram<'_>, layou
     let input = frame.input;
     for node in (0..frame.servers() as u16).map(NodeId) {
         let start = Point::new(diagram.plot.left, diagram.y(node));
-        if let Some(side) = input.options.draft.iter().flatten().position(|side| side.contains(&node)) {
-            sheet.tint_side(Area { top: start.y - diagram.pitch / 2.0, height: diagram.pitch, ..diagram.plot }.inset(1.5), side);
-        }
         sheet.push(Shape::line(start, start.by(diagram.plot.width, 0.0)).outlined(Role::Line, 1.5).faded(0.7));
         let label = layout.style.process_label(frame, node);
         let Some(area) = sheet.label(&label, &[(start.by(-6.0, 0.0), Anchor::End)]) else { continue };

@@ -7,6 +7,7 @@ use netsplit_drawing::chip::Fill;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
+use netsplit_drawing::lanes::faults;
 use netsplit_drawing::layout::NARROW;
 use netsplit_drawing::scale::nice_step;
 use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
@@ -56,8 +57,8 @@ impl<'a> Plot<'a> {
         let mut plot =
             Plot { moment, chart, sheet: Sheet::new(options), area, radius, size, range_us: (low, high), protected: Vec::new() };
         plot.draw_axes(axis_y);
-        for (row, (from_us, until_us, text)) in faults.iter().enumerate() {
-            plot.draw_fault(*from_us, *until_us, text, axis_y - FAULT_ROW * (row as f64 + 0.5));
+        for (row, fault) in faults.iter().enumerate() {
+            plot.draw_fault(fault, axis_y - FAULT_ROW * (row as f64 + 0.5));
         }
         plot
     }
@@ -135,15 +136,18 @@ impl<'a> Plot<'a> {
         self.sheet.reserve(Area { top: axis_y, height: 26.0, ..area });
     }
 
-    /// Draws a fault as a hatched strip with its name. One that has not ended reaches a little beyond the cursor.
-    fn draw_fault(&mut self, from_us: u64, until_us: u64, text: &str, y: f64) {
+    /// Draws a fault as a strip with its name. One that has not ended reaches a little beyond the cursor.
+    fn draw_fault(&mut self, &Fault { from_us, until_us, ref text, is_cut }: &Fault, y: f64) {
         let (left, overhang) = (self.x(from_us as f64), if until_us == u64::MAX { 20.0 } else { 0.0 });
         let right = self.x(until_us.min(self.chart.until_us) as f64) + overhang;
         let strip = Area { left, top: y - 7.5, width: (right - left).max(2.0), height: 15.0 };
         if until_us <= self.chart.until_us {
             self.sheet.mark_repair(until_us, strip);
         }
-        if !self.sheet.span(strip, Fill::Hatched, &[text]) {
+        if is_cut {
+            self.sheet.crack(strip);
+            self.sheet.name_rift(&faults::Mark { text: text.clone(), area: strip }, 12.0);
+        } else if !self.sheet.span(strip, Fill::Hatched, &[text]) {
             let places = [(Point::new(strip.right() + 5.0, y), Anchor::Start), (Point::new(left - 5.0, y), Anchor::End)];
             self.sheet.label(&Label::new(text, 12.0, Role::Ink).bold(), &places);
         }
@@ -169,14 +173,27 @@ fn range(chart: &Chart, named: &[NodeId]) -> (f64, f64) {
     (low, (low + (high - low).max(1_000.0) * 1.1).max(low + (highest_mark - low) * 1.2))
 }
 
-/// The latest visible crashes, pauses and partitions: the start, the end and the name of each.
-fn faults(moment: &Moment<'_>, chart: &Chart) -> Vec<(u64, u64, String)> {
-    let mut faults: Vec<_> = moment.partitions.iter().map(|it| (it.from_us, it.until_us, it.text.clone())).collect();
+/// A crash, a pause or a partition.
+struct Fault {
+    from_us: u64,
+    /// `u64::MAX` if it lasts at the cursor.
+    until_us: u64,
+    text: String,
+    is_cut: bool,
+}
+
+/// The latest visible faults.
+fn faults(moment: &Moment<'_>, chart: &Chart) -> Vec<Fault> {
+    let mut faults = Vec::new();
+    for cut in &moment.partitions {
+        faults.push(Fault { from_us: cut.from_us, until_us: cut.until_us, text: cut.text.clone(), is_cut: true });
+    }
     for outage in moment.past.outages() {
         let text = moment.say(if outage.is_pause { "is-paused" } else { "is-crashed" }, &[("node", &moment.name(outage.node))]);
-        faults.push((outage.from_us, outage.to_us.unwrap_or(u64::MAX), words::render::capital(text)));
+        let until_us = outage.to_us.unwrap_or(u64::MAX);
+        faults.push(Fault { from_us: outage.from_us, until_us, text: words::render::capital(text), is_cut: false });
     }
-    faults.retain(|(from_us, until_us, _)| *from_us <= chart.end_us && *until_us > chart.from_us);
-    sorted::sort_by_key(&mut faults, |(from_us, until_us, _)| (*until_us, *from_us));
+    faults.retain(|fault| fault.from_us <= chart.end_us && fault.until_us > chart.from_us);
+    sorted::sort_by_key(&mut faults, |fault| (fault.until_us, fault.from_us));
     faults.split_off(faults.len().saturating_sub(FAULTS_MAX))
 }
