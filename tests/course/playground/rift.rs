@@ -71,7 +71,7 @@ fn a_split_holds_the_orders_at_the_bus_and_says_so_at_every_size() {
         let later_us = lab.cursor().at_us + 2_000_000;
         seek(&mut lab, later_us);
         for (width, height) in [LAPTOP, PHONE, (360.0, 430.0), (470.0, 350.0)] {
-            let scene = lab.scene("flow", &ViewOptions::sized(width, height)).expect("the bus has it");
+            let scene = lab.scene("flow", &ViewOptions { lang, ..ViewOptions::sized(width, height) }).expect("the bus has it");
             assert!(scene.find(rift::ID).is_some(), "{width} x {height}");
             assert_shows(&scene, &[figure]);
             assert_legible(&scene, "the flow");

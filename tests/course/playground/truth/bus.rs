@@ -56,10 +56,13 @@ pub(super) fn headline(run: &Observer<'_>, headline: &Headline) -> Option<bool> 
         let is_confirmed = run.notes("bus.confirmed").any(|note| note.number("order") as usize == said.number("n"));
         return Some(headline.is_in_label() && !is_confirmed);
     }
-    if let Some(said) = parse("{status} is the status that customers see for order {n}", label) {
+    if let Some(said) = parse("{key} is the status that customers see for order {n}", label) {
         let latest = |key| run.notes(key).find(|note| note.number("order") as usize == said.number("n")).map(|note| note.event);
         let status = if latest("bus.tracks-canceled") > latest("bus.tracks-placed") { "canceled" } else { "placed" };
-        return Some(headline.is_in_label() && said.text("status") == status);
+        return Some(headline.is_in_label() && said.text("key") == status);
+    }
+    if let Some(said) = parse("{n} {n|event|events} waiting in {node}", label) {
+        return Some(headline.is_in_label() && said.number("n") as i64 == run.number(run.node(&said, "node"), "waiting"));
     }
     for (pattern, key) in [
         ("{n} {n|charge|charges} for {all} {all|order|orders}", "bus.charges"),
