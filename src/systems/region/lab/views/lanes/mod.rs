@@ -36,9 +36,17 @@ fn draw_view(input: &ViewInput<'_>) -> Scene {
 }
 
 /// The lanes below a playground's map, which shows all regions and what their users get.
-pub(super) fn draw_below_map(input: &ViewInput<'_>) -> Scene {
+pub(super) fn draw_below_map(frame: &Frame<'_>, input: &ViewInput<'_>) -> Scene {
     let chart = Chart { card: None, omits_card: true, left_out: Vec::new(), ..read(input) };
-    chart.draw(input.actors(), input.run)
+    let mut scene = chart.draw(input.actors(), input.run);
+    // A line between two lanes leaves the users with their regions.
+    let routing = &frame.config.routing;
+    for user in (0..routing.users.len()).map(|at| routing.users(at)) {
+        if let Some(lane) = scene.find(&format!("stand:{}", frame.config.node(frame.nearest(user)).0)).cloned() {
+            scene.push(lane.named(format!("stand:{}", user.0), ""));
+        }
+    }
+    scene
 }
 
 fn read(input: &ViewInput<'_>) -> Chart {

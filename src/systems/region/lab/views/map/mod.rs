@@ -89,9 +89,9 @@ impl Stage {
 
 fn draw(input: &ViewInput<'_>) -> Scene {
     let ViewOptions { width, height, .. } = *input.options;
-    if height < WITH_LANES_FROM || !Frame::new(input).is_some_and(|frame| shows_present(&frame)) {
+    let Some(frame) = Frame::new(input).filter(|frame| height >= WITH_LANES_FROM && shows_present(frame)) else {
         return draw_map(input);
-    }
+    };
     let map_height = (height * 0.42).clamp(170.0, 260.0).floor();
     let mut upper = ViewOptions { height: map_height, ..input.options.clone() };
     upper.convert_heights(&|y| y * height / map_height);
@@ -99,7 +99,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     lower.convert_heights(&|y| (y * height - map_height) / (height - map_height));
 
     let mut map = draw_map(&ViewInput { options: &upper, ..*input });
-    let mut lanes = lanes::draw_below_map(&ViewInput { options: &lower, ..*input });
+    let mut lanes = lanes::draw_below_map(&frame, &ViewInput { options: &lower, ..*input });
     lanes.lower(map_height);
     map.shapes.append(&mut lanes.shapes);
     Scene { width, height, label: format!("{} {}", map.label, lanes.label), shapes: map.shapes }
