@@ -42,6 +42,10 @@ struct Link {
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage, rift: Option<&Rift>) {
     let faults = shared_fault::remove(frame.run, frame.run.links_beside_cuts());
     let mut links: Vec<Link> = pairs(frame).into_iter().map(|pair| Link::new(frame, stage, pair, &faults)).collect();
+    if stage.is_playground() {
+        // The label of a long link could lie on a shorter one.
+        sorted::sort_by_key(&mut links, |link| link.line[0].distance(link.line[link.line.len() - 1]) as u32);
+    }
     sorted::sort_by_key(&mut links, |link| (!link.is_blocked, link.fault.is_none()));
     let is_crowded = links.len() > 3;
     for link in links.iter().rev() {

@@ -52,6 +52,7 @@ pub(super) fn label(sheet: &mut Sheet, frame: &Frame<'_>, stage: &Stage, sides: 
         if let Some((value, hue)) = stage.present.values.get(usize::from(region)) {
             name = name.line(value, size + 3.0, *hue).bold();
             // The map above the lanes has no room for more than one further line.
+            state.truncate(if stage.is_narrow() { 1 } else { 2 });
             state = vec![joined(state, ", ")];
         }
         // The outline of a selected region lets its name stand further away.
