@@ -3,10 +3,13 @@
 import { t } from "../../base/language.ts";
 import { openMenu } from "../../ui/menu.ts";
 import { applyCut, cutAlong, nodesOn } from "../actions/cutting.ts";
-import { placesOf } from "./places.ts";
+import { mapPlacesOf, placesOf } from "./places.ts";
 import type { Stage } from "./stage.ts";
 
 type Point = { x: number; y: number };
+
+/** The distance in pixels from the lowest place on a map to the lanes below it. */
+const MAP_MARGIN = 30;
 
 /** One drag, from its first move to its release. */
 export class Knife {
@@ -14,6 +17,7 @@ export class Knife {
   readonly #earlierLine;
   /** The nodes as they stood when the drag began. */
   readonly #places;
+  readonly #mapPlaces;
 
   constructor(
     private readonly stage: Stage,
@@ -21,6 +25,7 @@ export class Knife {
   ) {
     this.#earlierLine = this.#viewport.cutLine;
     this.#places = placesOf(stage);
+    this.#mapPlaces = mapPlacesOf(stage);
   }
 
   get #viewport() {
@@ -29,7 +34,8 @@ export class Knife {
 
   #cutTo(to: Point) {
     const nodes = (this.stage.app.run.system?.nodes ?? []).map(({ id }) => id);
-    return cutAlong(this.#places, nodes, this.from, to);
+    const reachesMap = this.#mapPlaces.some(({ y }) => Math.min(this.from.y, to.y) < y + MAP_MARGIN);
+    return cutAlong(reachesMap ? this.#mapPlaces : this.#places, nodes, this.from, to);
   }
 
   /** Shows the sides that a release at this point would part. Returns whether there are two. */

@@ -25,6 +25,14 @@ export function placesOf(stage: Stage): Place[] {
   return [...new Map([...middles, ...stands].map((place) => [place.node, place])).values()];
 }
 
+/** The places on the map, if a view has its nodes both on a map and on lanes below it. Empty in all other views. */
+export function mapPlacesOf(stage: Stage): Place[] {
+  const stands = standsOf(stage);
+  const points = stands.filter(({ width, height }) => width === 0 && height === 0);
+  const hasBoth = stands.some((lane) => lane.width > 0 && points.some(({ node }) => node === lane.node));
+  return hasBoth ? points : [];
+}
+
 /** The node on whose level lane a point lies. */
 export function laneAt(stage: Stage, { y }: Point) {
   return standsOf(stage).find((place) => place.width > 0 && Math.abs(place.y - y) <= LANE_REACH)?.node ?? null;

@@ -19,7 +19,7 @@ use netsplit_base::time::SECOND;
 use netsplit_base::{NodeId, OpId, sorted};
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::lanes::chart::{Bracket, Chart, Lane};
-use netsplit_drawing::scene::{Role, Scene};
+use netsplit_drawing::scene::{Role, STAND, Scene};
 use netsplit_toolkit::lanes::{self, Interest, LANES_MAX};
 use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 
@@ -42,8 +42,8 @@ pub(super) fn draw_below_map(frame: &Frame<'_>, input: &ViewInput<'_>) -> Scene 
     // A line between two lanes leaves the users with their regions.
     let routing = &frame.config.routing;
     for user in (0..routing.users.len()).map(|at| routing.users(at)) {
-        if let Some(lane) = scene.find(&format!("stand:{}", frame.config.node(frame.nearest(user)).0)).cloned() {
-            scene.push(lane.named(format!("stand:{}", user.0), ""));
+        if let Some(lane) = scene.find(&format!("{STAND}{}", frame.config.node(frame.nearest(user)).0)).cloned() {
+            scene.push(lane.named(format!("{STAND}{}", user.0), ""));
         }
     }
     scene

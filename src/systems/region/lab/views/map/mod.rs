@@ -18,7 +18,6 @@ use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_router::views::map::atlas::Atlas;
 use netsplit_router::views::map::land;
-use netsplit_router::views::map::nodes::stand;
 use netsplit_toolkit::{Axis, Tab, View, ViewInput};
 
 /// The view.
@@ -118,7 +117,7 @@ fn draw_map(input: &ViewInput<'_>) -> Scene {
     stage.atlas.draw_land(&mut sheet, stage.area);
     for &(node, area) in &bodies {
         sheet.reserve(area.inset(-2.0));
-        stand(&mut sheet, frame.actors(), node, area.middle());
+        frame.actors().stand(sheet.scene(), node, Area::around(area.middle(), 0.0, 0.0));
     }
     let names = regions::label(&mut sheet, frame, &stage, &sides);
     let rift = rift(frame, &stage, &sides, &bodies, &names);

@@ -61,7 +61,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, routes: &[Stream], link
             sheet.reserve(Area::around(point, MARGIN, MARGIN));
         }
     }
-    if frame.stage.is_narrow() {
+    if frame.stage.is_close_up {
         add_landmarks(sheet, frame);
     }
     // A few names may take their places before the cards. More could leave no room for the most important card.
@@ -86,7 +86,7 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, routes: &[Stream], link
     }
     draw_unresolved_cards(sheet, frame, &mut connectors);
 
-    if !frame.stage.is_narrow() {
+    if !frame.stage.is_close_up {
         add_landmarks(sheet, frame);
     }
     name_users_on_routes(sheet, frame, routes, &mut named_places);
@@ -254,8 +254,8 @@ fn name_place(sheet: &mut Sheet, frame: &Frame<'_>, users: &UsersTraffic, labels
     let spot = frame.spots[users.node.index()];
     for label in labels {
         let Some(area) = sheet.room.near(spot, (label.width() + 1.0, label.height() + 1.0), &NAME_GAPS) else { continue };
-        // On a narrow stage the nodes are so close that a name must be left out rather than stand at another one.
-        if !frame.stage.is_narrow() || sheet.room.strangers(spot.center, area) == 0 {
+        // A close-up leaves a name out rather than put it at another node.
+        if !frame.stage.is_close_up || sheet.room.strangers(spot.center, area) == 0 {
             sheet.label(label, &[(area.middle(), Anchor::Middle)]);
             return named_places.push(users.place);
         }

@@ -8,7 +8,7 @@ use netsplit_base::NodeId;
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_drawing::actors::Actors;
 use netsplit_drawing::frame::ViewFrame;
-use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::geometry::Area;
 use netsplit_drawing::layout::Placement;
 use netsplit_drawing::node::{BADGE_TURNS, Contour, level, person, time_ring};
 use netsplit_drawing::scene::{Dash, Role, Shape};
@@ -87,13 +87,6 @@ pub(super) fn draw_users(sheet: &mut Sheet, frame: &Frame<'_>, users: &UsersTraf
     }
     sheet.scene().shapes.extend(person(spot, if fails { Role::Violated } else { Role::Ink }));
     draw_status(sheet, status, spot);
-}
-
-/// Says where a node stands, so that a dragged line can cut the map.
-pub fn stand(sheet: &mut Sheet, actors: Actors<'_>, node: NodeId, at: Point) {
-    if actors.options.naming != netsplit_drawing::layout::Naming::None {
-        sheet.push(Shape::circle(at, 0.0).named(format!("stand:{}", node.0), ""));
-    }
 }
 
 /// Marks a node that is paused, or down for any reason.

@@ -2,9 +2,9 @@
 
 use super::Frame;
 use super::links::line_end;
-use super::nodes::stand;
 use netsplit_base::NodeId;
 use netsplit_drawing::frame::ViewFrame;
+use netsplit_drawing::geometry::Area;
 use netsplit_drawing::rift::{Obstacle, Rift};
 use netsplit_drawing::sheet::Sheet;
 
@@ -28,7 +28,7 @@ pub(super) fn rift(frame: &Frame<'_>) -> Option<Rift> {
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>) {
     for node in (0..frame.spots.len() as u16).map(NodeId) {
         let at = if node == frame.input.traffic.dns { frame.stage.dns.area.middle() } else { line_end(frame, node).point };
-        stand(sheet, frame.input.actors(), node, at);
+        frame.input.actors().stand(sheet.scene(), node, Area::around(at, 0.0, 0.0));
     }
     if let Some(rift) = &frame.rift {
         rift.draw_on_map(sheet, frame.input.actors());

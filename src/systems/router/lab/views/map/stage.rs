@@ -35,7 +35,8 @@ pub(super) struct Stage {
     /// The left and right edge of the whole map, by which traffic crosses the Pacific.
     pub(super) edges: (f64, f64),
     is_large: bool,
-    is_close_up: bool,
+    /// Whether it shows only the surroundings of the regions in trouble.
+    pub(super) is_close_up: bool,
 }
 
 impl Stage {
