@@ -515,6 +515,18 @@ impl Lab {
         })
     }
 
+    /// The `origin` for a changed plan of this run, which states what the new run is; null if the plan cannot be read.
+    #[wasm_bindgen(js_name = originOfChanged, unchecked_return_type = "Origin | null")]
+    pub fn origin_of_changed(&self, #[wasm_bindgen(unchecked_param_type = "object")] plan: JsValue) -> JsValue {
+        let stated = self.with(|opened, read| {
+            let (plan, Attachments { origin, .. }) = read.run(&plan, "plan")?;
+            let lesson = lesson_for(read, opened.built_in_id(), opened.own.as_deref())?;
+            let before = opened.playback.run().origin_kind();
+            Ok(row(&origin.unwrap_or_default().after_change(before, &toolkit::sized(plan), lesson.as_ref())))
+        });
+        stated.unwrap_or(JsValue::NULL)
+    }
+
     /// Packs this run and the cursor. `open({link})` replays it to that point and checks that it matches. URLs carry it
     /// compressed and as text (`www/app/address/link.ts`). Fails with `link-too-long` if the run does not fit in a link.
     #[wasm_bindgen(unchecked_return_type = "Result<Uint8Array>")]

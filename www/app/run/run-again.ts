@@ -27,8 +27,10 @@ export function runAgain(app: App, plan: Plan, said: string) {
  * Opens a changed plan at its start.
  * @param saves whether to save the previous run
  */
-export function restart(app: App, plan: Plan, said: string, saves = true): boolean {
+export function restart(app: App, changed: Plan, said: string, saves = true): boolean {
   const { scenario } = app.run;
+  const origin = app.lab?.originOfChanged(changed);
+  const plan = origin ? { ...changed, origin } : changed;
   const opened = app.runs.openBeside(scenario?.id ? { scenario: scenario.id, plan } : { plan }, saves);
   if (opened) app.caption.say(said);
   return opened;

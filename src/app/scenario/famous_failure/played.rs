@@ -41,25 +41,16 @@ impl PlayedFamousFailure {
         Some(PlayedFamousFailure { playground, famous_failure, remedy, actions: own.interventions, end_us: ending.at_us })
     }
 
-    /// The one of these famous failures that has exactly this plan. It is found by replaying them.
-    pub fn replayed_among(
-        playground: &'static Scenario,
-        candidates: &mut dyn Iterator<Item = &'static FamousFailure>,
-        plan: &Plan,
-    ) -> Option<PlayedFamousFailure> {
+    /// The famous failure with this id, if it or its remedy has exactly this plan. It is replayed to find that out.
+    pub fn replayed(id: &str, plan: &Plan) -> Option<PlayedFamousFailure> {
+        let playground = library::find(&free_play::playground_id(&plan.system))?;
+        let famous_failure = famous_failures(playground).iter().find(|famous_failure| famous_failure.id == id)?;
         let first_action_us = plan.interventions.first()?.at.at_us;
         if first_action_us != first_step_us(&free_play::playground(&plan.system)?.lesson) {
             return None;
         }
-        for famous_failure in candidates {
-            let played = Self::matching(playground, famous_failure, None, plan);
-            let played =
-                played.or_else(|| Self::matching(playground, famous_failure, Some(famous_failure.remedy.as_ref()?), plan));
-            if played.is_some() {
-                return played;
-            }
-        }
-        None
+        let played = Self::matching(playground, famous_failure, None, plan);
+        played.or_else(|| Self::matching(playground, famous_failure, Some(famous_failure.remedy.as_ref()?), plan))
     }
 
     fn matching(

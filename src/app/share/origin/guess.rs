@@ -33,7 +33,7 @@ pub(super) fn fits(scenario: &Compiled, plan: &Plan) -> bool {
 fn famous_failure(plan: &Plan, id: Option<&str>) -> Option<PlayedFamousFailure> {
     let playground = library::find(&free_play::playground_id(&plan.system))?;
     let mut candidates = famous_failures(playground).iter().filter(|candidate| id.is_none_or(|id| candidate.id == id));
-    PlayedFamousFailure::replayed_among(playground, &mut candidates, plan)
+    candidates.find_map(|candidate| PlayedFamousFailure::replayed(&candidate.id, plan))
 }
 
 /// The latest free play whose scripted requests and faults the plan has.

@@ -57,6 +57,17 @@ impl Origin {
         }
     }
 
+    /// This origin, stating what `plan` is, which was made from a run of the kind `before`. A change that has been taken back
+    /// gives the famous failure again that this origin names.
+    pub fn after_change(self, before: &OriginKind, plan: &Plan, scenario: Option<&Compiled>) -> Origin {
+        if self.ending.is_some() {
+            return self;
+        }
+        let restored = self.famous_failure.as_deref().and_then(|id| PlayedFamousFailure::replayed(id, plan));
+        let kind = restored.map_or_else(|| before.after_change(plan, scenario), OriginKind::FamousFailure);
+        self.stating(&kind, plan)
+    }
+
     /// What a stored run with this origin is. If the origin does not say, it is guessed from the plan.
     pub fn kind(&self, plan: &Plan, scenario: Option<&Compiled>) -> OriginKind {
         self.stated_kind(plan, scenario).unwrap_or_else(|| guess::origin_kind(plan, scenario, self.famous_failure.as_deref()))
