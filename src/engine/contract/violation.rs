@@ -156,13 +156,20 @@ pub const fn unchecked(key: &'static str) -> NoteKind {
 
 /// Declares a system's properties. Give the system's name, then one line per property: its name in code, its id, the note kind
 /// (in the sibling module `notes`) for a passing check, and a name for the note kind for unchecked events. A line may end with
-/// the [`Judged`] events. Generates the enum `PropertyId`, the ids `PROPERTIES`, their `TABLE`, `judged_by` and `Violations`.
+/// the [`Judged`] events. Generates the enum `PropertyId`, the ids `PROPERTIES` and `property::NAME`, their
+/// `TABLE`, `judged_by` and `Violations`.
 #[macro_export]
 macro_rules! properties {
     ($system:literal; $($property:ident, $id:literal, $holds:ident, $unknown:ident $(, $judged:expr)?;)*) => {
         /// The properties, by number.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         enum PropertyId { $($property),* }
+
+        /// The id of each property, so that a misspelled one does not compile.
+        #[allow(dead_code, non_upper_case_globals)] // They are named like the variants, and a system need not use all.
+        pub mod property {
+            $(pub const $property: &str = $id;)*
+        }
 
         impl From<PropertyId> for usize {
             fn from(property: PropertyId) -> usize {

@@ -15,7 +15,7 @@ use crate::replicated::majorities::{LogEnd, Majorities};
 use crate::service::Service;
 use crate::topology::Topology;
 use crate::view::{Tab, View, ViewInput};
-use netsplit_base::names::is_listed;
+use netsplit_base::names::{is_listed, is_same};
 use netsplit_base::{Level, NodeId, Note, NoteKind, Side};
 use netsplit_contract::corrections::Correction;
 use netsplit_contract::inspect::{NodeView, SystemInfo};
@@ -181,6 +181,40 @@ impl Entry {
             assert!(is_listed(self.numbers[index].0, verbs), "`numbers` names an unknown verb");
             index += 1;
         }
+    }
+
+    /// Panics if a key event names a callout of this system that has no text, or follows one that no key event has. In a
+    /// constant, that is a compile error. Another system's callout is named by a constant of that system.
+    pub const fn check_key_events(&self) {
+        let events = self.narration.key_events;
+        let mut index = 0;
+        while index < events.len() {
+            let KeyEventKind { meaning, follows, .. } = events[index];
+            assert!(self.has_text(meaning) || self.is_key_of_reused(meaning), "a key event names an unknown callout");
+            let mut earlier = 0;
+            while earlier < follows.len() {
+                assert!(self.has_text(follows[earlier]), "a key event follows an unknown callout");
+                earlier += 1;
+            }
+            index += 1;
+        }
+    }
+
+    const fn has_text(&self, key: &str) -> bool {
+        let mut index = 0;
+        while index < self.words.len() && !is_same(self.words[index].0, key) {
+            index += 1;
+        }
+        index < self.words.len()
+    }
+
+    const fn is_key_of_reused(&self, key: &str) -> bool {
+        let mut end = 0;
+        while end < key.len() && key.as_bytes()[end] != b'.' {
+            end += 1;
+        }
+        let (system, _) = key.split_at(end);
+        is_listed(system, self.reuses) || matches!(self.base, Some(base) if is_same(base, system))
     }
 
     /// The catalog section that lists one of its scenarios.

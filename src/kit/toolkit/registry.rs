@@ -37,7 +37,7 @@ pub struct Cards(pub &'static str);
 impl Linked for Cards {}
 
 /// Declares a system's rows of the linked table, from its `ENTRY`, its `words.rs`, and the files that its build script has gathered.
-/// An entry that names an unknown scenario does not compile.
+/// An entry that names an unknown scenario or callout does not compile.
 #[macro_export]
 macro_rules! rows {
     () => {
@@ -50,6 +50,7 @@ macro_rules! rows {
             }
 
             const _: () = super::ENTRY.check_scenarios(files::SCENARIO_IDS);
+            const _: () = super::ENTRY.check_key_events();
 
             pub static PACKAGE: Package =
                 Package { entry: &super::ENTRY, scenarios: files::SCENARIOS, free_play: files::FREE_PLAY };
