@@ -20,7 +20,7 @@ for (const locale of ["en-US", "de-DE"]) {
     });
     const fits = async () => assert.deepEqual(await misplaced(page, { touch: true }), []);
     await page.locator("netsplit-views [role=tab]").nth(3).waitFor({ state: "attached" });
-    await page.locator(".chip-words", { hasText: /No check failed|verletzt/ }).waitFor();
+    await page.locator(".chip-words", { hasText: /No check failed|verletzt/ }).waitFor({ state: "attached" });
     for (const name of await page.locator("netsplit-views [role=tab]").allTextContents()) {
       await chooseView(page, name);
       await settled(page);
@@ -44,8 +44,11 @@ for (const locale of ["en-US", "de-DE"]) {
       assert.ok((is ?? 0) >= (needs ?? Infinity) - 0.5, `the speed is read whole: ${is} of ${needs}`);
     }
     await page.setViewportSize(sizes.phone);
-    await page.getByRole("button", { name: /^Details$/ }).tap();
+    await go(page, "#rpc/play");
+    await opens(page, "rpc/play");
+    await pressInHeader(page, "Details");
     const tabs = page.locator("netsplit-panel [role=tab]");
+    await tabs.first().waitFor();
     for (const tab of await tabs.all()) {
       await tab.tap();
       const tops = await tabs.evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));

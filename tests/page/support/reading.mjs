@@ -214,12 +214,13 @@ export async function flipSwitch(page, name) {
   await page.getByRole("button", { name: "Close the details" }).click();
 }
 
-/** Chooses a view, whose tab may be under More views. */
+/** Chooses a view, whose tab may be under More views. A phone's playground has that in the header's menu. */
 export async function chooseView(page, name) {
   await drawn(page);
   const tab = page.getByRole("tab", { name, exact: true });
   if (await tab.isVisible()) return tab.click();
-  await page.locator(".more-views").click();
+  if (await page.locator(".more-views").isVisible()) await page.locator(".more-views").click();
+  else await pressInHeader(page, "More views");
   await page.getByRole("menuitem", { name: new RegExp(`^${name}`) }).click();
 }
 

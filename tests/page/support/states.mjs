@@ -475,7 +475,7 @@ export const states = [
     name: "flow",
     enter: async (page) => {
       await go(page, "#bus");
-      await page.locator("#view-flow[aria-selected=true]").waitFor();
+      await page.locator("#stage[aria-labelledby=view-flow]").waitFor();
       await page.evaluate(() => document.querySelector("netsplit-lab").app.time.seekTime(1e6));
     },
   },
