@@ -199,6 +199,11 @@ impl ViewOptions {
         self.is_playground && self.width < 600.0
     }
 
+    /// The font size of what a playground's client gets.
+    pub fn answer_size(&self) -> f64 {
+        if self.is_compact() { 20.0 } else { (self.height / 20.0).clamp(24.0, 36.0) }
+    }
+
     /// Whether the picture is too low for legends, codes and counters at zero, as on a laptop.
     pub fn is_short(&self) -> bool {
         self.height < 460.0

@@ -334,7 +334,8 @@ fn the_readers_request_is_the_subject_until_its_result_has_been_read() {
     player.write_777(None);
     assert!((0..8).any(|_| player.watch(1).iter().any(|text| text.contains("the result of your request"))));
     player.watch(2);
-    player.assert_shows(&["Done: x = 777"], &[]);
+    player.assert_shows(&["x = 777|"], &["Waiting|x = 777", "No answer"]);
+    assert!(player.texts(LAPTOP).contains("Done: x = 777|your request|"));
     assert!(!player.watch(15).is_empty());
-    player.assert_shows(&[], &["Done: x = 777"]);
+    player.assert_shows(&[], &["Done: x = 777", "Done|x = 777"]);
 }

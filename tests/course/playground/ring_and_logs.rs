@@ -297,7 +297,7 @@ fn the_minoritys_client_gets_no_answer() {
         let scene = picture(&lab, window);
         let mut by_size = Vec::from_iter(scene.shapes.iter().filter_map(|shape| Some((text_of(shape)?, shape.fill))));
         by_size.sort_by(|a, b| b.0.size.total_cmp(&a.0.size));
-        let largest = Vec::from_iter(by_size[..2].iter().map(|(text, fill)| (&text.content[..4], *fill)));
+        let largest = Vec::from_iter(by_size[..2].iter().map(|(text, fill)| (text.content.get(..4).unwrap_or_default(), *fill)));
         assert!(largest.contains(&("No a", Some(Role::Violated))), "{window:?}: {largest:?}");
         assert!(largest.contains(&("Done", Some(Role::Ink))), "{window:?}: {largest:?}");
     }

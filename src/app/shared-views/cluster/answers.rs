@@ -11,41 +11,47 @@ use netsplit_drawing::labels::Labels;
 use netsplit_drawing::scene::{Anchor, Role};
 use netsplit_toolkit::service::{Answer, Answers};
 
-/// The font sizes as shares of the largest, best first.
-const SHARES: [f64; 4] = [1.0, 0.9, 0.78, 0.6];
 /// The font size of the line below the result, as a share of the result's.
 const SMALL_PRINT: f64 = 0.58;
+
+/// A large line above a small one.
+struct Wording<'a> {
+    headline: String,
+    below: &'a str,
+    /// Its font size, as a share of the largest.
+    share: f64,
+}
 
 /// Writes a client's answer beside or below it, and returns its area. `None` if it has no answer, or no room.
 pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, client: &NodeView) -> Option<Area> {
     let readers = requests::of(frame, client.id).filter(|request| request.is_readers).map(|request| &request.operation);
     let answer = Answers { run: frame.run?, actors: frame.actors(), attention: frame.attention }.of(client.id, readers)?;
-    let largest = (frame.placements[0].radius * 0.62).max(if frame.options.is_compact() { 21.0 } else { 24.0 });
-    for share in SHARES {
+    let largest = frame.options.answer_size();
+    for Wording { headline, below, share } in wordings(&answer) {
         let size = (largest * share).floor();
-        for (headline, below) in wordings(&answer) {
-            let Some((area, anchor)) = put_headline(labels, frame, client, &Label::new(headline, size, answer.role).bold())
-            else {
-                continue;
-            };
-            // The small print has its own place, so that the result stands still while it comes and goes.
-            let small = Label::new(below, (size * SMALL_PRINT).floor(), Role::Muted);
-            let x = if anchor == Anchor::Start { area.left } else { area.middle().x };
-            let at = Point::new(x, area.bottom() + small.height() / 2.0 + 0.5);
-            labels.put_within(frame.panel(client.id).area, small.shapes(at, anchor).collect());
-            return Some(area.union(small.area(at, anchor)));
-        }
+        let headline = Label::new(headline, size, answer.role).bold();
+        let Some((area, anchor)) = put_headline(labels, frame, client, &headline) else { continue };
+        // The small print has its own place, so that the result stands still while it comes and goes.
+        let small = Label::new(below, (size * SMALL_PRINT).floor(), Role::Muted);
+        let x = if anchor == Anchor::Start { area.left } else { area.middle().x };
+        let at = Point::new(x, area.bottom() + small.height() / 2.0 + 0.5);
+        labels.put_within(frame.panel(client.id).area, small.shapes(at, anchor).collect());
+        return Some(area.union(small.area(at, anchor)));
     }
     None
 }
 
-/// The large line with the small one below it, longest first.
-fn wordings(Answer { result, request, is_joined, remark, .. }: &Answer) -> Vec<(String, String)> {
+/// The ways to write an answer, best first. It shrinks a little before its request moves to the small line.
+fn wordings(Answer { result, request, is_joined, remark, .. }: &Answer) -> Vec<Wording<'_>> {
     let mut wordings = Vec::new();
     if *is_joined {
-        wordings.push((format!("{result}: {request}"), remark.clone()));
+        for share in [1.0, 0.9] {
+            wordings.push(Wording { headline: format!("{result}: {request}"), below: remark, share });
+        }
     }
-    wordings.push((result.clone(), request.clone()));
+    for share in [1.0, 0.9, 0.8, 0.7, 0.6] {
+        wordings.push(Wording { headline: result.clone(), below: request, share });
+    }
     wordings
 }
 
@@ -53,7 +59,7 @@ fn put_headline(labels: &mut Labels, frame: &Frame<'_>, client: &NodeView, label
     const GAP: f64 = 5.0;
     const LIFT: f64 = 7.0;
     let own = frame.area(client);
-    let panel = frame.panel(client.id).area.inset(2.0);
+    let panel = frame.panel(client.id).area.inset(4.0);
     let (at, anchor) = match frame.notes[client.id.index()] {
         Notes::Below(_) => (Point::new(own.middle().x, own.bottom() + 1.0 + label.height() / 2.0), Anchor::Middle),
         _ => (Point::new(own.right() + GAP, frame.placement(client.id).center.y - LIFT), Anchor::Start),

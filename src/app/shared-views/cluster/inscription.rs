@@ -161,7 +161,9 @@ impl Inscription<'_> {
         let Inscription { frame, node, placement } = *self;
         let has_capsules = (frame.has_grid() || frame.is_compact()) && placement.radius >= Placement::READ;
         if has_capsules && !has_title(frame, node, placement) {
-            vec![self.line(0.0, &self.server_name(), (placement.radius * 0.55).floor().max(Text::LEAST)).bold()]
+            // A client's answer must stay the largest text, even if it has to shrink.
+            let size_max = if frame.options.is_playground { (frame.options.answer_size() * 0.75).floor() } else { f64::MAX };
+            vec![self.line(0.0, &self.server_name(), (placement.radius * 0.55).floor().clamp(Text::LEAST, size_max)).bold()]
         } else if placement.radius >= Placement::TITLED {
             self.name_and_title()
         } else if placement.radius >= Placement::LETTERED {

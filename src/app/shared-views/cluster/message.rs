@@ -116,9 +116,9 @@ fn cargo(frame: &Frame<'_>, &Placed { message, dot, .. }: &Placed<'_>, may_be_na
     }
 }
 
-/// On a phone, no message is wider than a server.
+/// On a phone, no message is wider than a server with its timer ring.
 fn has_room(frame: &Frame<'_>, text: &str) -> bool {
-    !frame.is_compact() || frame.actors().pill_size(text).0 <= 2.0 * frame.placements[0].radius
+    !frame.is_compact() || frame.actors().pill_size(text).0 <= 2.0 * frame.placements[0].reach()
 }
 
 /// The entries or the request that a message carries, in a picture of logs.

@@ -9,8 +9,8 @@ use netsplit_sim::plan::Cluster;
 
 /// The room for a client's request and its state, pixels.
 const RESULT: (f64, f64) = (92.0, 36.0);
-/// The same for a playground's large answer.
-const ANSWER: (f64, f64) = (132.0, 46.0);
+/// The same for a playground's large answer, in multiples of its font size.
+const ANSWER: (f64, f64) = (6.6, 2.3);
 /// The room for a client is generous, so its edge may touch something else, pixels.
 const OVERLAP: f64 = 6.0;
 /// The number of places along each edge of the stage that a client may move to.
@@ -107,7 +107,8 @@ impl Parting<'_> {
 
     /// The room for a client with its request.
     fn client_room(&self, placement: Placement, notes: Notes) -> Area {
-        let (width, height) = if self.has_answers { ANSWER } else { RESULT };
+        let size = self.options.answer_size();
+        let (width, height) = if self.has_answers { (ANSWER.0 * size, ANSWER.1 * size) } else { RESULT };
         let own = Area::around(placement.center, placement.client_half_width() + 2.0, placement.radius + 2.0);
         if notes == Notes::Right {
             return Area { width: own.width + width, ..own };

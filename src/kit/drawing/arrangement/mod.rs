@@ -202,7 +202,16 @@ impl Arrangement {
             put(n, &panel.clients, places);
             rooms.push((panel.servers.len(), rest));
         }
-        let places = if subject.has_grid() { grid::place_servers(&rooms) } else { servers::place(&rooms, layout, subject) };
+        let places = if subject.has_grid() {
+            grid::place_servers(&rooms)
+        } else if options.is_compact()
+            && layout == LayoutKind::Ring
+            && let Some(rings) = servers::open_rings(&rooms)
+        {
+            rings
+        } else {
+            servers::place(&rooms, layout, subject)
+        };
         for (n, places) in places.into_iter().enumerate() {
             put(n, &panels[n].servers, places);
         }

@@ -56,6 +56,17 @@ pub(super) fn place(rooms: &[(usize, Area)], layout: LayoutKind, subject: Subjec
     })
 }
 
+/// The rings of a phone. Their servers are small enough to leave room for a rift, and have their data below them.
+pub(super) fn open_rings(rooms: &[(usize, Area)]) -> Option<Vec<Vec<(Placement, Notes)>>> {
+    for size in [(30.0, Notes::Below(2)), (30.0, Notes::Below(1)), (22.0, Notes::Below(1))] {
+        let ring = |&(count, area): &(usize, Area)| fit(patterns(count, area, LayoutKind::Ring).first()?, area, size);
+        if let Some(rings) = rooms.iter().map(ring).collect() {
+            return Some(rings);
+        }
+    }
+    None
+}
+
 /// The largest rings that leave room for cards around them, and for the label of a lost message inside.
 fn with_cards(rooms: &[(usize, Area)]) -> Option<Vec<Vec<(Placement, Notes)>>> {
     PROGRAM_SIZES.into_iter().find_map(|(radius, notes, margin)| {

@@ -204,14 +204,16 @@ fn wordings(options: &ViewOptions, side: usize, share: &Share, home: Area) -> Ve
     let named = |rest: &str| words::format(options.lang, "side.named", &[("side", &name), ("rest", rest)]);
     let verdict = share.verdict(options.lang).map_or(name.clone(), named);
     let ink = if share.has_majority == Some(false) { Role::Muted } else { Role::Ink };
+    if options.is_compact()
+        && options.draft.is_none()
+        && let Some(verdict) = share.verdict(options.lang)
+    {
+        let count = Label::new(&share.short_count, size, ink).bold();
+        return vec![count.clone().line(verdict, 12.0, ink), Label::new(share.short(options.lang), 12.0, ink), count];
+    }
     let mut labels = Vec::new();
     for count in [&share.count, &share.short_count] {
         labels.push(Label::new(count, size, ink).bold().line(&verdict, (size - 2.0).max(12.0), Role::Muted));
-    }
-    if options.is_compact()
-        && let Some(verdict) = share.verdict(options.lang)
-    {
-        labels = vec![Label::new(&share.short_count, size, ink).bold().line(verdict, 12.0, ink)];
     }
     labels.push(Label::new(named(&share.short(options.lang)), 12.0, ink));
     let counted = Label::new(named(&share.short_count), 12.0, ink);

@@ -99,7 +99,8 @@ fn a_crowd_of_clients_is_a_stack_on_each_side() {
     act_and_wait(&mut lab, Action::Crash(NodeId(100)), MS);
     act_and_wait(&mut lab, Action::Cut(Cut::Islands(vec![(10..60).map(NodeId).collect()])), MS);
     let split = scene(&lab, Lang::En, LAPTOP);
-    assert_shows(&split, &["Clients (50)", "Clients (150)", "crashed: 1", "Side A, 151 nodes", "Side B, 50 nodes"]);
+    assert_shows(&split, &["Clients (50)", "Clients (150)", "crashed: 1"]);
+    assert!(split.find("rift").is_some() && !texts(&split).iter().any(|text| text.starts_with("Side")), "no quorum matters");
     assert!(label_of(&split, "node:100").contains("crashed"));
 }
 
