@@ -109,7 +109,10 @@ impl Parting<'_> {
     fn client_room(&self, placement: Placement, notes: Notes) -> Area {
         let size = self.options.answer_size();
         let (width, height) = if self.has_answers { (ANSWER.0 * size, ANSWER.1 * size) } else { RESULT };
-        let own = Area::around(placement.center, placement.client_half_width() + 2.0, placement.radius + 2.0);
+        let mut own = Area::around(placement.center, placement.client_half_width() + 2.0, placement.radius + 2.0);
+        if self.options.is_playground && placement.radius >= Placement::WIDE_CLIENT {
+            own.height += Placement::CLIENT_NAME;
+        }
         if notes == Notes::Right {
             return Area { width: own.width + width, ..own };
         }
