@@ -42,8 +42,8 @@ fn paxos_shows_what_each_acceptor_has_promised_and_accepted() {
     for size in STAGES {
         let scene = picture(&lab, "cluster", size);
         assert!(label(&scene, "promises").starts_with("Acceptors, promised, S1: 1, S2: "));
-        assert_eq!(label(&scene, "slot:2"), "Acceptors, slot 2: hole, S1: y=2");
-        assert_eq!(label(&scene, "slot:3"), "Acceptors, slot 3, S1: z=3, S2: z=3, S3: z=3");
+        assert_eq!(label(&scene, "slot:1"), "Acceptors, slot 1: hole, S1: x=1");
+        assert_eq!(label(&scene, "slot:2"), "Acceptors, slot 2, S1: y=2, S2: y=2, S3: y=2");
     }
 }
 

@@ -57,9 +57,24 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
     })
 }
 
-/// The number in a corner of the cluster view.
+/// What a client gets. One of the clients' latest requests must have that outcome.
+fn answer(run: &Observer<'_>, text: &str) -> Option<bool> {
+    let (result, write) = text.split_once(": ").unwrap_or((text, ""));
+    let outcomes: &[&str] = match result {
+        "Done" => &["ok"],
+        "Waiting" => &["pending"],
+        "No answer" => &["pending", "unknown"],
+        "Outcome unknown" => &["unknown"],
+        _ => return None,
+    };
+    let request = write.replace(" = ", " ");
+    let mut latest = run.nodes.iter().filter(|node| node.client).flat_map(|node| run.run.latest_operations(node.id));
+    Some(latest.any(|operation| outcomes.contains(&operation.outcome) && operation.request.ends_with(&request)))
+}
+
+/// A client's answer, or the number in a corner of the cluster view.
 pub(super) fn headline(run: &Observer<'_>, headline: &Headline) -> Option<bool> {
-    let number: usize = headline.text.parse().ok()?;
+    let Ok(number) = headline.text.parse::<usize>() else { return answer(run, &headline.text) };
     match headline.sequel.split(' ').next()? {
         "request" | "requests" => {
             Some(number == run.run.operations(usize::MAX).iter().filter(|it| it.outcome == "unknown").count())
