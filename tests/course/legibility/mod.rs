@@ -1,11 +1,12 @@
 //! The key moments of every lesson, incident and challenge in small windows: each text can be read, and the decisive ones are there.
-//! `splits` checks the playgrounds.
+//! `splits` and `endings` check the playgrounds.
 //!
 //! `NETSPLIT_SHEETS=FOLDER cargo test legibility` also writes a contact sheet for each moment and language.
 //! `NETSPLIT_SCENARIO=ID` draws only that scenario.
 
 mod decisive;
 mod definition;
+mod endings;
 mod moments;
 mod predictions;
 mod splits;
@@ -167,6 +168,13 @@ macro_rules! systems {
         fn $system() {
             check(stringify!($system));
         })*
+
+        mod ending {
+            $(#[test]
+            fn $system() {
+                super::endings::check(stringify!($system));
+            })*
+        }
 
         mod split {
             $(#[test]

@@ -18,7 +18,7 @@ use netsplit_words::{self as words, Lang};
 use std::collections::BTreeMap;
 
 /// The stage on a laptop, on an upright phone and on a turned one.
-const LAPTOP: (f64, f64) = (1026.0, 434.0);
+pub(super) const LAPTOP: (f64, f64) = (1026.0, 434.0);
 const STAGES: [(f64, f64); 3] = [LAPTOP, (360.0, 430.0), (470.0, 350.0)];
 /// The height of a run's title above each picture of a pair.
 const TITLE: f64 = 32.0;
@@ -103,7 +103,7 @@ fn read(lab: &mut Playback, view: &str, moment: &str, faults: &mut Faults) {
                 let [with_callout, scene] = [&options, &usual].map(draw);
                 let mut found = text_faults(&scene);
                 found.extend(scene.find(rift::ID).is_none().then(|| "the rift is missing".to_owned()));
-                found.extend(hidden_by_callout(&with_callout).into_iter().map(|id| format!("the callout covers {id}")));
+                found.extend(hidden_by_callout(&with_callout));
                 for fault in found {
                     faults.entry(fault).or_default().push(format!("{moment} {width} x {height} {code}"));
                 }
@@ -115,12 +115,12 @@ fn read(lab: &mut Playback, view: &str, moment: &str, faults: &mut Faults) {
 }
 
 /// The size of each picture of a pair. An upright phone stacks them.
-fn half_of((width, height): (f64, f64)) -> (f64, f64) {
+pub(super) fn half_of((width, height): (f64, f64)) -> (f64, f64) {
     if height > width { (width, height / 2.0) } else { (width / 2.0, height - TITLE) }
 }
 
-/// The ids of the nodes and the rifts that a picture's callout covers.
-fn hidden_by_callout(scene: &Scene) -> Vec<&str> {
+/// A sentence for each node and rift that a picture's callout covers.
+pub(super) fn hidden_by_callout(scene: &Scene) -> Vec<String> {
     let Some(bubble) = scene.find(callout::ID).or(scene.find(callout::BRIEF_ID)) else { return Vec::new() };
     let bubble = bubble.area();
     let mut hidden = Vec::new();
@@ -129,7 +129,7 @@ fn hidden_by_callout(scene: &Scene) -> Vec<&str> {
         let is_lane = shape.area().width >= scene.width / 2.0;
         let hides_node = id.starts_with("node:") && !is_lane && shape.area().overlaps(bubble);
         if hides_node || (id == rift::ID && is_crack_within(scene, layer, bubble)) {
-            hidden.push(id);
+            hidden.push(format!("the callout covers {id}"));
         }
     }
     hidden

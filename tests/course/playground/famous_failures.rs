@@ -17,7 +17,7 @@ use netsplit_words::Lang;
 const SEEDS: u64 = 20;
 const FRAME_MS: u32 = 50;
 
-pub(super) fn playground(system: &str) -> Scenario {
+pub(crate) fn playground(system: &str) -> Scenario {
     let path = format!("{}/src/systems/{system}/lab/play.toml", env!("CARGO_MANIFEST_DIR"));
     file::read(&path, &std::fs::read_to_string(&path).expect(system)).expect(system).0
 }

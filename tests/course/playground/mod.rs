@@ -11,7 +11,7 @@ mod consensus;
 mod consequences;
 mod cues;
 mod expiries;
-mod famous_failures;
+pub(crate) mod famous_failures;
 mod given_logs;
 mod growth;
 mod hidden_answers;
