@@ -145,7 +145,7 @@ impl LiveGrid<'_> {
                 self.word("refused")
             } else {
                 sheet.push(Shape::circle(cell.middle(), radius - 1.0).stroked(Role::Line, 1.3, Dash::Dotted));
-                self.word("no-answer")
+                words::word(self.lang(), "answer.no-answer").to_owned()
             };
             let sentence = || format!("{}, {}: {state}", count.headings[0], self.name(node.id));
             sheet.describe(cell, || format!("mark:{}", node.id.0), sentence);
