@@ -1,5 +1,6 @@
 //! What the properties of the event bus survive.
 
+use crate::lab::checks::property;
 use netsplit_base::time::SECOND;
 use netsplit_contract::promises::{Premise, Promises, Recovery};
 use netsplit_contract::tolerance::{Tolerance, first_nodes};
@@ -7,15 +8,15 @@ use netsplit_contract::tolerance::{Tolerance, first_nodes};
 pub(super) const PROMISES: Promises = Promises {
     survives_damaged_disks: false,
     premises: &[
-        ("nothing-dropped", Premise::Default("dead_letters")),
-        ("one-effect", Premise::Default("inbox")),
-        ("replay-is-harmless", Premise::Default("inbox")),
-        ("all-or-nothing", Premise::Default("inbox")),
-        ("all-or-nothing", Premise::Default("dead_letters")),
-        ("books-balance", Premise::Default("dead_letters")),
-        ("step-once", Premise::Default("inbox")),
-        ("books-balance", Premise::Default("inbox")),
-        ("newest-status", Premise::Default("versions")),
+        (property::Delivered, Premise::Default("dead_letters")),
+        (property::OneEffect, Premise::Default("inbox")),
+        (property::Replay, Premise::Default("inbox")),
+        (property::AllOrNothing, Premise::Default("inbox")),
+        (property::AllOrNothing, Premise::Default("dead_letters")),
+        (property::Balance, Premise::Default("dead_letters")),
+        (property::StepOnce, Premise::Default("inbox")),
+        (property::Balance, Premise::Default("inbox")),
+        (property::Status, Premise::Default("versions")),
     ],
     recovery: Some(Recovery { verb: "order", args: &[80], after_us: 3 * SECOND }),
 };

@@ -21,6 +21,7 @@ use self::core::message::{Message, Record, Request, Timer};
 use self::core::node::Node;
 use self::core::rules::{MUTANTS, Rules};
 use crate::core;
+use crate::lab::checks::property;
 use netsplit_base::NodeId;
 use netsplit_base::random::Sequence;
 use netsplit_base::time::SECOND;
@@ -197,7 +198,7 @@ fn info() -> &'static SystemInfo {
         verbs: requests::VERBS,
         views: tabs!(ENTRY, [CLUSTER, SPACE_TIME]),
         promises: Promises {
-            premises: &[("doubt-ends", Premise::Delivery)],
+            premises: &[(property::DoubtEnds, Premise::Delivery)],
             recovery: Some(Recovery { verb: "put", args: &[1], after_us: 3 * SECOND }),
             ..Promises::default()
         },

@@ -72,8 +72,8 @@ fn judged_by(property: &str) -> Option<Judged> {
     const EXECUTIONS: Judged = Judged::Notes(&[&core::notes::EXECUTES]);
     const PROPOSALS: Judged = Judged::Notes(&[&core::notes::PROPOSES, &core::notes::PROPOSES_EMPTY]);
     match property {
-        checks::SAME_ORDER => Some(COMMITS),
-        checks::REQUESTED_ONCE => Some(EXECUTIONS),
+        checks::property::SameOrder => Some(COMMITS),
+        checks::property::RequestedOnce => Some(EXECUTIONS),
         _ => checks::judged_by(property).or(Some(PROPOSALS)),
     }
 }
@@ -128,7 +128,7 @@ impl ProtocolAdapter for Replica {
             verbs: requests::VERBS,
             views: tabs!(ENTRY, [CLUSTER, SPACE_TIME, HISTORY]),
             promises: Promises {
-                premises: &[("bft-progress", Premise::Delivery)],
+                premises: &[(checks::property::Progress, Premise::Delivery)],
                 survives_damaged_disks: true,
                 ..Promises::default()
             },

@@ -24,7 +24,7 @@ pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new(&notes::WRITES_NOT, "lock.meaning.noticed").when(|occurrence| !is_write_in_flight(occurrence)),
     KeyEventKind::new(&notes::TOO_LATE, "lock.meaning.too-late"),
     KeyEventKind::new(&notes::STAYS_SILENT, "lock.meaning.abstains").shared(),
-    KeyEventKind::new(&raft_notes::BECOMES_LEADER, "raft.meaning.leader"),
+    KeyEventKind::new(&raft_notes::BECOMES_LEADER, netsplit_raft::key_events::NEW_LEADER),
 ];
 
 /// Whether the lock has expired for its previous holder, another client that does not run or may be cut off.

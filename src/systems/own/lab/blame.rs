@@ -5,6 +5,7 @@ use super::checks::raft::failure::{Failure, Moment};
 use super::checks::{Operation, calls, has_numbered_rules};
 use super::journal::Journal;
 use super::observer::Observer;
+use crate::lab::checks::property;
 use netsplit_base::{EventId, Note};
 use netsplit_contract::verdict::Verdict;
 use netsplit_judge::Model;
@@ -14,7 +15,7 @@ use std::rc::Rc;
 
 pub(super) fn blame(world: &World<Own>, observer: &Observer, verdict: &Verdict) -> Blame {
     let journal = &observer.journal;
-    if verdict.property == "code-runs" {
+    if verdict.property == property::CodeRuns {
         let Some(halt) = journal.halts.first() else { return Blame::default() };
         let error = Some(halt.message.clone()).filter(|text| !text.is_empty());
         return Blame { line: halt.line, error, ..Blame::default() };
@@ -25,9 +26,9 @@ pub(super) fn blame(world: &World<Own>, observer: &Observer, verdict: &Verdict) 
     }
     let line = match verdict.property {
         // The event at which a deadline passes is innocent.
-        "leader-elected" | "leader-stays" | "log-progress" => None,
-        "few-messages" | "test-finishes" => journal.busiest_line(),
-        "requests-succeed" => first_handler(world, observer, &|it| calls::response(it).is_none()),
+        property::LeaderElected | property::LeaderStays | property::LogProgress => None,
+        property::FewMessages | property::TestFinishes => journal.busiest_line(),
+        property::RequestsSucceed => first_handler(world, observer, &|it| calls::response(it).is_none()),
         _ => {
             let event = verdict.evidence.as_ref().and_then(|evidence| evidence.event).unwrap_or(EventId::NONE);
             let ends_there = |it: &Operation| it.returned.as_ref().is_some_and(|(_, end, _)| *end == event);

@@ -10,6 +10,7 @@ use super::core::workload::{Op, Request, Response};
 use super::excerpt;
 use super::journal::Journal;
 use super::requests::{plain, response_text};
+use crate::lab::checks::property;
 use netsplit_base::{EventId, NodeId, OpId};
 use netsplit_contract::verdict::{Status, Verdict};
 use netsplit_judge as judge;
@@ -20,9 +21,9 @@ use netsplit_toolkit::programs::Listed;
 use netsplit_words::{self as words, Lang};
 
 /// The properties that all workloads have.
-const GENERAL: [&str; 3] = ["code-runs", "reply-shape", "requests-succeed"];
+const GENERAL: [&str; 3] = [property::CodeRuns, property::ReplyShape, property::RequestsSucceed];
 /// The properties of a whole history. The reply at which one fails need not be a part of its evidence.
-const WHOLE: [&str; 4] = ["kafka-logs", "txn-isolation", "enough-succeed", "requests-resume"];
+const WHOLE: [&str; 4] = [property::KafkaLogs, property::TxnIsolation, property::EnoughSucceed, property::RequestsResume];
 
 /// The latest round of final reads, or the one that failed. Each read has the cause of its outcome, or else its own event.
 #[derive(Clone, Default)]

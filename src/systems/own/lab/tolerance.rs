@@ -1,6 +1,7 @@
 //! What the checks expect a program to survive: every fault but the loss of saved data.
 
 use super::core::design::Design;
+use crate::lab::checks::property;
 use netsplit_contract::promises::{Premise, Promises};
 use netsplit_contract::tolerance::{Tolerance, first_nodes};
 
@@ -8,12 +9,12 @@ use netsplit_contract::tolerance::{Tolerance, first_nodes};
 pub(super) const PROMISES: Promises = Promises {
     survives_damaged_disks: false,
     premises: &[
-        ("values-spread", Premise::Defaults),
-        ("counter-total", Premise::Defaults),
-        ("leader-elected", Premise::Defaults),
-        ("log-progress", Premise::Defaults),
-        ("leader-stays", Premise::Defaults),
-        ("requests-resume", Premise::Defaults),
+        (property::ValuesSpread, Premise::Defaults),
+        (property::CounterTotal, Premise::Defaults),
+        (property::LeaderElected, Premise::Defaults),
+        (property::LogProgress, Premise::Defaults),
+        (property::LeaderStays, Premise::Defaults),
+        (property::RequestsResume, Premise::Defaults),
     ],
     recovery: None,
 };

@@ -27,6 +27,7 @@ use self::core::message::{Message, Record, Request, Response, Timer};
 use self::core::node::{Node, NodeKind};
 use self::core::rules::{MUTANTS, Rules};
 use crate::core;
+use crate::lab::checks::property;
 use netsplit_base::random::Sequence;
 use netsplit_base::{NodeId, Note, OpId, rule};
 use netsplit_contract::consistency::Meaning;
@@ -263,7 +264,7 @@ fn info() -> &'static SystemInfo {
         verbs: Vec::leak(requests::all_verbs()),
         views: tabs!(ENTRY, [CLUSTER, SPACE_TIME, HISTORY]),
         promises: Promises {
-            premises: &[("paxos-progress", Premise::Delivery)],
+            premises: &[(property::Progress, Premise::Delivery)],
             survives_damaged_disks: true,
             ..Promises::default()
         },

@@ -15,6 +15,7 @@ use self::core::config::{Config, Settings};
 use self::core::message::{Message, Record};
 use self::core::replica::Replica;
 use self::core::rules::{MUTANTS, Rules};
+use crate::byzantine::checks::property;
 use crate::byzantine::core::node::Timer;
 use crate::byzantine::core::notes as shared_notes;
 use crate::byzantine::core::signature::Statement;
@@ -82,7 +83,7 @@ const _: () = ENTRY.check_verbs(requests::VERBS);
 fn judged_by(property: &str) -> Option<Judged> {
     const EXECUTIONS: Judged = Judged::Notes(&[&core::notes::EXECUTES, &core::notes::LEARNS]);
     match property {
-        checks::SAME_ORDER | checks::REQUESTED_ONCE => Some(EXECUTIONS),
+        property::SameOrder | property::RequestedOnce => Some(EXECUTIONS),
         _ => checks::judged_by(property).or(Some(Judged::Requests)),
     }
 }
@@ -137,7 +138,7 @@ impl ProtocolAdapter for Replica {
             verbs: requests::VERBS,
             views: tabs!(ENTRY, [CLUSTER, SPACE_TIME, HISTORY]),
             promises: Promises {
-                premises: &[("bft-progress", Premise::Delivery)],
+                premises: &[(property::Progress, Premise::Delivery)],
                 survives_damaged_disks: true,
                 ..Promises::default()
             },

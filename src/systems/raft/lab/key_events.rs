@@ -7,6 +7,9 @@ use netsplit_contract::system::CheckedWorld;
 use netsplit_toolkit::key_events::{Argument, KeyEventKind, Occurrence};
 use netsplit_toolkit::service::Probe;
 
+/// The callout of an election's result, which systems on Raft share.
+pub const NEW_LEADER: &str = "raft.meaning.leader";
+
 /// The number of latest operations among which a newer write is searched.
 const OPERATIONS_MAX: usize = 16;
 
@@ -20,7 +23,7 @@ const OLD_TERM: Argument = Argument::of(&[&notes::STEPS_DOWN_TERM], "old_term");
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new(&notes::TRUNCATES, "raft.meaning.deleted").at(deleted_entry).shared(),
-    KeyEventKind::new(&notes::BECOMES_LEADER, "raft.meaning.leader"),
+    KeyEventKind::new(&notes::BECOMES_LEADER, NEW_LEADER),
     KeyEventKind::new(&notes::TIMES_OUT, "raft.meaning.timeout").shared(),
     KeyEventKind::new(&notes::TIMES_OUT_PRE, "raft.meaning.pre-vote").shared(),
     KeyEventKind::new(&notes::ASKS_AGAIN, "raft.meaning.no-majority").shared(),

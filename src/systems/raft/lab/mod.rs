@@ -10,7 +10,7 @@ pub(crate) mod features;
 pub mod fields;
 pub mod given;
 pub(crate) mod journal;
-pub(crate) mod key_events;
+pub mod key_events;
 pub(crate) mod majorities;
 pub(crate) mod members;
 mod note_needs;

@@ -15,8 +15,13 @@ use netsplit_toolkit::service::Probe;
 use netsplit_words::render::Arg;
 use netsplit_words::{CaptionFacts, Lang};
 
+/// The callout when no region is healthy, which systems behind this DNS share.
+pub const NONE_HEALTHY: &str = "router.meaning.none-healthy";
+/// The same for a region that leaves the answers.
+pub const TAKEN_OUT: &str = "router.meaning.taken-out";
+
 const CHANGED_ANSWER: &[&str] = &[
-    "router.meaning.taken-out",
+    TAKEN_OUT,
     "router.meaning.taken-out-connected",
     "router.meaning.taken-out-late",
     "router.meaning.put-back",
@@ -34,7 +39,7 @@ pub(super) static EVENTS: &[KeyEventKind] = &[
         .about("region")
         .when(|check| is_first_failure(check) && is_still_offered(check) && !is_tight(check)),
     KeyEventKind::new(&notes::CHECK_FAILS, "router.meaning.almost-down").about("region").when(may_yet_pass),
-    KeyEventKind::new(&notes::FINDS_NONE_HEALTHY, "router.meaning.none-healthy").about("region"),
+    KeyEventKind::new(&notes::FINDS_NONE_HEALTHY, NONE_HEALTHY).about("region"),
     KeyEventKind::new(&notes::TAKES_OUT, "router.meaning.no-fallback").for_each("region").when(lacks_fallback),
     KeyEventKind::new(&notes::TAKES_OUT, "router.meaning.taken-out-connected")
         .for_each("region")
@@ -45,7 +50,7 @@ pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new(&notes::TAKES_OUT, "router.meaning.taken-out-tight")
         .for_each("region")
         .when(|drop| has_record(drop) && is_tight(drop)),
-    KeyEventKind::new(&notes::TAKES_OUT, "router.meaning.taken-out").for_each("region").when(has_record),
+    KeyEventKind::new(&notes::TAKES_OUT, TAKEN_OUT).for_each("region").when(has_record),
     KeyEventKind::new(&notes::PUTS_BACK, "router.meaning.put-back-connected")
         .for_each("region")
         .when(|change| has_record(change) && keeps_connections(change)),

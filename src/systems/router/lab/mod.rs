@@ -7,7 +7,7 @@ pub mod controls;
 pub mod failover;
 pub mod fields;
 pub mod journal;
-pub(crate) mod key_events;
+pub mod key_events;
 mod note_needs;
 pub(crate) mod playground;
 pub(crate) mod requirements;

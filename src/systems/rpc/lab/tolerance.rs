@@ -1,25 +1,26 @@
 //! What the properties of requests survive.
 
 use super::Calls;
+use crate::lab::checks::property;
 use netsplit_base::NodeId;
 use netsplit_contract::promises::{Premise, Promises, Recovery};
 use netsplit_contract::tolerance::{Tolerance, first_nodes};
 
 pub(super) const PROMISES: Promises = Promises {
     survives_damaged_disks: false,
-    premises: &[("recovers", Premise::Defaults)],
+    premises: &[(property::Recovers, Premise::Defaults)],
     // Goodput is back within `recovery_us`.
     recovery: Some(Recovery { verb: "charge", args: &[5], after_us: 12_000_000 }),
 };
 
 pub(super) fn limit(Calls { cluster, config }: &Calls, property: &str, tolerance: &mut Tolerance) {
     let last_tier = cluster.servers.saturating_sub(1);
-    if matches!(property, "effect-once" | "ok-means-done" | "fail-means-none" | "reads-own-writes") {
+    if matches!(property, property::EffectOnce | property::OkMeansDone | property::FailMeansNone | property::ReadsOwnWrites) {
         // The last tier keeps balances and request ids on its disk only.
         tolerance.disks = vec![NodeId(last_tier)];
     }
     match property {
-        "effect-once" | "ok-means-done" => {
+        property::EffectOnce | property::OkMeansDone => {
             // A request must arrive before its id expires. It takes one hop for each tier, and the server's clock may be fast.
             tolerance.drift_ppm_max = 250_000;
             tolerance.delay_us_max = config.window_us * 4 / 5 / u64::from(last_tier + 1);
@@ -28,13 +29,13 @@ pub(super) fn limit(Calls { cluster, config }: &Calls, property: &str, tolerance
                 operation.verb != "reuse" || (at_us <= tolerance.delay_us_max / 2 && operation.args.get(1) == Some(&1))
             };
         }
-        "fail-means-none" => {
+        property::FailMeansNone => {
             // A middle tier keeps its rejections and the attempts that it has forwarded in memory only.
             tolerance.memories = first_nodes(last_tier);
             // The server rejects a reused id only while it remembers the id, and a copy of the request may come later.
             tolerance.admits = |_, _, operation| operation.verb != "reuse";
         }
-        "recovers" => {
+        property::Recovers => {
             // Requests that must fail add nothing to the goodput.
             tolerance.admits = |_, _, operation| matches!(&*operation.verb, "charge" | "read");
             // The server saves a charge before it replies, so no attempt succeeds while that outlasts the timeout.

@@ -1,6 +1,7 @@
 //! What the properties of the stores survive.
 
 use super::core::config::Config;
+use crate::lab::checks::ap::property;
 use netsplit_base::time::SECOND;
 use netsplit_contract::promises::{Promises, Recovery};
 use netsplit_contract::tolerance::{Tolerance, first_nodes};
@@ -12,7 +13,7 @@ pub(super) const PROMISES: Promises = Promises {
 };
 
 pub(super) fn limit(config: &Config, property: &str, tolerance: &mut Tolerance) {
-    if property == "acknowledged-stored" {
+    if property == property::Stored {
         // The AP store acknowledges a write that is on W disks. Stand-ins may hand it to one home.
         let copies = if config.ap.sloppy && config.ap.n < config.replicas { 1 } else { usize::from(config.ap.w) };
         (tolerance.disks, tolerance.lost_disks_max) = (first_nodes(config.replicas), copies - 1);

@@ -168,10 +168,10 @@ impl Checks {
     fn applies(&self, property: &str, world: &World<EventBus>) -> bool {
         let consumers = &self.design.consumers;
         match property {
-            "group-order" => world.deployment().has_fifo_queue(),
-            "newest-status" => consumers.iter().any(|consumer| consumer.job == Job::Track),
-            "no-rule-loop" => consumers.iter().any(|consumer| consumer.publishes.is_some()),
-            "all-or-nothing" | "step-once" | "undone-was-done" | "books-balance" => self.design.has_saga(),
+            property::GroupOrder => world.deployment().has_fifo_queue(),
+            property::Status => consumers.iter().any(|consumer| consumer.job == Job::Track),
+            property::NoLoop => consumers.iter().any(|consumer| consumer.publishes.is_some()),
+            property::AllOrNothing | property::StepOnce | property::UndoneWasDone | property::Balance => self.design.has_saga(),
             _ => true,
         }
     }
@@ -180,18 +180,18 @@ impl Checks {
     fn figures(&self, property: &str) -> Option<Note> {
         let (count, moved) = (self.deliveries.count(), self.ledger.dead_lettered);
         match property {
-            "all-accounted-for" if moved > count.dead => Some(Note::new(
+            property::Accounted if moved > count.dead => Some(Note::new(
                 &notes::ACCOUNTED_MOVES,
                 [count.pending, count.delivered, count.dropped, moved, moved - self.dead_letters()],
             )),
-            "all-accounted-for" if count.matched > 0 => Some(Note::new(
+            property::Accounted if count.matched > 0 => Some(Note::new(
                 &notes::ACCOUNTED_COUNTS,
                 [count.matched, count.pending, count.delivered, count.dead, count.dropped],
             )),
-            "saved-is-published" if self.ledger.unpublished > 0 => {
+            property::Published if self.ledger.unpublished > 0 => {
                 Some(Note::new(&notes::PUBLISHED_WAITING, [self.ledger.unpublished]))
             }
-            "all-or-nothing" if self.sagas.open > 0 => Some(Note::new(&notes::SAGA_OPEN, [self.sagas.open.into()])),
+            property::AllOrNothing if self.sagas.open > 0 => Some(Note::new(&notes::SAGA_OPEN, [self.sagas.open.into()])),
             _ => None,
         }
     }

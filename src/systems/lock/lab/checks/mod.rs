@@ -80,9 +80,14 @@ properties! {
 fn concerns(property: &str, config: &Config) -> bool {
     let variant = config.variant;
     match property {
-        "exclusion-by-belief" | "exclusion-by-effect" | "valid-grant" | "unique-tokens" | "own-release" | "holder-served" => true,
-        "queue-order" | "one-woken" | "one-entry" | "same-table" => variant == Variant::Raft,
-        "valid-sequencer" => config.consensus.sequencers,
+        property::Belief
+        | property::Effect
+        | property::ValidGrant
+        | property::UniqueTokens
+        | property::OwnRelease
+        | property::HolderServed => true,
+        property::QueueOrder | property::OneWoken | property::OneEntry | property::SameTable => variant == Variant::Raft,
+        property::ValidSequencer => config.consensus.sequencers,
         _ => variant == Variant::Redlock,
     }
 }
@@ -228,10 +233,10 @@ impl<D: Deployment<Node = Role>> Checker<D> for LockChecks {
         let unchecked = self.events_seen.unchecked(world);
         let far = |lost: bool, kind| lost.then(|| Note::new(kind, []));
         let why = |property: &str| match property {
-            "exclusion-by-effect" => far(self.effect.lost, &notes::EFFECT_UNKNOWN_FAR),
-            "unique-tokens" => far(self.tokens.lost, &notes::UNIQUE_TOKENS_UNKNOWN_FAR),
-            "clean-failure" => self.leftovers.open(world),
-            "no-livelock" => self.liveness.possible_livelock(),
+            property::Effect => far(self.effect.lost, &notes::EFFECT_UNKNOWN_FAR),
+            property::UniqueTokens => far(self.tokens.lost, &notes::UNIQUE_TOKENS_UNKNOWN_FAR),
+            property::CleanFailure => self.leftovers.open(world),
+            property::NoLivelock => self.liveness.possible_livelock(),
             _ => None,
         };
         let own = self.violations.verdicts(&TABLE, unchecked).filter(|verdict| concerns(verdict.property, &self.config));

@@ -4,6 +4,7 @@ use super::causes::{Errors, errors};
 use super::{Own, final_reads};
 use crate::checks::Operation;
 use crate::core::workload::{Op, Request, Response};
+use crate::lab::checks::property;
 use crate::requests::{request_text, response_text};
 use netsplit_base::NodeId;
 use netsplit_contract::system::CheckedWorld;
@@ -35,7 +36,7 @@ pub(super) fn of(run: &CheckedWorld<Own>, verdict: &Verdict) -> Vec<Exchange> {
     let errors = errors(run);
     let events = BTreeSet::from_iter(evidence.events.iter().copied());
     // These checks end in an event that has nothing to do with their evidence.
-    let is_late = ["kafka-logs", "txn-isolation", "enough-succeed"].contains(&verdict.property);
+    let is_late = [property::KafkaLogs, property::TxnIsolation, property::EnoughSucceed].contains(&verdict.property);
     let has_ended = |it: &Operation| it.returned.as_ref().is_some_and(|(_, event, _)| events.contains(event));
     let is_shown = |it: &&Operation| events.contains(&it.invoked.1) || (!is_late && has_ended(it));
     let ordinary = run.world().history().operations().iter().filter(is_shown).map(|it| exchange(own, it, verdict, &errors));
@@ -60,10 +61,12 @@ fn exchange(own: &Own, operation: &Operation, verdict: &Verdict, errors: &Errors
         _ => operations::request(Lang::En, "own", &request_text(&Request { op, target: None })),
     };
     let outcome = match &operation.returned {
-        Some((.., Outcome::Ok(Response::Number(offset)))) if verdict.property == "kafka-logs" => format!("offset {offset}"),
+        Some((.., Outcome::Ok(Response::Number(offset)))) if verdict.property == property::KafkaLogs => {
+            format!("offset {offset}")
+        }
         Some((.., Outcome::Ok(response))) => response_text(response),
         Some((.., Outcome::Fail)) => "refused".to_owned(),
-        Some(_) if verdict.property == "reply-shape" => "a malformed reply".to_owned(),
+        Some(_) if verdict.property == property::ReplyShape => "a malformed reply".to_owned(),
         Some((end_us, ..)) if end_us - at_us < own.timing.timeout_us => "an error that leaves the outcome unknown".to_owned(),
         _ => "no reply".to_owned(),
     };

@@ -5,6 +5,7 @@ use crate::checks::{Operation, calls};
 use crate::core::client::final_read;
 use crate::core::workload::{Op, Response, key_json};
 use crate::core::{kafka, txn};
+use crate::lab::checks::property;
 use netsplit_base::NodeId;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
@@ -69,7 +70,7 @@ pub fn write_history(run: &dyn Run, out: &mut dyn Write) -> io::Result<()> {
 
 /// Whether the check that relies on the final reads or polls is unknown.
 fn is_end_undecided(run: &CheckedWorld<Own>) -> bool {
-    let properties = ["values-spread", "counter-total", "kafka-logs"];
+    let properties = [property::ValuesSpread, property::CounterTotal, property::KafkaLogs];
     run.verdicts().iter().any(|verdict| verdict.status == Status::Unknown && properties.contains(&verdict.property))
 }
 

@@ -1,6 +1,7 @@
 //! The verdicts and figures of a run.
 
 use super::{Exchange, Latencies, Own, evidence, final_reads, latency};
+use crate::lab::checks::property;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_contract::verdict::{Status, Verdict};
@@ -116,9 +117,9 @@ fn checks(run: &CheckedWorld<Own>) -> Vec<Check> {
     let (mut verdicts, names) = (run.verdicts(), Names::of(run));
     verdicts.sort_by_key(|verdict| match (verdict.status, verdict.property) {
         (Status::Violated, _) => 0,
-        (Status::Unknown, "requests-succeed") => 1,
+        (Status::Unknown, property::RequestsSucceed) => 1,
         (Status::Unknown, _) => 2,
-        (Status::Holds, "code-runs" | "reply-shape" | "requests-succeed" | "enough-succeed") => 4,
+        (Status::Holds, property::CodeRuns | property::ReplyShape | property::RequestsSucceed | property::EnoughSucceed) => 4,
         (Status::Holds, _) => 3,
     });
     let check = |verdict: &Verdict| Check {

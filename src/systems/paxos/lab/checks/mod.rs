@@ -215,8 +215,8 @@ impl<D: AnyPaxos> Checker<D> for Checks {
 
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
         let verdicts = self.violations.verdicts(&TABLE, self.events_seen.unchecked(world));
-        let verdicts = verdicts.filter(|verdict| verdict.property != "equal-prefixes" || !self.config.is_single());
-        let is_progress = |verdict: &Verdict| verdict.property == "paxos-progress";
+        let verdicts = verdicts.filter(|verdict| verdict.property != property::EqualPrefixes || !self.config.is_single());
+        let is_progress = |verdict: &Verdict| verdict.property == property::Progress;
         let why = self.progress.why_unknown(&Conditions { config: &self.config, promises: &self.promises, world });
         verdicts.map(|verdict| if is_progress(&verdict) { verdict.open_because(why) } else { verdict }).collect()
     }

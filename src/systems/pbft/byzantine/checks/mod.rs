@@ -36,10 +36,6 @@ properties! {
     Progress, "bft-progress", PROGRESS_HOLDS, PROGRESS_UNKNOWN, Judged::Requests;
 }
 
-// The properties whose checks judge a protocol's own notes of executions.
-pub const SAME_ORDER: &str = PROPERTIES[PropertyId::SameOrder as usize];
-pub const REQUESTED_ONCE: &str = PROPERTIES[PropertyId::RequestedOnce as usize];
-
 /// All checks of a run.
 #[derive(Clone, Debug)]
 pub struct Checks {
@@ -174,8 +170,8 @@ impl<P: Protocol, D: Deployment<Node = Node<P>>> Checker<D> for Checks {
 
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
         let why_unknown = |property| match property {
-            "bft-progress" => self.progress.why_unknown(self.faulty(world), &self.group, world),
-            "true-replies" => self.execution.why_unknown(),
+            property::Progress => self.progress.why_unknown(self.faulty(world), &self.group, world),
+            property::TrueReplies => self.execution.why_unknown(),
             _ => None,
         };
         let verdicts = self.violations.verdicts(&TABLE, self.events_seen.unchecked(world));

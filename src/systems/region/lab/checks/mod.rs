@@ -101,8 +101,8 @@ impl Checks {
     fn applies(&self, property: &str) -> bool {
         let is_strong = self.config.settings.mode == Mode::Strong;
         match property {
-            "logs-drain" => !is_strong,
-            "session-reads" => !is_strong && self.config.settings.has_sessions,
+            property::LogsDrain => !is_strong,
+            property::SessionReads => !is_strong && self.config.settings.has_sessions,
             _ => true,
         }
     }
@@ -140,7 +140,7 @@ impl<D: AnyRegions> Checker<D> for Checks {
 
     fn verdicts(&self, world: &World<D>) -> Vec<Verdict> {
         let overdue = self.overdue(world.kernel().now_us());
-        let needs_replication = |verdict: &Verdict| matches!(verdict.property, "logs-drain" | "regions-converge");
+        let needs_replication = |verdict: &Verdict| matches!(verdict.property, property::LogsDrain | property::Converge);
         let verdicts = self.violations.verdicts(&TABLE, self.events_seen.unchecked(world));
         let verdicts = verdicts.filter(|verdict| self.applies(verdict.property));
         verdicts.map(|verdict| if needs_replication(&verdict) { verdict.open_because(overdue) } else { verdict }).collect()

@@ -4,6 +4,7 @@ use super::ledger::Fate;
 use super::{AnyRegions, Checks, PropertyId, notes};
 use crate::core::config::Mode;
 use crate::core::user::User;
+use crate::lab::checks::property;
 use netsplit_base::encode::list;
 use netsplit_base::{Encoder, NodeId, Note, OpId, encode_fields};
 use netsplit_replicated::kv::KvResult;
@@ -71,7 +72,7 @@ impl Checks {
         for number in self.users.open.values().flatten() {
             to.bool(self.ledger.get(*number).is_durable);
         }
-        for ((user, _), number) in self.users.written.iter().filter(|_| self.applies("session-reads")) {
+        for ((user, _), number) in self.users.written.iter().filter(|_| self.applies(property::SessionReads)) {
             let write = self.ledger.get(*number);
             let precedes = |at_us| write.acknowledged.is_some_and(|(_, acknowledged_us)| acknowledged_us < at_us);
             to.put(&(write.version.dot, write.fate == Fate::Stranded, precedes(world.kernel().now_us())));
@@ -118,7 +119,7 @@ impl Checks {
         // No token brings back a write that a failover has lost. After two changes of the writer, a region may still serve the
         // database of the epoch in between, which can lack a write that the latest writer has.
         let may_be_gone = own.fate == Fate::Stranded || own.version.dot.actor.epoch + 1 < self.ledger.epoch;
-        if self.applies("session-reads") && !may_be_gone {
+        if self.applies(property::SessionReads) && !may_be_gone {
             let note = Note::new(&notes::MISSES_OWN_WRITE, [event.at_us, op.client.0.into(), key.into(), event.peer.0.into()]);
             self.violations.at(PropertyId::SessionReads, event, note, &[own.event], &[op.client, event.peer]);
         }

@@ -4,6 +4,7 @@ use super::layout::Layout;
 use super::panel::sizes;
 use crate::core::config::BUS;
 use crate::core::event::{BusinessEvent, Envelope};
+use crate::lab::checks::property;
 use crate::views::canvas::{Canvas, HUE, LINE, Phrase, Ticket, Tone, code_lines, padded, spread};
 use crate::views::frame::{Frame, READ_MAX};
 use crate::views::outcome::is_matched_by;
@@ -86,7 +87,7 @@ impl RuleMatch {
     fn of(frame: &Frame<'_>, rule: usize) -> RuleMatch {
         let Some(trace) = frame.traces.iter().rfind(|trace| trace.published > 0) else { return RuleMatch::NoEvent };
         // The bus ends a rule loop by testing no rule on its last event, so an earlier match counts instead.
-        let is_routed = is_matched_by(trace, rule) || (frame.violates("no-rule-loop") && has_matched(frame, rule));
+        let is_routed = is_matched_by(trace, rule) || (frame.violates(property::NoLoop) && has_matched(frame, rule));
         let matches_now = matches_after_edit(frame, rule, trace.event).unwrap_or(is_routed);
         if is_routed && matches_now {
             RuleMatch::Matches

@@ -6,6 +6,7 @@ use super::nodes::Station;
 use crate::core::config::{BUS, ORDERS};
 use crate::core::design::Part;
 use crate::core::message::Message;
+use crate::lab::checks::property;
 use crate::views::canvas::{Canvas, HUE};
 use crate::views::frame::Frame;
 use crate::views::outcome::{self, changes};
@@ -196,7 +197,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout, rift: Option<&Rift>
             }
         }
     }
-    if canvas.frame.violates("no-rule-loop") {
+    if canvas.frame.violates(property::NoLoop) {
         let chip = Chip::new(canvas.frame.counted("loop", canvas.frame.traces.len()), Fill::Solid(Role::Violated), 17.0);
         let at = Point::new((layout.bus.right() + layout.return_x) / 2.0, layout.bus.top + 7.0);
         chip.place(&mut canvas.sheet, &[(at, Anchor::Middle)]);
@@ -232,7 +233,7 @@ fn wires(frame: &Frame<'_>, layout: &Layout) -> Vec<Wire> {
         if publishes(frame, consumer) {
             let has_published = traces.iter().any(|trace| trace.event.id.source == node && trace.published > 0);
             let back = wire(layout.back_to_bus(lane), has_published, Some((node, BUS)));
-            wires.push(if has_published && frame.violates("no-rule-loop") {
+            wires.push(if has_published && frame.violates(property::NoLoop) {
                 Wire { usage: Usage::Looping, ..back }
             } else {
                 back

@@ -27,6 +27,7 @@ use crate::core::config::Mode;
 use crate::core::stamp::{Actor, Stamp};
 use crate::given::events::are_named;
 use crate::journal::event_log::{Activity, EventLog, LogEntry, Subject};
+use crate::lab::checks::property;
 use crate::views::cluster::hue;
 use comparison::Comparison;
 use netsplit_base::{EventId, NodeId};
@@ -226,7 +227,9 @@ impl<'a> Frame<'a> {
             hues,
             compared,
             violations: evidence.iter().filter_map(|evidence| evidence.event).collect(),
-            prefers_counters: verdicts.iter().any(|verdict| verdict.property == "clock-condition" && verdict.evidence.is_some()),
+            prefers_counters: verdicts
+                .iter()
+                .any(|verdict| verdict.property == property::ClockCondition && verdict.evidence.is_some()),
             actors: entries.iter().map(|(actor, _)| *actor).collect(),
         })
     }

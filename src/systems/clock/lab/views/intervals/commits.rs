@@ -5,6 +5,7 @@ use super::cards::Reading;
 use super::picture::{Picture, Side};
 use crate::core::truetime::Interval;
 use crate::journal::readings::{Commit, Commits, Timestamp};
+use crate::lab::checks::property;
 use netsplit_base::NodeId;
 use netsplit_drawing::chip::Fill;
 use netsplit_drawing::figure::Figure;
@@ -146,7 +147,7 @@ fn figure(moment: &Moment<'_>, pair: &[Commit]) -> Figure {
             title: moment.word("uncertainty"),
             value: format!("±{}", moment.duration(moment.config.epsilon_us)),
             finding: moment.say_time("off-by-up-to", most_us),
-            is_violated: most_us > moment.config.epsilon_us && moment.is_violated("interval"),
+            is_violated: most_us > moment.config.epsilon_us && moment.is_violated(property::Interval),
             ..Figure::default()
         };
     };
@@ -175,7 +176,7 @@ fn draw_interval(picture: &mut Picture<'_>, lane: &Lane, side: Side) {
     let range = moment.say("range", &[("from", &from), ("to", &to)]);
     let text = moment
         .say(if is_missed { "interval-missed" } else { "interval" }, &[("node", &moment.name(lane.server)), ("range", &range)]);
-    let style = Fill::Tinted(if is_missed && moment.is_violated("interval") { Role::Violated } else { role });
+    let style = Fill::Tinted(if is_missed && moment.is_violated(property::Interval) { Role::Violated } else { role });
     let short = if is_missed { moment.word("interval-missed.short") } else { range };
     let period = (interval.earliest_us as f64, interval.latest_us as f64);
     if let Some(area) = picture.bar(period, side.lane, style, &[&text, &short]) {

@@ -5,6 +5,7 @@ use super::picture::{Picture, Side};
 use super::{Moment, hue};
 use crate::core::time_node::TIME_SERVER;
 use crate::journal::readings::Estimate;
+use crate::lab::checks::property;
 use netsplit_base::{NodeId, NodeMap, sorted};
 use netsplit_drawing::chip::Fill;
 use netsplit_drawing::figure::Figure;
@@ -123,7 +124,7 @@ fn figure(moment: &Moment<'_>, worst: Option<(NodeId, Estimate)>) -> Figure {
         value: moment.duration(estimate.error_us()),
         finding: moment.say_time(if is_beyond { "beyond-bound" } else { "within-bound" }, estimate.bound_us),
         remark: moment.word(if estimate.is_from_earlier { "earlier-sample" } else { "assumes-half" }),
-        is_violated: is_beyond && moment.is_violated("offset-bound"),
+        is_violated: is_beyond && moment.is_violated(property::OffsetBound),
         ..Figure::default()
     }
 }
@@ -142,7 +143,7 @@ fn draw_estimate(picture: &mut Picture<'_>, client: NodeId, estimate: &Estimate,
     } else {
         picture.beside(area, &label);
     }
-    let is_violated = is_beyond_bound(estimate) && moment.is_violated("offset-bound");
+    let is_violated = is_beyond_bound(estimate) && moment.is_violated(property::OffsetBound);
     picture.bar((guess_us, actual_us), side.outer, Fill::Solid(if is_violated { Role::Violated } else { role }), &[&error]);
     picture.dot(picture.at(actual_us, side.edge), Role::Ink);
     picture.sheet.describe(area, || format!("estimate:{}", client.0), || format!("{}: {claim}, {error}.", moment.name(client)));

@@ -2,6 +2,7 @@
 
 use super::cards;
 use super::story::Story;
+use crate::byzantine::checks::property;
 use crate::byzantine::core::node::NodeKind;
 use crate::byzantine::core::request::{Reply, RequestId};
 use crate::byzantine::core::signature::Digest;
@@ -101,7 +102,7 @@ fn is_deceived(frame: &Frame<'_>, operation: Option<&OperationView>) -> bool {
     let Some(operation) = operation.filter(|it| it.returned_us.is_some() && frame.run.violation_count() > 0) else {
         return false;
     };
-    let evidence = frame.run.verdicts().into_iter().find(|it| it.property == "true-replies").and_then(|it| it.evidence);
+    let evidence = frame.run.verdicts().into_iter().find(|it| it.property == property::TrueReplies).and_then(|it| it.evidence);
     evidence.is_some_and(|it| Some(it.at_us) == operation.returned_us && it.nodes.contains(&operation.client))
 }
 

@@ -9,6 +9,7 @@ use crate::core::places::{distance_km, round_trip_us};
 use crate::core::policy::Policy;
 use crate::core::role::Role as Core;
 use crate::failover::{CACHES_HUE, CHECKS_HUE};
+use crate::lab::checks::property;
 use crate::traffic::{Rate, RegionTraffic, UsersTraffic, place_name, slowest, votes_needed};
 use netsplit_base::NodeId;
 use netsplit_base::time::SECOND;
@@ -159,7 +160,7 @@ impl Writer<'_> {
 
     fn double_charge(&self, run: &dyn Run) -> Option<Headline> {
         let verdicts = if run.violation_count() > 0 { run.verdicts() } else { Vec::new() };
-        verdicts.iter().find(|verdict| verdict.property == "charged-once" && verdict.status == Status::Violated)?;
+        verdicts.iter().find(|verdict| verdict.property == property::ChargedOnce && verdict.status == Status::Violated)?;
         let Core::Payments(payments) = CheckedWorld::<Router>::of(run)?.world().core(self.input.traffic.payments) else {
             return None;
         };

@@ -4,6 +4,7 @@ use super::calls::{Call, Episode};
 use super::diagram::Layout;
 use super::stage::Stage;
 use super::tally::{Counts, Tally};
+use crate::lab::checks::property;
 use netsplit_base::NodeId;
 use netsplit_drawing::figure::Figure;
 use netsplit_drawing::frame::ViewFrame;
@@ -18,7 +19,7 @@ const CARD: (f64, f64) = (122.0, 180.0);
 /// Below this height of the lanes, the card takes the place of the counts beside a chain of tiers, pixels.
 const LOW: f64 = 330.0;
 /// The properties that limit the number of attempts.
-const ATTEMPT_LIMITS: [&str; 3] = ["bounded-attempts", "bounded-work", "retry-budget"];
+const ATTEMPT_LIMITS: [&str; 3] = [property::BoundedAttempts, property::BoundedWork, property::RetryBudget];
 
 /// A number beside a lane.
 struct Count {

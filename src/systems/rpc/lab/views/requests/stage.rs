@@ -2,6 +2,7 @@
 
 use super::{Circumstances, RequestsInput};
 use crate::core::message::Request;
+use crate::lab::checks::property;
 use crate::requests::ServerView;
 use crate::show::request_text;
 use netsplit_base::NodeId;
@@ -161,11 +162,11 @@ impl<'a> Stage<'a> {
 
     /// Marks each violation at its time, at the height that `y_of` gives for its node. A repeated charge has its own figure.
     pub(super) fn draw_violations(&mut self, axis: &TimeAxis, y_of: impl Fn(NodeId) -> f64) {
-        let is_charged_twice = self.is_violated("effect-once");
+        let is_charged_twice = self.is_violated(property::EffectOnce);
         for Verdict { property, evidence, .. } in self.circumstances.violations.clone() {
             let Some(evidence) = evidence else { continue };
             let name = words::text(self.input.options.lang, &format!("requests.violated.{property}"));
-            let Some(name) = name.filter(|_| !(is_charged_twice && property == "ok-means-done")) else { continue };
+            let Some(name) = name.filter(|_| !(is_charged_twice && property == property::OkMeansDone)) else { continue };
             let Some(node) = evidence.nodes.first().filter(|_| axis.shows(evidence.at_us as f64)) else { continue };
             let label = Label::new(name, self.size(15.0), Role::Violated).bold();
             let at = Point::new(axis.x(evidence.at_us as f64), y_of(*node));

@@ -153,14 +153,14 @@ impl<D: AnyStore> Checker<D> for Checks {
         let config = &world.deployment().config().ap;
         let verdicts = self.violations.verdicts(&TABLE, self.events_seen.unchecked(world));
         let shown = verdicts.filter_map(|verdict| match verdict.property {
-            "convergence" => Some(convergence::of_copies(verdict, world)),
-            "hints-drain" => Some(verdict.open_because(convergence::hints_pending(world))),
-            "no-lost-writes" | "true-conflicts" | "merge-laws" if config.conflicts.by_clock() => None,
-            "no-resurrection" if verdict.status == Status::Holds => {
+            property::Convergence => Some(convergence::of_copies(verdict, world)),
+            property::Hints => Some(verdict.open_because(convergence::hints_pending(world))),
+            property::NoLoss | property::TrueConflicts | property::Laws if config.conflicts.by_clock() => None,
+            property::NoResurrection if verdict.status == Status::Holds => {
                 let verdict = Verdict { note: self.versions.twice.unwrap_or(verdict.note), ..verdict };
                 Some(verdict.open_because(self.lost_records.returned))
             }
-            "session-guarantees" if !config.sessions => None,
+            property::Sessions if !config.sessions => None,
             _ => Some(verdict),
         });
         shown.collect()

@@ -5,6 +5,7 @@
 use super::{PropertyId, Step, Violations, notes};
 use crate::checks::AnyStore;
 use crate::core::ap::{Actor, Dependencies, Dot, Object};
+use crate::lab::checks::ap::property;
 use netsplit_base::encode::{items, list};
 use netsplit_base::{Chunked, Encode, Encoder, NodeId, NodeMap, Note, OpId, encode_fields};
 use netsplit_contract::consistency::Consistency;
@@ -17,7 +18,7 @@ use std::sync::Arc;
 /// the check does not pass while the judge, which looks only at the answers, finds a guarantee violated.
 pub(crate) fn reconcile(verdicts: &mut [Verdict], consistency: &Consistency) {
     let is_violated = Model::ALL.into_iter().any(|model| model > Model::Causal && consistency.status(model) == Status::Violated);
-    for verdict in verdicts.iter_mut().filter(|verdict| verdict.property == "session-guarantees") {
+    for verdict in verdicts.iter_mut().filter(|verdict| verdict.property == property::Sessions) {
         *verdict = verdict.clone().open_because(is_violated.then(|| Note::new(&notes::SESSIONS_ANSWERS, [])));
     }
 }

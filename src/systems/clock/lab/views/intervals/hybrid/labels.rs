@@ -4,6 +4,7 @@ use super::super::hue;
 use super::chart::{Mark, Stamping, Stretch};
 use super::plot::Plot;
 use super::{radius, role};
+use crate::lab::checks::property;
 use netsplit_base::NodeId;
 use netsplit_drawing::callout::Callout;
 use netsplit_drawing::frame::ViewFrame;
@@ -92,7 +93,7 @@ fn milliseconds(us: u64) -> String {
 /// Whether the featured mark breaks the bounds of a hybrid clock.
 fn is_violation(plot: &Plot<'_>, mark: &Mark) -> bool {
     let is_out_of_bounds = mark.is_behind() || mark.distance_us() > plot.moment.config.max_offset_us;
-    is_out_of_bounds && !mark.is_rejected && plot.moment.is_violated("hybrid-bounds")
+    is_out_of_bounds && !mark.is_rejected && plot.moment.is_violated(property::HybridBounds)
 }
 
 /// Writes a reading beside the axis, with a guide to its place.
