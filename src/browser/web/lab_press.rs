@@ -256,7 +256,6 @@ fn read_caption(read: Arguments, caption: &JsValue) -> Fallible<PageCaption> {
         event: field("event")?.as_f64().map(|n| n as u64),
         property: field("property")?.as_string(),
         at_us: field("at_us")?.as_f64().map(|at_us| at_us as u64),
-        yields_to_lesson: field("yields_to_lesson")?.is_truthy(),
         is_result: field("is_result")?.is_truthy(),
     })
 }

@@ -282,8 +282,6 @@ export interface Caption {
   verdict: VerdictRow | null;
   /** The time that it is about, if it describes the state of the run. */
   at_us: Microseconds | null;
-  /** Whether a lesson's opening caption replaces it. */
-  yields_to_lesson: boolean;
   /** Whether it is a famous failure's result, which the panel shows. Only screen readers get it from the caption. */
   is_result: boolean;
 }

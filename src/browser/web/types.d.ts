@@ -153,7 +153,6 @@ export interface PageCaption {
   event?: number | undefined;
   property?: string | undefined;
   at_us?: Microseconds | null;
-  yields_to_lesson?: boolean;
   is_result?: boolean;
 }
 /** A link is null if the run does not fit into one. `link_there` is that of the `compared` branch. */

@@ -8,7 +8,7 @@ import type { OpenRun, Verdict } from "./run.ts";
 
 export type Caption = Omit<LabCaption, "verdict"> & { verdict: Verdict | null };
 
-const NO_CAPTION: Caption = { text: "", event: null, verdict: null, at_us: null, yields_to_lesson: false, is_result: false };
+const NO_CAPTION: Caption = { text: "", event: null, verdict: null, at_us: null, is_result: false };
 
 /** The age, in virtual microseconds, from which a sentence always carries its time. */
 const OLD_US = 1_000_000;

@@ -27,8 +27,6 @@ pub struct Caption {
     pub verdict: Option<VerdictRow>,
     /// The time that it is about, if it describes the state of the run.
     pub at_us: Option<u64>,
-    /// Whether a lesson's opening caption replaces it.
-    pub yields_to_lesson: bool,
     /// Whether it is a famous failure's result, which the panel shows. Only screen readers get it from the caption.
     pub is_result: bool,
 }
@@ -42,7 +40,6 @@ pub struct PageCaption {
     /// The property whose violation it tells.
     pub property: Option<String>,
     pub at_us: Option<u64>,
-    pub yields_to_lesson: bool,
     pub is_result: bool,
 }
 
@@ -321,10 +318,10 @@ impl Narrator<'_> {
     }
 
     pub(super) fn tell_for_page(&mut self, caption: PageCaption) {
-        let PageCaption { text, event, property, at_us, yields_to_lesson, is_result } = caption;
+        let PageCaption { text, event, property, at_us, is_result } = caption;
         let event = event.and_then(|n| self.event(n));
         let verdict = property.and_then(|property| self.violation_of(&property));
-        self.playback.narrator.captions.show(Caption { text, event, verdict, at_us, yields_to_lesson, is_result });
+        self.playback.narrator.captions.show(Caption { text, event, verdict, at_us, is_result });
     }
 
     /// A property's violation, in the focused run if both runs of a pair have one.
