@@ -902,6 +902,8 @@ export interface FamousFailureRun {
   steps: Array<FamousFailureStep>;
   /** What the run shows at its end. */
   result: string;
+  /** The run of a pair that its last callout is about. */
+  focus: Which;
   /** The amount of harm by then, if the famous failure has a remedy. */
   harm: number | null;
 }
@@ -3206,7 +3208,7 @@ export interface ViewText {
   /** The display name. */
   name: string;
   /** The axis along which the view pans and zooms: `stage`, `positions` (log indexes), `time`, or `ahead` (time, by default the span after the cursor). null if the whole view is always visible, or `network` if a line through it then also cuts. */
-  axis: "stage" | "positions" | "time" | "ahead" | null;
+  axis: "network" | "stage" | "positions" | "time" | "ahead" | null;
   /** The minimum time span that the view shows, microseconds. */
   least_us: Microseconds;
 }
