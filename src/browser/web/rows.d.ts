@@ -3207,7 +3207,7 @@ export interface ViewText {
   id: ViewName;
   /** The display name. */
   name: string;
-  /** The axis along which the view pans and zooms: `stage`, `positions` (log indexes), `time`, or `ahead` (time, by default the span after the cursor). null if the whole view is always visible, or `network` if a line through it then also cuts. */
+  /** The axis along which the view pans and zooms: `stage`, `positions` (log indexes), `time`, or `ahead` (time, by default the span after the cursor). null if the whole view is always visible. */
   axis: "network" | "stage" | "positions" | "time" | "ahead" | null;
   /** The minimum time span that the view shows, microseconds. */
   least_us: Microseconds;

@@ -159,15 +159,16 @@ fn the_minority_has_one_election_and_a_callout_for_its_two_leaders() {
 }
 
 #[test]
-fn a_released_link_to_the_minority_keeps_its_last_callout() {
+fn a_link_with_earlier_steps_keeps_its_actions_and_gets_no_texts_of_the_present_ones() {
     let playground = playground("raft");
     let mut released = famous_failures(&playground)[1].clone();
     released.steps.remove(1);
     released.steps[0].until = "100 ms after 2 x event raft.becomes-leader".to_owned();
     let run = run_famous_failure(&playground, &released, false, Lang::En).expect("it ran in the release");
-    let mut lab = lab_of(run.plan);
+    let mut lab = lab_of(run.plan.clone());
     seek(&mut lab, run.end_us);
-    assert_eq!(lab.pacing().ending, Some(released.callout));
+    assert_eq!(lab.run().session().plan(), run.plan);
+    assert_eq!(OpenPlayground::of(lab.run()).row().expect("it is a playground").famous_failure, None);
 }
 
 #[test]

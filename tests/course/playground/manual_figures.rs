@@ -431,10 +431,11 @@ fn failover_time(section: &Section) -> Vec<String> {
     phrases
 }
 
-/// What the map promises during a famous failure's failover, such as `102 s`.
+/// What the map promises after a famous failure's failover, such as `102 s`.
 fn planned_worst_case(plan: Plan) -> String {
     let mut figure = Figure::at("router/play", plan, 0);
     figure.reaches(100 * SECOND, "Virginia.status = crashed");
+    figure.reaches(300 * SECOND, "event router.takes-out and Virginia.load = 0");
     wait(&mut figure.lab, 10 * SECOND);
     figure.described_after("map", "Planned worst case: ").split('.').next().unwrap().to_owned()
 }

@@ -3,7 +3,7 @@
 use super::key_moments::{opened, press};
 use crate::support::cases::case_count;
 use crate::support::lab::{lab_of, seek};
-use crate::support::scenes::assert_shows;
+use crate::support::scenes::texts;
 use netsplit_base::random::{Purpose, Sequence};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::{Fill, NodeStatus};
@@ -277,13 +277,13 @@ fn a_holder_during_an_outage_is_not_said_to_have_held_the_lock_before() {
 }
 
 #[test]
-fn both_stores_count_the_servers_of_a_side() {
+fn only_the_store_that_needs_a_majority_counts_the_servers_of_a_side() {
     let mut lab = lab_of(plan("store/play"));
     lab.act(Action::Cut(Cut::Islands(vec![vec![NodeId(0), NodeId(3)]]))).expect("they are connected");
-    for side in [RunSide::First, RunSide::Second] {
+    for (side, counts) in [(RunSide::First, true), (RunSide::Second, false)] {
         lab.run_mut().set_focus(side);
         let scene = lab.stage().bare_scene("cluster", &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
-        assert_shows(&scene, &["1 of 3 servers"]);
+        assert_eq!(texts(&scene).contains(&"1 of 3 servers"), counts, "{side:?}");
     }
 }
 

@@ -63,15 +63,12 @@ impl PlayedFamousFailure {
         if compiled(playground, famous_failure, remedy.is_some()).ok()?.plan.settings != plan.settings {
             return None;
         }
-        let released = as_released(playground, famous_failure);
-        for edition in std::iter::once(famous_failure).chain(&released) {
-            let FamousFailureRun { plan: computed, end_us, .. } =
-                run_famous_failure(playground, edition, remedy.is_some(), Lang::En).ok()?;
-            if computed == *plan {
-                return Some(PlayedFamousFailure { playground, famous_failure, remedy, actions: computed.interventions, end_us });
-            }
+        let FamousFailureRun { plan: computed, end_us, .. } =
+            run_famous_failure(playground, famous_failure, remedy.is_some(), Lang::En).ok()?;
+        if computed != *plan {
+            return None;
         }
-        None
+        Some(PlayedFamousFailure { playground, famous_failure, remedy, actions: computed.interventions, end_us })
     }
 
     pub fn id(&self) -> &'static str {
@@ -109,15 +106,4 @@ impl PlayedFamousFailure {
     fn text(&self, lang: Lang, part: &str, english: &'static str) -> &'static str {
         translated(lang, self.playground, self.famous_failure, part, english)
     }
-}
-
-/// A famous failure with the steps of released links, if those differ. Raft's `minority` did not choose the first server to time out.
-fn as_released(playground: &Scenario, famous_failure: &FamousFailure) -> Option<FamousFailure> {
-    if playground.system != "raft" || famous_failure.id != "minority" {
-        return None;
-    }
-    let mut released = famous_failure.clone();
-    let timeout = released.steps.remove(1);
-    released.steps[0].until = timeout.until;
-    Some(released)
 }

@@ -13,6 +13,8 @@ use netsplit_toolkit::service::{Answer, Answers};
 
 /// The font size of the line below the result, as a share of the result's.
 const SMALL_PRINT: f64 = 0.58;
+/// The share of the largest font size at which an answer moves below its client, instead of shrinking further.
+const LOW_SHARE: f64 = 0.8;
 
 /// A large line above a small one.
 struct Wording<'a> {
@@ -30,7 +32,7 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, client: &NodeView) ->
     for Wording { headline, below, share } in wordings(&answer) {
         let size = (largest * share).floor();
         let headline = Label::new(headline, size, answer.role).bold();
-        let Some((area, anchor)) = put_headline(labels, frame, client, &headline) else { continue };
+        let Some((area, anchor)) = put_headline(labels, frame, client, &headline, share <= LOW_SHARE) else { continue };
         // The small print has its own place, so that the result stands still while it comes and goes.
         let small = Label::new(below, (size * SMALL_PRINT).floor(), Role::Muted);
         let x = if anchor == Anchor::Start { area.left } else { area.middle().x };
@@ -55,17 +57,30 @@ fn wordings(Answer { result, request, is_joined, remark, .. }: &Answer) -> Vec<W
     wordings
 }
 
-fn put_headline(labels: &mut Labels, frame: &Frame<'_>, client: &NodeView, label: &Label) -> Option<(Area, Anchor)> {
+fn put_headline(
+    labels: &mut Labels,
+    frame: &Frame<'_>,
+    client: &NodeView,
+    label: &Label,
+    may_go_below: bool,
+) -> Option<(Area, Anchor)> {
     const GAP: f64 = 5.0;
     const LIFT: f64 = 7.0;
     let own = frame.area(client);
     let panel = frame.panel(client.id).area.inset(4.0);
-    let (at, anchor) = match frame.notes[client.id.index()] {
-        Notes::Below(_) => (Point::new(own.middle().x, own.bottom() + 1.0 + label.height() / 2.0), Anchor::Middle),
-        _ => (Point::new(own.right() + GAP, frame.placement(client.id).center.y - LIFT), Anchor::Start),
+    let below = Point::new(own.middle().x, own.bottom() + 1.0 + label.height() / 2.0);
+    let beside = Point::new(own.right() + GAP, frame.placement(client.id).center.y - LIFT);
+    let places = match frame.notes[client.id.index()] {
+        Notes::Below(_) => vec![(below, Anchor::Middle)],
+        _ if may_go_below => vec![(beside, Anchor::Start), (Point::new(own.left, below.y), Anchor::Start)],
+        _ => vec![(beside, Anchor::Start)],
     };
-    let shift = panel.pull(label.area(at, anchor));
-    let at = at.by(shift.x, shift.y);
-    let fits = labels.put_within(panel.inset(-0.5), label.shapes(at, anchor).collect());
-    if fits { Some((label.area(at, anchor), anchor)) } else { None }
+    for (at, anchor) in places {
+        let shift = panel.pull(label.area(at, anchor));
+        let at = at.by(shift.x, shift.y);
+        if labels.put_within(panel.inset(-0.5), label.shapes(at, anchor).collect()) {
+            return Some((label.area(at, anchor), anchor));
+        }
+    }
+    None
 }

@@ -47,7 +47,15 @@ pub(super) fn draw_pill(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeV
     let Some(Pill { wordings, heard_face }) = pill_of(frame, node.id) else { return };
     let Some(at) = pill_center(node, placement) else { return };
     let node_half_width = if node.client { placement.client_half_width() } else { placement.radius };
-    let room_min = if placement.radius >= Placement::NAMED { 80.0 } else { 64.0 };
+    // A playground's client stands close to the servers, and leaves the room beside it to its answer.
+    let is_crowded = node.client && frame.options.is_playground;
+    let room_min = if is_crowded {
+        48.0
+    } else if placement.radius >= Placement::NAMED {
+        80.0
+    } else {
+        64.0
+    };
     let room = (node_half_width * PILL_RADII).max(room_min);
     let text_width = |text: &str| Shape::text(at, text, 12.0).bold().area().width;
     let Some(wording) = wordings.into_iter().find(|text| text_width(text) <= room) else { return };

@@ -54,7 +54,7 @@ pub struct ViewText {
     /// The display name.
     pub name: &'static str,
     /// The axis along which the view pans and zooms: `stage`, `positions` (log indexes), `time`, or `ahead` (time, by default the
-    /// span after the cursor). `None` if the whole view is always visible, or `network` if a line through it then also cuts.
+    /// span after the cursor). `None` if the whole view is always visible.
     #[cfg_attr(feature = "ts", ts(type = "'network' | 'stage' | 'positions' | 'time' | 'ahead' | null"))]
     pub axis: Option<&'static str>,
     /// The minimum time span that the view shows, microseconds.

@@ -42,6 +42,14 @@ pub struct Mark {
     pub text: String,
     /// The band, or the strip of the first crack.
     pub area: Area,
+    /// Whether it names nodes above that strip, so that its name belongs there too.
+    pub is_about_upper: bool,
+}
+
+impl Mark {
+    pub fn new(text: String, area: Area) -> Mark {
+        Mark { text, area, is_about_upper: false }
+    }
 }
 
 /// The place of a node. Several nodes may share one.
@@ -145,7 +153,8 @@ impl Lanes {
             if partition.until_us < u64::MAX {
                 sheet.mark_repair(partition.until_us, area);
             }
-            marks.push(Mark { text: partition.text.clone(), area });
+            let is_about_upper = self.lanes.first().is_some_and(|lane| partition.apart.contains(&lane.node));
+            marks.push(Mark { text: partition.text.clone(), area, is_about_upper });
         }
         marks
     }
@@ -190,12 +199,14 @@ impl Sheet {
     }
 
     /// Names a fault below, above or before its strip, or else after it. Returns whether there was room.
-    pub fn name_fault(&mut self, text: &str, strip: Area, size: f64) -> bool {
+    pub fn name_fault(&mut self, mark: &Mark, size: f64) -> bool {
         const GAP: f64 = 6.0;
-        let label = Label::new(text, size, Role::Ink).bold();
+        let strip = mark.area;
+        let label = Label::new(&mark.text, size, Role::Ink).bold();
         let half = label.width() / 2.0;
         let y = strip.middle().y;
         let aside = (strip.height + label.height()) / 2.0 + 3.0;
+        let aside = if mark.is_about_upper { -aside } else { aside };
         let mut places = Vec::new();
         for x in [strip.middle().x, strip.right() - half, strip.left + half] {
             places.extend([Point::new(x, y + aside), Point::new(x, y - aside)]);
@@ -205,10 +216,11 @@ impl Sheet {
     }
 
     /// Names a rift beside its strip, or else on a plate in its middle.
-    pub fn name_rift(&mut self, Mark { text, area }: &Mark, size: f64) {
-        if self.name_fault(text, *area, size) {
+    pub fn name_rift(&mut self, mark: &Mark, size: f64) {
+        if self.name_fault(mark, size) {
             return;
         }
+        let Mark { text, area, .. } = mark;
         let label = Label::new(text, size, Role::Ink).bold();
         let plate = Area::around(area.middle(), label.width() / 2.0 + 4.0, label.height() / 2.0);
         if plate.width + WIDTH_MIN <= area.width && !self.has_text_on(plate) {

@@ -94,7 +94,7 @@ impl<'a> Painter<'a> {
         for &(hatch, area) in drawn {
             if hatch.look != HatchLook::Band {
                 let text = hatch.texts.last().cloned().unwrap_or_default();
-                sheet.name_rift(&Mark { text, area }, self.layout.font);
+                sheet.name_rift(&Mark::new(text, area), self.layout.font);
             } else if !self.label_in_hatch(sheet, hatch, area) {
                 unlabeled.push((hatch, area));
             }
@@ -104,7 +104,7 @@ impl<'a> Painter<'a> {
             sheet.reserve(area);
         }
         for (hatch, area) in unlabeled.into_iter().rev() {
-            sheet.name_fault(hatch.texts.last().map_or("", String::as_str), area, self.layout.font);
+            sheet.name_fault(&Mark::new(hatch.texts.last().cloned().unwrap_or_default(), area), self.layout.font);
         }
     }
 

@@ -1,10 +1,9 @@
 //! The checks on replies to users: an acknowledged write is saved, and a session reads its own writes.
 
 use super::ledger::Fate;
-use super::{AnyRegions, Checks, PropertyId, notes};
+use super::{AnyRegions, Checks, PropertyId, notes, property};
 use crate::core::config::Mode;
 use crate::core::user::User;
-use crate::lab::checks::property;
 use netsplit_base::encode::list;
 use netsplit_base::{Encoder, NodeId, Note, OpId, encode_fields};
 use netsplit_replicated::kv::KvResult;

@@ -262,7 +262,7 @@ impl<'a> Diagram<'a> {
                 sheet.fault_band(area, outage.to_us.filter(|_| !frame.has_heads));
                 sheet.reserve(area);
                 let key = if outage.is_pause { "status.paused" } else { "status.crashed" };
-                labels.push(faults::Mark { text: words::word(frame.lang(), key).to_owned(), area });
+                labels.push(faults::Mark::new(words::word(frame.lang(), key).to_owned(), area));
             }
         }
         labels
@@ -301,7 +301,7 @@ impl<'a> Diagram<'a> {
     /// Names the rifts and then the outages, the latest first.
     pub(super) fn name_faults(&self, sheet: &mut Sheet, rifts: &[faults::Mark], outages: &[faults::Mark]) {
         for fault in outages.iter().chain(rifts).rev() {
-            sheet.name_fault(&fault.text, fault.area, self.sized(12.0, 14.0));
+            sheet.name_fault(fault, self.sized(12.0, 14.0));
         }
     }
 

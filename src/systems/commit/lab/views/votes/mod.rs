@@ -29,6 +29,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     let mut labels = Labels::new(input.options);
     let result = draw_result(&mut labels.sheet, &frame, &layout);
     network::reserve_clients_link(&mut labels.sheet, &layout);
+    labels.sheet.reserve(layout.disk);
     let partition = Partition::new(&frame, &layout, result);
     partition.draw(&mut scene, &mut labels, &frame);
 
@@ -72,7 +73,7 @@ fn draw_result(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) -> Area {
 fn draw_doubt(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, doubt: &Fact) {
     let area = layout.doubt;
     let label = if layout.is_narrow {
-        Label::new(doubt.text(), Text::LEAST, Role::Ink).within(area.width)
+        Label::new(doubt.text(), Text::LEAST, Role::Ink).bold().within(area.width)
     } else {
         let size = ((area.height - 30.0) / 1.25).floor().min(24.0);
         let label = Label::new(&doubt.above, Text::LEAST, Role::Ink).within(area.width);

@@ -13,7 +13,7 @@ use netsplit_drawing::curve::Curve;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
-use netsplit_drawing::layout::{Naming, Placement};
+use netsplit_drawing::layout::Placement;
 use netsplit_drawing::links::Route;
 use netsplit_drawing::message::Way;
 use netsplit_drawing::node::Disc;
@@ -81,9 +81,7 @@ pub(super) fn draw_nodes(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, 
     }
     for view in &frame.input.run.brief_nodes() {
         let place = place(frame, layout, view.id);
-        if frame.input.options.naming != Naming::None {
-            sheet.push(Shape::circle(place.unwrap_or(layout.client).center, 0.0).named(format!("stand:{}", view.id.0), ""));
-        }
+        frame.actors().stand(sheet.scene(), view.id, Area::around(place.unwrap_or(layout.client).center, 0.0, 0.0));
         match place {
             Some(place) if view.client => draw_client(sheet, frame, view, place),
             Some(place) => draw_server(sheet, frame, view, place, partition.unseen_side(view.id)),

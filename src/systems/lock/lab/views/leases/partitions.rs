@@ -55,7 +55,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
         if places.borders(sides).is_empty() {
             let area = canvas.lasting(area, *until_us);
             canvas.sheet.crack(area);
-            canvas.rifts.push(Mark { text: text.clone(), area });
+            canvas.rifts.push(Mark::new(text.clone(), area));
         } else if network.is_some() {
             let labels = [text.clone(), chart.title("partition", &[])].map(|text| Label::new(text, 12.0, Role::Ink).bold());
             let [start, now] = [area.left, area.right()].map(|x| Point::new(x, area.middle().y));

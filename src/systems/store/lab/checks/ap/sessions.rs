@@ -2,10 +2,9 @@
 //!
 //! The check keeps its own record of what each client has written and read, and ignores the dependencies that nodes exchange.
 
-use super::{PropertyId, Step, Violations, notes};
+use super::{PropertyId, Step, Violations, notes, property};
 use crate::checks::AnyStore;
 use crate::core::ap::{Actor, Dependencies, Dot, Object};
-use crate::lab::checks::ap::property;
 use netsplit_base::encode::{items, list};
 use netsplit_base::{Chunked, Encode, Encoder, NodeId, NodeMap, Note, OpId, encode_fields};
 use netsplit_contract::consistency::Consistency;

@@ -146,7 +146,7 @@ impl<'a> Plot<'a> {
         }
         if is_cut {
             self.sheet.crack(strip);
-            self.sheet.name_rift(&faults::Mark { text: text.clone(), area: strip }, 12.0);
+            self.sheet.name_rift(&faults::Mark::new(text.clone(), strip), 12.0);
         } else if !self.sheet.span(strip, Fill::Hatched, &[text]) {
             let places = [(Point::new(strip.right() + 5.0, y), Anchor::Start), (Point::new(left - 5.0, y), Anchor::End)];
             self.sheet.label(&Label::new(text, 12.0, Role::Ink).bold(), &places);
