@@ -3208,7 +3208,7 @@ export interface ViewText {
   /** The display name. */
   name: string;
   /** The axis along which the view pans and zooms: `stage`, `positions` (log indexes), `time`, or `ahead` (time, by default the span after the cursor). null if the whole view is always visible. */
-  axis: "network" | "stage" | "positions" | "time" | "ahead" | null;
+  axis: "stage" | "positions" | "time" | "ahead" | null;
   /** The minimum time span that the view shows, microseconds. */
   least_us: Microseconds;
 }

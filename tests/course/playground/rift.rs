@@ -65,7 +65,7 @@ fn a_split_opens_a_rift_in_the_flow_of_the_bus() {
 
 #[test]
 fn a_split_holds_the_orders_at_the_bus_and_says_so_at_every_size() {
-    for (lang, figure) in [(Lang::En, "1 order waits"), (Lang::De, "1 wartet")] {
+    for (lang, figure) in [(Lang::En, "1 order waits"), (Lang::De, "1 Bestellung")] {
         let mut lab = open("bus/play", None, lang);
         press(&mut lab, "split");
         let later_us = lab.cursor().at_us + 2_000_000;

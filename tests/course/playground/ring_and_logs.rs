@@ -297,8 +297,11 @@ fn the_minoritys_client_gets_no_answer() {
         let scene = picture(&lab, window);
         let mut by_size = Vec::from_iter(scene.shapes.iter().filter_map(|shape| Some((text_of(shape)?, shape.fill))));
         by_size.sort_by(|a, b| b.0.size.total_cmp(&a.0.size));
+        // The answer may stand on two lines.
+        by_size.retain(|(text, _)| text.content != "No");
         let largest = Vec::from_iter(by_size[..2].iter().map(|(text, fill)| (text.content.get(..4).unwrap_or_default(), *fill)));
-        assert!(largest.contains(&("No a", Some(Role::Violated))), "{window:?}: {largest:?}");
+        let is_unanswered = ["No a", "answ"].iter().any(|start| largest.contains(&(start, Some(Role::Violated))));
+        assert!(is_unanswered, "{window:?}: {largest:?}");
         assert!(largest.contains(&("Done", Some(Role::Ink))), "{window:?}: {largest:?}");
     }
 }
@@ -331,8 +334,8 @@ fn a_cut_off_followers_term_is_the_largest_figure_after_the_answers_and_its_vote
     for window in WINDOWS {
         let scene = picture(&lab, window);
         if !has_grid(&window) {
-            assert_shows(&scene, &["Candidate"]);
-            assert!(!texts(&scene).iter().any(|text| *text == term || text.ends_with("votes")), "{window:?}");
+            assert_shows(&scene, &["Candidate", &term]);
+            assert!(!texts(&scene).iter().any(|text| text.ends_with("votes")), "{window:?}");
             continue;
         }
         assert_shows(&scene, &["Candidate", "1 of 5 votes"]);

@@ -21,7 +21,6 @@ const LESSONS: &[(&str, &str)] = &[
     ("paxos/dueling-proposers", "lanes"),
     ("raft/write-at-risk", "lanes"),
     ("region/fast-clock", "lanes"),
-    ("region/fast-clock", "world"),
     ("router/nearest", "regions"),
     ("rpc/reply-lost", "requests"),
     ("rpc/reply-lost", "plot"),

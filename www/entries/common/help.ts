@@ -138,7 +138,7 @@ export function openHelp(app: App) {
       "p",
       null,
       t(
-        "Drag a line through the cluster to split the network, and click the rift to heal it. Hold Shift and drag around nodes to select them. You can turn off global single-key shortcuts under Display.",
+        "Drag a line through the picture to split the network, and click the rift to heal it. Hold Shift and drag around nodes to select them. You can turn off global single-key shortcuts under Display.",
       ),
     ),
   ]);

@@ -55,9 +55,15 @@ export class Knife {
     this.aim(to);
     this.#viewport.aimed = null;
     if (this.#places.length === 0) this.#offerCluster(pointer);
-    else if (!cut) app.caption.say(t("To split the network, drag the line between its nodes."));
+    else if (!cut) app.caption.say(this.#hint());
     else if (app.look.cut) app.look.setCut(cut);
     else applyCut(app, cut);
+  }
+
+  #hint() {
+    const hasLanes = this.#places.some(({ width, height }) => width > 0 || height > 0);
+    if (hasLanes) return t("To split the network, drag along the gap between two lanes.");
+    return t("To split the network, drag the line between its nodes.");
   }
 
   #offerCluster(at: DOMRect) {

@@ -13,12 +13,14 @@ use netsplit_toolkit::service::{Answer, Answers};
 
 /// The font size of the line below the result, as a share of the result's.
 const SMALL_PRINT: f64 = 0.58;
-/// The share of the largest font size at which an answer moves below its client, instead of shrinking further.
+/// The share of the largest font size at which an answer moves below its client or breaks its line, instead of shrinking further.
 const LOW_SHARE: f64 = 0.8;
 
 /// A large line above a small one.
 struct Wording<'a> {
     headline: String,
+    /// Whether the headline breaks after its first word.
+    is_broken: bool,
     below: &'a str,
     /// Its font size, as a share of the largest.
     share: f64,
@@ -29,9 +31,16 @@ pub(super) fn draw(labels: &mut Labels, frame: &Frame<'_>, client: &NodeView) ->
     let readers = requests::of(frame, client.id).filter(|request| request.is_readers).map(|request| &request.operation);
     let answer = Answers { run: frame.run?, actors: frame.actors(), attention: frame.attention }.of(client.id, readers)?;
     let largest = frame.options.answer_size();
-    for Wording { headline, below, share } in wordings(&answer) {
+    for Wording { headline, is_broken, below, share } in wordings(&answer) {
+        // On a phone, a second line would take the room of the request.
+        if is_broken && frame.is_compact() {
+            continue;
+        }
         let size = (largest * share).floor();
-        let headline = Label::new(headline, size, answer.role).bold();
+        let headline = match headline.split_once(' ').filter(|_| is_broken) {
+            Some((first, rest)) => Label::new(first, size, answer.role).bold().line(rest, size, answer.role).bold(),
+            None => Label::new(headline, size, answer.role).bold(),
+        };
         let Some((area, anchor)) = put_headline(labels, frame, client, &headline, share <= LOW_SHARE) else { continue };
         // The small print has its own place, so that the result stands still while it comes and goes.
         let small = Label::new(below, (size * SMALL_PRINT).floor(), Role::Muted);
@@ -48,11 +57,14 @@ fn wordings(Answer { result, request, is_joined, remark, .. }: &Answer) -> Vec<W
     let mut wordings = Vec::new();
     if *is_joined {
         for share in [1.0, 0.9] {
-            wordings.push(Wording { headline: format!("{result}: {request}"), below: remark, share });
+            wordings.push(Wording { headline: format!("{result}: {request}"), is_broken: false, below: remark, share });
         }
     }
     for share in [1.0, 0.9, 0.8, 0.7, 0.6] {
-        wordings.push(Wording { headline: result.clone(), below: request, share });
+        wordings.push(Wording { headline: result.clone(), is_broken: false, below: request, share });
+        if share <= LOW_SHARE && result.contains(' ') {
+            wordings.push(Wording { headline: result.clone(), is_broken: true, below: request, share });
+        }
     }
     wordings
 }

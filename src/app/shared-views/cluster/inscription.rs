@@ -116,7 +116,7 @@ impl Inscription<'_> {
         short_name(self.frame, self.node, self.placement)
     }
 
-    /// The epoch to write on the node. On a phone, only a leader has one, in its capsule.
+    /// The epoch to write on the node. On a phone, only a leader or a candidate has one, in its capsule.
     fn shown_epoch(&self) -> Option<u64> {
         if self.node.status == NodeStatus::NotStarted || self.frame.is_compact() { None } else { self.node.epoch }
     }
@@ -274,7 +274,7 @@ pub(super) fn capsules(frame: &Frame<'_>, node: &NodeView, placement: Placement)
 
 /// The one label of a server on a phone: a leader's epoch.
 fn only_capsule(frame: &Frame<'_>, node: &NodeView, Placement { center, radius }: Placement) -> Option<[Shape; 2]> {
-    if !is_filled(node) || radius < Placement::READ {
+    if !wears_epoch(frame, node) || radius < Placement::READ {
         return None;
     }
     let epoch = words::node_epoch(frame.lang(), frame.names.system, node)?;
@@ -374,4 +374,9 @@ fn capsule(at: Point, text: String, size: f64, hue: Role) -> [Shape; 2] {
     let text = Shape::text(at, text, size).bold();
     let area = Area::around(at, text.area().width / 2.0 + MARGIN, radius);
     [rounded(area, radius).filled(Role::Paper).outlined(hue, 1.0), text.filled(if hue == Role::Line { Role::Muted } else { hue })]
+}
+
+/// Whether a server on a phone has a capsule with its epoch. A leader has one, and so has a server that campaigns.
+pub(super) fn wears_epoch(frame: &Frame<'_>, node: &NodeView) -> bool {
+    is_filled(node) || (!node.client && !is_down(node) && !is_plain(frame, node))
 }

@@ -1,7 +1,7 @@
 //! A phone's form of the logs: while they differ, each server has its last entry below it. No node moves for that.
 
 use super::frame::Frame;
-use super::node::is_filled;
+use super::inscription::wears_epoch;
 use netsplit_contract::inspect::{EntryView, LogSummary, NodeView};
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
@@ -51,7 +51,7 @@ fn draw_row(labels: &mut Labels, frame: &Frame<'_>, server: &NodeView, log: &Liv
     let deleted = log.deleted.first();
     let width = if deleted.is_some() { 2.0 * WIDTH + GAP } else { WIDTH };
     let Placement { center, radius } = frame.placement(server.id);
-    let top = if is_filled(server) { frame.area(server).bottom() + 1.0 } else { center.y + radius - 5.0 };
+    let top = if wears_epoch(frame, server) { frame.area(server).bottom() + 1.0 } else { center.y + radius - 5.0 };
     let wanted = Area::around(Point::new(center.x, top + HEIGHT / 2.0), width / 2.0, HEIGHT / 2.0);
     let row = labels.sheet.room.pulled_in(wanted);
     let cell = row.split_left(width - WIDTH).1;

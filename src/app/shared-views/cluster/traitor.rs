@@ -47,21 +47,16 @@ pub(super) fn draw_pill(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeV
     let Some(Pill { wordings, heard_face }) = pill_of(frame, node.id) else { return };
     let Some(at) = pill_center(node, placement) else { return };
     let node_half_width = if node.client { placement.client_half_width() } else { placement.radius };
-    // A playground's client stands close to the servers, and leaves the room beside it to its answer.
-    let is_crowded = node.client && frame.options.is_playground;
-    let room_min = if is_crowded {
-        48.0
-    } else if placement.radius >= Placement::NAMED {
-        80.0
-    } else {
-        64.0
-    };
+    let room_min = if placement.radius >= Placement::NAMED { 80.0 } else { 64.0 };
     let room = (node_half_width * PILL_RADII).max(room_min);
     let text_width = |text: &str| Shape::text(at, text, 12.0).bold().area().width;
     let Some(wording) = wordings.into_iter().find(|text| text_width(text) <= room) else { return };
 
     let width = text_width(&wording) + MARGINS;
-    let at = at.by(inward_shift(frame, at.x, width, node_half_width), 0.0);
+    // A playground's client has its answer and the nearest server on its right.
+    let leftward = if node.client && frame.options.is_playground { (width / 2.0 - node_half_width).max(0.0) } else { 0.0 };
+    let wanted_x = (at.x - leftward).max(at.x.min(width / 2.0 + 2.0));
+    let at = Point::new(wanted_x + inward_shift(frame, wanted_x, width, node_half_width), at.y);
     let text = Shape::text(at, wording, 12.0).bold();
     let pill = Shape::rect(at.by(-width / 2.0, -RADIUS), width, 2.0 * RADIUS, RADIUS);
     shapes.extend(match heard_face {

@@ -55,7 +55,7 @@ pub struct ViewText {
     pub name: &'static str,
     /// The axis along which the view pans and zooms: `stage`, `positions` (log indexes), `time`, or `ahead` (time, by default the
     /// span after the cursor). `None` if the whole view is always visible.
-    #[cfg_attr(feature = "ts", ts(type = "'network' | 'stage' | 'positions' | 'time' | 'ahead' | null"))]
+    #[cfg_attr(feature = "ts", ts(type = "'stage' | 'positions' | 'time' | 'ahead' | null"))]
     pub axis: Option<&'static str>,
     /// The minimum time span that the view shows, microseconds.
     pub least_us: u64,

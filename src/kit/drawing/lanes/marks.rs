@@ -5,7 +5,7 @@
 use crate::geometry::Area;
 use crate::sheet::Sheet;
 
-pub(crate) const FOCUS: &str = "time-axis";
+pub const FOCUS: &str = "time-axis";
 
 impl Sheet {
     /// Marks a time at which the axis begins, ends or changes its scale. An axis may begin before time zero.

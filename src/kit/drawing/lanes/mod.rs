@@ -9,7 +9,7 @@
 mod axis;
 pub mod chart;
 pub mod faults;
-pub(super) mod marks;
+pub mod marks;
 mod paint;
 
 pub use axis::TimeAxis;

@@ -63,6 +63,10 @@ impl Answers<'_> {
             }
             (Some(_), None) => {}
         }
+        // An earlier success must not look as if a client that is cut off were still served.
+        if answer.role == Role::Ink && !self.run.cuts().is_empty() && self.is_unserved(client) {
+            answer.role = Role::Muted;
+        }
         Some(answer)
     }
 

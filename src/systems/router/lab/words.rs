@@ -799,7 +799,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.meaning.suspected.title", "A health check of {region} fails"),
     ("router.meaning.suspected", "One failed check moves no users. Enough checkers must first find {region} unhealthy."),
     ("router.meaning.almost-down.title", "Checks of {region} fail in a row"),
-    ("router.meaning.almost-down", "{me} needs one more failure, but a single check that passes resets its count to 0."),
+    ("router.meaning.almost-down", "One more failure would convince a checker, but a check that passes resets its count to 0."),
     ("router.meaning.taken-out-tight.title", "A failover from {who} with little room"),
     ("router.meaning.taken-out-tight", "The users of {who} must move. DNS does not know that another region is almost full."),
     ("router.meaning.none-healthy.title", "No healthy region"),

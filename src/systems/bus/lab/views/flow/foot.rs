@@ -25,7 +25,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
         draw_dead_letters(canvas, area);
     }
     let frame = canvas.frame;
-    let figure = unanswered(frame).or_else(|| held_at_bus(frame)).unwrap_or_else(|| figure(frame));
+    let usual = figure(frame);
+    let wait = if usual.is_violated { None } else { unanswered(frame).or_else(|| held_at_bus(frame)) };
+    let figure = wait.unwrap_or(usual);
     figure.draw(&mut canvas.sheet, layout.figure);
 }
 

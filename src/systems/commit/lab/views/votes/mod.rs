@@ -29,7 +29,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     let mut labels = Labels::new(input.options);
     let result = draw_result(&mut labels.sheet, &frame, &layout);
     network::reserve_clients_link(&mut labels.sheet, &layout);
-    labels.sheet.reserve(layout.disk);
+    network::reserve_servers(&mut labels.sheet, &frame, &layout);
     let partition = Partition::new(&frame, &layout, result);
     partition.draw(&mut scene, &mut labels, &frame);
 

@@ -74,11 +74,15 @@ pub(super) fn draw_links(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, 
     sheet.push(Shape::line(center, Point::new(layout.disk.left, center.y)).outlined(Role::Ink, 2.0));
 }
 
-pub(super) fn draw_nodes(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, partition: &Partition) {
-    // The coordinator's label must keep clear of the participants, which are drawn later.
-    for participant in frame.participants() {
-        sheet.reserve(Area::around(layout.center(participant), layout.radius, layout.radius));
+/// Keeps labels off the servers and the disk, which are drawn later.
+pub(super) fn reserve_servers(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
+    sheet.reserve(layout.disk);
+    for server in frame.participants().chain([COORDINATOR]) {
+        sheet.reserve(Area::around(layout.center(server), layout.radius, layout.radius));
     }
+}
+
+pub(super) fn draw_nodes(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout, partition: &Partition) {
     for view in &frame.input.run.brief_nodes() {
         let place = place(frame, layout, view.id);
         frame.actors().stand(sheet.scene(), view.id, Area::around(place.unwrap_or(layout.client).center, 0.0, 0.0));

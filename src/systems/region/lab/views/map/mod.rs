@@ -12,6 +12,7 @@ use netsplit_base::{NodeId, sorted};
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
+use netsplit_drawing::lanes::marks;
 use netsplit_drawing::layout::{NARROW, Placement, ViewOptions};
 use netsplit_drawing::rift::{Obstacle, Rift};
 use netsplit_drawing::scene::{Anchor, Role, Scene};
@@ -96,6 +97,8 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     upper.convert_heights(&|y| y * height / map_height);
     let mut lower = ViewOptions { height: height - map_height, ..input.options.clone() };
     lower.convert_heights(&|y| (y * height - map_height) / (height - map_height));
+    // These lanes always show the recent past, so the time bar cannot share their axis.
+    lower.focus.take_if(|id| id == marks::FOCUS);
 
     let mut map = draw_map(&ViewInput { options: &upper, ..*input });
     let mut lanes = lanes::draw_below_map(&frame, &ViewInput { options: &lower, ..*input });
