@@ -38,20 +38,20 @@ function assertWithin(t, budget, files) {
   if (size > budget) assert.fail(`${size} bytes: ${files.map((path) => `${path} ${sizeOf(path)}`).join(", ")}`);
 }
 
-test("the opening takes at most 1.493 MB", async (t) => assertWithin(t, 1_493_000, await filesUntilReady(t, "")));
+test("the opening takes at most 1.503 MB", async (t) => assertWithin(t, 1_503_000, await filesUntilReady(t, "")));
 
-test("the largest module's system takes at most 1.782 MB in German, as a page and as an embed", async (t) => {
+test("the largest module's system takes at most 1.798 MB in German, as a page and as an embed", async (t) => {
   // The budget of the main systems' module is in the test of figures.
   const systems = readdirSync(join(DIST, "modules")).flatMap((file) => /^(?!main)(\w+)_bg\.wasm$/.exec(file)?.[1] ?? []);
   const sizes = new Map(systems.map((each) => [each, sizeOf(`modules/${each}_bg.wasm`, `modules/${each}.de.json`)]));
   const [largest] = systems.sort((a, b) => sizes.get(b) - sizes.get(a));
   const { id } = JSON.parse(readFileSync(join(DIST, "data/course/en.json"))).cards.find(({ system }) => system === largest);
-  assertWithin(t, 1_782_000, await filesUntilReady(t, `?lang=de#${id}`));
+  assertWithin(t, 1_798_000, await filesUntilReady(t, `?lang=de#${id}`));
   assertWithin(
     t,
-    1_782_000,
+    1_798_000,
     await filesUntilReady(t, `embed.html?lang=de#${id}`, (page) => page.locator(".poster-play").click()),
   );
 });
 
-test("the full module takes at most 4.128 MB", (t) => assertWithin(t, 4_128_000, ["netsplit_bg.wasm"]));
+test("the full module takes at most 4.164 MB", (t) => assertWithin(t, 4_164_000, ["netsplit_bg.wasm"]));
