@@ -136,9 +136,12 @@ fn the_canvas_shows_a_crash_and_a_partition() {
         cluster.restart("S2");
         assert!(!picture::has_badge(cluster, "S2"));
 
+        // The clocks need no majority, so their sides have no labels. The rift is a wide black line.
+        let with_rift = picture::ink(cluster) + 2_000;
         cluster.partition(&["S2"]);
-        assert!(picture::shows(cluster, "Side B"));
+        assert!(picture::ink(cluster) > with_rift);
+        assert!(picture::shows(cluster, "S2"));
         cluster.heal();
-        assert!(!picture::shows(cluster, "Side B"));
+        assert!(picture::ink(cluster) < with_rift);
     });
 }

@@ -30,6 +30,13 @@ pub fn has_badge(cluster: &Cluster, node: &str) -> bool {
     black_pixels(&canvas, shape.x + shape.width - 20.0, shape.y - 10.0, 30.0) > 60
 }
 
+/// The number of black pixels on the canvas.
+#[allow(dead_code, reason = "each test file compiles this module, and only one needs this function")]
+pub fn ink(cluster: &Cluster) -> u32 {
+    let canvas = painted(cluster);
+    black_pixels(&canvas, 0.0, 0.0, canvas.width().into())
+}
+
 fn painted(cluster: &Cluster) -> HtmlCanvasElement {
     let canvas = watched_canvas();
     cluster.paint(&canvas);
