@@ -3,10 +3,12 @@
 import { h } from "../../base/dom.ts";
 import { lessonAt, programAt, requireLab } from "./fence-files.ts";
 import { ButtonsOf } from "./figure-buttons.ts";
+import type { Absence, Controls, Send } from "./figure-controls.ts";
 import { connect, type Message, SCRIPT } from "./frame.ts";
 import { headOf } from "./lesson-head.ts";
 import { type Entry, entriesOfFile, mistakesBox } from "./mistakes.ts";
 import { invalidValue, isLessonFile, OF_FIGURES, OPTIONS, SCENARIO } from "./options.ts";
+import { onPageChange } from "./page-changes.ts";
 import { chooseModule } from "./shared-module.ts";
 import { followTheme, themeAround } from "./theme.ts";
 import { language, t } from "./words.ts";
@@ -25,12 +27,13 @@ export class FigureElement extends HTMLElement {
   static observedAttributes = ["src", "program", ...OF_FIGURES];
 
   readonly #place = h("div");
-  readonly #buttons = new ButtonsOf(this);
+  readonly #controls: Controls[] = [new ButtonsOf(this)];
   /** Resolves to the way to the embed once that listens, or to null if the figure cannot be shown. */
-  #connection = later<((command: object) => void) | null>();
-  /** The presses that wait for their answers, by id. */
-  readonly #answers = new Map<string, (pressed: Pressed) => void>();
-  #presses = 0;
+  #connection = later<Send | null>();
+  /** The requests that wait for their answers, by id. */
+  readonly #answers = new Map<string, (reply: Message | null) => void>();
+  #requests = 0;
+  #stopFollowingPage = () => {};
   /** Counts the starts, so that an outdated one can give up. */
   #starts = 0;
 
@@ -40,7 +43,14 @@ export class FigureElement extends HTMLElement {
   }
 
   connectedCallback() {
+    this.#stopFollowingPage = onPageChange(() => {
+      for (const controls of this.#controls) controls.update();
+    });
     this.#startSoon();
+  }
+
+  disconnectedCallback() {
+    this.#stopFollowingPage();
   }
 
   attributeChangedCallback() {
@@ -49,25 +59,33 @@ export class FigureElement extends HTMLElement {
 
   /** Does what a button with these words does, such as `crash leader`. */
   async press(words: string): Promise<Pressed> {
+    const reply = await this.request({ type: "press", intent: String(words) });
+    if (!reply) return notShown();
+    return reply.type === "error" ? { ok: false, message: reply.message ?? "" } : { ok: true };
+  }
+
+  /** Sends a command as soon as the embed listens. Resolves to its `done` or `error`, or to null if the figure cannot be shown. */
+  async request(command: object): Promise<Message | null> {
     const send = await this.#connection.promise;
-    if (!send) return notShown();
-    const id = `press ${++this.#presses}`;
-    send({ type: "press", id, intent: String(words) });
+    if (!send) return null;
+    const id = `request ${++this.#requests}`;
+    send({ ...command, id });
     return new Promise((answer) => this.#answers.set(id, answer));
   }
 
   /** Takes its room at once. The frame waits for the rest of the page, whose other figures decide which module it loads. */
   #startSoon() {
     const start = ++this.#starts;
-    this.#disconnect();
+    this.#disconnect("reset");
     this.#reserveRoom();
     const begin = () => setTimeout(() => start === this.#starts && this.isConnected && this.#start(start));
     if (document.readyState === "loading") addEventListener("DOMContentLoaded", begin);
     else begin();
   }
 
-  #disconnect() {
-    for (const answer of this.#answers.values()) answer(notShown());
+  #disconnect(absence: Absence) {
+    for (const controls of this.#controls) controls.disconnect(absence);
+    for (const answer of this.#answers.values()) answer(null);
     this.#answers.clear();
     if (this.#connection.isSettled) this.#connection = later();
   }
@@ -148,7 +166,6 @@ export class FigureElement extends HTMLElement {
     const name = this.querySelector("img")?.alt || t("Netsplit: {scenario}", { scenario: this.#source.slice(0, 80) });
     const { frame, send } = connect(this.#frameAddress(lesson), this.title || name, (message) => {
       if (message.type === "ready") greet();
-      if (message.type === "state") this.#buttons.watch(send);
       this.#receive(message, lesson ?? "");
     });
     const setTheme = () => {
@@ -161,22 +178,21 @@ export class FigureElement extends HTMLElement {
       send({ type: "theme", theme: setTheme() });
       if (lesson !== undefined) send({ type: "offer", text: lesson, title: headOf(lesson).title || this.#source });
       if (program) send({ type: "program", ...program });
-      this.#buttons.watch(send);
+      for (const controls of this.#controls) controls.connect(send);
       this.#connection.resolve(send);
     };
     frame.style.height = "100%";
     setTheme();
-    this.#buttons.forget();
     this.#place.replaceChildren(frame);
     followTheme(frame, () => send({ type: "theme", theme: setTheme() }));
   }
 
   #receive(message: Message, lesson: string) {
-    const { type, id, obstacles, mistakes } = message;
+    const { type, id, mistakes } = message;
     const answer = this.#answers.get(id ?? "");
     this.#answers.delete(id ?? "");
-    answer?.(type === "error" ? { ok: false, message: message.message ?? "" } : { ok: true });
-    if (obstacles) this.#buttons.show(obstacles);
+    answer?.(message);
+    for (const controls of this.#controls) controls.receive(message);
     if (type === "refused" && mistakes?.length) this.#explain(entriesOfFile(this.#source, lesson, message));
     else if (type === "refused") this.#refuse(message.message ?? "");
     const field = EVENTS[type];
@@ -192,9 +208,8 @@ export class FigureElement extends HTMLElement {
   }
 
   #replaceWith(content: HTMLElement) {
-    this.#disconnect();
+    this.#disconnect("failed");
     this.#connection.resolve(null);
-    this.#buttons.disableAll();
     this.#place.style.height = "";
     this.#place.replaceChildren(content);
   }

@@ -1,0 +1,29 @@
+/** Explains an author's mistake beside the control that has it. */
+
+import { h } from "../../base/dom.ts";
+import { isPageSettled, onPageChange } from "./page-changes.ts";
+
+const notes = new Map<HTMLElement, HTMLElement>();
+
+/** Says after a control what is wrong with one of its attributes, such as `data-netsplit`. An empty message takes that back. */
+export function explain(control: HTMLElement, attribute: string, message: string) {
+  const text = message && ` ${attribute}="${control.getAttribute(attribute)?.slice(0, 80) ?? ""}": ${message} `;
+  if ((notes.get(control)?.textContent ?? "") === text) return;
+  notes.get(control)?.remove();
+  notes.delete(control);
+  if (!text) return;
+  const note = h("span", { role: "alert" }, text);
+  note.style.cssText = "margin: 0 4px; border-left: 4px solid #d9463e; background: #8882";
+  notes.set(control, note);
+  if (isPageSettled()) control.after(note);
+}
+
+/** A note comes once the page has settled, and goes with its control. */
+function placeNotes() {
+  for (const [control, note] of notes) {
+    if (!control.isConnected) explain(control, "", "");
+    else if (!note.isConnected) control.after(note);
+  }
+}
+
+onPageChange(placeNotes);
