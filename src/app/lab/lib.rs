@@ -3,6 +3,7 @@
 //! An [`OpenRun`](run::OpenRun) keeps a session with its kind and its names. Each subject has a reader that borrows it:
 //!
 //! - `inspect` has the events, nodes, verdicts, settings, outages and the time bar, and `stage` draws the pictures.
+//! - `pointing` finds what the words of a page's text name.
 //! - `board` and `requests` offer faults and requests, and `branches` and `pair` set timelines and runs side by side.
 //! - `lesson`, `playground`, `given` and `program` have what only some runs need.
 //! - `explore`, `moments`, `slides` and `authoring` work on a copy of the run.
@@ -39,6 +40,7 @@ pub mod pair;
 pub mod pictures;
 pub mod playback;
 pub mod playground;
+pub mod pointing;
 pub mod press;
 pub mod program;
 pub mod recorder;

@@ -18,6 +18,7 @@ pub use crate::pair::tally::FigureRow;
 pub use crate::pair::{DifferenceRow, PairRow, RunRow};
 pub use crate::playground::famous_failures::FamousFailurePhase;
 pub use crate::playground::{FamousFailureRow, PlaygroundRow, SetupControlRow};
+pub use crate::pointing::{NamesRow, PointedRow};
 pub use crate::program::ProgramRow;
 pub use crate::program::output::{
     FailedLine, ProgramError, ProgramFailure, ProgramField, ProgramLog, ProgramLogLine, ProgramMessage, ProgramNode, ProgramSend,

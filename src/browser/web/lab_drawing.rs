@@ -1,6 +1,6 @@
 //! Lab calls for pictures: canvas painting, SVG and hit testing.
 
-use super::answers::{Fallible, answer, targets};
+use super::answers::{Fallible, answer, row, targets};
 use super::arguments::{Arguments, is_absent};
 use super::lab::{Lab, OpenLab};
 use super::lab_history::HistoryLook;
@@ -13,6 +13,7 @@ use netsplit_drawing::scene::Scene;
 use netsplit_drawing::svg::to_svg;
 use netsplit_lab::inspect::system::SystemGuide;
 use netsplit_lab::playback::Playback;
+use netsplit_lab::pointing::{NamesRow, Pointer};
 use netsplit_lab::stage::chips::Chips;
 use netsplit_toolkit as toolkit;
 use netsplit_toolkit::Axis;
@@ -156,6 +157,33 @@ impl Lab {
     ) -> JsValue {
         self.list(|opened, read| Ok(targets(&opened.picture(read, &view, &options, Naming::Ids)?.scene.stands())))
     }
+
+    /// The names that a page's text can use for this run.
+    #[wasm_bindgen(unchecked_return_type = "Names")]
+    pub fn names(&self) -> JsValue {
+        self.get(JsValue::NULL, |opened| NamesRow::of(opened.playback.run()))
+    }
+
+    /// What each of these words would ring as the option `pointed`; null while it names no node.
+    #[wasm_bindgen(unchecked_return_type = "(Pointed | null)[]")]
+    pub fn pointed(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "ViewName")] view: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "PaintOptions")] options: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "string[]")] words: JsValue,
+    ) -> JsValue {
+        self.list(|opened, read| {
+            let all: Vec<String> = read.typed(&read.untyped(&words, "words")?, "words")?;
+            let scene = opened.picture(read, &view, &options, Naming::Ids)?.scene;
+            let which = opened.run_in(read, &options)?;
+            let run = opened.playback.run();
+            let rows = js_sys::Array::new();
+            for words in &all {
+                rows.push(&row(&run.with_focus(which, || Pointer::of(run).row(&scene, words))));
+            }
+            Ok(rows.into())
+        })
+    }
 }
 
 /// The option `algorithm` of a picture or a deck.
@@ -216,6 +244,9 @@ impl OpenLab {
         let run = self.run_in(read, options)?;
         let span = self.span_for(read, view, options)?;
         let history = (view == "history").then(|| HistoryLook::read(read, options)).transpose()?;
+        let pointed = read.property(options, "pointed", "options")?.as_string();
+        // A ring finds its node by the id.
+        let naming = if pointed.is_some() && naming == Naming::None { Naming::Ids } else { naming };
         let (options, theme, dpr) = view_options(read, options, naming)?;
         let options = ViewOptions { span, ..options };
         let draw = |lab: &Playback, options: &ViewOptions| match &history {
@@ -223,6 +254,13 @@ impl OpenLab {
             Some(look) if look.lanes_only => Some(lab.stage().history(look.model).lanes(look.position, options)),
             Some(look) => Some(lab.stage().history_scene(look.model, look.position, options)),
             None => lab.scene(view, options),
+        };
+        let draw = |lab: &Playback, options: &ViewOptions| {
+            let mut scene = draw(lab, options)?;
+            if let Some(words) = &pointed {
+                Pointer::of(lab.run()).ring(&mut scene, words);
+            }
+            Some(scene)
         };
         let draw = |lab: &mut Playback| {
             if both {

@@ -211,6 +211,7 @@ fn context(read: Arguments, options: &JsValue) -> Fallible<Context> {
         stays_paused: options["stays_paused"] == true,
         waits_for_steps: options["waits_for_steps"] == true,
         keeps_step_order: options["keeps_step_order"] == true,
+        keeps_caption: options["keeps_caption"] == true,
         asks_prediction: options["asks_prediction"] == true,
         asks_class: options["asks_class"] == true,
         now_ms: now_ms(),

@@ -1565,6 +1565,26 @@ export interface MutantRow {
   on: boolean;
 }
 
+/** The names that a page's text can use for a run. A pair has those of both runs. */
+export interface Names {
+  /** The nodes by number, with the servers first. */
+  nodes: Array<string>;
+  /** The number of servers. */
+  servers: number;
+  /** Other spellings within a node's name, each with the one that it stands for. */
+  aliases: Array<[string, string]>;
+  roles: Array<string>;
+  /** The ids of the algorithm's lines. */
+  lines: Array<string>;
+  views: Array<string>;
+  /** The first words of requests. */
+  verbs: Array<string>;
+  /** The ids of a playground's famous failures. */
+  famous_failures: Array<string>;
+  /** The ids of those that have a remedy. */
+  remedies: Array<string>;
+}
+
 /** What a lesson's main button does. */
 export type NextMove = "act" | "back" | "play" | "stuck" | "end";
 
@@ -1968,6 +1988,16 @@ export interface PlaygroundEntry {
   featured: boolean;
   /** The id of its system's walkthrough. */
   walkthrough: string | null;
+}
+
+/** What some words point at in one run, at the cursor. */
+export interface Pointed {
+  /** The nodes' names, in the reader's language. */
+  nodes: Array<string>;
+  /** The color of the first ring in the light theme, as CSS writes it. */
+  light: string;
+  /** The same in the dark theme. */
+  dark: string;
 }
 
 /** What one press of a control does. */

@@ -138,6 +138,7 @@ export interface PressOptions {
   stays_paused?: boolean;
   waits_for_steps?: boolean;
   keeps_step_order?: boolean;
+  keeps_caption?: boolean;
   asks_prediction?: boolean;
   asks_class?: boolean;
   backs_up?: boolean;
@@ -252,6 +253,8 @@ export interface PaintOptions {
   focus?: string | null;
   /** The node whose line of the algorithm is lit. It gets a ring. */
   deciding?: NodeId | null;
+  /** Words such as `leader` or `minority`. The nodes that they name get rings. */
+  pointed?: string | null;
   /** A playground's logs shrink to strips at the servers, if they have no room beside the ring. */
   beside_algorithm?: boolean;
   /** The sides of a partition that the user is drawing and has not yet applied. */

@@ -5,7 +5,7 @@ use netsplit_base::Level;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_lab::narrator::{Caption, Cue, Cued, Frame, PageCaption};
 use netsplit_lab::playback::Playback;
-use netsplit_lab::press::Context;
+use netsplit_lab::press::{Context, Intent};
 use netsplit_words::Lang;
 
 const FRAME_MS: f64 = 16.0;
@@ -38,6 +38,31 @@ fn only_a_key_event_cuts_a_caption_short() {
     for pair in captions.windows(2) {
         assert!(pair[1].0 - pair[0].0 >= 1500.0 || is_major(&pair[1].1), "{}", pair[1].1.text);
     }
+}
+
+/// The captions that follow a press in a figure, within half a minute.
+fn captions_after_figures_press(lab: &mut Playback, words: &str) -> Vec<Caption> {
+    let intent = Intent::from_words(words, lab.run()).expect("the words are right");
+    lab.presser().press(intent, &Context { keeps_caption: true, ..Context::default() }).expect("it is possible");
+    watch(lab, 30_000.0).into_iter().map(|(_, caption)| caption).collect()
+}
+
+#[test]
+fn in_a_figure_no_routine_event_replaces_the_result_of_a_press() {
+    let mut lab = open("raft/play", None, Lang::En);
+    let captions = captions_after_figures_press(&mut lab, "crash leader");
+    assert!(captions.iter().any(|caption| caption.text.contains("becomes leader")));
+    assert!(captions.iter().all(|caption| caption.event.as_ref().is_some_and(|event| event.is_major)));
+    assert!(cue(&mut lab, Cue::Pause).caption.is_none());
+}
+
+#[test]
+fn in_a_figure_the_result_of_a_request_stays() {
+    let mut lab = open("store/play", None, Lang::En);
+    press(&mut lab, "split");
+    let captions = captions_after_figures_press(&mut lab, "minority: put x 7");
+    let last = captions.last().and_then(|caption| caption.event.as_ref()).expect("the result is told");
+    assert_eq!(last.key, "pair.results", "{}", last.text);
 }
 
 #[test]

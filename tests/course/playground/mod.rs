@@ -24,6 +24,7 @@ mod maps;
 mod pacing;
 mod partitions;
 mod pictures;
+mod pointing;
 pub(crate) mod presses;
 mod random_play;
 mod random_questions;

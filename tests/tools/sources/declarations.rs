@@ -111,7 +111,7 @@ fn declarations() -> String {
         lab::rows { FaultRow, GivenAnswer, GivenRow, KindRow, LogPartRow, MadeLesson, MarkRow }
         lab::rows { NodeCounts, OutageRow, PlaygroundRow, ProgramError, ProgramFailure, ProgramLog, ProgramMessage }
         lab::rows { ProgramNode, ProgramRow, ProvenanceRow, QuickAction, RequestForm, RouteRow, ServiceRow }
-        lab::rows { SetupControlRow, StoryRow, TimeBarRow, WalkthroughRow }
+        lab::rows { NamesRow, PointedRow, SetupControlRow, StoryRow, TimeBarRow, WalkthroughRow }
         scenario::famous_failure { FamousFailureRun }
         lab::verification { Verification }
         lab::call_rows { Acted, Glance, Grafted, HistoryContents, RunWithLesson, ScenarioFile, StepState, TraceDifference, TraceOrigin }

@@ -4,8 +4,9 @@ use super::Narrator;
 use crate::board::controls::SystemControls;
 use crate::press::{Pressed, sentence};
 use crate::run::kind::IntroductionRow;
-use netsplit_base::{Level, RunSide};
+use netsplit_base::{Level, NodeId, RunSide};
 use netsplit_shared_views::rows::{EventRow, VerdictRow};
+use netsplit_sim::plan::Action;
 use netsplit_words as words;
 use serde::Serialize;
 
@@ -63,6 +64,19 @@ pub(super) struct Captions {
     played: u64,
     /// The number of violations that need no telling.
     violations: usize,
+    hold: Hold,
+}
+
+/// The events that may replace the caption after a press.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+enum Hold {
+    /// All of them.
+    #[default]
+    None,
+    /// Only key events.
+    ForKeyEvents,
+    /// Only the news of this client, which has sent the request.
+    ForClient(NodeId),
 }
 
 impl Captions {
@@ -82,6 +96,14 @@ impl Captions {
 
     pub(super) fn is_overtaken(&self) -> bool {
         self.is_behind && !self.is_action && self.current.event.as_ref().is_some_and(|event| !event.is_major)
+    }
+
+    fn gives_way_to(&self, event: &EventRow) -> bool {
+        match self.hold {
+            Hold::None => true,
+            Hold::ForKeyEvents => event.is_major,
+            Hold::ForClient(client) => event.is_major && (event.node == Some(client) || event.elects),
+        }
     }
 
     fn has_been_read(&self) -> bool {
@@ -105,6 +127,14 @@ impl Narrator<'_> {
         self.playback.narrator.captions.is_kept = is_kept;
     }
 
+    /// Keeps the caption of a press, and then that of its result, until something else of weight happens.
+    pub(crate) fn hold_caption(&mut self, pressed: &Pressed) {
+        self.playback.narrator.captions.hold = match pressed.actions.last() {
+            Some(Action::Request { client, .. }) => Hold::ForClient(*client),
+            _ => Hold::ForKeyEvents,
+        };
+    }
+
     /// Follows a frame whose story event is `newest`. A key event is usually told at once. Otherwise the caption moves on to the
     /// newest event once it has been read. No sentence waits for its turn, because the picture would have moved on.
     pub(super) fn follow_frame(&mut self, newest: Option<EventRow>) {
@@ -116,7 +146,13 @@ impl Narrator<'_> {
         };
         let played = newest.n;
         let event = self.key_event_up_to(newest);
-        if self.playback.narrator.captions.has_been_read() || self.interrupts(&event) {
+        if !self.playback.narrator.captions.gives_way_to(&event) {
+            self.playback.narrator.captions.played = played;
+            return;
+        }
+        // A held caption does not catch up later, so what passes the hold is told at once.
+        let is_held = self.playback.narrator.captions.hold != Hold::None;
+        if is_held || self.playback.narrator.captions.has_been_read() || self.interrupts(&event) {
             self.tell(event);
         } else if self.playback.narrator.captions.current.event.as_ref().is_none_or(|told| told.n != event.n) {
             self.playback.narrator.captions.is_behind = true;
@@ -147,6 +183,7 @@ impl Narrator<'_> {
     /// Catches up with the picture, unless that would hide a key event such as the refusal of a forgery.
     pub(super) fn tell_newest(&mut self) {
         if self.playback.narrator.captions.is_behind
+            && self.playback.narrator.captions.hold == Hold::None
             && self.playback.narrator.captions.unread_event().is_none()
             && let Some(event) = self.playback.run.event_log().recent(Level::Story, 1).pop()
         {
@@ -184,6 +221,7 @@ impl Narrator<'_> {
     }
 
     pub(crate) fn tell_latest(&mut self, level: Level) {
+        self.playback.narrator.captions.hold = Hold::None;
         match self.playback.run.event_log().recent(level, 1).pop() {
             Some(event) => self.tell(event),
             None => self.say(String::new()),

@@ -1,5 +1,6 @@
 //! What a reader can ask for, and its short form in words.
 
+use crate::pointing::Pointer;
 use crate::run::OpenRun;
 use netsplit_base::NodeId;
 use netsplit_scenario::compile;
@@ -74,7 +75,8 @@ const NODE_VERBS: [(&str, NodeVerb); 7] = [
 ];
 
 impl Intent {
-    /// Reads an intent such as `crash leader`, `split S1, S2` or `put x 7`. A role means the node that has it at the cursor.
+    /// Reads an intent such as `crash leader`, `split S1, S2`, `put x 7` or `client 1: put x 7`. A role means the node that has
+    /// it at the cursor.
     pub fn from_words(text: &str, open: &OpenRun) -> Result<Intent, Problem> {
         let text = Vec::from_iter(text.split_whitespace()).join(" ");
         for (verb, meaning) in NODE_VERBS {
@@ -104,7 +106,13 @@ impl Intent {
             "undo" => Ok(Intent::Undo),
             "start over" => Ok(Intent::StartOver),
             button @ ("fault" | "request" | "demonstration" | "repair") => Ok(Intent::Button(button.to_owned())),
-            _ => request(&text, open),
+            _ => match text.split_once(": ") {
+                Some((name, asked)) => {
+                    let operation = request(asked, open)?;
+                    Ok(Intent::Ask(Some(named_client(name, open)?), operation))
+                }
+                None => Ok(Intent::Ask(None, request(&text, open)?)),
+            },
         }
     }
 }
@@ -129,14 +137,27 @@ pub fn named_node(name: &str, open: &OpenRun) -> Result<NodeId, Problem> {
     Err(Problem::new(open.lang(), "no-such-name", "intent", &[("name", name), ("roles", &roles.join(", "))]))
 }
 
-fn request(text: &str, open: &OpenRun) -> Result<Intent, Problem> {
+/// Like [`named_node`], but a side of the partition means its first client.
+fn named_client(name: &str, open: &OpenRun) -> Result<NodeId, Problem> {
+    let cluster = open.session().run().cluster();
+    if let Some(client) = Pointer::of(open).nodes(name).into_iter().find(|node| cluster.is_client(*node)) {
+        return Ok(client);
+    }
+    let lower = name.to_ascii_lowercase();
+    if matches!(after("the", &lower).unwrap_or(&lower), "minority" | "majority") || lower.contains("side ") {
+        let message = netsplit_words::word(open.lang(), "quick.request.none").to_owned();
+        return Err(Problem { message, ..Problem::new(open.lang(), "cannot-now", "intent", &[]) });
+    }
+    named_node(name, open)
+}
+
+fn request(text: &str, open: &OpenRun) -> Result<Operation, Problem> {
     let info = open.session().run().info();
     let (verb, rest) = text.split_once(' ').unwrap_or((text, ""));
     let verb = verb.to_ascii_lowercase();
     if !info.verbs.contains(&verb.as_str()) {
         return Err(Problem::new(open.lang(), "no-such-intent", "intent", &[("verbs", &info.verbs.join(", "))]));
     }
-    let operation = compile::operation(&format!("{verb} {}", rest.replace('=', " ")), None, info)
-        .map_err(|wrong| Problem::of_text("bad-data", "intent", &wrong))?;
-    Ok(Intent::Ask(None, operation))
+    compile::operation(&format!("{verb} {}", rest.replace('=', " ")), None, info)
+        .map_err(|wrong| Problem::of_text("bad-data", "intent", &wrong))
 }

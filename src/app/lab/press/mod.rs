@@ -45,6 +45,8 @@ pub struct Context {
     pub waits_for_steps: bool,
     /// Whether a lesson's step is refused unless it is the open one.
     pub keeps_step_order: bool,
+    /// Whether a playground's routine events leave the caption of a press alone, as in a figure.
+    pub keeps_caption: bool,
     /// Whether the reader has yet to make the lesson's prediction.
     pub asks_prediction: bool,
     /// Whether a class makes that prediction, so that the performance of all steps waits for it.
@@ -131,6 +133,9 @@ impl Presser<'_> {
     /// Tells the actions of a press, and plays on if that shows their effect.
     fn show_actions(&mut self, pressed: &Pressed, context: &Context) {
         self.playback.narrator().tell_press(pressed);
+        if context.keeps_caption && self.playback.run.run_kind().is_live() {
+            self.playback.narrator().hold_caption(pressed);
+        }
         // The action may have ended a step, and the next one's moment is now.
         if self.playback.transport.playing && self.playback.narrator().is_waiting() {
             self.playback.narrator().pause();
