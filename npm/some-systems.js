@@ -78,7 +78,7 @@ function modulesFor(systems, mainSystems) {
 function isNeeded(path, systems, modules) {
   const [, module] = /^modules\/([a-z]+)/.exec(path) ?? [];
   if (module) return modules.includes(module);
-  const [, system] = /^data\/(?:pictures|algorithms)\/([a-z]+)[-.]/.exec(path) ?? [];
+  const [, system] = /^data\/(?:pictures|algorithms|names)\/([a-z]+)[-.]/.exec(path) ?? [];
   if (system) return systems.includes(system);
   return !LEFT_OUT.test(path) && (!CODE.files.test(path) || systems.includes(CODE.system));
 }

@@ -14,6 +14,7 @@ import { ENGINE_DEFINE, ENGINE_PACKAGES, ENGINE_PATH, ENGINE_WASM } from "./engi
 import { SHORT } from "./esbuild-options.mjs";
 import { buildFuel } from "./fuel.mjs";
 import { crateLicenses, packageLicenses } from "./licenses.mjs";
+import { writeNames } from "./names.mjs";
 import { siteLab } from "./site-lab.mjs";
 import { textsIn } from "./texts.mjs";
 import { TYPEFACE_PACKAGE, typeface } from "./typeface.mjs";
@@ -197,6 +198,7 @@ const labFiles = [
 const full = await siteLab(new Map(labFiles.map((path) => [path, readFileSync(join(site, path))])));
 writeCourseEntries(join(www, ".."), site, full);
 writeAlgorithms(join(www, ".."), site, full);
+writeNames(site, full);
 
 const hash = createHash("sha256").update(readFileSync(join(site, "netsplit_bg.wasm")));
 for (const name of Object.values(PAGES)) hash.update(bundleOf(name).file);

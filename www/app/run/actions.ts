@@ -29,6 +29,8 @@ export class Actions {
   onActed = (_at_us: number) => {};
   /** Whether the latest action came from an embed's host page. */
   isLatestByHost = false;
+  /** Whether a playground's routine events leave the caption of a press alone. */
+  keepsCaption = false;
   /** The number of previews and keeps begun so far. */
   #moves = 0;
 
@@ -61,7 +63,14 @@ export class Actions {
     const stays_paused = this.settings.reducedMotion || time.isPausedByReader;
     const result = run
       .need()
-      .press(intent, { ...run.embedLimits.options, ...time.options, stays_paused, backs_up: true, ...more });
+      .press(intent, {
+        ...run.embedLimits.options,
+        ...time.options,
+        stays_paused,
+        keeps_caption: this.keepsCaption,
+        backs_up: true,
+        ...more,
+      });
     if (!result.ok || result.value.opens) return result;
     const { actions, cued, backup } = result.value;
     if (actions.length > 0) this.#acted(cued.cursor.at_us, more.is_by_host ?? false);

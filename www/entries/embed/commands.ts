@@ -26,6 +26,7 @@ export type Command =
   | { type: "program"; name: string; file: Blob }
   | { type: "assign"; work: string }
   | { type: "watch"; intents: string[] }
+  | { type: "watch-points" | "point"; words: string[] }
   | { type: "theme"; theme: Theme };
 
 type Wrong = "malformed" | "version" | "unknown-type" | "too-long";
@@ -67,6 +68,8 @@ const FIELDS: Record<Command["type"], string[]> = {
   program: ["name", "file"],
   assign: ["work"],
   watch: ["intents"],
+  "watch-points": ["words"],
+  point: ["words"],
   theme: ["theme"],
 };
 
@@ -137,11 +140,13 @@ function fieldsOf(type: Command["type"], message: Record<string, unknown>, id: M
       if (theme !== "light" && theme !== "dark" && theme !== "system") return refuse(id, "malformed", "theme");
       return { ok: true, id, command: { type, theme } };
     }
-    case "watch": {
-      const { intents } = message;
-      if (!Array.isArray(intents) || !intents.every((words) => typeof words === "string"))
-        return refuse(id, "malformed", "intents");
-      return whyNotPlain(intents) ? refuse(id, "too-long", "intents") : { ok: true, id, command: { type, intents } };
+    case "watch":
+    case "watch-points":
+    case "point": {
+      const [field = ""] = FIELDS[type];
+      const all = message[field];
+      if (!Array.isArray(all) || !all.every((words) => typeof words === "string")) return refuse(id, "malformed", field);
+      return whyNotPlain(all) ? refuse(id, "too-long", field) : { ok: true, id, command: { type, [field]: all } as Command };
     }
     case "act":
     case "press": {

@@ -16,6 +16,7 @@ import { icon } from "../../ui/icons.ts";
 import { programFiles } from "../../views/on-demand.ts";
 import { connectStage } from "../common/regions.ts";
 import type { Figure } from "./figure.ts";
+import { noSuchView } from "./figure-names.ts";
 import type { FigureOptions } from "./figure-options.ts";
 import { openForHost } from "./host.ts";
 import { openLesson } from "./lesson.ts";
@@ -32,6 +33,7 @@ export function showFigure(root: LabRoot, figure: Figure) {
   // This comes before the stage's own listener.
   app.on(["open"], choosePainting);
   app.look.figure = {};
+  app.actions.keepsCaption = true;
   followFamousFailures(app);
   // Steps that the figure does not perform have their buttons in the page, as if that were the story. Playback waits for them.
   app.presenter.hidesStory = app.presenter.mayPerform;
@@ -112,7 +114,7 @@ export async function arrangeRun(app: App, options: FigureOptions): Promise<stri
   const problem = servers === null ? "" : resize(app, servers);
   await app.lab.arrive();
   const known = app.run.views.find((each) => each === view);
-  if (view && !known) return t('There is no view "{view}". This run has: {views}.', { view, views: app.run.views.join(", ") });
+  if (view && !known) return noSuchView(view, app.run.views);
   if (known) app.look.setView(known);
   return problem;
 }

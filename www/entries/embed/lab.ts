@@ -27,7 +27,8 @@ import "./takeaway.ts";
 
 // These load with the lab, in one bundle.
 export { arrangeRun, prepareEnding, reopen } from "./figure-lab.ts";
-export { press, watchIntents } from "./figure-presses.ts";
+export { FigurePointer } from "./figure-pointer.ts";
+export { obstacleOf, press } from "./figure-presses.ts";
 export { openForHost, pressForHost, takeProgram, toOpening } from "./host.ts";
 
 /**

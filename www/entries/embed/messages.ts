@@ -18,6 +18,7 @@ import { refusal } from "../../base/words.ts";
 import { type Command, type MessageId, readCommand, VERSION } from "./commands.ts";
 import type { Embed } from "./embed.ts";
 import type { Figure } from "./figure.ts";
+import type { FigureWatch } from "./figure-watch.ts";
 import { announceLesson, openLesson } from "./lesson.ts";
 import { isComplete, RESULTS } from "./results.ts";
 
@@ -130,7 +131,9 @@ async function obey(embed: Embed, command: Command, tell: Tell): Promise<Outcome
     if (isKept) return {};
   }
   if (command.type === "program") return offerProgram(embed, command.name, command.file, tell);
-  if (command.type === "watch") return watch(embed, command.intents, tell);
+  if (command.type === "watch") return watch(embed, tell, (watch) => watch.watchButtons(command.intents));
+  if (command.type === "watch-points") return watch(embed, tell, (watch) => watch.watchPoints(command.words));
+  if (command.type === "point") return watch(embed, tell, (watch) => watch.point(command.words));
   if (command.type === "press" && embed.figure && typeof command.intent === "string")
     return pressOnFigure(embed, embed.figure, command.intent);
   // Out of view nothing is loaded, and nothing plays.
@@ -207,16 +210,12 @@ function offerProgram(embed: Embed, name: string, file: Blob, tell: Tell): Outco
   return {};
 }
 
-/** Resolves to the function that names the intents of the page's buttons, once the lab has loaded. */
-let watching: Promise<(intents: string[]) => void> | null = null;
+let watching: Promise<FigureWatch> | null = null;
 
-/** Tells the page which of these intents are possible, without loading the lab for that. */
-function watch(embed: Embed, intents: string[], tell: Tell): Outcome {
-  watching ??= embed.loaded.then(async (app) => {
-    const { watchIntents } = await import("./lab.ts");
-    return watchIntents(app, (obstacles) => tell("obstacles", { obstacles }));
-  });
-  void watching.then((name) => name(intents));
+/** Passes on the words of the page's buttons and pointing words, without loading the lab for that. */
+function watch(embed: Embed, tell: Tell, use: (watch: FigureWatch) => void): Outcome {
+  watching ??= import("./figure-watch.ts").then(({ FigureWatch }) => new FigureWatch(embed, tell));
+  watching.then(use, () => (watching = null));
   return {};
 }
 

@@ -8,7 +8,9 @@ const notes = new Map<HTMLElement, HTMLElement>();
 /** Says after a control what is wrong with one of its attributes, such as `data-netsplit`. An empty message takes that back. */
 export function explain(control: HTMLElement, attribute: string, message: string) {
   const text = message && ` ${attribute}="${control.getAttribute(attribute)?.slice(0, 80) ?? ""}": ${message} `;
-  if ((notes.get(control)?.textContent ?? "") === text) return;
+  const before = notes.get(control)?.textContent ?? "";
+  // A button can also point. It has one note, so the mistakes of its attributes are told in turn.
+  if (before === text || (before !== "" && !before.startsWith(` ${attribute}${attribute && "="}`))) return;
   notes.get(control)?.remove();
   notes.delete(control);
   if (!text) return;

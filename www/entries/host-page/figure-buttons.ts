@@ -3,13 +3,18 @@
 import type { Obstacle } from "../embed/figure-presses.ts";
 import { explain } from "./control-notes.ts";
 import type { Absence, Controls, Send } from "./figure-controls.ts";
+import { bringIntoView, missingFigure } from "./figure-links.ts";
 import { controlsOf, figuresOf } from "./figures-of.ts";
 import type { Message } from "./frame.ts";
+import { onPageChange } from "./page-changes.ts";
 import { t } from "./words.ts";
 
 const BUTTONS = "[data-netsplit]";
 
 const wordsOf = (button: HTMLElement) => button.dataset.netsplit ?? "";
+
+/** The buttons of each figure. */
+const byFigure = new WeakMap<Element, ButtonsOf>();
 
 /** Lets every button act, also one that is added later. */
 export function listenToButtons() {
@@ -19,11 +24,21 @@ export function listenToButtons() {
     event.preventDefault();
     if (button.ariaDisabled === "true") return;
     const figures = figuresOf(button);
-    if (figures.length === 0) return explain(button, "data-netsplit", t("The page has no figure for this button."));
-    const isCalm = matchMedia("(prefers-reduced-motion: reduce)").matches;
-    figures[0]?.scrollIntoView({ block: "nearest", behavior: isCalm ? "auto" : "smooth" });
+    if (figures.length === 0)
+      return explain(button, "data-netsplit", missingFigure(button) || t("The page has no figure for this button."));
+    bringIntoView(figures);
     for (const figure of figures) void figure.press(wordsOf(button));
   });
+  onPageChange(() => {
+    for (const button of document.querySelectorAll<HTMLElement>(`${BUTTONS}[data-netsplit-for]`)) draw(button);
+  });
+}
+
+/** A button of several figures is enabled while it can act on one of them. */
+function draw(button: HTMLElement) {
+  const obstacles = figuresOf(button).map((figure) => byFigure.get(figure)?.obstacleOf(button));
+  setDisabled(button, obstacles.every(Boolean));
+  explain(button, "data-netsplit", missingFigure(button) || (obstacles.find((each) => each?.isWrong)?.message ?? ""));
 }
 
 /** Keeps the buttons of one figure enabled while they can act. */
@@ -34,7 +49,9 @@ export class ButtonsOf implements Controls {
   #obstacles = new Map<string, Obstacle | null>();
   #hasFailed = false;
 
-  constructor(private readonly figure: Element) {}
+  constructor(private readonly figure: Element) {
+    byFigure.set(figure, this);
+  }
 
   connect(send: Send) {
     this.#send = send;
@@ -48,11 +65,12 @@ export class ButtonsOf implements Controls {
     const intents = [...new Set(buttons.map(wordsOf))];
     if (JSON.stringify(intents) !== this.#watched) this.#send?.({ type: "watch", intents });
     this.#watched = JSON.stringify(intents);
-    for (const button of buttons) {
-      const obstacle = this.#obstacles.get(wordsOf(button));
-      setDisabled(button, this.#hasFailed || Boolean(obstacle));
-      explain(button, "data-netsplit", obstacle?.isWrong ? obstacle.message : "");
-    }
+    for (const button of buttons) draw(button);
+  }
+
+  obstacleOf(button: HTMLElement): Obstacle | null {
+    if (this.#hasFailed) return { message: "", isWrong: false };
+    return this.#obstacles.get(wordsOf(button)) ?? null;
   }
 
   receive({ obstacles }: Message) {

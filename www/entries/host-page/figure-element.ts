@@ -4,6 +4,7 @@ import { h } from "../../base/dom.ts";
 import { lessonAt, programAt, requireLab } from "./fence-files.ts";
 import { ButtonsOf } from "./figure-buttons.ts";
 import type { Absence, Controls, Send } from "./figure-controls.ts";
+import { PointsOf } from "./figure-points.ts";
 import { connect, type Message, SCRIPT } from "./frame.ts";
 import { headOf } from "./lesson-head.ts";
 import { type Entry, entriesOfFile, mistakesBox } from "./mistakes.ts";
@@ -27,7 +28,7 @@ export class FigureElement extends HTMLElement {
   static observedAttributes = ["src", "program", ...OF_FIGURES];
 
   readonly #place = h("div");
-  readonly #controls: Controls[] = [new ButtonsOf(this)];
+  readonly #controls: Controls[] = [new ButtonsOf(this), new PointsOf(this)];
   /** Resolves to the way to the embed once that listens, or to null if the figure cannot be shown. */
   #connection = later<Send | null>();
   /** The requests that wait for their answers, by id. */

@@ -2,6 +2,7 @@
 
 import { listenToButtons } from "./figure-buttons.ts";
 import { FigureElement } from "./figure-element.ts";
+import { listenToPoints, POINT_STYLE } from "./figure-points.ts";
 
 /** A page's own rules override these if they are more specific, as `button[data-netsplit]` is. */
 const STYLE = `
@@ -15,8 +16,9 @@ netsplit-figure:not([hidden]) { display: block; margin: 1em 0; container-type: i
 if (!customElements.get("netsplit-figure")) {
   // Unlike a style element, a constructed sheet needs no exception in the page's security policy.
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync(STYLE);
+  sheet.replaceSync(STYLE + POINT_STYLE);
   document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
   customElements.define("netsplit-figure", FigureElement);
   listenToButtons();
+  listenToPoints();
 }

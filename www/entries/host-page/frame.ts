@@ -3,6 +3,7 @@
 import { h } from "../../base/dom.ts";
 import { SANDBOX } from "../../base/sandboxed.ts";
 import type { Progress } from "../embed/assignment.ts";
+import type { Target } from "../embed/figure-pointer.ts";
 import type { Obstacle } from "../embed/figure-presses.ts";
 
 /** The address of the running script, which stands in the lab's folder. */
@@ -22,6 +23,7 @@ export type Message = {
   code?: string;
   message?: string;
   obstacles?: Record<string, Obstacle | null>;
+  targets?: Record<string, Target>;
   mistakes?: { line: number; column: number; message: string; hint: string }[];
 };
 

@@ -229,8 +229,7 @@ test("each mistake is explained in its place, as text", async (t) => {
   await page.getByText('"explode": These words name no action.').waitFor();
   await page.getByRole("alert").filter({ hasText: '"remedy leader":' }).waitFor();
   await page.getByRole("alert").filter({ hasText: '"put x":' }).waitFor();
-  await page.getByRole("button", { name: "split" }).click();
-  await page.getByText("The page has no figure for this button.").waitFor();
+  await page.getByText('No figure has the id "none".').waitFor();
   for (const [n, [, pattern]] of figures.entries()) {
     const figure = page.locator("netsplit-figure").nth(n + 1);
     await figure.scrollIntoViewIfNeeded();
