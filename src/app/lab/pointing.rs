@@ -173,7 +173,7 @@ impl<'a> Pointer<'a> {
 
     /// A node without a color gets one only if no other node has any, so that it cannot be mistaken for that one.
     fn hue(&self, scene: &Scene, named: &Named) -> Role {
-        let own = scene.find(&Selectable::Node(named.node).id()).and_then(color_of);
+        let own = scene.find(&Selectable::Node(named.node).id()).and_then(|shape| color_at(scene, shape));
         if let Some(hue) = named.side_hue.or(own) {
             return hue;
         }
@@ -186,6 +186,13 @@ impl<'a> Pointer<'a> {
 /// `None` if the system needs no quorum.
 fn has_quorum(run: &dyn Run, side: &[NodeId]) -> Option<bool> {
     Quorum { run, nodes: &run.nodes(), voters: &quorum::voters(run) }.share(Lang::En, side, &[]).has_majority
+}
+
+/// The color of a node's shape. In some views that shape is invisible, and another one of its size has the color.
+fn color_at(scene: &Scene, node: &Shape) -> Option<Role> {
+    let area = node.area();
+    let is_alike = |shape: &&Shape| area.inset(-1.0).contains(shape.area()) && shape.area().contains(area.inset(1.0));
+    color_of(node).or_else(|| scene.shapes.iter().filter(is_alike).find_map(color_of))
 }
 
 /// The color of a shape's area or outline, unless both are gray.

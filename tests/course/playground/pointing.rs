@@ -63,7 +63,7 @@ fn a_side_exists_only_in_a_partition_and_can_send_a_request() {
 }
 
 #[test]
-fn every_opening_view_rings_a_node_and_both_sides_in_each_run() {
+fn every_opening_view_rings_most_nodes_and_both_sides_in_each_run() {
     for system in SYSTEMS {
         let id = format!("{system}/play");
         let view = library::compiled(&id).expect("it is built in").expect("it compiles").lesson.view.clone();
@@ -77,7 +77,9 @@ fn every_opening_view_rings_a_node_and_both_sides_in_each_run() {
         let runs = if lab.run().is_pair() { &RunSide::BOTH[..] } else { &[RunSide::First] };
         for &run in runs {
             lab.run_mut().set_focus(run);
-            assert_eq!(rings(&lab, &view, &names.nodes[0]), 1, "{system}");
+            // A map leaves out such nodes as the regions' controller.
+            let ringed = names.nodes.iter().filter(|name| rings(&lab, &view, name) == 1).count();
+            assert!(2 * ringed > names.nodes.len(), "{system}: {ringed} of {:?}", names.nodes);
             assert!(rings(&lab, &view, "minority") > 0 && rings(&lab, &view, "side A, side B") > 1, "{system}");
         }
     }
