@@ -44,7 +44,7 @@ pub struct NamesRow {
 pub struct PointedRow {
     /// The nodes' names, in the reader's language.
     pub nodes: Vec<String>,
-    /// The color of the first ring in the light theme, as CSS writes it.
+    /// The first node's color in the light theme, as CSS writes it.
     pub light: &'static str,
     /// The same in the dark theme.
     pub dark: &'static str,
@@ -116,17 +116,17 @@ impl<'a> Pointer<'a> {
     /// Rings the named nodes in a picture whose shapes have their ids.
     pub fn ring(&self, scene: &mut Scene, words: &str) {
         for named in self.find(words) {
+            let Some(id) = id_in(scene, named.node) else { continue };
             let hue = self.hue(scene, &named);
-            let own = Selectable::Node(named.node).id();
-            // Some views draw a node only as a part of another one.
-            let id = if scene.find(&own).is_some() { own } else { format!("{STAND}{}", named.node.0) };
-            annotation::ring(scene, &id, hue);
+            // A gray ring would look like a node's timer.
+            annotation::ring(scene, &id, if hue == Role::Muted { Role::Ink } else { hue });
         }
     }
 
-    /// The named nodes with the color that they have in this picture; `None` while the words name none.
+    /// The named nodes that this picture has, with their color; `None` while it has none.
     pub fn row(&self, scene: &Scene, words: &str) -> Option<PointedRow> {
-        let found = self.find(words);
+        let mut found = self.find(words);
+        found.retain(|named| id_in(scene, named.node).is_some());
         let hue = self.hue(scene, found.first()?);
         Some(PointedRow {
             nodes: found.iter().map(|named| self.run.labels().node_name(named.node)).collect(),
@@ -181,6 +181,11 @@ impl<'a> Pointer<'a> {
         let others_have_colors = scene.shapes.iter().any(|shape| is_node(shape) && color_of(shape).is_some());
         if others_have_colors { Role::Ink } else { hue_of(self.run, named.node) }
     }
+}
+
+/// The id of a node's shape or, where a view draws it only as a part of another one, of its place.
+fn id_in(scene: &Scene, node: NodeId) -> Option<String> {
+    [Selectable::Node(node).id(), format!("{STAND}{}", node.0)].into_iter().find(|id| scene.find(id).is_some())
 }
 
 /// `None` if the system needs no quorum.

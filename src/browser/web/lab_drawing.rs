@@ -164,7 +164,7 @@ impl Lab {
         self.get(JsValue::NULL, |opened| NamesRow::of(opened.playback.run()))
     }
 
-    /// What each of these words would ring as the option `pointed`; null while it names no node.
+    /// What each of these words would ring as the option `pointed`; null while that is nothing.
     #[wasm_bindgen(unchecked_return_type = "(Pointed | null)[]")]
     pub fn pointed(
         &self,

@@ -1994,7 +1994,7 @@ export interface PlaygroundEntry {
 export interface Pointed {
   /** The nodes' names, in the reader's language. */
   nodes: Array<string>;
-  /** The color of the first ring in the light theme, as CSS writes it. */
+  /** The first node's color in the light theme, as CSS writes it. */
   light: string;
   /** The same in the dark theme. */
   dark: string;

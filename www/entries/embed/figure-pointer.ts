@@ -8,6 +8,9 @@ import type { Pointed } from "../../netsplit.js";
 import type { Stage } from "../../views/stage/stage.ts";
 import { lineIn } from "./figure-names.ts";
 
+/** The most nodes that a description names. */
+const SPOKEN_MAX = 8;
+
 /** What a pointing word stands for now. It has no field while that is unknown. */
 export type Target = {
   /** The author's mistake. */
@@ -37,9 +40,9 @@ export class FigurePointer {
 
   targetsOf(all: string[]): Target[] {
     if (all.length === 0) return [];
-    const pictures = Array.from(document.querySelectorAll<Stage>("netsplit-stage"), (stage) =>
-      this.app.run.need().pointed(stage.isDiagram ? "cluster" : stage.view, stage.options(), all),
-    );
+    // A diagram draws itself, and has no rings.
+    const stages = Array.from(document.querySelectorAll<Stage>("netsplit-stage")).filter(({ isDiagram }) => !isDiagram);
+    const pictures = stages.map((stage) => this.app.run.need().pointed(stage.view, stage.options(), all));
     return all.map((words, index) => {
       const line = lineIn(words);
       return line === undefined ? targetOfNodes(pictures.flatMap((rows) => rows[index] ?? [])) : this.#targetOfLine(line);
@@ -74,6 +77,7 @@ export class FigurePointer {
 function targetOfNodes(rows: Pointed[]): Target {
   const [first] = rows;
   if (!first) return { description: t("Points at nothing in the figure now.") };
-  const nodes = list([...new Set(rows.flatMap(({ nodes }) => nodes))]);
+  const names = [...new Set(rows.flatMap(({ nodes }) => nodes))];
+  const nodes = names.length > SPOKEN_MAX ? t("{n} {n|node|nodes}", { n: names.length }) : list(names);
   return { description: t("Points at {nodes} in the figure.", { nodes }), colors: { light: first.light, dark: first.dark } };
 }

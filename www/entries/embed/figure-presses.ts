@@ -29,18 +29,23 @@ const OWN = new Map<string, OwnAction>([
   ["start over", (_, figure) => figure.restart()],
   ["faster", ({ time }) => time.changeSpeed(1)],
   ["slower", ({ time }) => time.changeSpeed(-1)],
-  ["step", whilePaused(({ time }) => time.step("event", { byHost: true }))],
-  ["next event", whilePaused(({ time }) => time.step("event", { byHost: true }))],
-  ["next key event", whilePaused(({ time }) => time.step("story", { byHost: true }))],
-  ["previous event", whilePaused(({ time }) => time.stepBack("event"))],
+  ["step", (app, figure) => stepOn(app, figure, "event")],
+  ["next event", (app, figure) => stepOn(app, figure, "event")],
+  ["next key event", (app, figure) => stepOn(app, figure, "story")],
+  ["previous event", stepBack],
 ]);
 
-/** A figure that has yet to begin must not play on after the step. */
-function whilePaused(step: (app: App) => unknown): OwnAction {
-  return (app, figure) => {
-    figure.pause();
-    return step(app);
-  };
+/** In a lesson that performs itself, a due step comes next. */
+async function stepOn({ actions, presenter, time }: App, figure: Figure, kind: "event" | "story") {
+  const due = presenter.hidesStory && presenter.hasSteps ? actions.due : null;
+  const hasActed = due && !due.is_late && actions.pressForHost({ step: due.step }).ok;
+  figure.pause();
+  if (!hasActed) await time.step(kind);
+}
+
+async function stepBack({ time }: App, figure: Figure) {
+  figure.pause();
+  await time.stepBack("event");
 }
 
 function ownAction({ run }: App, words: string): OwnAction | undefined {

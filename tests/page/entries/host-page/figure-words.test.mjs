@@ -90,7 +90,10 @@ test("a figure far below explains wrong names without its wasm, and accepts ever
   await page.getByText(/"show fail": There is no famous failure "fail". This run has: failover/).waitFor();
   await page.getByText('No figure has the id "b". The ids are: a.').waitFor();
   assert.equal(await page.locator("#right [role=alert]").count(), 0);
-  assert.ok(!visit.requests.some((url) => url.endsWith(".wasm")));
+  assert.deepEqual(
+    visit.requests.filter((url) => url.endsWith(".wasm")),
+    [],
+  );
 });
 
 test("the minority's client is refused by one store, and the caption keeps that result", async (t) => {
@@ -106,19 +109,30 @@ test("the minority's client is refused by one store, and the caption keeps that 
   assert.equal(await frame.evaluate(() => app.caption.current.text), text);
 });
 
-test("buttons step, change the speed and the view of two figures, and play a remedy and a fix", async (t) => {
-  const both = ["next event", "speed 0.5", "view space-time", "fix"].map((words) => button(words, 'data-netsplit-for="a b"'));
-  const figures = figure("lock/play?show=paused-holder", 'id="a" height="280"') + figure("rpc/reply-lost", 'id="b" height="280"');
-  const { page } = await notes(t, `<p>${both.join("")}</p>${figures}`, { calm: true });
+test("buttons step two figures, and change their speed and their view", async (t) => {
+  const presses = ["next event", "speed 0.5", "view space-time"];
+  const buttons = presses.map((words) => button(words, 'data-netsplit-for="a b"')).join("");
+  const figures = figure("raft/play", 'id="a" height="280"') + figure("paxos/play", 'id="b" height="280"');
+  const { page } = await notes(t, `<p>${buttons}</p>${figures}`, { calm: true });
   const frames = [await loaded(page, 0), await loaded(page, 1)];
   const cursors = await Promise.all(frames.map((frame) => frame.evaluate(() => app.lab.cursor())));
-  for (const name of ["next event", "speed 0.5", "view space-time"]) await click(page, name);
+  for (const name of presses) await click(page, name);
   for (const [n, frame] of frames.entries()) {
     await frame.waitForFunction(() => app.look.view === "space-time");
     const [{ event, playing, speed }, pace] = await frame.evaluate(() => [app.lab.cursor(), app.run.scenario.pace]);
     assert.deepEqual({ event, playing, speed }, { event: cursors[n].event + 1, playing: false, speed: pace / 2 });
   }
+});
+
+test("single steps perform a lesson, and one button plays its fix and a famous failure's remedy", async (t) => {
+  const figures = figure("rpc/reply-lost", 'id="a" height="280"') + figure("lock/play?show=paused-holder", 'id="b" height="280"');
+  const { page } = await notes(t, `<p>${button("fix", 'data-netsplit-for="a b"')}</p>${figures}`, { calm: true });
+  const [lesson, famousFailure] = [await loaded(page, 0), await loaded(page, 1)];
+  const isOver = () => lesson.evaluate(() => app.lab.goal() && !app.lab.missed());
+  for (let presses = 0; presses < 40 && !(await isOver()); presses += 1)
+    await page.locator("#a").evaluate((figure) => figure.press("next event"));
+  assert.ok(await isOver());
   await click(page, "fix");
-  await frames[0].waitForFunction(() => app.run.playground.famous_failure[1] && app.run.playing);
-  await frames[1].waitForFunction(() => app.lab.lessonParts().is_fix && app.lab.goal());
+  await famousFailure.waitForFunction(() => app.run.playground.famous_failure[1] && app.run.playing);
+  await lesson.waitForFunction(() => app.lab.lessonParts().is_fix && app.lab.goal());
 });
