@@ -17,7 +17,7 @@ const USAGE = `Usage: npx --no -- netsplit-page COMMAND
   copy FOLDER           copy the lab into a folder of your site, or update it there
     --only raft,lock    only these systems, without the manual and the tools that need all systems
   verify FILE...        play the steps of lesson files, and check their expectations
-  slides SCENARIO DIR   write numbered SVGs and their sentences, for Markdown and Beamer
+  slides SCENARIO DIR   write numbered SVGs and their sentences, for Markdown and Beamer; several scenarios make one deck
 
 SCENARIO is an id such as raft/step-by-step, a famous failure such as 'lock/play?show=crash', a lesson file, a saved run, or a link.
 Options of slides:
@@ -26,11 +26,21 @@ Options of slides:
   --view VIEW             the view of a played run, such as log
   --algorithm             the algorithm beside each picture, with the deciding line lit
   --lang de               German texts
+  --summary               three or four slides for each scenario, with its remedy
   --hide-answers          show only the question`;
 
 const TEXT = { type: "string" };
 const SWITCH = { type: "boolean" };
-const SLIDES_FLAGS = { base: TEXT, from: TEXT, to: TEXT, view: TEXT, lang: TEXT, algorithm: SWITCH, "hide-answers": SWITCH };
+const SLIDES_FLAGS = {
+  base: TEXT,
+  from: TEXT,
+  to: TEXT,
+  view: TEXT,
+  lang: TEXT,
+  algorithm: SWITCH,
+  summary: SWITCH,
+  "hide-answers": SWITCH,
+};
 
 const PAGE = fileURLToPath(new URL("page/", import.meta.url));
 /** The hashes of the site's files. */
@@ -139,9 +149,9 @@ async function verifyFiles(files) {
   process.exitCode = await verify(files);
 }
 
-async function slides(source, folder, flags) {
+async function slides(sources, folder, flags) {
   const { writeSlides } = await import("./slides.js");
-  await writeSlides(source, folder, flags);
+  await writeSlides(sources, folder, flags);
 }
 
 try {
@@ -153,7 +163,8 @@ try {
   else if (command !== "slides" && slidesFlag) fail(`only the command slides takes --${slidesFlag}.\n${USAGE}`, 2);
   else if (command !== "copy" && "only" in values) fail(`only the command copy takes --only.\n${USAGE}`, 2);
   else if (command !== "serve" && "program" in values) fail(`only the command serve takes --program.\n${USAGE}`, 2);
-  else if (command === "slides" && positionals.length === 3 && !values.port) await slides(positionals[1], positionals[2], values);
+  else if (command === "slides" && positionals.length > 2 && !values.port)
+    await slides(positionals.slice(1, -1), positionals.at(-1), values);
   else if (command === "serve" && positionals.length === 1) serve(values.port ?? "8080", values.program);
   else if (command === "copy" && positionals.length === 2 && folder && !values.port) copy(folder, values.only);
   else if (command === "verify" && positionals.length > 1 && !values.port) await verifyFiles(positionals.slice(1));

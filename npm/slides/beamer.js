@@ -21,6 +21,8 @@ const PREAMBLE = String.raw`% Convert the pictures first: for f in *.svg; do rsv
   \centerline{\includegraphics[width=\textwidth,height=\pictureheight,keepaspectratio]{#1}}\medskip
   \usebox{\slidetext}}`;
 
+const SECTION_AT_FOOT = String.raw`\setbeamertemplate{footline}{\hspace{3mm}\insertsection\vspace{1mm}}`;
+
 /** LaTeX's own characters, and common symbols that pdfLaTeX does not know. */
 const COMMANDS = {
   "\\": "\\textbackslash{}",
@@ -45,8 +47,12 @@ const COMMANDS = {
 
 /** @param {import("./main.js").WrittenDeck} deck */
 export function beamer({ title, about, lang, slides }) {
-  const lines = [PREAMBLE, `\\title{${escaped(title)}}`, `\\subtitle{${escaped(about)}}`, "\\begin{document}", "\\maketitle"];
-  for (const slide of slides) lines.push("", ...frame(slide, lang));
+  const titlePage = [`\\title{${escaped(title)}}`, `\\subtitle{${escaped(about)}}`, "\\begin{document}", "\\maketitle"];
+  const lines = [PREAMBLE, ...(title ? titlePage : [SECTION_AT_FOOT, "\\begin{document}"])];
+  for (const slide of slides) {
+    if (slide.section) lines.push("", `\\section{${escaped(slide.section.title)}}`);
+    lines.push("", ...frame(slide, lang));
+  }
   lines.push("", "\\end{document}", "");
   return lines.join("\n");
 }

@@ -1,6 +1,6 @@
 // Reads the flags of `netsplit-page slides`. An address that was copied from the page supplies their defaults.
 
-/** @typedef {{ base?: string, lang?: string, view?: string, from?: string, to?: string, algorithm?: boolean, "hide-answers"?: boolean }} Flags */
+/** @typedef {{ base?: string, lang?: string, view?: string, from?: string, to?: string, algorithm?: boolean, summary?: boolean, "hide-answers"?: boolean }} Flags */
 
 /** The text of a slide's link, in each language of the lab. */
 export const LINK_TEXTS = { en: "Open this moment in the lab", de: "Diesen Moment im Labor öffnen" };
@@ -23,6 +23,7 @@ export function readOptions(source, flags) {
     from_us: readTime("--from", flags.from ?? embedTime(query.get("from"))),
     to_us: readTime("--to", flags.to ?? embedTime(query.get("to"))),
     algorithm: flags.algorithm ?? false,
+    summary: flags.summary ?? false,
     hidesAnswers: flags["hide-answers"] ?? query.get("answers") === "0",
   };
 }

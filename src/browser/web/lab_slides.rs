@@ -80,6 +80,7 @@ fn deck_options(opened: &OpenLab, read: Arguments, options: &JsValue) -> Fallibl
     deck.model = Some(HistoryLook::read(read, &paint)?.model);
     deck.own_lesson = opened.own_text().map(str::to_owned);
     deck.algorithm = wants_algorithm(read, options)?;
+    deck.summary = read.flag_or_not(&read.property(options, "summary", "options")?, "options.summary")?;
     Ok(deck)
 }
 

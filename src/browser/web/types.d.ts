@@ -192,6 +192,8 @@ export interface SlidesOptions extends JobOptions, AlgorithmOption {
   view?: ViewName;
   /** The layout and the moved nodes of a played run, and the model of the History view. */
   paint?: Partial<PaintOptions>;
+  /** At most four slides: the question, a turning point, the result, and a lesson's fix or takeaway. */
+  summary?: boolean;
   /** Called as slides get done. */
   onProgress?: (progress: { done: number; total: number }) => void;
 }

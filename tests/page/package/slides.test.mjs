@@ -64,6 +64,22 @@ test("a famous failure's address gives the famous failure up to its result, with
   assert.equal(part.slides.length, 3);
 });
 
+test("several scenarios make one deck, and --summary ends each with its remedy", async () => {
+  const project = await installedPackage();
+  const { status, stderr } = slides(project, "lock/play?show=paused-holder", "rpc/reply-lost", "lecture", "--summary");
+  assert.equal(status, 0, stderr);
+  const deck = JSON.parse(readFileSync(join(project, "lecture/slides.json"), "utf8"));
+  const starts = deck.slides.flatMap(({ section }, index) => (section ? index : []));
+  assert.deepEqual(starts, [0, 4]);
+  assert.equal(deck.slides[3].title, "Again with fencing");
+  assert.match(deck.slides[2].text, /^Without fencing/);
+  assert.match(deck.slides[3].text, /No check failed\.$/);
+  assert.equal(readFileSync(join(project, "lecture/slides.md"), "utf8").match(/^# /gm).length, 2);
+  assert.equal(readFileSync(join(project, "lecture/slides.tex"), "utf8").match(/^\\section/gm).length, 2);
+  assert.match(slides(project, "raft/play", "lock/play?show=none", "wrong").stderr, /lock\/play\?show=none: /);
+  assert.match(slides(project, "raft/play", "lock/play", "rpc/play").stderr, /name a folder/);
+});
+
 test("a new deck replaces an earlier one, and never an edited file", async () => {
   const project = await installedPackage();
   const [, lesson] = /```toml\n([^`]*)```/.exec(readFileSync(join(ROOT, "docs/first-lesson.md"), "utf8"));

@@ -80,6 +80,22 @@ fn a_famous_failure_that_nobody_has_played_is_told_up_to_its_result() {
 }
 
 #[test]
+fn the_summary_of_a_famous_failure_has_its_question_a_turning_point_and_its_result() {
+    let mut options = DeckOptions::default();
+    options.summary = true;
+    for playground in library::all_playgrounds() {
+        for famous_failure in one_in(5, famous_failures(playground)) {
+            let run = run_famous_failure(playground, famous_failure, false, Lang::En).expect(&famous_failure.id);
+            let deck = Deck::of(opened_with(&playground.id, run.plan).run(), &options).expect(&famous_failure.id);
+            let [question, turn, result] = deck.slides.as_slice() else { panic!("{}: {:?}", famous_failure.id, titles(&deck)) };
+            assert_eq!(question.title, famous_failure.question);
+            assert!(question.at_us < turn.at_us && turn.at_us <= result.at_us, "{}", famous_failure.id);
+            assert!(result.text.starts_with(&run.result), "{}: {}", famous_failure.id, result.text);
+        }
+    }
+}
+
+#[test]
 fn a_description_counts_only_peers_as_servers_and_names_only_real_leaders() {
     for (system, members) in [
         ("raft", ": 5 servers, 2 clients; leaders: S1 (term 1); "),

@@ -198,6 +198,22 @@ fn every_scenario_gives_a_deck_or_says_why_not() {
     }
 }
 
+#[test]
+fn a_summary_has_three_or_four_slides_and_ends_with_the_fix() {
+    let mut options = DeckOptions::default();
+    options.summary = true;
+    for scenario in scenario_sample(25, library::all()) {
+        if scenario.steps.is_empty() {
+            continue;
+        }
+        let deck = Deck::of(open(&scenario.id, Lang::En).run(), &options).expect(&scenario.id);
+        assert!((3..=4).contains(&deck.count), "{}: {:?}", scenario.id, titles(&deck));
+        if let Some(fix) = built_in(&scenario.id).lesson.fix {
+            assert_eq!(titles(&deck)[deck.count - 1], fix.label, "{}", scenario.id);
+        }
+    }
+}
+
 fn check_story(id: &str, deck: &Deck) {
     let lesson = built_in(id).lesson;
     assert!(deck.slides.len() > lesson.steps.len(), "{id}");

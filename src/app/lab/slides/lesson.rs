@@ -2,9 +2,9 @@
 //!
 //! The prediction stands where the lesson asks it, because the picture of the next step may already answer it.
 
-use super::Storyboard;
 use super::recap::recap;
 use super::scripted::{Performance, ScriptedDeck, Shot, fits_title};
+use super::{DeckOptions, Storyboard};
 use crate::inspect::availability::Availability;
 use crate::inspect::settings::RunSettings;
 use crate::lesson::story::StoryRow;
@@ -43,7 +43,7 @@ struct Stop {
 
 /// `None` if the run is no lesson, if the reader has left it by other actions, or if its steps lead to no ending. It is then told
 /// as a played run.
-pub(super) fn storyboard(open: &OpenRun) -> Result<Option<Box<dyn Storyboard>>, Problem> {
+pub(super) fn storyboard(open: &OpenRun, options: &DeckOptions) -> Result<Option<Box<dyn Storyboard>>, Problem> {
     let RunKind::Lesson(script) = open.run_kind() else { return Ok(None) };
     let scenario = &script.scenario;
     let lesson = &scenario.lesson;
@@ -57,7 +57,11 @@ pub(super) fn storyboard(open: &OpenRun) -> Result<Option<Box<dyn Storyboard>>, 
     }
     let Some(first) = PlayedLesson::of(open, scenario, &open.session().plan()) else { return Ok(None) };
     let run = Performance::new(open, scenario, first.plan.clone())?;
-    let mut deck = ScriptedDeck::new(first.texts.title.clone(), first.texts.question.clone(), run);
+    let mut deck = ScriptedDeck::new(first.texts.title.clone(), first.texts.question.clone(), run, options);
+    if options.summary && !open.hides_answers() {
+        add_summary(&mut deck, open, scenario, &first);
+        return Ok(Some(Box::new(deck)));
+    }
     first.add_incident(&mut deck);
     first.add_setting(&mut deck, &changes(open));
     if open.hides_answers() {
@@ -86,21 +90,46 @@ fn service_text(open: &OpenRun) -> String {
     open.labels().with_run_name(RunSide::First, service.text())
 }
 
-/// Adds the second run and the takeaways of both; `None` if the first run leads to no second one.
-fn add_fix(deck: &mut ScriptedDeck, open: &OpenRun, scenario: &Compiled, first: &PlayedLesson<'_>) -> Option<()> {
+/// Adds the setting, the last step before the outcome, the answer, and either the result of the fix or the takeaway.
+fn add_summary(deck: &mut ScriptedDeck, open: &OpenRun, scenario: &Compiled, first: &PlayedLesson<'_>) {
+    deck.add_setting(&first.stops[0].shot, &first.texts.question, &[&first.texts.sentences, &changes(open)]);
+    if let Some(step) = first.lesson.steps.len().checked_sub(2) {
+        first.add_step(deck, step);
+    }
+    first.add_answer(deck);
+    if add_result_of_fix(deck, open, scenario, first).is_none() {
+        deck.add_takeaway(&first.end, &first.ending.takeaway);
+    }
+}
+
+fn add_result_of_fix(deck: &mut ScriptedDeck, open: &OpenRun, scenario: &Compiled, first: &PlayedLesson<'_>) -> Option<()> {
+    let (label, fixed) = fix_of(scenario, first)?;
+    let second = PlayedLesson::of(open, &fixed, &fixed.plan)?;
+    deck.continue_with(Performance::new(open, &fixed, second.plan.clone()).ok()?);
+    deck.add(&second.end, &label, &[&second.ending.takeaway]);
+    Some(())
+}
+
+/// The label of a lesson's fix, and the scenario of its run; `None` if the first run leads to no second one.
+fn fix_of(scenario: &Compiled, first: &PlayedLesson<'_>) -> Option<(String, Compiled)> {
     let fix = scenario.lesson.fix.as_ref()?;
     if !first.ending.as_written {
         return None;
     }
-    let fixed = scenario.clone().for_run(&fix.scenario.plan, &OriginKind::Fix);
+    let label = lesson_text(first.lang, first.lesson, "fix.label", &fix.label).to_owned();
+    Some((label, scenario.clone().for_run(&fix.scenario.plan, &OriginKind::Fix)))
+}
+
+/// Adds the second run and the takeaways of both, if there is a second run.
+fn add_fix(deck: &mut ScriptedDeck, open: &OpenRun, scenario: &Compiled, first: &PlayedLesson<'_>) -> Option<()> {
+    let (label, fixed) = fix_of(scenario, first)?;
     let second = PlayedLesson::of(open, &fixed, &fixed.plan)?;
     let run = Performance::new(open, &fixed, second.plan.clone()).ok()?;
     if first.ending.takeaway != second.ending.takeaway {
         deck.add_takeaway(&first.end, &first.ending.takeaway);
     }
     deck.continue_with(run);
-    let label = lesson_text(first.lang, first.lesson, "fix.label", &fix.label);
-    deck.add(&second.stops[0].shot, label, &[&second.texts.sentences]);
+    deck.add(&second.stops[0].shot, &label, &[&second.texts.sentences]);
     // The audience has seen the steps with which both runs begin, and the explanation tells the last one.
     let known = first.texts.steps.iter().zip(&second.texts.steps).take_while(|(before, now)| before == now).count();
     for step in known..fixed.lesson.steps.len().saturating_sub(1) {

@@ -93,6 +93,8 @@ pub struct DeckOptions {
     pub own_lesson: Option<String>,
     /// Whether each picture has the algorithm beside it, if the system has one.
     pub algorithm: bool,
+    /// Whether the deck has at most four slides: the question, a turning point, the result, and a lesson's fix or takeaway.
+    pub summary: bool,
 }
 
 /// The moments and words of one kind of deck. It works on a run of its own, such as a [`OpenRun::replica`].
@@ -159,9 +161,9 @@ impl PendingDeck {
         if options.view.as_deref().is_some_and(|view| !SystemGuide::of(open).views().contains(&view)) {
             return Err(no_such_view(open));
         }
-        let storyboard = if let Some(stops) = walkthrough::storyboard(open)? {
+        let storyboard = if let Some(stops) = walkthrough::storyboard(open, options)? {
             stops
-        } else if let Some(steps) = lesson::storyboard(open)? {
+        } else if let Some(steps) = lesson::storyboard(open, options)? {
             steps
         } else {
             played::storyboard(open, options)?

@@ -26,6 +26,8 @@ use netsplit_words as words;
 
 /// How long a run that nobody has played goes on after its last action, in milliseconds on screen.
 const UNPLAYED_MS: f64 = 15_000.0;
+/// The most earlier presses that a summary's slide has room for.
+const SKIPPED_PRESSES_MAX: usize = 4;
 
 struct Played {
     replica: OpenRun,
@@ -39,6 +41,9 @@ struct Played {
     options: ViewOptions,
     /// The reader's focus. A key moment moves the replica's.
     focus: RunSide,
+    is_summary: bool,
+    /// What a summary tells of the presses that get no slide.
+    skipped_presses: String,
 }
 
 pub(super) fn storyboard(open: &OpenRun, options: &DeckOptions) -> Result<Box<dyn Storyboard>, Problem> {
@@ -66,6 +71,8 @@ pub(super) fn storyboard(open: &OpenRun, options: &DeckOptions) -> Result<Box<dy
         view,
         options: options.paint.clone().unwrap_or_else(|| ViewOptions::sized(960.0, 600.0)),
         focus: open.focus(),
+        is_summary: options.summary,
+        skipped_presses: String::new(),
     }))
 }
 
@@ -113,6 +120,9 @@ impl Storyboard for Played {
         if self.replica.hides_answers() {
             self.moments.retain(KeyMoment::is_press);
         }
+        if self.is_summary {
+            self.keep_turning_point();
+        }
         let mut moments_us = vec![self.from.at_us];
         moments_us.extend(self.moments.iter().map(|moment| moment.shown.at_us));
         if self.to_us > self.from.at_us || !self.moments.is_empty() {
@@ -127,8 +137,8 @@ impl Storyboard for Played {
         self.replica.approach(moment.map_or(edge, |moment| moment.shown), spent)?;
         self.replica.set_focus(moment.map_or(self.focus, |moment| moment.run));
         let (title, text) = match moment {
-            Some(moment) => (self.title_of(moment).to_owned(), moment.text()),
-            None if index == 0 => (self.say("slides.start", &[]), self.opening()),
+            Some(moment) => (self.title_of(moment).to_owned(), format!("{}{}", self.skipped_presses, moment.text())),
+            None if index == 0 => (self.opening_title(), self.opening()),
             None => (self.ending_title(), self.ending()),
         };
         let callout = match moment.map(|moment| &moment.kind) {
@@ -159,6 +169,27 @@ impl Storyboard for Played {
 impl Played {
     fn say(&self, key: &str, args: &[(&str, &str)]) -> String {
         words::format(self.replica.lang(), key, args)
+    }
+
+    /// Keeps the last moment that the final slide does not show again, and tells the presses that led to it.
+    fn keep_turning_point(&mut self) {
+        let before_end = self.moments.iter().rposition(|moment| moment.shown.at_us < self.to_us).unwrap_or(0);
+        let kept = self.moments.iter().take(before_end + 1).rposition(|moment| !moment.is_press()).unwrap_or(before_end);
+        let presses = self.moments[..kept].iter().filter(|moment| moment.is_press());
+        let told = Vec::from_iter(presses.map(|press| self.title_of(press).trim_end_matches('.')));
+        if !told.is_empty() {
+            self.skipped_presses = format!("{}.\n", told[told.len().saturating_sub(SKIPPED_PRESSES_MAX)..].join(". "));
+        }
+        self.moments.truncate(kept + 1);
+        self.moments.drain(..kept);
+    }
+
+    /// A famous failure begins with its question.
+    fn opening_title(&self) -> String {
+        match FamousFailures::of(&self.replica).current() {
+            Some(famous_failure) if self.is_summary => famous_failure.question(self.replica.lang()).to_owned(),
+            _ => self.say("slides.start", &[]),
+        }
     }
 
     /// No line decides a press or a change in what clients get.

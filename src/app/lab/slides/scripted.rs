@@ -1,6 +1,6 @@
 //! A deck whose moments and words come from a scenario. Walkthroughs and lessons write theirs into it.
 
-use super::{Draft, Outline, Storyboard};
+use super::{DeckOptions, Draft, Outline, Storyboard};
 use crate::run::{OpenRun, Spent};
 use crate::stage::Stage;
 use crate::stage::callouts::Callouts;
@@ -40,6 +40,8 @@ pub(super) struct ScriptedDeck {
     runs: Vec<Performance>,
     pages: Vec<Page>,
     shown_run: usize,
+    /// A summary keeps only the start of a text that needs several slides.
+    is_summary: bool,
 }
 
 struct Page {
@@ -79,8 +81,9 @@ impl Performance {
 }
 
 impl ScriptedDeck {
-    pub(super) fn new(title: String, about: String, run: Performance) -> ScriptedDeck {
-        ScriptedDeck { lang: run.open.lang(), title, about, runs: vec![run], pages: Vec::new(), shown_run: 0 }
+    pub(super) fn new(title: String, about: String, run: Performance, options: &DeckOptions) -> ScriptedDeck {
+        let lang = run.open.lang();
+        ScriptedDeck { lang, title, about, runs: vec![run], pages: Vec::new(), shown_run: 0, is_summary: options.summary }
     }
 
     /// The slides that are added from now on show this run.
@@ -90,7 +93,10 @@ impl ScriptedDeck {
 
     /// Adds a slide, or several if the text is long. Empty paragraphs are left out.
     pub(super) fn add(&mut self, shot: &Shot, title: &str, paragraphs: &[&str]) {
-        let parts = split(&joined(paragraphs));
+        let mut parts = split(&joined(paragraphs));
+        if self.is_summary {
+            parts.truncate(1);
+        }
         let count = parts.len();
         for (index, text) in parts.into_iter().enumerate() {
             let title = if count > 1 { format!("{title} ({}/{count})", index + 1) } else { title.to_owned() };
@@ -126,7 +132,7 @@ impl ScriptedDeck {
             Some(incident) => lesson_text(self.lang, lesson, "incident.leaves_out", &incident.leaves_out),
             None => lesson_text(self.lang, lesson, "leaves_out", &lesson.story.written.leaves_out),
         };
-        if limits.is_empty() {
+        if limits.is_empty() || self.is_summary {
             return self.add_takeaway(shot, takeaway);
         }
         let heading = words::word(self.lang, "slides.leaves-out");

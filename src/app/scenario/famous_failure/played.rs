@@ -95,6 +95,10 @@ impl PlayedFamousFailure {
         }
     }
 
+    pub fn question(&self, lang: Lang) -> &'static str {
+        self.text(lang, "question", &self.famous_failure.question)
+    }
+
     /// The callout on its last frame, and that callout's subject.
     pub fn callout(&self, lang: Lang) -> (&'static str, &'static str) {
         match self.remedy {
