@@ -3,7 +3,9 @@
 import { createHash } from "node:crypto";
 
 const PAGES = ["index.html", "embed.html"];
-const MODULES = /<meta name="modules" content='(.*?)'(?: data-main-systems="(.*?)")? \/>/;
+const MODULES = /<meta name="modules" content='(.*?)' data-shared='(.*?)' \/>/;
+/** The number of systems from which a shared module is smaller than their own modules. */
+const REPLACES_FROM = { main: 2, eight: 3 };
 /** The full module with its tools, the manual, and source maps. */
 const LEFT_OUT = /^(netsplit(_bg\.wasm|\.js|\.d\.ts)$|docs\/|data\/search\/|lab\/(pptx|explorer-worker)-)|\.map$/;
 /** The editor, the engine and the loader for the reader's programs, which only this system runs. */
@@ -16,22 +18,23 @@ const CODE = { system: "own", files: /^lab\/(quickjs|workbench|engine)-|^netspli
  * @returns {Map<string, Buffer>} the files of the copy, by path. Throws if a system is unknown.
  */
 export function siteOf(written, paths, read) {
-  const [, sizesText, mainText = ""] = MODULES.exec(String(read(PAGES[0])));
+  const [, sizesText, sharedText] = MODULES.exec(String(read(PAGES[0])));
   const sizes = JSON.parse(sizesText);
+  const shared = JSON.parse(sharedText);
   const systems = systemsIn(
     written,
-    Object.keys(sizes).filter((name) => name !== "main"),
+    Object.keys(sizes).filter((name) => !(name in shared)),
   );
-  const mainSystems = mainText.split(" ").filter((system) => systems.includes(system));
-  const modules = modulesFor(systems, mainSystems);
+  const kept = sharedFor(systems, shared);
+  const modules = modulesFor(systems, kept);
 
   const files = new Map();
   for (const path of paths.filter((path) => isNeeded(path, systems, modules))) files.set(path, read(path));
-  const kept = JSON.stringify(Object.fromEntries(modules.map((name) => [name, sizes[name]])));
-  const meta = `<meta name="modules" content='${kept}'${mainSystems.length > 0 ? ` data-main-systems="${mainSystems.join(" ")}"` : ""} />`;
+  const keptSizes = JSON.stringify(Object.fromEntries(modules.map((name) => [name, sizes[name]])));
+  const meta = `<meta name="modules" content='${keptSizes}' data-shared='${JSON.stringify(kept)}' />`;
   for (const page of PAGES) {
     const html = String(files.get(page)).replace(MODULES, meta).replace("<html ", `<html data-only="${systems.join()}" `);
-    files.set(page, Buffer.from(withHome(html, [...mainSystems, ...systems])));
+    files.set(page, Buffer.from(withHome(html, [...Object.values(kept).flat(), ...systems])));
   }
   for (const path of paths.filter((path) => path.startsWith("data/words/"))) files.set(path, textsOf(path, modules, read));
   for (const path of paths.filter((path) => path.startsWith("data/course/"))) files.set(path, courseOf(read(path), systems));
@@ -66,12 +69,29 @@ function systemsIn(written, known) {
 }
 
 /**
- * The module of the main systems replaces their own ones. A single one keeps its own beside it, which loads sooner but reads no lesson files.
- * @param {string[]} systems @param {string[]} mainSystems those of them that are main systems
+ * The smallest shared module that has as many of the systems as any, with those systems. It is empty if none has one.
+ * @param {string[]} systems @param {Record<string, string[]>} shared
  */
-function modulesFor(systems, mainSystems) {
-  const own = systems.filter((system) => mainSystems.length === 1 || !mainSystems.includes(system));
-  return mainSystems.length > 0 ? [...own, "main"] : own;
+function sharedFor(systems, shared) {
+  let kept = {};
+  let most = 0;
+  for (const [name, all] of Object.entries(shared)) {
+    const some = all.filter((system) => systems.includes(system));
+    if (some.length > most) kept = { [name]: some };
+    most = Math.max(most, some.length);
+  }
+  return kept;
+}
+
+/**
+ * A shared module replaces the own modules of its systems. A few keep theirs beside it, which load sooner but read no lesson files.
+ * @param {string[]} systems @param {Record<string, string[]>} shared
+ */
+function modulesFor(systems, shared) {
+  let own = systems;
+  for (const [name, covered] of Object.entries(shared))
+    if (covered.length >= REPLACES_FROM[name]) own = own.filter((system) => !covered.includes(system));
+  return [...own, ...Object.keys(shared)];
 }
 
 /** @param {string} path @param {string[]} systems @param {string[]} modules */

@@ -5,7 +5,7 @@ import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { SHORT } from "./esbuild-options.mjs";
-import { systemsOf } from "./module-systems.mjs";
+import { SHARED } from "./module-systems.mjs";
 
 const www = fileURLToPath(new URL("../../www", import.meta.url));
 
@@ -25,7 +25,7 @@ export async function scriptWithTexts(name) {
   });
   const define = {
     TEXTS: JSON.stringify(Object.fromEntries(texts)),
-    MAIN_SYSTEMS: JSON.stringify(systemsOf("main", "PACKAGE")),
+    SHARED: JSON.stringify(SHARED),
   };
   return (await build({ ...options, define })).outputFiles?.[0]?.text ?? "";
 }

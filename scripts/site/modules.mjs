@@ -6,7 +6,7 @@ import { availableParallelism } from "node:os";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { transform } from "esbuild";
-import { systemsOf } from "./module-systems.mjs";
+import { SHARED, systemsOf } from "./module-systems.mjs";
 import { textsIn } from "./texts.mjs";
 import { addStart } from "./wasm/glue.mjs";
 import { sortFunctions } from "./wasm/sorted-wasm.mjs";
@@ -30,7 +30,7 @@ export async function smallModules(root, profile, { lab, languages }, site) {
 
   const json = (/** @type {unknown} */ value) => Buffer.from(JSON.stringify(value));
   for (const name of names) {
-    const owners = name === "main" ? systemsOf(name, "PACKAGE") : [name];
+    const owners = systemsOf(name, "PACKAGE");
     for (const lang of languages.slice(1))
       files.set(`modules/${name}.${lang}.json`, json(textsIn(root, lang, systemsOf(name, "ENGLISH"), owners)));
   }
@@ -46,11 +46,11 @@ export async function smallModules(root, profile, { lab, languages }, site) {
     files.set(`data/course/${lang}.json`, json({ cards: lab.scenarios(lang).map(brief), course: lab.course(lang) }));
 
   const sizes = JSON.stringify(Object.fromEntries(names.map((name) => [name, files.get(`modules/${name}_bg.wasm`).length])));
-  const mainSystems = names.includes("main") ? ` data-main-systems="${systemsOf("main", "PACKAGE").join(" ")}"` : "";
+  const shared = JSON.stringify(names.includes("main") ? SHARED : {});
   for (const page of ["index.html", "embed.html"]) {
     const html = String(site.get(page)).replace(
       /<meta name="modules"[^>]*>/,
-      `<meta name="modules" content='${sizes}'${mainSystems} />`,
+      `<meta name="modules" content='${sizes}' data-shared='${shared}' />`,
     );
     files.set(page, Buffer.from(html));
   }
@@ -70,7 +70,7 @@ async function link(root, profile, names) {
   for (const name of names) {
     const target = ["--package", "netsplit-small-modules", "--bin", name, "--target", WASM, "--profile", profile];
     if (name === "own") target.push("--features", "code");
-    if (name === "main") target.push("--features", "lessons");
+    if (name in SHARED) target.push("--features", "lessons");
     await run("cargo", ["build", "--quiet", "--locked", ...target], { cwd: root });
     finished.push(finish(folder, name));
     await finished.at(-availableParallelism());

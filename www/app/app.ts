@@ -21,7 +21,7 @@
  * | `code` | The user's drafts, and the code that may run |
  */
 
-import { firstModule } from "../base/download/modules.ts";
+import { firstModule, SHARED_MODULE } from "../base/download/modules.ts";
 import { speak, t } from "../base/language.ts";
 import { Settings } from "../base/preferences.ts";
 import { tracked, unsettleOnInput } from "../base/settled.ts";
@@ -154,7 +154,7 @@ export class App {
     try {
       // The course names the lesson files of a lecturer's track, and so must read them.
       const hasFiles = openedTrack()?.items.some((item) => typeof item !== "string");
-      await this.wasm.load(Boolean(hasFiles || (openFirst && (await firstModule()) !== "main")));
+      await this.wasm.load(Boolean(hasFiles || (openFirst && (await firstModule()) !== SHARED_MODULE)));
     } catch (error) {
       this.recovery.fail(error);
       return;

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { inflateRawSync } from "node:zlib";
 import { transformSync } from "esbuild";
-import { LESSON, MAIN_SYSTEMS } from "../support/figures.mjs";
+import { EIGHT_SYSTEMS, LESSON, MAIN_SYSTEMS } from "../support/figures.mjs";
 import { DIST, ROOT } from "../support/harness.mjs";
 
 const read = (path) => readFileSync(join(DIST, path));
@@ -63,6 +63,18 @@ test("the module of the main systems has their playgrounds and reads a lesson fi
   assert.deepEqual(read, full.readScenario("lesson.toml", LESSON));
   for (const source of [...MAIN_SYSTEMS.map((system) => ({ scenario: `${system}/play` })), { plan: read.value.plan }])
     assert.deepEqual(await told(mainSystems, source), await told(full, source));
+});
+
+test("the module of eight systems has their playgrounds and reads their lesson files, as the full one does", async () => {
+  const eight = await start("modules/eight", "modules/eight.de.json");
+  for (const system of EIGHT_SYSTEMS) {
+    const folder = join(ROOT, "src/systems", system, "scenarios");
+    const [name] = readdirSync(folder).filter((file) => file.endsWith(".toml"));
+    const lesson = readFileSync(join(folder, name), "utf8");
+    assert.deepEqual(eight.readScenario(name, lesson), full.readScenario(name, lesson));
+    const source = { scenario: `${system}/play` };
+    assert.deepEqual(await told(eight, source), await told(full, source));
+  }
 });
 
 /** The links of all releases. */

@@ -6,6 +6,7 @@ import { siteOf } from "../../../npm/some-systems.js";
 import { DIST, ROOT } from "./harness.mjs";
 
 export const MAIN_SYSTEMS = ["raft", "lock", "clock", "router"];
+export const EIGHT_SYSTEMS = [...MAIN_SYSTEMS, "store", "rpc", "region", "bus"];
 export const LESSON = readFileSync(join(ROOT, "examples/mkdocs/docs/raft/two-crashes.toml"), "utf8");
 
 /** The page that the manual shows. */

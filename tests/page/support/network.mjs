@@ -73,7 +73,7 @@ export async function hostByHand(t, site, { only } = {}) {
 function withModule(page, name) {
   const html = readFileSync(join(DIST, page), "utf8");
   return html
-    .replace(/ data-main-systems=".*?"/, "")
+    .replace(/ data-shared='.*?'/, "")
     .replace(/(?<=name="modules" content=')[^']+/, (sizes) => JSON.stringify(JSON.parse(sizes), [name]));
 }
 

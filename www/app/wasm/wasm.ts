@@ -8,7 +8,7 @@
 import { type Attempt, DownloadError } from "../../base/download/attempt.ts";
 import { Download } from "../../base/download/download.ts";
 import { bytesOf, fetchFile, hasOwnSize } from "../../base/download/files.ts";
-import { firstModule, isFullStored, type Module } from "../../base/download/modules.ts";
+import { firstModule, isFullStored, type Module, SHARED_MODULE } from "../../base/download/modules.ts";
 import { addTexts, language } from "../../base/language.ts";
 import { tracked } from "../../base/settled.ts";
 import type { Course, Lab, Lang, ScenarioCard } from "../../netsplit.js";
@@ -204,9 +204,9 @@ export class Wasm {
     return (await this.loadFor(null)) ? this.tools : null;
   }
 
-  /** The instance of the module `main`, if it has loaded. */
-  get mainSystems(): LessonReader | null {
-    return this.#small.get("main") ?? null;
+  /** The instance of the shared module, if it has loaded. */
+  get shared(): LessonReader | null {
+    return this.#small.get(SHARED_MODULE) ?? null;
   }
 
   /** Whether a lab lives in a small module. */

@@ -1,6 +1,6 @@
 /**
  * Chooses the wasm module for an address. A published site has a small one for each system besides the full one.
- * A module is named after its system, and null stands for the full one. The module `main` has several systems, and reads lesson files.
+ * A module is named after its system, and null stands for the full one. A shared module has several systems, and reads lesson files.
  */
 
 import { h } from "../dom.ts";
@@ -15,11 +15,15 @@ const meta = document.querySelector<HTMLMetaElement>("meta[name=modules]");
 /** From `scripts/site/modules.mjs`: the size of each small module, in bytes. */
 export const SMALL_BYTES: Record<string, number> = JSON.parse(meta?.content || "{}");
 
-/** From the same script: the systems of the module `main`. */
-export const MAIN_SYSTEMS = meta?.dataset.mainSystems?.split(" ") ?? [];
+/** From the same script: the systems of each shared module. The smaller one is first. */
+const SHARED: Record<string, string[]> = JSON.parse(meta?.dataset.shared || "{}");
 
-/** Whether the address asks for that module in place of theirs. */
-export const SHARES_MODULE = /[?&]cores=1/.test(location.search);
+/** Whether the address asks for a shared module in place of a system's own. */
+export const SHARES_MODULE = /[?&]cores=[18]/.test(location.search);
+
+/** The shared module that this page may load. A copy with only some systems has at most one. */
+export const SHARED_MODULE = Object.keys(SHARED).at(/[?&]cores=8/.test(location.search) ? -1 : 0) ?? "";
+export const SHARED_SYSTEMS = SHARED[SHARED_MODULE] ?? [];
 
 /** The paths of a module's glue and wasm in the site. */
 export function filesOf(module: Module) {
@@ -34,9 +38,9 @@ export const gluePath = (module: Module, again: number) => filesOf(module).glue 
 export async function moduleOf(hash: string): Promise<Module> {
   const name = /^#v\d+\./.test(hash) ? await systemOfLink(hash) : systemNamedBy(hash);
   const own = Object.hasOwn(SMALL_BYTES, name) ? name : null;
-  // Without the full module, that of the main systems is the only hope for a link with a lesson.
-  const mayBeMain = MAIN_SYSTEMS.includes(name) || (name === "" && ONLY && MAIN_SYSTEMS.length > 0);
-  return mayBeMain && (!own || SHARES_MODULE) ? "main" : own;
+  // Without the full module, a shared one is the only hope for a link with a lesson.
+  const mayBeShared = SHARED_SYSTEMS.includes(name) || (name === "" && ONLY && SHARED_SYSTEMS.length > 0);
+  return mayBeShared && (!own || SHARES_MODULE) ? SHARED_MODULE : own;
 }
 
 function systemNamedBy(hash: string): string {

@@ -2,7 +2,7 @@
 
 import type { Parts } from "../../app/app.ts";
 import { h } from "../../base/dom.ts";
-import { MAIN_SYSTEMS } from "../../base/download/modules.ts";
+import { SHARED_SYSTEMS } from "../../base/download/modules.ts";
 import { t } from "../../base/language.ts";
 import { refusal } from "../../base/words.ts";
 import { isLessonOf } from "../host-page/lesson-head.ts";
@@ -14,7 +14,7 @@ export type Refused = { message: string; mistakes: Mistake[] };
 
 /** Returns null if the lesson is open. Otherwise the run stays as it is. */
 export async function openLesson(app: App, text: string): Promise<Refused | null> {
-  const reader = (isLessonOf(MAIN_SYSTEMS, text) && app.wasm.mainSystems) || (await app.wasm.loadTools());
+  const reader = (isLessonOf(SHARED_SYSTEMS, text) && app.wasm.shared) || (await app.wasm.loadTools());
   const read = reader?.readScenario("lesson.toml", text);
   if (!read) throw new Error("the reader gave up the download");
   if (!read.ok) return { message: refusal(read.error), mistakes: [] };
