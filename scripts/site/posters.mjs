@@ -24,9 +24,23 @@ export async function posters({ lab, languages }) {
     for (const card of playgrounds)
       for (const [name, figure] of await figurePosters(lab, card, lang)) add(`${card.id}.${name}`, lang, figure);
   }
-  return new Map(
-    [...byId].map(([id, all]) => [`data/pictures/${id.replaceAll("/", "-")}.json`, Buffer.from(JSON.stringify(all))]),
-  );
+  return new Map([...byId].map(([id, all]) => [`data/pictures/${id.replaceAll("/", "-")}.json`, fileOf(all)]));
+}
+
+/**
+ * The languages' pictures differ only in their texts. So a file has each line of SVG once, and a picture lists its lines by index.
+ * @param {Record<string, { light: string, ending?: string }>} byLanguage
+ */
+function fileOf(byLanguage) {
+  const indexes = new Map();
+  const indexOf = (/** @type {string} */ line) => {
+    if (!indexes.has(line)) indexes.set(line, indexes.size);
+    return indexes.get(line);
+  };
+  const posters = {};
+  for (const [lang, { light, ending, ...rest }] of Object.entries(byLanguage))
+    posters[lang] = { ...rest, light: light.split("\n").map(indexOf), ending: ending?.split("\n").map(indexOf) };
+  return Buffer.from(JSON.stringify({ posters, lines: [...indexes.keys()] }));
 }
 
 /** @typedef {typeof import("../../dist/netsplit.js")} Glue */

@@ -113,8 +113,10 @@ async function posterOf(scenario: string): Promise<Poster | null> {
   try {
     const response = await fetchFile(`data/pictures/${scenario.replaceAll("/", "-")}.json`);
     if (!response.ok) return null;
-    const posters: Record<string, Poster> = await response.json();
-    return posters[language()] ?? posters.en ?? null;
+    const { posters, lines } = await response.json();
+    const { light, ending, ...rest } = posters[language()] ?? posters.en;
+    const svgOf = (indexes?: number[]) => indexes?.map((index) => lines[index]).join("\n");
+    return { ...rest, light: svgOf(light), ending: svgOf(ending) };
   } catch {
     return null;
   }
