@@ -291,7 +291,8 @@ impl Played {
             paragraphs.push(famous_failure.result.clone());
         }
         for &which in self.replica.sides() {
-            let mut told = self.outages(which);
+            let is_told_by_result = self.is_summary && self.famous_failure.is_some();
+            let mut told = if is_told_by_result { Vec::new() } else { self.outages(which) };
             told.push(self.replica.labels().with_run_name(which, self.checks(which)));
             paragraphs.push(told.join(" "));
         }
