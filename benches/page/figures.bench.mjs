@@ -1,9 +1,13 @@
 /** What figures cost: a page with the four main systems, a lesson file on a slow telephone, and figures that are out of view. */
+import { execFileSync } from "node:child_process";
 import { LESSON, MAIN_SYSTEMS, pageWith, siteWith } from "../../tests/page/support/figures.mjs";
 import { launch, serve, sizes } from "../../tests/page/support/harness.mjs";
 import { slow, transfers } from "../../tests/page/support/network.mjs";
 
 const IDLE_MS = 5000;
+const MANY = 30;
+/** Long enough for the far figures to be unloaded, and for the browser to collect their garbage. */
+const UNLOADED_MS = 30_000;
 const GAP = '<p style="height: 200vh">Text</p>';
 
 const report = (name, value, unit) =>
@@ -12,6 +16,7 @@ const figureOf = (src) => `<netsplit-figure src="${src}"></netsplit-figure>`;
 
 const { folder, labBytes, remove } = siteWith({
   "main-systems.html": pageWith(MAIN_SYSTEMS.map((system) => figureOf(`${system}/play`) + GAP).join("")),
+  "many.html": pageWith((figureOf("raft/play") + GAP).repeat(MANY)),
   "lesson.html": pageWith(figureOf("lesson.toml")),
   "lesson.toml": LESSON,
 });
@@ -22,6 +27,7 @@ try {
   report("upload", labBytes, "B");
   await measureMainSystems();
   await measureLesson();
+  await measureMemory();
 } finally {
   await browser.close();
   await site.stop();
@@ -53,6 +59,24 @@ async function measureLesson() {
   await playing(page.locator("netsplit-figure"));
   report("lesson file", Math.round(await page.evaluate(() => performance.now())), "ms");
   await page.close();
+}
+
+async function measureMemory() {
+  const page = await browser.newPage({ viewport: sizes.desktop });
+  await page.goto(`${site.url}many.html`);
+  for (const figure of await page.locator("netsplit-figure").all()) await playing(figure);
+  await page.waitForTimeout(UNLOADED_MS);
+  report(`memory after ${MANY}`, await rendererBytes(), "B");
+  await page.close();
+}
+
+/** The resident memory of the largest process that renders a page. */
+async function rendererBytes() {
+  const session = await browser.newBrowserCDPSession();
+  const { processInfo } = await session.send("SystemInfo.getProcessInfo");
+  const ids = processInfo.filter(({ type }) => type === "renderer").map(({ id }) => id);
+  const kibibytes = execFileSync("ps", ["-o", "rss=", "-p", ids.join()], { encoding: "utf8" });
+  return 1024 * Math.max(...kibibytes.trim().split(/\s+/).map(Number));
 }
 
 async function playing(figure) {

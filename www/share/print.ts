@@ -20,10 +20,10 @@ let substitute: { lab: Lab; at_us: number; svg: Result<string> } | null = null;
 /** Prints the picture of `other` for as long as the open run stays at its present moment. */
 export function printWhileUnmoved(app: App, other: Lab) {
   const lab = app.run.need();
-  substitute = { lab, at_us: lab.cursor().at_us, svg: svgOf(app, other) };
+  substitute = { lab, at_us: lab.cursor().at_us, svg: printedSvg(app, other) };
 }
 
-function svgOf({ look }: App, lab: Lab) {
+export function printedSvg({ look }: App, lab: Lab) {
   if (substitute?.lab === lab && substitute.at_us === lab.cursor().at_us) return substitute.svg;
   return lab.svg(look.view, { ...look.paintOptions(SIZE), theme: "light", verdicts_elsewhere: false, both: true });
 }
@@ -39,7 +39,7 @@ export function preparePrint(app: App) {
       return;
     }
     if (!lab || !scenario) return;
-    const svg = diagramSvg(app) ?? svgOf(app, lab);
+    const svg = diagramSvg(app) ?? printedSvg(app, lab);
     const picture = svg.ok && drawn(svg.value);
     const events = app.look.hidesAnswers ? [] : lab.recentEvents("story", ROWS);
     sheet = h(

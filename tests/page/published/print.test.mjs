@@ -21,16 +21,17 @@ async function linkToCrash() {
   return (await linkOf(run)).value;
 }
 
-/** Prints once each frame has its poster or its lab, which load in the background. */
-async function printWhenLoaded(page, frames) {
-  const isLoaded = () => document.querySelector(".poster img")?.complete || !document.querySelector(".poster");
-  await page.waitForFunction((count) => document.querySelectorAll("netsplit-figure, iframe").length === count, frames);
-  for (let n = 0; n < frames; n++) {
-    const element = await page.locator("iframe").nth(n).elementHandle();
-    const inner = await element.contentFrame();
-    await inner.waitForURL(/embed\.html/);
-    await inner.waitForFunction(isLoaded, null, { polling: 100 });
-  }
+/** Whether each figure has its picture or its lab, which load in the background. A far figure changes its frame meanwhile. */
+function areFiguresLoaded(count) {
+  const figures = [...document.querySelectorAll("netsplit-figure")];
+  const pages = figures.map((figure) => figure.shadowRoot?.querySelector("iframe")?.contentDocument);
+  const isLoaded = (page) =>
+    page?.querySelector(".poster img")?.complete || page?.querySelector("body:not(:has(.poster)) > netsplit-lab");
+  return pages.length === count && pages.every(isLoaded);
+}
+
+async function printWhenLoaded(page, figures) {
+  await page.waitForFunction(areFiguresLoaded, figures, { polling: 100 });
   assert.equal(await page.evaluate(() => scrollY), 0);
   return pagesOfPdf(page);
 }
@@ -67,7 +68,8 @@ test("a famous failure prints its result without loading the lab", async (t) => 
 test("the embed of a played run prints out of view, on another site", async (t) => {
   const link = await linkToCrash();
   const { page } = await hostPage(lab, t, (urls) => BELOW_THE_FOLD + onOwnPages([frame(`${urls.lab}embed.html${link}`)]));
-  assert.match((await printWhenLoaded(page, 1)).at(-1), /S4 Crashed.*fingerprint/);
+  await page.frameLocator("iframe").locator("body:not(:has(.poster)) > netsplit-lab").waitFor({ state: "attached" });
+  assert.match((await printWhenLoaded(page, 0)).at(-1), /S4 Crashed.*fingerprint/);
 });
 
 for (const system of ["raft", "router"]) {

@@ -51,7 +51,7 @@ export const sizes = {
   wide: { width: 1920, height: 1080 },
 };
 
-const MIME = {
+export const MIME = {
   ".css": "text/css; charset=utf-8",
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript; charset=utf-8",

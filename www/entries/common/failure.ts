@@ -38,10 +38,11 @@ class FailureScreen extends Part<"run" | "recovery"> {
   }
 
   #loading({ error, where = "start" }: Failure) {
+    const problem = policyProblem(error);
     return html`
       <div>
-        <h2>${t("This browser cannot run the lab")}</h2>
-        <p>${reason(error)}</p>
+        <h2>${problem ? t("This site does not let the lab run") : t("This browser cannot run the lab")}</h2>
+        <p>${problem || reason(error)}</p>
         <div class="row">${button(t("Try again"), () => this.app.recovery.again(where))}</div>
         <netsplit-download></netsplit-download>
       </div>`;
@@ -74,6 +75,12 @@ class FailureScreen extends Part<"run" | "recovery"> {
   }
 }
 customElements.define("netsplit-failure", FailureScreen);
+
+/** Says what to change if a host's security policy has refused the wasm. For any other error, the text is empty. */
+export function policyProblem(error: unknown) {
+  if (!/unsafe-eval|\bCSP\b/.test(String(error))) return "";
+  return t("The site's content security policy forbids WebAssembly. Add 'wasm-unsafe-eval' to its script-src.");
+}
 
 async function copyReport({ error, kept }: Failure, button: HTMLElement) {
   const link = kept?.link ? sharedUrl(await textOf(kept.link)) : null;

@@ -27,6 +27,9 @@ export type Command =
   | { type: "assign"; work: string }
   | { type: "watch"; intents: string[] }
   | { type: "watch-points" | "point"; words: string[] }
+  | { type: "conceal"; concealed: boolean }
+  | { type: "keep" }
+  | { type: "resume"; rest: string }
   | { type: "theme"; theme: Theme };
 
 type Wrong = "malformed" | "version" | "unknown-type" | "too-long";
@@ -70,6 +73,9 @@ const FIELDS: Record<Command["type"], string[]> = {
   watch: ["intents"],
   "watch-points": ["words"],
   point: ["words"],
+  conceal: ["concealed"],
+  keep: [],
+  resume: ["rest"],
   theme: ["theme"],
 };
 
@@ -134,6 +140,16 @@ function fieldsOf(type: Command["type"], message: Record<string, unknown>, id: M
       const { work = "" } = message;
       if (typeof work !== "string") return refuse(id, "malformed", "work");
       return work.length > WORK_MAX ? refuse(id, "too-long", "work") : { ok: true, id, command: { type, work } };
+    }
+    case "conceal": {
+      const { concealed } = message;
+      return typeof concealed === "boolean"
+        ? { ok: true, id, command: { type, concealed } }
+        : refuse(id, "malformed", "concealed");
+    }
+    case "resume": {
+      const { rest } = message;
+      return typeof rest === "string" ? { ok: true, id, command: { type, rest } } : refuse(id, "malformed", "rest");
     }
     case "theme": {
       const { theme } = message;

@@ -14,6 +14,7 @@ import { Showing } from "../../panels/playground/showing.ts";
 import { printWhileUnmoved } from "../../share/print.ts";
 import { icon } from "../../ui/icons.ts";
 import { programFiles } from "../../views/on-demand.ts";
+import { policyProblem } from "../common/failure.ts";
 import { connectStage } from "../common/regions.ts";
 import type { Figure } from "./figure.ts";
 import { noSuchView } from "./figure-names.ts";
@@ -70,7 +71,9 @@ function followFamousFailures(app: App) {
       opened = lab;
       showing?.leave();
       const computed = run.playground?.famous_failure && lab.rehearse(...run.playground.famous_failure);
-      showing = computed?.ok ? new Showing(app, computed.value) : null;
+      // A link may lead past the end, or have actions that leave the famous failure.
+      const isAhead = computed?.ok && lab.famousFailurePhase() && lab.cursor().at_us <= computed.value.end_us;
+      showing = isAhead ? new Showing(app, computed.value) : null;
     }
     if (showing?.state === "playing") showing.follow();
   });
@@ -106,7 +109,7 @@ function buttons(app: App, figure: Figure) {
 /** Gives a run that has just opened the figure's cluster and view. Returns why it cannot be a figure, or else an empty text. */
 export async function arrangeRun(app: App, options: FigureOptions): Promise<string> {
   const { servers, view } = options;
-  if (!app.lab) return "";
+  if (!app.lab) return policyProblem(app.run.failure?.error);
   const problems = app.address.problems.filter(({ name }) => name !== "view");
   if (problems.length > 0) return sentenceOf(problems);
   if (app.run.awaitsRun && app.run.hasProgramFile) return arrangeAfterRun(app, options);

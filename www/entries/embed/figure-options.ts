@@ -11,11 +11,13 @@ export type FigureOptions = {
   /** The size of a playground's cluster, as it is written. */
   servers: string | null;
   view: string | null;
+  /** Whether the address is the link of a run that an earlier frame has kept. The rest comes in a message. */
+  isKept: boolean;
   /** The name of the poster that shows this very picture, or null if there is none. */
   poster: string | null;
 };
 
-export const FIGURE_NAMES = ["figure", "logs", "caption", "time", "loop", "servers"];
+export const FIGURE_NAMES = ["figure", "logs", "caption", "time", "loop", "servers", "kept"];
 
 /** The element has checked the values. */
 export function readFigureOptions(search: string, hash: string): FigureOptions {
@@ -30,6 +32,7 @@ export function readFigureOptions(search: string, hash: string): FigureOptions {
     loops: query.get("loop") === "1",
     servers,
     view,
+    isKept: query.get("kept") === "1",
     poster: servers || view || isLink(hash) || query.get("picture") === "none" ? null : posterOf(hash, logs),
   };
 }

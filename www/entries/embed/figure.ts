@@ -4,15 +4,21 @@
  */
 
 import type { App } from "../../app/app.ts";
+import { h } from "../../base/dom.ts";
 import { preloadFirstModule, SHARES_MODULE } from "../../base/download/modules.ts";
 import { savesData } from "./data-saving.ts";
 import type { Embed } from "./embed.ts";
+import type { KeptLook, Pictures } from "./figure-kept.ts";
 import { readFigureOptions } from "./figure-options.ts";
 
 /** The height of a figure that must be in view for it to begin by itself, in pixels. A part of it would not do for a tall one. */
 const IN_SIGHT = 180;
 /** How long a loop shows its ending. */
 const ENDING_MS = 4000;
+
+type Due = "play" | "restart" | null;
+/** What the next frame needs besides the run's link. `address` and `lesson` are what the figure began with. */
+type Kept = { address: string; lesson: string | null; due: Due; look: KeptLook; pictures: Pictures };
 
 const isCalm = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
@@ -22,13 +28,17 @@ export class Figure {
   readonly thresholds = [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7];
   /** Tells the page why the figure cannot be shown. */
   onRefusal = (_message: string) => {};
-  readonly #address = location.hash;
+  #address = location.hash;
   /** The text of the lesson file that takes the address's place. */
   #lesson: string | null = null;
   /** What the figure does as soon as it is in sight. */
-  #due: "play" | "restart" | null = savesData() || isCalm() ? null : "play";
+  #due: Due = savesData() || isCalm() ? null : "play";
   /** The height of it that is in view, or null for none. */
   #visible: number | null = null;
+  /** Whether a style of the page hides it, as on another slide. */
+  #isConcealed = false;
+  /** Null unless this frame continues the run of an earlier one. */
+  #kept: Kept | null = null;
   /** Whether the reader has pressed something, and so is looking at it. */
   #isAskedFor = false;
   #hasPreloaded = false;
@@ -56,14 +66,45 @@ export class Figure {
     this.#follow();
   }
 
+  conceal(isConcealed: boolean) {
+    if (isConcealed === this.#isConcealed) return;
+    this.#isConcealed = isConcealed;
+    this.#follow();
+  }
+
+  /** Gives all that another frame needs to continue the run, or null if that is not possible now. */
+  async keep() {
+    const { app } = this.embed;
+    if (!app || !this.#isReady) return null;
+    const { keepRun } = await import("./lab.ts");
+    const run = await keepRun(app);
+    if (!run) return null;
+    const kept: Kept = { address: this.#address, lesson: this.#lesson, due: this.#due, look: run.look, pictures: run.pictures };
+    return { link: run.link, rest: JSON.stringify(kept) };
+  }
+
+  /** Takes the rest of what `keep` gave, and shows the run's picture until the figure is in view again. */
+  resume(rest: string) {
+    const kept: Kept = JSON.parse(rest);
+    this.#kept = kept;
+    this.#address = kept.address;
+    this.#lesson = kept.lesson;
+    this.#due = kept.due;
+    const images = Object.entries(kept.pictures).map(([use, svg]) =>
+      h("img", { "data-kept": use, alt: "", src: `data:image/svg+xml,${encodeURIComponent(svg)}` }),
+    );
+    document.querySelector(".poster-picture")?.replaceChildren(...images);
+    this.#follow();
+  }
+
   /** Arranges the lab's first run, while the poster still covers it. */
   async begin(app: App) {
-    const { arrangeRun, prepareEnding } = await import("./lab.ts");
-    const problem = await arrangeRun(app, this.options);
+    const { arrangeRun, prepareEnding, restoreLook } = await import("./lab.ts");
+    const problem = this.#kept ? await restoreLook(app, this.#kept.look) : await arrangeRun(app, this.options);
     if (problem) return this.onRefusal(problem);
     this.#isReady = true;
     // The run of given logs would answer their question.
-    if (app.run.given && app.run.hidesAnswers && !this.#isAskedFor) this.#due = null;
+    if (app.run.given && app.run.hidesAnswers && !this.#isAskedFor && !this.#kept) this.#due = null;
     if (this.options.loops && !isCalm()) this.#loop(app);
     this.#follow();
     if (!app.run.playing) await prepareEnding(app);
@@ -98,13 +139,14 @@ export class Figure {
   /** Brings the figure into the state that its place on the screen calls for. */
   #follow() {
     const { app } = this.embed;
-    if (!app && this.embed.loadsForPrint) this.#load();
-    if (this.#visible === null || document.hidden) {
+    if (this.options.isKept && !this.#kept) return;
+    if (!app && !this.#kept && this.embed.loadsForPrint) this.#load();
+    if (this.#visible === null || this.#isConcealed || document.hidden) {
       if (!app?.run.playing) return;
       this.#due = "play";
       return app.time.pause();
     }
-    if (!app && !savesData()) this.#load();
+    if (!app && (this.#kept || !savesData())) this.#load();
     if (!app?.lab || !this.#isReady || (this.#visible < IN_SIGHT && !this.#isAskedFor)) return;
     const due = this.#due;
     this.#due = null;

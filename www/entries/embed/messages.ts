@@ -66,7 +66,8 @@ export function listen(embed: Embed) {
         read.code,
         t("The embed received an invalid message. Check this field: {place}.", { place: read.place || "?" }),
       );
-    // The theme does not wait for a download.
+    // These do not wait for a download.
+    if (read.command.type === "conceal") embed.figure?.conceal(read.command.concealed);
     if (read.command.type === "theme") embed.setTheme(read.command.theme);
     const step = async () => {
       const outcome = await obey(embed, read.command, tell);
@@ -76,7 +77,7 @@ export function listen(embed: Embed) {
     // A failed command does not block the next one.
     before = before.then(step).catch(() => refuse(read.id, stopped().code, stopped().message));
   });
-  void embed.loaded.then((app) => notice(app, tell));
+  void embed.loaded.then((app) => notice(app, tell, embed.figure));
   if (embed.figure) embed.figure.onRefusal = (message) => tell("refused", { message, mistakes: [] });
   tell("ready", { state: stateOf(embed.app) });
 
@@ -121,6 +122,12 @@ type Outcome = { code: string; message: string } | { answer?: object };
 
 async function obey(embed: Embed, command: Command, tell: Tell): Promise<Outcome> {
   if (command.type === "state" || command.type === "theme" || (command.type === "pause" && !embed.app)) return {};
+  if (command.type === "conceal") return {};
+  if (command.type === "keep") return { answer: { kept: (await embed.figure?.keep()) ?? null } };
+  if (command.type === "resume") {
+    embed.figure?.resume(command.rest);
+    return {};
+  }
   if (command.type === "offer") {
     announceLesson(command);
     const isKept = embed.openFirst(async (app) => {
@@ -268,13 +275,13 @@ const verdictOf = ({ property, name, status, text, witness, run }: Verdict) => (
 });
 
 /** Starts notifying the host page of changes. */
-function notice(app: App, tell: Tell) {
+function notice(app: App, tell: Tell, figure: Figure | null) {
   let told = "";
   const toldResults = new Map<string, string>();
   let due = 0;
   let statuses = statusesOf(app);
-  /** The run whose goal was met. */
-  let completed = -1;
+  /** The run whose goal was met. An earlier frame has told that of a kept run. */
+  let completed = figure?.options.isKept && isComplete(app) ? app.run.n : -1;
   let at = { run: app.run.n, branch: app.lab?.cursor().branch, event: app.lab?.cursor().event ?? 0 };
 
   const look = () => {
@@ -315,7 +322,7 @@ function notice(app: App, tell: Tell) {
   app.on(["open", "moment", "branches", "caption", "failed", "code"], lookSoon);
   // A prediction changes nothing in the app.
   addEventListener("change", lookSoon);
-  if (isComplete(app) || Object.values(RESULTS).some((resultOf) => resultOf(app))) lookSoon();
+  if (figure || isComplete(app) || Object.values(RESULTS).some((resultOf) => resultOf(app))) lookSoon();
 }
 
 /** The status of each property. */

@@ -1,6 +1,7 @@
 /** Finds the files that a code fence or a figure needs. Each error has a message for the page's author. */
 
 import { type BadBytes, textIn } from "../../base/text.ts";
+import { SCRIPT } from "./frame.ts";
 import { t } from "./words.ts";
 
 /** Some hosts answer with a page of their own for a missing file. */
@@ -13,12 +14,31 @@ export async function isMissing(url: URL) {
   return response !== null && (response.ok ? !isFile(response) : [403, 404].includes(response.status));
 }
 
-/** Some site generators move a script away from its folder. */
-export async function requireLab(script: string) {
-  if (await isMissing(new URL("lab/link.js", script)))
+let embedAddress: Promise<URL> | null = null;
+
+/** The address of the lab's `embed.html`, under a name that keeps its query. */
+export function findEmbed() {
+  return (embedAddress ??= lookForEmbed());
+}
+
+async function lookForEmbed() {
+  const [isLabMissing, losesQuery] = await Promise.all([
+    isMissing(new URL("lab/link.js", SCRIPT)),
+    isRedirectedWithoutQuery(new URL("embed.html?figure=1", SCRIPT)),
+  ]);
+  // Some site generators move a script away from its folder.
+  if (isLabMissing)
     throw new Error(
-      t("There is no lab beside {script}. Load the script from the folder to which you copied the lab.", { script }),
+      t("There is no lab beside {script}. Load the script from the folder to which you copied the lab.", { script: SCRIPT }),
     );
+  // Such a host, like `docusaurus serve`, wants the names of pages without their ending.
+  return new URL(losesQuery ? "embed" : "embed.html", SCRIPT);
+}
+
+async function isRedirectedWithoutQuery(url: URL) {
+  if (url.origin !== location.origin) return false;
+  const response = await fetch(url, { method: "HEAD" }).catch(() => null);
+  return Boolean(response?.redirected && new URL(response.url).search === "");
 }
 
 /** The text of the lesson file at a path, which starts at the Markdown file. */

@@ -1,6 +1,15 @@
 /** Reads the text of a `netsplit` code fence: a scenario's id or a lesson file's path, then one `name: value` per line. */
 
-import { invalidValue, isLessonFile, OF_FIGURES, ONLY_FOR_FIGURES, OPTIONS, type OptionName, SCENARIO } from "./options.ts";
+import {
+  invalidValue,
+  isLessonFile,
+  OF_FIGURES,
+  ONLY_FOR_FIGURES,
+  OPTIONS,
+  type OptionName,
+  plainValue,
+  SCENARIO,
+} from "./options.ts";
 import { t } from "./words.ts";
 
 /** `line` counts from 1, and `source` is the text of that line. */
@@ -16,7 +25,7 @@ export function readFence(text: string): Fence | Mistake {
   const isFile = isLessonFile(target.source);
   if (!isFile && !SCENARIO.test(target.source))
     return { ...target, message: t("Begin with a scenario's id, or with the path of a lesson file that ends in .toml.") };
-  const isFigure = rest.some(({ source }) => /^figure\s*[:=]\s*1$/.test(source));
+  const isFigure = rest.some(({ source }) => /^figure\s*[:=]\s*(1|true)$/.test(source));
   const ofEmbeds = (Object.keys(OPTIONS) as OptionName[]).filter((name) => !ONLY_FOR_FIGURES.includes(name));
   const names: OptionName[] = isFigure ? ["figure", ...OF_FIGURES] : ofEmbeds;
   const options: Record<string, string> = {};
@@ -25,7 +34,7 @@ export function readFence(text: string): Fence | Mistake {
     const name = names.find((each) => each === writtenName);
     if (!name) return { ...line, message: t("Expected one of these options: {names}.", { names: names.join(", ") }) };
     const [values, example] = OPTIONS[name];
-    const value = writtenValue.replace(/\s/g, "");
+    const value = writtenValue.trim() && plainValue(name, writtenValue.replace(/\s/g, ""));
     if (!values.test(value)) return { ...line, message: invalidValue(`${name}: ${example}`) };
     if (name !== "figure") options[name] = value;
   }

@@ -1,37 +1,33 @@
 /** `fence.js`, a classic script for other sites: it replaces each `netsplit` code fence with an embed of the lab beside it, or with a figure. */
 
 import { h } from "../../base/dom.ts";
-import { isMissing, lessonAt, requireLab } from "./fence-files.ts";
+import { BLOCK_STYLE, updateBlocks } from "./fence-blocks.ts";
+import { findEmbed, isMissing, lessonAt } from "./fence-files.ts";
 import { type Fence, type Mistake, readFence } from "./fence-text.ts";
 import { ASK_MS, connect, type Message, SCRIPT } from "./frame.ts";
 import { headOf } from "./lesson-head.ts";
 import { entriesOfFile, mistakesBox } from "./mistakes.ts";
+import { isPageSettled, onPageChange } from "./page-changes.ts";
+import { addStyle } from "./page-style.ts";
 import { chooseModule } from "./shared-module.ts";
+import { Silence } from "./silence.ts";
 import { followTheme, themeAround } from "./theme.ts";
 import { language, t } from "./words.ts";
 import "./figure.ts";
 
 /** The height of an embed until it has told its own, in pixels. */
 const HEIGHT = 560;
-/** What MkDocs, its SuperFences, reveal.js and Sphinx make of a code fence. */
-const FENCES = "pre > code.language-netsplit, pre.netsplit, pre > code.netsplit, div.highlight-netsplit, div.language-netsplit";
+/** Marks a page in which this script runs. A site that changes pages without a reload may load it again. */
+const STARTED = Symbol.for("netsplit fences");
 
-function replaceFences() {
-  const embeds: [HTMLElement, Fence][] = [];
-  for (const found of document.querySelectorAll(FENCES)) {
-    if (!found.isConnected) continue;
-    const code = found.querySelector("code") ?? found.querySelector("pre") ?? found;
-    const place = h("div", { class: "netsplit-embed" });
-    place.style.margin = "1em 0";
-    (found.closest("pre") ?? found).replaceWith(place);
-    const fence = readFence(code.textContent ?? "");
-    if ("message" in fence) showMistake(place, fence);
-    else if (fence.isFigure) place.replaceWith(figureOf(fence));
-    else embeds.push([place, fence]);
-  }
-  // The choice of each embed's module depends on all others.
-  for (const [place, { target }] of embeds) place.dataset.src = target.source;
-  for (const [place, fence] of embeds) void prepare(place, fence);
+function replacementOf(text: string, signal: AbortSignal) {
+  const fence = readFence(text);
+  if (!("message" in fence) && fence.isFigure) return figureOf(fence);
+  const place = h("div", { class: "netsplit-embed" });
+  place.style.margin = "1em 0";
+  if ("message" in fence) showMistake(place, fence);
+  else void prepare(place, fence, signal);
+  return place;
 }
 
 function figureOf({ target, options }: Fence) {
@@ -41,21 +37,28 @@ function figureOf({ target, options }: Fence) {
 }
 
 /** Takes the embed's room, and adds it once its files are found. */
-async function prepare(place: HTMLElement, fence: Fence) {
+async function prepare(place: HTMLElement, fence: Fence, signal: AbortSignal) {
   const { target, isFile, options } = fence;
+  // The choice of each embed's module depends on all others.
+  place.dataset.src = target.source;
   if (!/^https?:$/.test(location.protocol))
     return showMistake(place, { ...target, message: t("Open this page through a web server, not from a disk.") });
   place.style.height = `${options.height ?? HEIGHT}px`;
   try {
-    embed(place, fence, await openingOf(target.source, isFile));
+    const url = new URL(await findEmbed());
+    const opening = await openingOf(target.source, isFile);
+    if (!signal.aborted) embed(place, fence, { url, opening }, signal);
   } catch (error) {
     showMistake(place, { ...target, message: (error as Error).message });
   }
   place.style.height = "";
 }
 
-function embed(place: HTMLElement, { target, isFile, options: { height, ...options } }: Fence, opening: Opening) {
-  const url = new URL(isFile ? "embed.html?picture=none" : `embed.html#${target.source}`, SCRIPT);
+function embed(place: HTMLElement, fence: Fence, { url, opening }: { url: URL; opening: Opening }, signal: AbortSignal) {
+  const { target, isFile } = fence;
+  const { height, ...options } = fence.options;
+  if (isFile) url.searchParams.set("picture", "none");
+  else url.hash = target.source;
   // On a slide, a clicker performs the steps.
   const story = place.closest(".reveal") ? {} : { story: "1" };
   const query = { ...story, theme: themeAround(place), lang: language, ...options };
@@ -75,8 +78,11 @@ function embed(place: HTMLElement, { target, isFile, options: { height, ...optio
       mistakesBox(t("This lesson cannot be shown."), entriesOfFile(target.source, opening?.text ?? "", refusal)),
     );
   };
-  const { frame, send } = connect(url, t("Netsplit: {scenario}", { scenario: target.source }), (message) => {
-    if (message.type === "ready") setTheme();
+  const receive = (message: Message) => {
+    if (message.type === "ready") {
+      silence.end();
+      setTheme();
+    }
     if (message.type === "ready" || (awaitsRetry && message.state?.loaded)) {
       awaitsRetry = false;
       open();
@@ -84,19 +90,20 @@ function embed(place: HTMLElement, { target, isFile, options: { height, ...optio
     if (message.type === "resize" && !height) frame.style.height = `${message.height}px`;
     if (message.id === "open") frame.style.opacity = "";
     if (message.type === "refused" || (message.type === "error" && message.id === "open")) onRefusal(message);
-  });
+  };
+  const { frame, send } = connect(url, t("Netsplit: {scenario}", { scenario: target.source }), receive, signal);
+  const silence = new Silence(frame, t("This lesson cannot be shown."));
   Object.assign(frame.style, { height: `${height ?? HEIGHT}px`, outline: "1px solid #8888" });
   // Until the embed has the file, it has no title, and Play would start its default scenario.
   if (isFile) frame.style.opacity = "0";
   place.append(frame, fullScreenButton(frame));
-  followTheme(place, setTheme);
+  followTheme(place, setTheme, signal);
 }
 
 type Opening = { type: string; text?: string; title?: string; question?: string; address?: string } | null;
 
 /** The first message to the embed, if it needs one. */
 async function openingOf(target: string, isFile: boolean): Promise<Opening> {
-  await requireLab(SCRIPT);
   if (isFile) {
     const text = await lessonAt(target);
     const { title, question } = headOf(text);
@@ -122,11 +129,9 @@ function showMistake(place: HTMLElement, { line, source, message }: Mistake) {
   place.replaceChildren(mistakesBox(t("This lesson cannot be shown."), [{ where, source, message }]));
 }
 
-function start() {
-  replaceFences();
-  // Slide decks render their Markdown later, and some sites change pages without a reload.
-  new MutationObserver(replaceFences).observe(document.body, { childList: true, subtree: true });
+if (!Reflect.has(window, STARTED)) {
+  Reflect.set(window, STARTED, true);
+  addStyle(BLOCK_STYLE);
+  onPageChange(() => updateBlocks(replacementOf));
+  if (isPageSettled()) updateBlocks(replacementOf);
 }
-
-if (document.readyState === "loading") addEventListener("DOMContentLoaded", start);
-else start();

@@ -1,74 +1,116 @@
-/** `<netsplit-figure>`: the live picture of a run in another page's text. It holds the frame of an embed that shows only its stage. */
+/**
+ * `<netsplit-figure>`: the live picture of a run in another page's text. It holds the frame of an embed that shows only its stage.
+ *
+ * A loaded frame takes about 20 MB. So a figure far out of view is unloaded: it takes its run from the frame, and hands it to a
+ * new one. That shows only a picture of the run until the reader returns.
+ */
 
 import { h } from "../../base/dom.ts";
-import { lessonAt, programAt, requireLab } from "./fence-files.ts";
+import { findEmbed, lessonAt, programAt } from "./fence-files.ts";
+import { attributesOf, frameAddress, heightOf, identityOf, mistakesIn } from "./figure-attributes.ts";
 import { ButtonsOf } from "./figure-buttons.ts";
 import type { Absence, Controls, Send } from "./figure-controls.ts";
 import { PointsOf } from "./figure-points.ts";
-import { connect, type Message, SCRIPT } from "./frame.ts";
+import { Sight } from "./figure-sight.ts";
+import { connect, type Message } from "./frame.ts";
 import { headOf } from "./lesson-head.ts";
 import { type Entry, entriesOfFile, mistakesBox } from "./mistakes.ts";
-import { invalidValue, isLessonFile, OF_FIGURES, OPTIONS, SCENARIO } from "./options.ts";
+import { isLessonFile, OF_FIGURES } from "./options.ts";
 import { onPageChange } from "./page-changes.ts";
 import { chooseModule } from "./shared-module.ts";
+import { Silence } from "./silence.ts";
 import { followTheme, themeAround } from "./theme.ts";
-import { language, t } from "./words.ts";
+import { t } from "./words.ts";
 
 export type Pressed = { ok: true } | { ok: false; message: string };
 
+/** What a frame opens: its address, and the commands that hand it files or a kept run. */
+type Content = { url: URL; commands: object[]; lesson?: string | undefined };
+
 /** The embed's messages that become events of the element. Each has its content in the field that this names. */
 const EVENTS: Record<string, string> = { state: "state", event: "event", verdict: "verdict", completed: "state" };
-/** The heights that the options add below the picture, in pixels. They are those of `embed/figure-poster.css`. */
-const CAPTION_HEIGHT = 16;
-const TIME_HEIGHT = 44;
-/** The height with the algorithm, which stands below the picture up to a width of 720 pixels. */
-const WITH_ALGORITHM = "clamp(480px, 480px + (720px - 100cqw) * 1000, 880px)";
+/** How long a far figure must have rested before it is unloaded. */
+const UNLOAD_MS = 5000;
+/** Gives the element a width of its own, which shrinks as an image's does. A container for queries has none. */
+const RULER_STYLE = "display: grid; grid-template-columns: minmax(280px, 720px); overflow: hidden";
 
 export class FigureElement extends HTMLElement {
-  static observedAttributes = ["src", "program", ...OF_FIGURES];
+  static observedAttributes = ["src", "program", "title", ...OF_FIGURES];
 
   readonly #place = h("div");
+  readonly #slot = h("slot", { hidden: true });
   readonly #controls: Controls[] = [new ButtonsOf(this), new PointsOf(this)];
+  readonly #sight = new Sight(this.#place, () => this.#followSight());
+  #attributes = attributesOf(this);
+  #stopFollowingPage = () => {};
+
+  /** Ends the present frame, or the wait for it. Null while the element is not in a page. */
+  #life: AbortController | null = null;
+  #embed: (ReturnType<typeof connect> & { content: Content }) | null = null;
   /** Resolves to the way to the embed once that listens, or to null if the figure cannot be shown. */
   #connection = later<Send | null>();
   /** The requests that wait for their answers, by id. */
   readonly #answers = new Map<string, (reply: Message | null) => void>();
+  /** Counts the commands that the controls and the page have sent. */
+  #commands = 0;
   #requests = 0;
-  #stopFollowingPage = () => {};
-  /** Counts the starts, so that an outdated one can give up. */
-  #starts = 0;
+  /** Whether the frame has loaded its lab. */
+  #isLoaded = false;
+  #unloadTimer = 0;
 
   constructor() {
     super();
-    this.attachShadow({ mode: "open" }).append(this.#place);
+    const ruler = h("div");
+    ruler.style.cssText = RULER_STYLE;
+    this.#place.style.overflow = "clip";
+    const container = h("div", null, this.#place);
+    container.style.cssText = "container-type: inline-size; break-inside: avoid";
+    this.attachShadow({ mode: "open" }).append(ruler, container, this.#slot);
   }
 
   connectedCallback() {
+    this.#attributes = attributesOf(this);
     this.#stopFollowingPage = onPageChange(() => {
       for (const controls of this.#controls) controls.update();
     });
+    this.#sight.start();
     this.#startSoon();
   }
 
   disconnectedCallback() {
     this.#stopFollowingPage();
+    this.#sight.stop();
+    this.#connection.resolve(null);
+    this.#disconnect("reset");
+    this.#life = null;
   }
 
+  /** With this method, `moveBefore` keeps the frame and its run. */
+  connectedMoveCallback() {}
+
   attributeChangedCallback() {
-    if (this.isConnected) this.#startSoon();
+    if (!this.#life) return;
+    const before = identityOf(this.#attributes);
+    this.#attributes = attributesOf(this);
+    if (identityOf(this.#attributes) !== before) return this.#startSoon();
+    if (this.#place.style.height) this.#place.style.height = heightOf(this.#attributes);
+    if (this.#embed) this.#embed.frame.title = this.#name;
+    this.#tellTheme();
   }
 
   /** Does what a button with these words does, such as `crash leader`. */
   async press(words: string): Promise<Pressed> {
     const reply = await this.request({ type: "press", intent: String(words) });
-    if (!reply) return notShown();
+    if (!reply) return { ok: false, message: t("This figure cannot be shown.") };
     return reply.type === "error" ? { ok: false, message: reply.message ?? "" } : { ok: true };
   }
 
   /** Sends a command as soon as the embed listens. Resolves to its `done` or `error`, or to null if the figure cannot be shown. */
   async request(command: object): Promise<Message | null> {
-    const send = await this.#connection.promise;
+    const connection = this.#connection;
+    const send = this.#life && (await connection.promise);
     if (!send) return null;
+    if (connection !== this.#connection) return this.request(command);
     const id = `request ${++this.#requests}`;
     send({ ...command, id });
     return new Promise((answer) => this.#answers.set(id, answer));
@@ -76,160 +118,187 @@ export class FigureElement extends HTMLElement {
 
   /** Takes its room at once. The frame waits for the rest of the page, whose other figures decide which module it loads. */
   #startSoon() {
-    const start = ++this.#starts;
-    this.#disconnect("reset");
-    this.#reserveRoom();
-    const begin = () => setTimeout(() => start === this.#starts && this.isConnected && this.#start(start));
-    if (document.readyState === "loading") addEventListener("DOMContentLoaded", begin);
+    const signal = this.#disconnect("reset");
+    this.#place.style.height = heightOf(this.#attributes);
+    const begin = () => setTimeout(() => signal.aborted || this.#start(signal));
+    if (document.readyState === "loading") addEventListener("DOMContentLoaded", begin, { signal });
     else begin();
   }
 
+  /** Removes the frame. Returns the signal that ends whatever takes its place. */
   #disconnect(absence: Absence) {
-    for (const controls of this.#controls) controls.disconnect(absence);
+    this.#life?.abort();
+    this.#life = new AbortController();
+    this.#embed = null;
+    this.#isLoaded = false;
+    clearTimeout(this.#unloadTimer);
+    // An unloaded frame stays until the next one has its picture, in case the reader prints just then.
+    if (absence !== "unloaded") this.#place.replaceChildren();
     for (const answer of this.#answers.values()) answer(null);
     this.#answers.clear();
+    this.#renewConnection(absence);
+    return this.#life.signal;
+  }
+
+  #renewConnection(absence: Absence) {
     if (this.#connection.isSettled) this.#connection = later();
+    if (absence === "failed") this.#connection.resolve(null);
+    for (const controls of this.#controls) controls.disconnect(absence);
   }
 
-  #reserveRoom() {
-    const rows = (this.#option("caption") === "1" ? CAPTION_HEIGHT : 0) + (this.#option("time") === "1" ? TIME_HEIGHT : 0);
-    const height = Number(this.#option("height"));
-    this.#place.replaceChildren();
-    const picture = this.#option("algorithm") === "1" ? WITH_ALGORITHM : "clamp(380px, 58cqw, 460px)";
-    this.#place.style.height = height ? `${height}px` : `calc(${picture} + ${rows}px)`;
-  }
-
-  /** An attribute without a value is a flag that is on. */
-  #option(name: string) {
-    const value = this.getAttribute(name)?.trim();
-    return value === "" ? "1" : value;
-  }
-
-  get #source() {
-    return this.getAttribute("src")?.trim() ?? "";
-  }
-
-  /** The path of the program file, or an empty text. */
-  get #program() {
-    return this.getAttribute("program")?.trim() ?? "";
-  }
-
-  async #start(start: number) {
+  async #start(signal: AbortSignal) {
     const isOnDisk = !/^https?:$/.test(location.protocol);
-    if (isOnDisk && this.children.length > 0) return this.#replaceWith(h("slot"));
+    this.#slot.hidden = !isOnDisk && !hasSwallowedText(this);
+    if (isOnDisk && this.children.length > 0) return this.#fail();
     if (isOnDisk) return this.#refuse(t("Open this page through a web server, not from a disk."));
-    const mistakes = this.#mistakes();
+    const mistakes = mistakesIn(this.#attributes);
     if (mistakes.length > 0) return this.#explain(mistakes);
     try {
-      const [, lesson, program] = await Promise.all([
-        requireLab(SCRIPT),
-        isLessonFile(this.#source) ? lessonAt(this.#source) : undefined,
-        this.#program ? programAt(this.#program) : undefined,
-      ]);
-      if (start === this.#starts) this.#connect(lesson, program);
+      const content = await this.#findContent();
+      if (!signal.aborted) this.#connect(content, signal);
     } catch (error) {
-      if (start === this.#starts) this.#refuse((error as Error).message);
+      if (!signal.aborted) this.#refuse((error as Error).message);
     }
   }
 
-  #mistakes(): Entry[] {
-    const mistakes: Entry[] = [];
-    if (!isLessonFile(this.#source) && addressIn(this.#source) === null) {
-      const message = t("Write a scenario's id, a link to a run, or the path of a lesson file that ends in .toml.");
-      mistakes.push({ where: "src", source: this.#source, message });
-    }
-    for (const name of OF_FIGURES) {
-      const [values, example] = OPTIONS[name];
-      const value = this.#option(name);
-      if (value !== undefined && !values.test(value))
-        mistakes.push({ where: name, source: value, message: invalidValue(`${name}="${example}"`) });
-    }
-    return mistakes;
-  }
-
-  #frameAddress(lesson: string | undefined) {
-    const url = new URL(lesson === undefined ? `embed.html#${addressIn(this.#source)}` : "embed.html?picture=none", SCRIPT);
-    const query: Record<string, string> = { figure: "1", links: "0", theme: themeAround(this), lang: language };
-    Object.assign(query, questionIn(this.#source));
-    for (const name of OF_FIGURES) {
-      const value = this.#option(name);
-      if (value !== undefined && name !== "height") query[name] = value;
-    }
-    // No poster can show a program.
-    if (this.#program) query.picture = "none";
-    for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value);
+  async #findContent(): Promise<Content> {
+    const { src, program: programPath } = this.#attributes;
+    const [embed, lesson, program] = await Promise.all([
+      findEmbed(),
+      isLessonFile(src) ? lessonAt(src) : undefined,
+      programPath ? programAt(programPath) : undefined,
+    ]);
+    const url = frameAddress(embed, this.#attributes);
     chooseModule(url, lesson);
-    return url;
+    const commands: object[] = [];
+    if (lesson !== undefined) commands.push({ type: "offer", text: lesson, title: headOf(lesson).title || src });
+    if (program) commands.push({ type: "program", ...program });
+    return { url, commands, lesson };
   }
 
-  /** @param lesson the text of the lesson file, if `src` names one */
-  #connect(lesson: string | undefined, program: { name: string; file: Blob } | undefined) {
-    const name = this.querySelector("img")?.alt || t("Netsplit: {scenario}", { scenario: this.#source.slice(0, 80) });
-    const { frame, send } = connect(this.#frameAddress(lesson), this.title || name, (message) => {
-      if (message.type === "ready") greet();
-      this.#receive(message, lesson ?? "");
+  #connect(content: Content, signal: AbortSignal) {
+    const receive = (message: Message) => {
+      if (message.type === "ready") {
+        silence.end();
+        this.#greet();
+      }
+      if (message.id === "resume") this.#place.querySelector("iframe:not(:last-child)")?.remove();
+      this.#receive(message, content.lesson ?? "");
+    };
+    content.url.searchParams.set("theme", this.#theme);
+    this.#embed = { ...connect(content.url, this.#name, receive, signal), content };
+    const { frame } = this.#embed;
+    const silence = new Silence(frame, t("This figure cannot be shown."), () => {
+      this.#place.style.height = "";
+      this.#renewConnection("failed");
     });
-    const setTheme = () => {
-      const theme = this.#option("theme") ?? themeAround(this);
-      // A frame is transparent only if it has the color scheme of its document.
-      frame.style.colorScheme = theme;
-      return theme;
-    };
-    const greet = () => {
-      send({ type: "theme", theme: setTheme() });
-      if (lesson !== undefined) send({ type: "offer", text: lesson, title: headOf(lesson).title || this.#source });
-      if (program) send({ type: "program", ...program });
-      for (const controls of this.#controls) controls.connect(send);
-      this.#connection.resolve(send);
-    };
+    signal.addEventListener("abort", () => silence.end());
     frame.style.height = "100%";
-    setTheme();
-    this.#place.replaceChildren(frame);
-    followTheme(frame, () => send({ type: "theme", theme: setTheme() }));
+    this.#tellTheme();
+    this.#place.append(frame);
+    followTheme(this, () => this.#tellTheme(), signal);
+  }
+
+  #greet() {
+    if (!this.#embed) return;
+    const { send, content } = this.#embed;
+    // The frame was taken for silent, or has reloaded itself after a failed download.
+    if (this.#connection.isSettled) this.#renewConnection("reset");
+    this.#place.style.height = heightOf(this.#attributes);
+    const sendCounted = (command: object) => {
+      this.#commands += 1;
+      send(command);
+    };
+    this.#connection.resolve(sendCounted);
+    this.#tellTheme();
+    this.#followSight();
+    for (const command of content.commands) send(command);
+    for (const controls of this.#controls) controls.connect(sendCounted);
+  }
+
+  /** The figure's name for screen readers. */
+  get #name() {
+    const image = this.#slot.hidden ? this.querySelector("img") : null;
+    return this.title || image?.alt || t("Netsplit: {scenario}", { scenario: this.#attributes.src.slice(0, 80) });
+  }
+
+  get #theme() {
+    return this.#attributes.options.theme ?? themeAround(this);
+  }
+
+  #tellTheme() {
+    if (!this.#embed) return;
+    const theme = this.#theme;
+    // A frame is transparent only if it has the color scheme of its document.
+    this.#embed.frame.style.colorScheme = theme;
+    this.#embed.send({ type: "theme", theme });
+  }
+
+  #followSight() {
+    this.#embed?.send({ type: "conceal", concealed: this.#sight.isConcealed });
+    this.#unloadLater();
   }
 
   #receive(message: Message, lesson: string) {
-    const { type, id, mistakes } = message;
-    const answer = this.#answers.get(id ?? "");
+    const { type, id, state, mistakes } = message;
+    this.#answers.get(id ?? "")?.(message);
     this.#answers.delete(id ?? "");
-    answer?.(message);
     for (const controls of this.#controls) controls.receive(message);
-    if (type === "refused" && mistakes?.length) this.#explain(entriesOfFile(this.#source, lesson, message));
+    if (type === "state") {
+      this.#isLoaded = Boolean(state?.loaded);
+      this.#unloadLater();
+    }
+    if (type === "refused" && mistakes?.length) this.#explain(entriesOfFile(this.#attributes.src, lesson, message));
     else if (type === "refused") this.#refuse(message.message ?? "");
     const field = EVENTS[type];
     if (field) this.dispatchEvent(new CustomEvent(`netsplit-${type}`, { bubbles: true, detail: Reflect.get(message, field) }));
   }
 
+  #unloadLater() {
+    clearTimeout(this.#unloadTimer);
+    if (this.#isLoaded && this.#sight.isFar) this.#unloadTimer = window.setTimeout(() => this.#unload(), UNLOAD_MS);
+  }
+
+  async #unload() {
+    // The next frame might not load.
+    if (!navigator.onLine) return;
+    const embed = this.#embed;
+    const commandsWithKeep = this.#commands + 1;
+    const reply = await this.request({ type: "keep" });
+    if (!embed || embed !== this.#embed || !reply?.kept) return;
+    // A later command may have changed the run.
+    if (this.#commands !== commandsWithKeep || !this.#sight.isFar) return this.#unloadLater();
+    const url = new URL(reply.kept.link, embed.content.url);
+    url.searchParams.set("kept", "1");
+    this.#connect({ url, commands: [{ type: "resume", id: "resume", rest: reply.kept.rest }] }, this.#disconnect("unloaded"));
+  }
+
   #refuse(message: string) {
-    this.#explain([{ where: "src", source: this.#source, message }]);
+    this.#explain([{ where: "src", source: this.#attributes.src, message }]);
   }
 
   #explain(entries: Entry[]) {
-    this.#replaceWith(mistakesBox(t("This figure cannot be shown."), entries));
+    this.#fail();
+    this.#place.append(mistakesBox(t("This figure cannot be shown."), entries));
   }
 
-  #replaceWith(content: HTMLElement) {
+  #fail() {
     this.#disconnect("failed");
-    this.#connection.resolve(null);
     this.#place.style.height = "";
-    this.#place.replaceChildren(content);
   }
 }
 
-const notShown = (): Pressed => ({ ok: false, message: t("This figure cannot be shown.") });
-
-/** The part of a scenario's id or of a link that follows `#` in an embed's address, or null if the text is neither. */
-function addressIn(source: string) {
-  const address = source.replace(/^[^#]*#/, "");
-  return SCENARIO.test(address) || /^v\d+\.[\w.*-]+$/.test(address) ? address : null;
+/**
+ * Whether the content is the page's own text, and not a stand-in for the figure. HTML has no self-closing custom tags, so all that
+ * follows `<netsplit-figure />` in its parent becomes its content.
+ */
+function hasSwallowedText(figure: HTMLElement) {
+  if (figure.querySelector("h1, h2, h3, h4, h5, h6, netsplit-figure, button, input, select")) return true;
+  const standIns = Array.from(figure.querySelectorAll("a, noscript"), (standIn) => standIn.textContent).join("");
+  return figure.nextSibling === null && lettersIn(figure.textContent ?? "") > lettersIn(standIns);
 }
 
-/** The settings of a link that hides its answers, which say what it asks. */
-function questionIn(source: string) {
-  const query = new URLSearchParams(/\?([^#]*)#/.exec(source)?.[1]);
-  if (query.get("answers") !== "0") return {};
-  return Object.fromEntries([...query].filter(([name]) => ["answers", "view", "model"].includes(name)));
-}
+const lettersIn = (text: string) => text.replace(/\s/g, "").length;
 
 /** A promise with the function that resolves it. */
 function later<T>() {

@@ -3,10 +3,11 @@
 import { listenToButtons } from "./figure-buttons.ts";
 import { FigureElement } from "./figure-element.ts";
 import { listenToPoints, POINT_STYLE } from "./figure-points.ts";
+import { addStyle } from "./page-style.ts";
 
 /** A page's own rules override these if they are more specific, as `button[data-netsplit]` is. */
 const STYLE = `
-netsplit-figure:not([hidden]) { display: block; margin: 1em 0; container-type: inline-size; break-inside: avoid }
+netsplit-figure:not([hidden]) { display: block; min-width: 0; max-width: 100%; margin: 1em 0 }
 [data-netsplit] { padding: 0.1em 0.5em; border: 1px solid #888a; border-radius: 6px; background: none; color: inherit; font: inherit;
   line-height: 1.4; cursor: pointer }
 [data-netsplit]:hover { background: #8882 }
@@ -14,10 +15,7 @@ netsplit-figure:not([hidden]) { display: block; margin: 1em 0; container-type: i
 
 // A page may load both scripts.
 if (!customElements.get("netsplit-figure")) {
-  // Unlike a style element, a constructed sheet needs no exception in the page's security policy.
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync(STYLE + POINT_STYLE);
-  document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
+  addStyle(STYLE + POINT_STYLE);
   customElements.define("netsplit-figure", FigureElement);
   listenToButtons();
   listenToPoints();

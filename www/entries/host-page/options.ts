@@ -47,6 +47,17 @@ export const OF_FIGURES: OptionName[] = [
 /** A scenario's id, perhaps with a seed or a famous failure. */
 export const SCENARIO = /^[a-z0-9-]+(\/[a-z0-9-]+)?(\?(seed=\d{1,19}|show=[a-z0-9-]+))?$/;
 
+/** Brings the forms that HTML and frameworks write into the one that `OPTIONS` lists, such as `loop="true"` and `lang="en-US"`. */
+export function plainValue(name: OptionName, written: string) {
+  const value = written.trim();
+  const word = value.toLowerCase();
+  if (OPTIONS[name] === FLAG && ["", "true", name].includes(word)) return "1";
+  if (OPTIONS[name] === FLAG && word === "false") return "0";
+  if (name === "lang") return word.replace(/[-_].*/, "");
+  if (name === "height") return word.replace(/(?<=\d)px$/, "");
+  return name === "theme" ? word : value;
+}
+
 export const isLessonFile = (source: string) => /\.toml$/i.test(source);
 
 export const invalidValue = (example: string) => t("This value is not valid. For example, write {example}.", { example });

@@ -34,5 +34,10 @@ function tellListeners() {
   for (const listener of listeners) listener();
 }
 
-new MutationObserver(tellListeners).observe(document, { childList: true, subtree: true, attributeFilter: ATTRIBUTES });
+new MutationObserver(tellListeners).observe(document, {
+  childList: true,
+  characterData: true,
+  subtree: true,
+  attributeFilter: ATTRIBUTES,
+});
 document.addEventListener("DOMContentLoaded", tellListeners);

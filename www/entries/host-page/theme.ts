@@ -10,19 +10,14 @@ export function themeAround(place: Element) {
   return 0.3 * red + 0.59 * green + 0.11 * blue > 140 ? "dark" : "light";
 }
 
-/** Calls `changed` when the theme around `place` changes, until that has left the page. */
-export function followTheme(place: Element, changed: () => void) {
+/** Calls `changed` when the theme around `place` changes, until `signal` ends that. */
+export function followTheme(place: Element, changed: () => void, signal: AbortSignal) {
   let theme = themeAround(place);
-  const listening = new AbortController();
   const observer = new MutationObserver(look);
   function look() {
-    if (!place.isConnected) {
-      observer.disconnect();
-      return listening.abort();
-    }
     if (theme !== (theme = themeAround(place))) changed();
   }
-  const { signal } = listening;
+  signal.addEventListener("abort", () => observer.disconnect());
   for (const element of [document.documentElement, document.body]) observer.observe(element, { attributes: true });
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", look, { signal });
   // The new color may fade in, or come with a style sheet.

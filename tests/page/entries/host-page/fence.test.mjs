@@ -54,7 +54,7 @@ test("the fences of each generator become embeds, which fit, follow the theme an
     "?story=1&theme=light&lang=en#raft/first-election",
     "?theme=light&lang=en#raft/leader-crash",
   ]);
-  assert.equal(await page.locator("pre").count(), 1);
+  assert.equal(await page.locator("pre:visible").count(), 1);
   await page.waitForFunction(
     () => [...document.querySelectorAll("iframe")].map((each) => each.offsetHeight).join() === "570,300,570,470",
   );

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
+import { cursorIn, frameOf, hurry, loaded, plays, press, statusesIn } from "../../support/figure-frames.mjs";
 import { crashLeaderByButton, LESSON, MAIN_SYSTEMS, pageWith, siteWith } from "../../support/figures.mjs";
 import { laboratory, serve, sizes } from "../../support/harness.mjs";
 
@@ -31,39 +32,7 @@ async function notes(t, body, { files = {}, systems = MAIN_SYSTEMS, ...options }
   return { visit, page: visit.page, site, folder, labBytes };
 }
 
-async function frameOf(page, n = 0) {
-  const frame = await page.locator("netsplit-figure").nth(n).locator("iframe").elementHandle();
-  return frame.contentFrame();
-}
-
-/** Scrolls to a figure, and returns its frame once it has loaded. */
-async function loaded(page, n = 0) {
-  await page
-    .locator("netsplit-figure")
-    .nth(n)
-    .evaluate((figure) => figure.scrollIntoView({ block: "center" }));
-  const frame = await frameOf(page, n);
-  await frame.locator(".figure-buttons").waitFor();
-  return frame;
-}
-
-const cursorIn = (frame) => frame.evaluate(() => document.querySelector("netsplit-lab").app.lab.cursor());
-const statusesIn = (frame) =>
-  frame.evaluate(() =>
-    document
-      .querySelector("netsplit-lab")
-      .app.lab.nodes()
-      .map(({ status }) => status),
-  );
-const plays = (frame, wanted) =>
-  frame.waitForFunction((wanted) => document.querySelector("netsplit-lab").app.run.playing === wanted, wanted, { polling: 50 });
 const completes = (page) => page.waitForFunction(() => window.hasCompleted);
-const hurry = (frame) => frame.evaluate(() => document.querySelector("netsplit-lab").app.time.setSpeed(20_000));
-const press = (page, words, n = 0) =>
-  page
-    .locator("netsplit-figure")
-    .nth(n)
-    .evaluate((figure, words) => figure.press(words), words);
 
 test("a figure is the picture alone, keeps its room, and a button in the text crashes its leader", async (t) => {
   const prepare = (page) =>
