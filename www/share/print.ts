@@ -23,8 +23,10 @@ export function printWhileUnmoved(app: App, other: Lab) {
   substitute = { lab, at_us: lab.cursor().at_us, svg: printedSvg(app, other) };
 }
 
+export const printsSubstitute = (lab: Lab) => substitute?.lab === lab && substitute.at_us === lab.cursor().at_us;
+
 export function printedSvg({ look }: App, lab: Lab) {
-  if (substitute?.lab === lab && substitute.at_us === lab.cursor().at_us) return substitute.svg;
+  if (substitute && printsSubstitute(lab)) return substitute.svg;
   return lab.svg(look.view, { ...look.paintOptions(SIZE), theme: "light", verdicts_elsewhere: false, both: true });
 }
 

@@ -29,7 +29,7 @@ export type Command =
   | { type: "watch-points" | "point"; words: string[] }
   | { type: "conceal"; concealed: boolean }
   | { type: "keep" }
-  | { type: "resume"; rest: string }
+  | { type: "resume"; kept: string }
   | { type: "theme"; theme: Theme };
 
 type Wrong = "malformed" | "version" | "unknown-type" | "too-long";
@@ -75,7 +75,7 @@ const FIELDS: Record<Command["type"], string[]> = {
   point: ["words"],
   conceal: ["concealed"],
   keep: [],
-  resume: ["rest"],
+  resume: ["kept"],
   theme: ["theme"],
 };
 
@@ -148,8 +148,8 @@ function fieldsOf(type: Command["type"], message: Record<string, unknown>, id: M
         : refuse(id, "malformed", "concealed");
     }
     case "resume": {
-      const { rest } = message;
-      return typeof rest === "string" ? { ok: true, id, command: { type, rest } } : refuse(id, "malformed", "rest");
+      const { kept } = message;
+      return typeof kept === "string" ? { ok: true, id, command: { type, kept } } : refuse(id, "malformed", "kept");
     }
     case "theme": {
       const { theme } = message;

@@ -1,29 +1,28 @@
 /** Takes a figure's run out of its lab, so that the frame can go, and puts it into the lab of the next frame. */
 
-import { textOf } from "../../app/address/link.ts";
 import type { App } from "../../app/app.ts";
-import { printedSvg } from "../../share/print.ts";
+import { printedSvg, printsSubstitute } from "../../share/print.ts";
 
-/** What a link leaves out. */
-export type KeptLook = ReturnType<typeof lookOf>;
+/** A run's packed link, and what that leaves out. It survives JSON. */
+export type KeptRun = NonNullable<ReturnType<typeof keepRun>>;
 /** The stage as SVG, for each theme and for paper. */
-export type Pictures = { light: string; dark: string; paper: string };
+type Pictures = { light: string; dark: string; paper: string };
 
 /** The size of the pictures of a stage that has none, as in a closed tab. */
 const USUAL_SIZE = { width: 720, height: 380 };
 
 /** Returns null for a run that cannot be opened again. A program would wait for the reader's *Run* once more. */
-export async function keepRun(app: App) {
-  const { lab, run } = app;
+export function keepRun(app: App) {
+  const { lab, run, look, time, caption } = app;
   if (!lab || run.failure || run.busy || run.playing || run.program) return null;
   const link = lab.link();
   if (!link.ok) return null;
-  return { look: lookOf(app), pictures: picturesOf(app), link: await textOf(link.value) };
-}
-
-function lookOf({ run, look, time, caption }: App) {
-  const { speed, by_event } = run.need().cursor();
+  const { speed, by_event } = lab.cursor();
   return {
+    link: Array.from(link.value),
+    module: run.module,
+    pictures: picturesOf(app),
+    printsEnding: printsSubstitute(lab),
     speed,
     isByEvent: by_event,
     view: look.view,
@@ -45,10 +44,14 @@ function picturesOf(app: App): Pictures {
   return { light: light.ok ? light.value : "", dark: dark.ok ? dark.value : "", paper: paper.ok ? paper.value : "" };
 }
 
-/** Call this once the kept link has opened. */
-export async function restoreLook({ lab, run, look, time, caption }: App, kept: KeptLook) {
-  await lab?.arrive();
-  if (!lab || lab !== run.lab) return;
+/** Replaces the figure's first run, in the module that the kept one had. Returns why that failed, or else an empty text. */
+export async function restoreRun(app: App, kept: KeptRun) {
+  const { run, runs, wasm, look, time, caption } = app;
+  await wasm.loadFor(kept.module);
+  const isOpen = await runs.open({ link: Uint8Array.from(kept.link) }, { play: false, instance: wasm.instanceFor(kept.module) });
+  if (!isOpen) return caption.current.text;
+  for (const saved of runs.saved.splice(0)) saved.lab?.free();
+  await app.navigation.arrive();
   // A lesson goes on performing its steps, although the link has actions.
   run.hasSharedActions = kept.hasSharedActions;
   run.setFocus(kept.focus);
@@ -57,5 +60,6 @@ export async function restoreLook({ lab, run, look, time, caption }: App, kept: 
   time.setSpeed(kept.speed);
   if (kept.isByEvent) time.playByEvent();
   // The warning about a run that differs from its link stays.
-  if (!lab.provenance()?.text) caption.show(kept.caption);
+  if (!run.provenance?.text) caption.show(kept.caption);
+  return "";
 }

@@ -11,7 +11,7 @@ export type FigureOptions = {
   /** The size of a playground's cluster, as it is written. */
   servers: string | null;
   view: string | null;
-  /** Whether the address is the link of a run that an earlier frame has kept. The rest comes in a message. */
+  /** Whether a message will bring the run of an earlier frame, with its picture. */
   isKept: boolean;
   /** The name of the poster that shows this very picture, or null if there is none. */
   poster: string | null;
@@ -33,7 +33,7 @@ export function readFigureOptions(search: string, hash: string): FigureOptions {
     servers,
     view,
     isKept: query.get("kept") === "1",
-    poster: servers || view || isLink(hash) || query.get("picture") === "none" ? null : posterOf(hash, logs),
+    poster: query.has("kept") || servers || view || isLink(hash) || query.get("picture") === "none" ? null : posterOf(hash, logs),
   };
 }
 

@@ -8,7 +8,7 @@ import { h } from "../../base/dom.ts";
 import { preloadFirstModule, SHARES_MODULE } from "../../base/download/modules.ts";
 import { savesData } from "./data-saving.ts";
 import type { Embed } from "./embed.ts";
-import type { KeptLook, Pictures } from "./figure-kept.ts";
+import type { KeptRun } from "./figure-kept.ts";
 import { readFigureOptions } from "./figure-options.ts";
 
 /** The height of a figure that must be in view for it to begin by itself, in pixels. A part of it would not do for a tall one. */
@@ -17,8 +17,8 @@ const IN_SIGHT = 180;
 const ENDING_MS = 4000;
 
 type Due = "play" | "restart" | null;
-/** What the next frame needs besides the run's link. `address` and `lesson` are what the figure began with. */
-type Kept = { address: string; lesson: string | null; due: Due; look: KeptLook; pictures: Pictures };
+/** What the next frame needs to continue. */
+type Kept = { run: KeptRun; due: Due };
 
 const isCalm = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
@@ -28,7 +28,7 @@ export class Figure {
   readonly thresholds = [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7];
   /** Tells the page why the figure cannot be shown. */
   onRefusal = (_message: string) => {};
-  #address = location.hash;
+  readonly #address = location.hash;
   /** The text of the lesson file that takes the address's place. */
   #lesson: string | null = null;
   /** What the figure does as soon as it is in sight. */
@@ -38,7 +38,7 @@ export class Figure {
   /** Whether a style of the page hides it, as on another slide. */
   #isConcealed = false;
   /** Null unless this frame continues the run of an earlier one. */
-  #kept: Kept | null = null;
+  #kept: KeptRun | null = null;
   /** Whether the reader has pressed something, and so is looking at it. */
   #isAskedFor = false;
   #hasPreloaded = false;
@@ -77,20 +77,16 @@ export class Figure {
     const { app } = this.embed;
     if (!app || !this.#isReady) return null;
     const { keepRun } = await import("./lab.ts");
-    const run = await keepRun(app);
-    if (!run) return null;
-    const kept: Kept = { address: this.#address, lesson: this.#lesson, due: this.#due, look: run.look, pictures: run.pictures };
-    return { link: run.link, rest: JSON.stringify(kept) };
+    const run = keepRun(app);
+    return run && JSON.stringify({ run, due: this.#due } satisfies Kept);
   }
 
-  /** Takes the rest of what `keep` gave, and shows the run's picture until the figure is in view again. */
-  resume(rest: string) {
-    const kept: Kept = JSON.parse(rest);
-    this.#kept = kept;
-    this.#address = kept.address;
-    this.#lesson = kept.lesson;
-    this.#due = kept.due;
-    const images = Object.entries(kept.pictures).map(([use, svg]) =>
+  /** Takes what `keep` gave, and shows the run's picture until the figure is in view again. */
+  resume(kept: string) {
+    const { run, due }: Kept = JSON.parse(kept);
+    this.#kept = run;
+    this.#due = due;
+    const images = Object.entries(run.pictures).map(([use, svg]) =>
       h("img", { "data-kept": use, alt: "", src: `data:image/svg+xml,${encodeURIComponent(svg)}` }),
     );
     document.querySelector(".poster-picture")?.replaceChildren(...images);
@@ -99,15 +95,15 @@ export class Figure {
 
   /** Arranges the lab's first run, while the poster still covers it. */
   async begin(app: App) {
-    const { arrangeRun, prepareEnding, restoreLook } = await import("./lab.ts");
-    const problem = this.#kept ? await restoreLook(app, this.#kept.look) : await arrangeRun(app, this.options);
+    const { arrangeRun, prepareEnding, restoreRun } = await import("./lab.ts");
+    const problem = this.#kept && app.lab ? await restoreRun(app, this.#kept) : await arrangeRun(app, this.options);
     if (problem) return this.onRefusal(problem);
     this.#isReady = true;
     // The run of given logs would answer their question.
     if (app.run.given && app.run.hidesAnswers && !this.#isAskedFor && !this.#kept) this.#due = null;
     if (this.options.loops && !isCalm()) this.#loop(app);
     this.#follow();
-    if (!app.run.playing) await prepareEnding(app);
+    if (!app.run.playing && (this.#kept?.printsEnding ?? true)) await prepareEnding(app);
   }
 
   /** Plays now, or as soon as the figure is in view. */

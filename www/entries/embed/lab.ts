@@ -26,7 +26,7 @@ import "./prediction.ts";
 import "./takeaway.ts";
 
 // These load with the lab, in one bundle.
-export { keepRun, restoreLook } from "./figure-kept.ts";
+export { keepRun, restoreRun } from "./figure-kept.ts";
 export { arrangeRun, prepareEnding, reopen } from "./figure-lab.ts";
 export { FigurePointer } from "./figure-pointer.ts";
 export { obstacleOf, press } from "./figure-presses.ts";

@@ -125,7 +125,7 @@ async function obey(embed: Embed, command: Command, tell: Tell): Promise<Outcome
   if (command.type === "conceal") return {};
   if (command.type === "keep") return { answer: { kept: (await embed.figure?.keep()) ?? null } };
   if (command.type === "resume") {
-    embed.figure?.resume(command.rest);
+    embed.figure?.resume(command.kept);
     return {};
   }
   if (command.type === "offer") {

@@ -24,8 +24,8 @@ import { t } from "./words.ts";
 
 export type Pressed = { ok: true } | { ok: false; message: string };
 
-/** What a frame opens: its address, and the commands that hand it files or a kept run. */
-type Content = { url: URL; commands: object[]; lesson?: string | undefined };
+/** What a frame opens: its address, the commands that hand it files, the text of a lesson file, and the run of an earlier frame. */
+type Content = { url: URL; commands: object[]; lesson: string | undefined; kept?: string };
 
 /** The embed's messages that become events of the element. Each has its content in the field that this names. */
 const EVENTS: Record<string, string> = { state: "state", event: "event", verdict: "verdict", completed: "state" };
@@ -213,6 +213,7 @@ export class FigureElement extends HTMLElement {
     this.#tellTheme();
     this.#followSight();
     for (const command of content.commands) send(command);
+    if (content.kept) send({ type: "resume", id: "resume", kept: content.kept });
     for (const controls of this.#controls) controls.connect(sendCounted);
   }
 
@@ -268,9 +269,8 @@ export class FigureElement extends HTMLElement {
     if (!embed || embed !== this.#embed || !reply?.kept) return;
     // A later command may have changed the run.
     if (this.#commands !== commandsWithKeep || !this.#sight.isFar) return this.#unloadLater();
-    const url = new URL(reply.kept.link, embed.content.url);
-    url.searchParams.set("kept", "1");
-    this.#connect({ url, commands: [{ type: "resume", id: "resume", rest: reply.kept.rest }] }, this.#disconnect("unloaded"));
+    embed.content.url.searchParams.set("kept", "1");
+    this.#connect({ ...embed.content, kept: reply.kept }, this.#disconnect("unloaded"));
   }
 
   #refuse(message: string) {

@@ -22,7 +22,7 @@ export type Message = {
   height?: number;
   progress?: Progress | null;
   resumed?: boolean;
-  kept?: { link: string; rest: string } | null;
+  kept?: string | null;
   code?: string;
   message?: string;
   obstacles?: Record<string, Obstacle | null>;
