@@ -105,7 +105,7 @@ export class PointsOf implements Controls {
   #watched = "[]";
   #pointed = "[]";
   #targets = new Map<string, Target>();
-  #followsTheme = false;
+  #themeWatch = new AbortController();
 
   constructor(private readonly figure: Element) {
     byFigure.set(figure, this);
@@ -114,8 +114,8 @@ export class PointsOf implements Controls {
   connect(send: Send) {
     this.#send = send;
     this.#watched = this.#pointed = "[]";
-    if (!this.#followsTheme) followTheme(this.figure, () => this.#draw());
-    this.#followsTheme = true;
+    this.#themeWatch = new AbortController();
+    followTheme(this.figure, () => this.#draw(), this.#themeWatch.signal);
     this.update();
   }
 
@@ -142,6 +142,7 @@ export class PointsOf implements Controls {
 
   disconnect(absence: Absence) {
     this.#send = null;
+    this.#themeWatch.abort();
     if (absence !== "unloaded") this.#targets.clear();
     this.#draw();
   }
