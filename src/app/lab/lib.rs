@@ -5,7 +5,7 @@
 //! - `inspect` has the events, nodes, verdicts, settings, outages and the time bar, and `stage` draws the pictures.
 //! - `pointing` finds what the words of a page's text name.
 //! - `board` and `requests` offer faults and requests, and `branches` and `pair` set timelines and runs side by side.
-//! - `lesson`, `playground`, `given` and `program` have what only some runs need.
+//! - `lesson`, `playground`, `given`, `program` and `figure` have what only some runs need.
 //! - `explore`, `moments`, `slides` and `authoring` work on a copy of the run.
 //!
 //! A [`Playback`](playback::Playback) owns the run and moves its cursor. Other types borrow the playback:
@@ -26,6 +26,7 @@ pub mod diagram;
 pub mod experiment;
 pub mod explore;
 pub mod failure;
+pub mod figure;
 pub mod file_notices;
 pub mod given;
 pub mod graft;

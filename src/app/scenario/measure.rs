@@ -151,6 +151,11 @@ impl<'a> Reading<'a> {
         words::field_value(self.lang, value, &Names::of(self.run()))
     }
 
+    /// Whether a text is a measure of this run, which may have no value yet.
+    pub fn is_measure(&self, text: &str) -> bool {
+        Measure::parse(text, self.run().naming(), systems_of(self.run())).is_ok()
+    }
+
     /// A measure's value; `None` if the run lacks it.
     pub fn value(&self, measure: &str) -> Option<FieldValue> {
         let Measure(terms) = Measure::parse(measure, self.run().naming(), systems_of(self.run())).ok()?;

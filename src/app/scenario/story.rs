@@ -105,6 +105,9 @@ impl Compiled {
 
     /// The indexes of the results for a plan, if it differs from the lesson's only in its switches.
     pub(super) fn results_for(&self, plan: &Plan) -> Vec<usize> {
+        if plan.network.default != self.plan.network.default {
+            return Vec::new();
+        }
         let is_own = changes(&self.plan, plan).is_empty();
         let is_position = |chosen: &Vec<usize>| is_own || !self.lesson.is_fix && changes(&self.plan_at(chosen), plan).is_empty();
         let Some(chosen) = self.chosen(plan).filter(is_position) else { return Vec::new() };

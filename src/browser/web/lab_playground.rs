@@ -42,6 +42,7 @@ impl Lab {
     }
 
     /// The run of one of the playground's `famous_failures`, or with `remedy` that of its remedy. This run stays as it is.
+    /// If it is that famous failure with other settings, the result has those, and no texts.
     // The manual promises the name `rehearse`.
     #[wasm_bindgen(js_name = rehearse, unchecked_return_type = "Result<FamousFailureRun>")]
     pub fn run_famous_failure(
@@ -51,7 +52,7 @@ impl Lab {
     ) -> JsValue {
         answer(self.with(|opened, read| {
             let (run, origin) = FamousFailures::of(opened.playback.run())
-                .prepare(&read.text(&id, "id")?, read.flag_or_not(&remedy, "remedy")?)?;
+                .rehearse(&read.text(&id, "id")?, read.flag_or_not(&remedy, "remedy")?)?;
             let result = row(&run);
             let plan = RunWithLesson { origin: Some(origin), ..opened.saved(run.plan) };
             let _ = js_sys::Reflect::set(&result, &"plan".into(), &row(&plan));

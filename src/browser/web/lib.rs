@@ -37,6 +37,7 @@ mod lab_compare;
 mod lab_drawing;
 mod lab_exercise;
 mod lab_explore;
+mod lab_figure;
 pub mod lab_files;
 #[cfg(feature = "tools")]
 mod lab_for_programs;

@@ -1008,6 +1008,16 @@ export interface Field {
   value: string;
 }
 
+/** The names that a page can use for a figure's sliders and outputs. */
+export interface FigureNames {
+  /** The settings and broken rules, with their values in this run. */
+  settings: Array<NamedSetting>;
+  /** The measured numbers that have a name. */
+  outputs: Array<string>;
+  /** The fields that a node can have. */
+  fields: Array<string>;
+}
+
 /** An error or notice about a file. */
 export interface FindingRow {
   /** A stable code, such as `clock-gap`. */
@@ -1563,6 +1573,24 @@ export interface MutantRow {
   scenario: string;
   /** Whether it is on in this run. */
   on: boolean;
+}
+
+/** A setting or a broken rule that a figure's page can change. */
+export interface NamedSetting {
+  /** Its name in plans without the unit, or an everyday name. */
+  name: string;
+  /** The unit of the numbers: microseconds, parts per million, thousandths of a token, or none. */
+  unit: "us" | "ppm" | "mtok" | "";
+  /** The least value. */
+  min: number;
+  /** The greatest value. */
+  max: number;
+  /** The value in this run. */
+  value: number;
+  /** The names of its values, from 0; empty for a number. */
+  choices: Array<string>;
+  /** Whether it is a rule, which 1 breaks. */
+  is_rule: boolean;
 }
 
 /** The names that a page's text can use for a run. A pair has those of both runs. */

@@ -4,6 +4,7 @@ use crate::algorithm::Algorithm;
 use crate::board::BoardSpec;
 use crate::controls::{Board, CommandGroup, Fault, Mode, Overlay, Prefill};
 use crate::diagram::DrawCluster;
+use crate::figure::{Alias, Output};
 use crate::given::Question;
 use crate::key_events::KeyEventKind;
 use crate::note_needs::NoteNeed;
@@ -100,6 +101,10 @@ pub struct Entry {
     pub usual_verb: &'static str,
     /// The request form's numeric arguments, by verb. Unlisted verbs have none.
     pub numbers: &'static [(&'static str, &'static [Number])],
+    /// The everyday names of its settings, for the sliders of a figure.
+    pub aliases: &'static [Alias],
+    /// The measured numbers that a figure's page can show by name.
+    pub outputs: &'static [(&'static str, Output)],
 
     pub playground: Playground,
     pub pictures: Pictures,
@@ -147,6 +152,8 @@ impl Entry {
             template: "",
             usual_verb: "",
             numbers: &[],
+            aliases: &[],
+            outputs: &[],
             playground: Playground::NONE,
             pictures: Pictures::NONE,
             narration: Narration::NONE,

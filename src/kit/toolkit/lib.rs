@@ -13,6 +13,7 @@ pub mod corrections;
 pub mod diagram;
 mod entry;
 pub mod fault_log;
+pub mod figure;
 pub mod given;
 pub mod guest;
 pub mod key_events;

@@ -33,6 +33,7 @@ mod rift;
 pub(crate) mod ring_and_logs;
 mod rules;
 mod service;
+mod sliders;
 mod traffic;
 mod truth;
 mod undo;

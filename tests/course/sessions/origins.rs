@@ -44,7 +44,7 @@ fn naming(famous_failure: &str) -> Origin {
 
 /// The origin of a new link to this run of the paused holder.
 fn stating(run: &FamousFailureRun, has_remedy: bool) -> Origin {
-    let ending = FamousFailureEnding { has_remedy, actions: run.plan.interventions.len(), at_us: run.end_us };
+    let ending = FamousFailureEnding { has_remedy, actions: run.plan.interventions.len(), at_us: run.end_us, is_changed: false };
     Origin { ending: Some(ending), ..naming("paused-holder") }
 }
 

@@ -100,6 +100,7 @@ fn declarations() -> String {
         lab::branches::divergence { DivergenceRow }
         lab::narrator { ProgressRow, StopsRow }
         lab::explore { ExplorableRow }
+        lab::figure { FigureNames }
         lab::failure { ShortestRow }
         lab::press { DueStep, Pressed }
         lab::pair::partners { Partner }

@@ -86,6 +86,7 @@ impl<'a> Ending<'a> {
             return false;
         }
         let are_steps_met = self.run.session().lesson().findings().ends().all(|(_, end)| end.met);
-        are_steps_met && RunSettings::of(self.run).changes().iter().all(|change| change.featured)
+        let has_own_network = self.run.plans()[0].network.default == scenario.plan.network.default;
+        are_steps_met && has_own_network && RunSettings::of(self.run).changes().iter().all(|change| change.featured)
     }
 }

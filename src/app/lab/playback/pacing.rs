@@ -87,7 +87,7 @@ impl Playback {
     /// The effect of [`set_pacing`](Playback::set_pacing) at the cursor.
     pub fn pacing(&self) -> PacingRow {
         let famous_failure = FamousFailures::of(&self.run).ended().filter(|_| !self.run.hides_answers());
-        let ending = famous_failure.map(|famous_failure| famous_failure.callout(self.run.lang()).0.to_owned());
+        let ending = famous_failure.and_then(|famous_failure| Some(famous_failure.callout(self.run.lang())?.0.to_owned()));
         let Some(pacer) = self.pacer() else { return PacingRow { factor: 1.0, callout: None, ending } };
         let told = if self.run.hides_answers() { None } else { pacer.callout.as_ref() };
         PacingRow {

@@ -54,8 +54,20 @@ impl<'a> FamousFailures<'a> {
             .map_err(|wrong| Problem::new(lang, "no-famous-failure", "id", &[("why", &wrong.message)]))?;
         let is_built_in = free_play::playground(&own.system).is_some_and(|built_in| built_in.plan == own);
         let before = if is_built_in { None } else { Some(to_json(&SavedRun::new(own))) };
-        let ending = FamousFailureEnding { has_remedy: with_remedy, actions: run.plan.interventions.len(), at_us: run.end_us };
+        let actions = run.plan.interventions.len();
+        let ending = FamousFailureEnding { has_remedy: with_remedy, actions, at_us: run.end_us, is_changed: false };
         Ok((run, Origin { famous_failure: Some(id.to_owned()), before, ending: Some(ending), ..Origin::default() }))
+    }
+
+    /// Like [`prepare`](Self::prepare), but if the run opened as this famous failure with other settings, it keeps those.
+    pub fn rehearse(&self, id: &str, with_remedy: bool) -> Result<(FamousFailureRun, Origin), Problem> {
+        if let Some(opened) = self.run.opened_famous_failure()
+            && (opened.id(), opened.has_remedy()) == (id, with_remedy)
+            && let Some(changed) = opened.changed_run(self.run.session().plan())
+        {
+            return Ok((changed, Origin { ending: Some(opened.ending()), ..self.run.origin().unwrap_or_default() }));
+        }
+        self.prepare(id, with_remedy)
     }
 
     /// Whether the reader has added nothing to a famous failure.

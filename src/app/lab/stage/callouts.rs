@@ -78,7 +78,7 @@ impl<'a> Callouts<'a> {
     /// run.
     pub(crate) fn famous_failure_ending(&self, view: &str, options: &ViewOptions) -> Option<Scene> {
         let famous_failure = FamousFailures::of(self.stage.run).ended()?;
-        let (text, subject) = famous_failure.callout(options.lang);
+        let (text, subject) = famous_failure.callout(options.lang)?;
         let (run, subject) = split_run(subject);
         if run != self.stage.run.focus() || options.draft.is_some() {
             return None;
@@ -109,7 +109,7 @@ impl<'a> Callouts<'a> {
         if run.is_pair() || run.hides_answers() {
             return None;
         }
-        let (text, _) = FamousFailures::of(run).ended()?.callout(run.lang());
+        let (text, _) = FamousFailures::of(run).ended()?.callout(run.lang())?;
         let lacks_reason = scene.width < REASON_WIDTH_MIN && !Callout::of_sentences(text).reason.is_empty();
         let is_whole = scene.find(callout::ID).is_some() && !lacks_reason;
         if is_whole { None } else { Some(text.to_owned()) }

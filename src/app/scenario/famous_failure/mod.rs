@@ -1,7 +1,9 @@
 //! A playground's famous failures. Their steps are taken unseen, which leaves a plan with ordinary actions for the page to play.
 
+mod changed;
 mod played;
 
+pub use changed::EVENTS_MAX;
 pub use played::{FamousFailureEnding, PlayedFamousFailure};
 
 use crate::compile::{Compiled, compile};

@@ -1,6 +1,9 @@
 //! A famous failure as the lab plays it: its actions, its last frame and its callout.
 
+use super::changed::{Script, repeat};
 use super::{FamousFailureRun, compiled, famous_failures, first_step_us, run_famous_failure, translated};
+use crate::fix::is_same_plan;
+use crate::measure::split_run;
 use crate::schema::{FamousFailure, Remedy, Scenario};
 use crate::{free_play, library};
 use netsplit_sim::plan::{Intervention, Plan};
@@ -15,6 +18,9 @@ pub struct FamousFailureEnding {
     pub actions: usize,
     /// The time of the frame that proves its result.
     pub at_us: u64,
+    /// Whether the run has other settings than the famous failure, whose texts then do not apply.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_changed: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -25,6 +31,8 @@ pub struct PlayedFamousFailure {
     pub actions: Vec<Intervention>,
     /// The time of the frame that proves its result.
     pub end_us: u64,
+    /// See [`FamousFailureEnding::is_changed`].
+    is_changed: bool,
 }
 
 impl PlayedFamousFailure {
@@ -35,10 +43,11 @@ impl PlayedFamousFailure {
         let remedy = if ending.has_remedy { Some(famous_failure.remedy.as_ref()?) } else { None };
         let written = compiled(playground, famous_failure, ending.has_remedy).ok()?.plan;
         let own = Plan { interventions: plan.interventions.clone(), ..written };
-        if own != *plan || own.interventions.len() != ending.actions {
+        let FamousFailureEnding { actions, at_us: end_us, is_changed, .. } = ending;
+        if (own != *plan && !is_changed) || own.interventions.len() != actions {
             return None;
         }
-        Some(PlayedFamousFailure { playground, famous_failure, remedy, actions: own.interventions, end_us: ending.at_us })
+        Some(PlayedFamousFailure { playground, famous_failure, remedy, actions: own.interventions, end_us, is_changed })
     }
 
     /// The famous failure with this id, if it or its remedy has exactly this plan. It is replayed to find that out.
@@ -68,7 +77,59 @@ impl PlayedFamousFailure {
         if computed != *plan {
             return None;
         }
-        Some(PlayedFamousFailure { playground, famous_failure, remedy, actions: computed.interventions, end_us })
+        Some(PlayedFamousFailure {
+            playground,
+            famous_failure,
+            remedy,
+            actions: computed.interventions,
+            end_us,
+            is_changed: false,
+        })
+    }
+
+    /// Takes the same steps in a plan with other settings, and gives the plan with their actions. With the very settings of the
+    /// failure or of its remedy, the run is that one. `growth_us` is the most by which one of the plan's times has grown.
+    /// `None` if the run has [too many events](super::EVENTS_MAX).
+    pub fn with_plan(&self, plan: Plan, growth_us: u64) -> Option<(Plan, FamousFailureEnding)> {
+        let has_remedy = self.has_remedy();
+        let own = compiled(self.playground, self.famous_failure, has_remedy).ok()?;
+        let other = compiled(self.playground, self.famous_failure, !has_remedy).ok()?;
+        let written_run = |with_remedy| run_famous_failure(self.playground, self.famous_failure, with_remedy, Lang::En).ok();
+        for (written, has_remedy) in [(&own, has_remedy), (&other, !has_remedy)] {
+            if is_same_plan(&written.plan, &plan) {
+                let FamousFailureRun { plan, end_us, .. } = written_run(has_remedy)?;
+                let ending =
+                    FamousFailureEnding { has_remedy, actions: plan.interventions.len(), at_us: end_us, is_changed: false };
+                return Some((plan, ending));
+            }
+        }
+        let mut claims = vec![self.famous_failure.claim.as_str()];
+        claims.extend(self.famous_failure.remedy.as_ref().map(|remedy| remedy.claim.as_str()));
+        let usual_run = || written_run(has_remedy);
+        let script = Script { lesson: &own.lesson, other_last_step: other.lesson.steps.last(), claims, usual_run: &usual_run };
+        let session = repeat(&script, plan, growth_us)?;
+        let plan = session.plan();
+        let at_us = session.cursor().moment.at_us;
+        let ending = FamousFailureEnding { has_remedy, actions: plan.interventions.len(), at_us, is_changed: true };
+        Some((plan, ending))
+    }
+
+    /// The run of a changed famous failure, which has this plan. It has no texts, because none is checked for its settings.
+    pub fn changed_run(&self, plan: Plan) -> Option<FamousFailureRun> {
+        if !self.is_changed {
+            return None;
+        }
+        let lesson = compiled(self.playground, self.famous_failure, self.has_remedy()).ok()?.lesson;
+        Some(FamousFailureRun {
+            plan: Plan { interventions: self.actions.clone(), ..plan },
+            view: lesson.view,
+            start_us: lesson.start_us,
+            end_us: self.end_us,
+            steps: Vec::new(),
+            result: String::new(),
+            focus: split_run(&self.famous_failure.callout_at).0,
+            harm: None,
+        })
     }
 
     pub fn id(&self) -> &'static str {
@@ -76,14 +137,23 @@ impl PlayedFamousFailure {
     }
 
     pub fn ending(&self) -> FamousFailureEnding {
-        FamousFailureEnding { has_remedy: self.has_remedy(), actions: self.actions.len(), at_us: self.end_us }
+        FamousFailureEnding {
+            has_remedy: self.has_remedy(),
+            actions: self.actions.len(),
+            at_us: self.end_us,
+            is_changed: self.is_changed,
+        }
     }
 
     pub fn has_remedy(&self) -> bool {
         self.remedy.is_some()
     }
 
+    /// `None` for a changed one.
     pub fn run(&self, lang: Lang) -> Option<FamousFailureRun> {
+        if self.is_changed {
+            return None;
+        }
         run_famous_failure(self.playground, self.famous_failure, self.remedy.is_some(), lang).ok()
     }
 
@@ -99,11 +169,12 @@ impl PlayedFamousFailure {
         self.text(lang, "question", &self.famous_failure.question)
     }
 
-    /// The callout on its last frame, and that callout's subject.
-    pub fn callout(&self, lang: Lang) -> (&'static str, &'static str) {
+    /// The callout on its last frame, and that callout's subject. A changed one has none.
+    pub fn callout(&self, lang: Lang) -> Option<(&'static str, &'static str)> {
         match self.remedy {
-            Some(remedy) => (self.text(lang, "remedy.callout", &remedy.callout), &remedy.callout_at),
-            None => (self.text(lang, "callout", &self.famous_failure.callout), &self.famous_failure.callout_at),
+            _ if self.is_changed => None,
+            Some(remedy) => Some((self.text(lang, "remedy.callout", &remedy.callout), &remedy.callout_at)),
+            None => Some((self.text(lang, "callout", &self.famous_failure.callout), &self.famous_failure.callout_at)),
         }
     }
 

@@ -42,6 +42,7 @@ use netsplit_contract::validate::{OpenError, check_operations};
 use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::figure::{Alias, Output};
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::view::{CLUSTER, SPACE_TIME};
 use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, live, tabs};
@@ -99,6 +100,13 @@ pub static ENTRY: Entry = Entry {
         refusals: &[&core::notes::NOTHING_TO_REPLAY, &core::notes::NOTHING_TO_REDRIVE, &core::notes::NOTHING_TO_REPAIR],
         ..Narration::NONE
     },
+    aliases: &[Alias::new("timeout", "visibility_timeout")],
+    outputs: &[
+        ("charges", Output::Measure("Billing.effects")),
+        ("duplicates", Output::Measure("servers.skipped")),
+        ("failures", Output::Measure("servers.failed")),
+        ("dead-letters", Output::Measure("servers.dead")),
+    ],
     ..Entry::new("bus", info, live::<EventBus>)
 };
 

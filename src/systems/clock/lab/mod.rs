@@ -52,6 +52,7 @@ use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::naming::NodeNames;
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::figure::Output;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::view::{CLUSTER, SPACE_TIME};
 use netsplit_toolkit::{Category, Entry, Narration, Pictures, Playground, VALUE, live, tabs};
@@ -118,6 +119,7 @@ pub static ENTRY: Entry = Entry {
         ],
         ..Narration::NONE
     },
+    outputs: &[("reversed", Output::Measure("servers.reversed")), ("received", Output::Measure("event clock.receives"))],
     ..Entry::new("clock", info, live::<Clocks>)
 };
 

@@ -35,6 +35,7 @@ use netsplit_contract::validate::{OpenError, check_operations};
 use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::plan::{Cluster, Generator, Operation, Plan};
 use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::figure::Alias;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::view::{CLUSTER, SPACE_TIME};
 use netsplit_toolkit::{Category, DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live, tabs};
@@ -68,6 +69,7 @@ pub static ENTRY: Entry = Entry {
         ..Pictures::NONE
     },
     narration: Narration { key_events: key_events::EVENTS, ..Narration::NONE },
+    aliases: &[Alias::new("timeout", "vote_timeout")],
     ..Entry::new("commit", info, live::<TwoPhaseCommit>)
 };
 

@@ -32,6 +32,7 @@ use netsplit_pbft::byzantine::deployment::{self, ProtocolAdapter, Replicas};
 use netsplit_pbft::byzantine::{checks, show};
 use netsplit_sim::plan::{KEPT_BEHAVIOUR, Plan};
 use netsplit_sim::traitor::{Lie, LieKind};
+use netsplit_toolkit::figure::Alias;
 use netsplit_toolkit::replicated::requests;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
@@ -61,6 +62,7 @@ pub static ENTRY: Entry = Entry {
     playground: Playground { setup: Some(&playground::SETUP), board: board::spec, ..Playground::NONE },
     pictures: Pictures { views: &[views::BLOCKS], below_ring: views::chain::draw, ..Pictures::NONE },
     narration: Narration { key_events: key_events::EVENTS, ..Narration::NONE },
+    aliases: &[Alias::new("timeout", "view_timeout")],
     ..Entry::new("hotstuff", Replica::info, live::<HotStuff>)
 };
 

@@ -50,6 +50,7 @@ use netsplit_sim::naming::NodeNames;
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::trace::Event;
 use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::figure::{Alias, Output};
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
 use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live, tabs};
@@ -101,6 +102,14 @@ pub static ENTRY: Entry = Entry {
         rule_of,
         ..Narration::NONE
     },
+    aliases: &[Alias::new("lease", "ttl"), Alias::new("timeout", "node_timeout"), Alias::RETRIES],
+    outputs: &[
+        ("blocked", Output::Measure("clients.blocked-for")),
+        ("holders", Output::Measure("clients with role = holder")),
+        ("failures", Output::Measure("event lock.fails")),
+        ("value", Output::Measure("Storage.value")),
+        ("rejected", Output::Measure("Storage.rejected")),
+    ],
     ..Entry::new("lock", info, live::<Locks>)
 };
 

@@ -43,6 +43,7 @@ use netsplit_node::{Message as _, TimerName};
 use netsplit_raft::{self as raft, Raft};
 use netsplit_sim::plan::{Cluster, Generator, Operation, Plan};
 use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::figure::Alias;
 use netsplit_toolkit::replicated::log_grid;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::timeouts::{self, Configs};
@@ -83,6 +84,7 @@ pub static ENTRY: Entry = Entry {
         ..Pictures::NONE
     },
     narration: Narration { key_events: key_events::EVENTS, caption_facts: captions::facts, ..Narration::NONE },
+    aliases: &[Alias::new("timeout", "election_timeout")],
     ..Entry::new("paxos", info, live::<Paxos>)
 };
 

@@ -35,6 +35,7 @@ use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::World;
 use netsplit_sim::plan::{Action, KEPT_BEHAVIOUR, Plan};
 use netsplit_sim::traitor::{Lie, LieKind, TraitorAct};
+use netsplit_toolkit::figure::Alias;
 use netsplit_toolkit::replicated::requests;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
@@ -74,6 +75,7 @@ pub static ENTRY: Entry = Entry {
         failures: &[&shared_notes::CLIENT_ABANDONS, &shared_notes::CLIENT_GIVES_UP],
         ..Narration::NONE
     },
+    aliases: &[Alias::new("timeout", "view_timeout")],
     ..Entry::new("pbft", Replica::info, live::<Pbft>)
 };
 

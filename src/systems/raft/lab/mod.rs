@@ -52,6 +52,7 @@ use netsplit_replicated::quorum::NodeSet;
 use netsplit_sim::plan::{Action, Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::traitor::Lie;
 use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::figure::{Alias, Output};
 use netsplit_toolkit::replicated::calls;
 use netsplit_toolkit::replicated::requests::{self, VERBS};
 use netsplit_toolkit::replicated::text::{answer_text, op_text};
@@ -125,6 +126,12 @@ pub static ENTRY: Entry = Entry {
         ],
         ..Narration::NONE
     },
+    aliases: &[Alias::new("timeout", "election_timeout")],
+    outputs: &[
+        ("term", Output::Measure("leader.term")),
+        ("elections", Output::Measure("event raft.becomes-leader")),
+        ("acknowledged", Output::Measure("operations ok")),
+    ],
     ..Entry::new("raft", info, live::<Raft>)
 };
 

@@ -51,6 +51,7 @@ use netsplit_sim::links::Distances;
 use netsplit_sim::plan::{Cluster, Generator, Operation, Plan};
 use netsplit_sim::trace::Event;
 use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::figure::Output;
 use netsplit_toolkit::replicated::text::answer_text;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
@@ -103,6 +104,13 @@ pub static ENTRY: Entry = Entry {
         rule_of,
         ..netsplit_router::NARRATION
     },
+    outputs: &[
+        ("lost-writes", Output::Measure("controller.lost")),
+        ("stale-reads", Output::Measure("controller.stale-reads")),
+        ("missed-own-writes", Output::Measure("controller.missed-own-writes")),
+        ("write-latency", Output::Measure("controller.write-latency")),
+        ("rpo", Output::Measure("controller.rpo")),
+    ],
     ..Entry::new("region", info, live::<GlobalTable>)
 };
 

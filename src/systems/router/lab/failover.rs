@@ -5,9 +5,11 @@ use super::core::config::{CheckerConfig, Config, Regions, UsersConfig};
 use super::core::dns::Dns;
 use super::core::policy::{self, Records};
 use super::journal::seconds::{Trouble, fails_checks};
-use super::traffic::RegionTraffic;
+use super::traffic::{RegionTraffic, traffic_of};
 use netsplit_base::NodeId;
 use netsplit_base::time::SECOND;
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::run::Run;
 
 /// The hues, from 1, of health checks and of DNS caches, on the map and on the time bar.
 pub const CHECKS_HUE: u8 = 2;
@@ -46,6 +48,24 @@ impl Wait {
     pub fn total_s(self) -> u64 {
         self.checks_s + self.caches_s
     }
+}
+
+/// The time of the latest failover as the map shows it, once the last user has moved and no request fails.
+pub(super) fn outage(run: &dyn Run) -> Option<FieldValue> {
+    let traffic = traffic_of(run)?;
+    let failover = traffic.failover?;
+    if !failover.is_over || traffic.users.iter().any(|users| users.rate().errors > 0) {
+        return None;
+    }
+    Some(FieldValue::DurationUs(failover.elapsed.total_s() * SECOND))
+}
+
+/// The first part of that time, once DNS has marked the region unhealthy.
+pub(super) fn detection(run: &dyn Run) -> Option<FieldValue> {
+    let traffic = traffic_of(run)?;
+    let failover = traffic.failover?;
+    let is_noticed = traffic.regions.iter().any(|region| region.node == failover.region && !region.is_healthy);
+    is_noticed.then_some(FieldValue::DurationUs(failover.elapsed.checks_s * SECOND))
 }
 
 pub(super) fn rounded_s(us: u64) -> u64 {

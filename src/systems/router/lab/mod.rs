@@ -48,6 +48,7 @@ use netsplit_sim::links::Distances;
 use netsplit_sim::naming::NodeNames;
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::figure::{Alias, Output};
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::view::{CLUSTER, SPACE_TIME};
 use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, live, tabs};
@@ -89,6 +90,13 @@ pub static ENTRY: Entry = Entry {
         ..Pictures::NONE
     },
     narration: NARRATION,
+    aliases: &[Alias::RETRIES],
+    outputs: &[
+        ("outage", Output::Read(failover::outage)),
+        ("detection", Output::Read(failover::detection)),
+        ("errors", Output::Measure("clients.errors")),
+        ("rejected", Output::Measure("servers.refused")),
+    ],
     ..Entry::new("router", info, live::<Router>)
 };
 

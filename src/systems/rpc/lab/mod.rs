@@ -43,6 +43,7 @@ use netsplit_contract::validate::{OpenError, check_operations};
 use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::figure::{Alias, Output};
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::view::{CLUSTER, SPACE_TIME};
 use netsplit_toolkit::{DefaultValue, Entry, Narration, Number, Pictures, Playground, live, tabs};
@@ -90,6 +91,14 @@ pub static ENTRY: Entry = Entry {
         refusals: &[&notes::NOTHING_TO_REDRIVE],
         ..Narration::NONE
     },
+    aliases: &[Alias::RETRIES],
+    outputs: &[
+        ("charges", Output::Measure("servers.charges")),
+        ("attempts", Output::Measure("clients.attempts")),
+        ("acknowledged", Output::Measure("operations ok")),
+        ("failed", Output::Measure("operations fail")),
+        ("queue", Output::Measure("servers.queue")),
+    ],
     ..Entry::new("rpc", info, live::<Calls>)
 };
 

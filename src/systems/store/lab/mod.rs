@@ -48,6 +48,7 @@ use netsplit_node::{Message as _, TimerName};
 use netsplit_sim::links::Distances;
 use netsplit_sim::plan::{Cluster, Generator, KEPT_BEHAVIOUR, Operation, Plan};
 use netsplit_sim::{Deployment, World};
+use netsplit_toolkit::figure::Output;
 use netsplit_toolkit::service::Probe;
 use netsplit_toolkit::view::{CLUSTER, HISTORY, SPACE_TIME};
 use netsplit_toolkit::{Category, DefaultValue, Entry, Narration, Number, Pictures, Playground, VALUE, live, tabs};
@@ -105,6 +106,12 @@ pub static ENTRY: Entry = Entry {
         is_always_told: |key| key == ap::notes::ANSWERS_FROM.key,
         ..Narration::NONE
     },
+    outputs: &[
+        // Of two stores, the second is the AP store.
+        ("stale-reads", Output::Measure("second clients.stale")),
+        ("stale-reads", Output::Measure("clients.stale")),
+        ("refused", Output::Measure("event store.cp.refused")),
+    ],
     ..Entry::new("store", info, live::<Store>)
 };
 
