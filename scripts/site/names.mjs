@@ -16,6 +16,16 @@ export function writeNames(site, { lab }) {
   }
   mkdirSync(join(site, "data/names"), { recursive: true });
   for (const [system, file] of files) writeFileSync(join(site, `data/names/${system}.json`), JSON.stringify(file));
+  for (const { id } of lab.course("en").playgrounds)
+    writeFileSync(join(site, `data/names/${id.split("/")[0]}.settings.json`), JSON.stringify(settingsOf(lab, id)));
+}
+
+/** A playground's settings and outputs, for www/entries/embed/figure-readings.ts. */
+function settingsOf(lab, scenario) {
+  const run = lab.Lab.open({ scenario }).value;
+  const names = { ...run.figureNames(), roles: run.names().roles };
+  run.free();
+  return names;
 }
 
 /** Runs with the same names share an entry. */

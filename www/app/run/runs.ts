@@ -156,27 +156,30 @@ export class Runs {
    * @returns false after reporting an error
    */
   openBeside(source: Source, saves = true): boolean {
-    const { scenario } = this.app.run;
+    const opened = this.app.caption.accept((this.app.wasm.instance as Basics).open(source));
+    if (!opened || !this.app.run.scenario) return false;
+    this.showBeside(opened.value, saves);
+    return true;
+  }
+
+  /** Like `openBeside`, for a lab that is open already. */
+  showBeside(lab: Lab, saves: boolean) {
     const { view } = this.app.look;
     const { playing, speed, by_event } = this.app.run.need().cursor();
-    const opened = this.app.caption.accept((this.app.wasm.instance as Basics).open(source));
-    if (!opened || !scenario) return false;
-    if (this.app.run.isPair)
-      opened.value.setFocus(changedRun(this.app.run.need().plan(), opened.value.plan()) ?? this.app.run.focus);
+    if (this.app.run.isPair) lab.setFocus(changedRun(this.app.run.need().plan(), lab.plan()) ?? this.app.run.focus);
     const wasWalkthrough = this.app.run.traits.panel === "walkthrough";
     this.#leave(saves ? "always" : "never");
     // The scenario's texts depend on the settings and rules.
-    this.#adopt(opened.value, toldOf(opened.value), { hidesAnswers: this.app.look.hidesAnswers });
+    this.#adopt(lab, toldOf(lab), { hidesAnswers: this.app.look.hidesAnswers });
     this.#startNodes();
     this.app.run.hasNoAddress = true;
     // To the reader, a walkthrough and its playground are two places.
     const isWalkthrough = this.app.run.traits.panel === "walkthrough";
     if (saves || isWalkthrough !== wasWalkthrough) this.app.address.pushRun();
     if (this.app.run.views.includes(view)) this.app.look.setView(view);
-    opened.value.setSpeed(speed);
-    if (by_event) opened.value.playByEvent();
+    lab.setSpeed(speed);
+    if (by_event) lab.playByEvent();
     if (playing) this.app.time.play();
-    return true;
   }
 
   /**

@@ -27,6 +27,7 @@ export type Command =
   | { type: "assign"; work: string }
   | { type: "watch"; intents: string[] }
   | { type: "watch-points" | "point"; words: string[] }
+  | { type: "watch-settings" | "watch-outputs" | "preset" | "set"; words: string[] }
   | { type: "conceal"; concealed: boolean }
   | { type: "keep" }
   | { type: "resume"; kept: string }
@@ -73,6 +74,10 @@ const FIELDS: Record<Command["type"], string[]> = {
   watch: ["intents"],
   "watch-points": ["words"],
   point: ["words"],
+  "watch-settings": ["words"],
+  "watch-outputs": ["words"],
+  preset: ["words"],
+  set: ["words"],
   conceal: ["concealed"],
   keep: [],
   resume: ["kept"],
@@ -157,6 +162,10 @@ function fieldsOf(type: Command["type"], message: Record<string, unknown>, id: M
       return { ok: true, id, command: { type, theme } };
     }
     case "watch":
+    case "watch-settings":
+    case "watch-outputs":
+    case "preset":
+    case "set":
     case "watch-points":
     case "point": {
       const [field = ""] = FIELDS[type];

@@ -22,12 +22,20 @@ type Kept = { run: KeptRun; due: Due };
 
 const isCalm = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
+/** A famous failure with other settings has no callout that would tell its ending. */
+function showsEnding({ lab, time, presenter }: App) {
+  const hasEnded = lab?.isFamousFailure() && lab.famousFailurePhase() === "ended" && !time.isPausedByReader;
+  return hasEnded || presenter.isComplete;
+}
+
 export class Figure {
   readonly options = readFigureOptions(location.search, location.hash);
   /** The parts of it in view at which it must be told so. */
   readonly thresholds = [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7];
   /** Tells the page why the figure cannot be shown. */
   onRefusal = (_message: string) => {};
+  /** True while *Start over* opens one run after another on the way to the first moment. */
+  isRestarting = false;
   readonly #address = location.hash;
   /** The text of the lesson file that takes the address's place. */
   #lesson: string | null = null;
@@ -123,12 +131,9 @@ export class Figure {
   async restart() {
     const app = await this.embed.load();
     const { reopen } = await import("./lab.ts");
-    await reopen(
-      app,
-      this.#lesson === null ? { address: this.#address } : { lesson: this.#lesson },
-      this.embed.options,
-      this.options,
-    );
+    const source = this.#lesson === null ? { address: this.#address } : { lesson: this.#lesson };
+    this.isRestarting = true;
+    await reopen(app, source, this.embed.options, this.options).finally(() => (this.isRestarting = false));
     this.play();
   }
 
@@ -160,12 +165,15 @@ export class Figure {
 
   #loop(app: App) {
     let wasPlaying = false;
+    let shown = app.run.n;
     app.on(["moment"], () => {
-      const hasStopped = wasPlaying && !app.run.playing;
+      // A slider opens another run at its ending, which is then shown for the whole time.
+      const hasArrived = wasPlaying || shown !== app.run.n;
       wasPlaying = app.run.playing;
-      if (wasPlaying) return clearTimeout(this.#loopTimer);
-      const hasEnded = hasStopped && (app.caption.ending !== null || app.presenter.isComplete);
-      if (hasEnded) this.#loopTimer = window.setTimeout(() => this.#repeat(), ENDING_MS);
+      shown = app.run.n;
+      if (wasPlaying || hasArrived) clearTimeout(this.#loopTimer);
+      if (wasPlaying || !hasArrived) return;
+      if (showsEnding(app)) this.#loopTimer = window.setTimeout(() => this.#repeat(), ENDING_MS);
     });
   }
 

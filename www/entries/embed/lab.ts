@@ -30,6 +30,7 @@ export { keepRun, restoreRun } from "./figure-kept.ts";
 export { arrangeRun, prepareEnding, reopen } from "./figure-lab.ts";
 export { FigurePointer } from "./figure-pointer.ts";
 export { obstacleOf, press } from "./figure-presses.ts";
+export { Rerun } from "./figure-rerun.ts";
 export { openForHost, pressForHost, takeProgram, toOpening } from "./host.ts";
 
 /**

@@ -18,6 +18,7 @@ import { refusal } from "../../base/words.ts";
 import { type Command, type MessageId, readCommand, VERSION } from "./commands.ts";
 import type { Embed } from "./embed.ts";
 import type { Figure } from "./figure.ts";
+import type { FigureReadings } from "./figure-readings.ts";
 import type { FigureWatch } from "./figure-watch.ts";
 import { announceLesson, openLesson } from "./lesson.ts";
 import { isComplete, RESULTS } from "./results.ts";
@@ -141,6 +142,10 @@ async function obey(embed: Embed, command: Command, tell: Tell): Promise<Outcome
   if (command.type === "watch") return watch(embed, tell, (watch) => watch.watchButtons(command.intents));
   if (command.type === "watch-points") return watch(embed, tell, (watch) => watch.watchPoints(command.words));
   if (command.type === "point") return watch(embed, tell, (watch) => watch.point(command.words));
+  if (command.type === "watch-settings") return control(embed, tell, (readings) => readings.watchSettings(command.words));
+  if (command.type === "watch-outputs") return control(embed, tell, (readings) => readings.watchOutputs(command.words));
+  if (command.type === "preset") return control(embed, tell, (readings) => readings.preset(command.words));
+  if (command.type === "set") return control(embed, tell, (readings) => readings.set(command.words));
   if (command.type === "press" && embed.figure && typeof command.intent === "string")
     return pressOnFigure(embed, embed.figure, command.intent);
   // Out of view nothing is loaded, and nothing plays.
@@ -223,6 +228,16 @@ let watching: Promise<FigureWatch> | null = null;
 function watch(embed: Embed, tell: Tell, use: (watch: FigureWatch) => void): Outcome {
   watching ??= import("./figure-watch.ts").then(({ FigureWatch }) => new FigureWatch(embed, tell));
   watching.then(use, () => (watching = null));
+  return {};
+}
+
+let readings: FigureReadings | null = null;
+
+/** Passes on the words of the page's sliders and outputs. */
+async function control(embed: Embed, tell: Tell, use: (readings: FigureReadings) => unknown): Promise<Outcome> {
+  if (!embed.figure) return { code: "refused", message: t("Only a figure has sliders and outputs.") };
+  readings ??= new (await import("./figure-readings.ts")).FigureReadings(embed, embed.figure, tell);
+  await use(readings);
   return {};
 }
 

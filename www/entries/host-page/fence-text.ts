@@ -10,6 +10,7 @@ import {
   plainValue,
   SCENARIO,
 } from "./options.ts";
+import { settingsIn } from "./source-settings.ts";
 import { t } from "./words.ts";
 
 /** `line` counts from 1, and `source` is the text of that line. */
@@ -22,10 +23,11 @@ export const linesOf = (text: string): Line[] =>
 
 export function readFence(text: string): Fence | Mistake {
   const [target = { line: 1, source: "" }, ...rest] = linesOf(text).filter(({ source }) => source !== "");
-  const isFile = isLessonFile(target.source);
-  if (!isFile && !SCENARIO.test(target.source))
-    return { ...target, message: t("Begin with a scenario's id, or with the path of a lesson file that ends in .toml.") };
   const isFigure = rest.some(({ source }) => /^figure\s*[:=]\s*(1|true)$/.test(source));
+  const run = isFigure ? settingsIn(target.source).run : target.source;
+  const isFile = isLessonFile(run);
+  if (!isFile && !SCENARIO.test(run))
+    return { ...target, message: t("Begin with a scenario's id, or with the path of a lesson file that ends in .toml.") };
   const ofEmbeds = (Object.keys(OPTIONS) as OptionName[]).filter((name) => !ONLY_FOR_FIGURES.includes(name));
   const names: OptionName[] = isFigure ? ["figure", ...OF_FIGURES] : ofEmbeds;
   const options: Record<string, string> = {};

@@ -2,10 +2,11 @@
 
 import type { Entry } from "./mistakes.ts";
 import { invalidValue, isLessonFile, OF_FIGURES, OPTIONS, type OptionName, plainValue, SCENARIO } from "./options.ts";
+import { settingsIn } from "./source-settings.ts";
 import { LANGUAGES, language, t } from "./words.ts";
 
-/** `src`, `program` and the options, in the form that the embed reads. */
-export type Attributes = { src: string; program: string; options: Partial<Record<OptionName, string>> };
+/** `src` and its settings, `program` and the options, in the form that the embed reads. */
+export type Attributes = { src: string; settings: string[]; program: string; options: Partial<Record<OptionName, string>> };
 
 /** The heights that the options add below the picture, in pixels. They are those of `embed/figure-poster.css`. */
 const CAPTION_HEIGHT = 16;
@@ -22,7 +23,8 @@ export function attributesOf(figure: Element): Attributes {
   }
   // Any element may name any language, also one that the lab does not speak.
   if (!LANGUAGES.includes(options.lang ?? "")) options.lang = language;
-  return { src: figure.getAttribute("src")?.trim() ?? "", program: figure.getAttribute("program")?.trim() ?? "", options };
+  const { run: src, settings } = settingsIn(figure.getAttribute("src") ?? "");
+  return { src, settings, program: figure.getAttribute("program")?.trim() ?? "", options };
 }
 
 export function mistakesIn({ src, options }: Attributes): Entry[] {
@@ -43,7 +45,7 @@ export function mistakesIn({ src, options }: Attributes): Entry[] {
 /** A text that changes exactly when the figure must start anew. A running figure can change its theme and its height. */
 export function identityOf(attributes: Attributes) {
   const { theme, height, ...options } = attributes.options;
-  return JSON.stringify([attributes.src, attributes.program, options, mistakesIn(attributes)]);
+  return JSON.stringify([attributes.src, attributes.settings, attributes.program, options, mistakesIn(attributes)]);
 }
 
 /** The height as a CSS value. */
@@ -55,12 +57,12 @@ export function heightOf({ options }: Attributes) {
 }
 
 /** @param embed the address of the lab's `embed.html` */
-export function frameAddress(embed: URL, { src, program, options: { height, ...options } }: Attributes) {
+export function frameAddress(embed: URL, { src, settings, program, options: { height, ...options } }: Attributes) {
   const url = new URL(embed);
   if (!isLessonFile(src)) url.hash = addressIn(src) ?? "";
   const query: Record<string, string> = { figure: "1", links: "0", ...questionIn(src), ...options };
-  // No poster can show a file.
-  if (program || isLessonFile(src)) query.picture = "none";
+  // No poster can show a file, or other settings.
+  if (program || isLessonFile(src) || settings.length > 0) query.picture = "none";
   for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value);
   return url;
 }

@@ -10,7 +10,9 @@ import { findEmbed, lessonAt, programAt } from "./fence-files.ts";
 import { attributesOf, frameAddress, heightOf, identityOf, mistakesIn } from "./figure-attributes.ts";
 import { ButtonsOf } from "./figure-buttons.ts";
 import type { Absence, Controls, Send } from "./figure-controls.ts";
+import { OutputsOf } from "./figure-outputs.ts";
 import { PointsOf } from "./figure-points.ts";
+import { SettingsOf } from "./figure-settings.ts";
 import { Sight } from "./figure-sight.ts";
 import { connect, type Message } from "./frame.ts";
 import { headOf } from "./lesson-head.ts";
@@ -39,7 +41,12 @@ export class FigureElement extends HTMLElement {
 
   readonly #place = h("div");
   readonly #slot = h("slot", { hidden: true });
-  readonly #controls: Controls[] = [new ButtonsOf(this), new PointsOf(this)];
+  readonly #controls: Controls[] = [
+    new ButtonsOf(this),
+    new PointsOf(this),
+    new OutputsOf(this),
+    new SettingsOf(this, (why) => this.#refuse(why)),
+  ];
   readonly #sight = new Sight(this.#place, () => this.#followSight());
   #attributes = attributesOf(this);
   #stopFollowingPage = () => {};
@@ -274,7 +281,7 @@ export class FigureElement extends HTMLElement {
   }
 
   #refuse(message: string) {
-    this.#explain([{ where: "src", source: this.#attributes.src, message }]);
+    this.#explain([{ where: "src", source: this.getAttribute("src")?.trim() ?? "", message }]);
   }
 
   #explain(entries: Entry[]) {

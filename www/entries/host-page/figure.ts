@@ -2,7 +2,9 @@
 
 import { listenToButtons } from "./figure-buttons.ts";
 import { FigureElement } from "./figure-element.ts";
+import { listenToOutputs, OUTPUT_STYLE } from "./figure-outputs.ts";
 import { listenToPoints, POINT_STYLE } from "./figure-points.ts";
+import { listenToSettings, SETTING_STYLE } from "./figure-settings.ts";
 import { addStyle } from "./page-style.ts";
 
 /** A page's own rules override these if they are more specific, as `button[data-netsplit]` is. */
@@ -15,8 +17,10 @@ netsplit-figure:not([hidden]) { display: block; min-width: 0; max-width: 100%; m
 
 // A page may load both scripts.
 if (!customElements.get("netsplit-figure")) {
-  addStyle(STYLE + POINT_STYLE);
+  addStyle(STYLE + POINT_STYLE + SETTING_STYLE + OUTPUT_STYLE);
   customElements.define("netsplit-figure", FigureElement);
   listenToButtons();
   listenToPoints();
+  listenToSettings();
+  listenToOutputs();
 }

@@ -5,6 +5,7 @@ import { SANDBOX } from "../../base/sandboxed.ts";
 import type { Progress } from "../embed/assignment.ts";
 import type { Target } from "../embed/figure-pointer.ts";
 import type { Obstacle } from "../embed/figure-presses.ts";
+import type { Readings } from "../embed/figure-readings.ts";
 
 /** The address of the running script, which stands in the lab's folder. A module has no current script, but a stack names its file. */
 export const SCRIPT =
@@ -27,6 +28,7 @@ export type Message = {
   message?: string;
   obstacles?: Record<string, Obstacle | null>;
   targets?: Record<string, Target>;
+  readings?: Readings;
   mistakes?: { line: number; column: number; message: string; hint: string }[];
 };
 

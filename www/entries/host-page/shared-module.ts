@@ -2,6 +2,7 @@
 
 import { isLessonOf } from "./lesson-head.ts";
 import { isLessonFile } from "./options.ts";
+import { settingsIn } from "./source-settings.ts";
 
 /** From `scripts/site/classic-script.mjs`: the systems of each shared module. */
 declare const SHARED: { main: string[]; eight: string[] };
@@ -12,7 +13,10 @@ declare const SHARED: { main: string[]; eight: string[] };
  */
 export function chooseModule(url: URL, lesson?: string) {
   const places = document.querySelectorAll("netsplit-figure[src], .netsplit-embed[data-src]");
-  const sources = Array.from(places, (place) => (place.getAttribute("src") ?? place.getAttribute("data-src") ?? "").trim());
+  const sources = Array.from(
+    places,
+    (place) => settingsIn(place.getAttribute("src") ?? place.getAttribute("data-src") ?? "").run,
+  );
   const systems = sources.map((source) => source.replace(/^.*#/, "").split("/")[0]);
   const ofMain = SHARED.main.filter((system) => systems.includes(system)).length;
   const ofEight = SHARED.eight.filter((system) => systems.includes(system)).length;

@@ -53,8 +53,15 @@ export class Showing {
     await time.seekTime(this.computed.end_us);
     if (run.branchKey !== this.#branch || run.hidesAnswers) return;
     if (run.isPair) look.focusOn(this.computed.focus);
-    if (caption.violatedCount > 0) caption.tell("violation", { text: this.computed.result });
-    else caption.show({ text: this.computed.result, is_result: true });
+    // With other settings a famous failure has no written result, so the failed check or the status card tells it.
+    const { result } = this.computed;
+    if (caption.violatedCount > 0) caption.tell("violation", { text: result || undefined });
+    else caption.show({ text: result || this.#status, is_result: true });
+  }
+
+  get #status() {
+    const service = this.app.run.need().service();
+    return service ? `${service.headline}. ${service.reason}` : "";
   }
 
   leave() {

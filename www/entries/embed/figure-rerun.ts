@@ -1,0 +1,138 @@
+/** Keeps a figure's run at the values that its page has set: it repeats the run after each change, and after another run has opened. */
+
+import type { App } from "../../app/app.ts";
+import { refusal } from "../../base/words.ts";
+import type { Lab, Setting } from "../../netsplit.js";
+import type { Figure } from "./figure.ts";
+import { prepareEnding } from "./figure-lab.ts";
+import { readSetting } from "./figure-values.ts";
+
+export class Rerun {
+  /** Why the run does not have the page's values, if they do not fit together. */
+  refusal = "";
+  /** Whether all of the page's words name a setting and a value. */
+  #areWordsValid = true;
+  /** The page's words by the name of their setting, latest last. */
+  readonly #wanted = new Map<string, string>();
+  /** The lab that has been given the values. */
+  #lab: Lab | null = null;
+  /** The saved run from before any change. */
+  #start: object = {};
+  /** The values with which the latest run without a remedy opened. */
+  #usual = new Map<string, number>();
+  /** The settings that the remedy on show has changed. They keep its values until the reader changes them. */
+  #remedied = new Set<string>();
+  #work = Promise.resolve();
+  #jobs = 0;
+
+  /** @param onDone is called whenever the run has been given the values */
+  constructor(
+    private readonly app: App,
+    private readonly figure: Figure,
+    private readonly onDone: () => void,
+  ) {
+    app.on(["open", "moment"], () => {
+      if (this.#jobs === 0 && app.lab !== this.#lab && this.#isAtRest) void this.set([]);
+    });
+  }
+
+  /** Whether the open run has been given the values, as far as that is possible. */
+  get isDone() {
+    return this.#jobs === 0 && this.app.lab === this.#lab;
+  }
+
+  get hasAllValues() {
+    return this.#areWordsValid && this.refusal === "";
+  }
+
+  /** Changes some settings, such as `ttl=60 s`. The others stay. */
+  set(all: string[]) {
+    this.#jobs += 1;
+    const job = this.#work.then(() => this.#follow(all));
+    this.#work = job.catch(() => {}).then(() => this.#endJob());
+    return this.#work.then(() => job);
+  }
+
+  #endJob() {
+    this.#jobs -= 1;
+    this.onDone();
+  }
+
+  /** A run that is still opening may yet be replaced. */
+  get #isAtRest() {
+    const { lab, run } = this.app;
+    return lab !== null && !run.failure && !run.busy && !run.awaitsRun && !this.figure.isRestarting;
+  }
+
+  async #follow(all: string[]) {
+    const { lab, run } = this.app;
+    if (!lab || run.failure) return;
+    const isNew = lab !== this.#lab;
+    if (isNew && this.#isAtRest) this.#adopt(lab);
+    const names = lab.figureNames();
+    for (const words of all) {
+      const read = readSetting(words, names);
+      const written = words.split("=")[0] ?? "";
+      this.#wanted.delete(written);
+      this.#wanted.set(written, words);
+      if ("setting" in read) this.#remedied.delete(read.setting.name);
+    }
+    if (lab !== this.#lab) return;
+    const values = this.#valuesFor(lab);
+    const isChanged = ({ name, value }: Setting) => names.settings.some((known) => known.name === name && known.value !== value);
+    this.refusal = "";
+    if (!values.some(isChanged)) return;
+    await this.#repeat(lab, values);
+    if (isNew && !run.playing && this.app.lab?.famousFailurePhase() === "playing") await prepareEnding(this.app);
+  }
+
+  /** Takes a run that the figure or a button has opened as the one to change. */
+  #adopt(lab: Lab) {
+    this.#lab = lab;
+    this.#start = lab.savedRun();
+    const values = new Map(lab.figureNames().settings.map(({ name, value }) => [name, value]));
+    const hasRemedy = this.app.run.playground?.famous_failure?.[1] || lab.lessonParts()?.is_fix;
+    if (!hasRemedy) this.#usual = values;
+    this.#remedied = new Set([...this.#usual.keys()].filter((name) => this.#usual.get(name) !== values.get(name)));
+  }
+
+  #valuesFor(lab: Lab): Setting[] {
+    const names = lab.figureNames();
+    const values = [];
+    this.#areWordsValid = true;
+    for (const words of this.#wanted.values()) {
+      const read = readSetting(words, names);
+      if ("mistake" in read || read.value === null) this.#areWordsValid = false;
+      else if (!this.#remedied.has(read.setting.name)) values.push({ name: read.setting.name, value: read.value });
+    }
+    return values;
+  }
+
+  /** The new run reaches its moment unseen, and only then takes the old one's place. */
+  async #repeat(lab: Lab, values: Setting[]) {
+    const { run, runs, wasm } = this.app;
+    const changed = lab.withSettings(this.#start, values);
+    if (!changed.ok) return this.#refuse(changed.error);
+    const { plan, event, at_us } = changed.value;
+    const opened = wasm.instanceFor(run.module)?.open(run.scenario?.id ? { scenario: run.scenario.id, plan } : { plan });
+    if (!opened) return;
+    if (!opened.ok) return this.#refuse(opened.error);
+    const next = opened.value;
+    const wasPlaying = run.playing;
+    lab.pause();
+    if (event > 0) await next.seekEvent(event);
+    if (event === 0 || next.cursor().at_us < at_us) await next.seekTime(at_us);
+    if (lab !== this.app.lab) return next.free();
+    const { hasSharedActions, focus } = run;
+    lab.pause();
+    runs.showBeside(next, false);
+    run.hasSharedActions = hasSharedActions;
+    run.setFocus(focus);
+    this.#lab = next;
+    if (wasPlaying && next.famousFailurePhase() !== "ended" && !next.goal()) this.figure.play();
+  }
+
+  #refuse(error: { message: string; hint?: string }) {
+    this.refusal = refusal(error);
+  }
+}
