@@ -1,6 +1,7 @@
 /** Takes a figure's run out of its lab, so that the frame can go, and puts it into the lab of the next frame. */
 
 import type { App } from "../../app/app.ts";
+import type { Result } from "../../netsplit.js";
 import { printedSvg, printsSubstitute } from "../../share/print.ts";
 
 /** A run's packed link, and what that leaves out. It survives JSON. */
@@ -34,14 +35,15 @@ export function keepRun(app: App) {
 }
 
 function picturesOf(app: App): Pictures {
-  const { look, run } = app;
+  const { look } = app;
+  const lab = app.run.need();
   const stage = document.querySelector("netsplit-stage");
   const size = stage?.clientWidth ? { width: stage.clientWidth, height: stage.clientHeight } : USUAL_SIZE;
   const options = look.paintOptions({ ...size, dpr: 1 });
-  const light = run.need().svg(look.view, { ...options, theme: "light" });
-  const dark = run.need().svg(look.view, { ...options, theme: "dark" });
-  const paper = printedSvg(app, run.need());
-  return { light: light.ok ? light.value : "", dark: dark.ok ? dark.value : "", paper: paper.ok ? paper.value : "" };
+  const textOf = (svg: Result<string>) => (svg.ok ? svg.value : "");
+  // The first rectangle is the background.
+  const onScreen = (theme: "light" | "dark") => textOf(lab.svg(look.view, { ...options, theme })).replace(/<rect width=.*?>/, "");
+  return { light: onScreen("light"), dark: onScreen("dark"), paper: textOf(printedSvg(app, lab)) };
 }
 
 /** Replaces the figure's first run, in the module that the kept one had. Returns why that failed, or else an empty text. */

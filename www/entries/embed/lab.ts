@@ -46,8 +46,11 @@ export async function openLab(
 ): Promise<App> {
   silenceStopped();
   await loadStyles("styles/embed-lab.css");
+  const theme = document.documentElement.dataset.theme;
   const root = new LabRoot();
   const { app } = root;
+  // The poster keeps the page's theme while the wasm loads.
+  if (theme === "light" || theme === "dark") app.settings.override("theme", theme);
   app.runs.opensPlaying = false;
   app.runs.opensWithoutAnswers = asksToHideAnswers();
   app.navigation.addsScriptedRequests = false;

@@ -34,7 +34,10 @@ function tellListeners() {
   for (const listener of listeners) listener();
 }
 
-new MutationObserver(tellListeners).observe(document, {
+/** Of all texts, only that of a code block matters. Outputs change theirs all the time. */
+const matters = ({ type, target }: MutationRecord) => type !== "characterData" || target.parentElement?.closest("pre");
+
+new MutationObserver((records) => records.some(matters) && tellListeners()).observe(document, {
   childList: true,
   characterData: true,
   subtree: true,

@@ -54,6 +54,16 @@ test("a playground prints while it is unloaded, and returns with its size, actio
   assert.match(await textOfPdf(page), /S2 Crashed/);
   assert.equal(await page.frameLocator("iframe").locator("netsplit-lab").count(), 0);
 
+  // While the lab loads again, one picture shows, in the page's theme.
+  let release;
+  const held = new Promise((resolve) => (release = resolve));
+  await page.route("**/*.wasm", (route) => held.then(() => route.continue()));
+  await page.evaluate(() => scrollTo(0, 0));
+  await page.frameLocator("iframe").locator("netsplit-lab").waitFor({ state: "attached" });
+  const pictures = page.frameLocator("iframe").locator(".poster img:visible");
+  assert.deepEqual(await pictures.evaluateAll((all) => all.map(({ dataset }) => dataset.kept)), ["light"]);
+  release();
+
   const next = await comeBack(page);
   assert.deepEqual(await runIn(next), before);
   assert.deepEqual(await press(page, "undo"), { ok: true });
