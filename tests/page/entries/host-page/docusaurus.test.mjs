@@ -1,9 +1,11 @@
 // Figures and fences in a real Docusaurus site. React reports a failed hydration in the console, which fails a test.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { buildDocusaurus, serveDocusaurus } from "../../support/docusaurus.mjs";
-import { loaded, plays, statusesIn } from "../../support/figure-frames.mjs";
-import { laboratory, sizes } from "../../support/harness.mjs";
+import { loaded, plays, press, statusesIn } from "../../support/figure-frames.mjs";
+import { laboratory, ROOT, sizes } from "../../support/harness.mjs";
 
 const lab = laboratory();
 const MISTAKES = `# Mistakes
@@ -18,9 +20,11 @@ raft/play
 stroy: 1
 \`\`\`
 `;
+/** With HTML's `value`, React puts that value back after each input. */
+const AS_IN_HTML = readFileSync(join(ROOT, "examples/docusaurus/docs/failover.mdx"), "utf8").replace("defaultValue", "value");
 
 test("Docusaurus", async (t) => {
-  await buildDocusaurus({ "mistakes.mdx": MISTAKES });
+  await buildDocusaurus({ "mistakes.mdx": MISTAKES, "as-in-html.mdx": AS_IN_HTML });
   const site = await serveDocusaurus(t);
   const open = async (t, path, options) => {
     const visit = await lab.visit(t, { path: site + path, sites: [new URL(site).origin], started: false, ...options });
@@ -54,6 +58,30 @@ test("Docusaurus", async (t) => {
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), sizes.phone.width);
   });
 
+  for (const [path, size] of [
+    ["failover", sizes.phone],
+    ["as-in-html", sizes.laptop],
+  ]) {
+    await t.test(`a slider, an output and a pointing word work in ${path}.mdx at ${size.width} pixels`, async (t) => {
+      const page = await open(t, path, { size });
+      const frame = await loaded(page);
+      await press(page, "speed 100");
+      // Three health checks take 20 to 43 s to fail. Then the cached answers expire.
+      await showsOutage(page, 60 + 20, 60 + 43);
+      const slider = page.getByRole("slider", { name: "ttl" });
+      await slider.evaluate((input) => addEventListener("keyup", () => (window.valueAfterKey = input.value)));
+      await slider.press("End");
+      assert.equal(await page.evaluate(() => valueAfterKey), "300");
+      await showsOutage(page, 300 + 20, 300 + 43);
+      assert.equal(await slider.inputValue(), "300");
+
+      await page.locator("[data-netsplit-point][aria-description]").focus();
+      await frame.waitForFunction(() => document.querySelector("netsplit-lab").app.look.figure.pointed === "Virginia");
+      assert.equal(await page.getByRole("alert").count(), 0);
+      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), size.width);
+    });
+  }
+
   await t.test("mistakes are explained only after a slow hydration", async (t) => {
     let hydrate;
     const held = new Promise((resolve) => (hydrate = resolve));
@@ -68,6 +96,15 @@ test("Docusaurus", async (t) => {
     await page.getByRole("alert").filter({ hasText: "Line 3 of the netsplit block: stroy" }).waitFor();
   });
 });
+
+const showsOutage = (page, least, most) =>
+  page.waitForFunction(
+    ([least, most]) => {
+      const seconds = Number.parseFloat(document.querySelector("output").textContent);
+      return seconds >= least && seconds <= most;
+    },
+    [least, most],
+  );
 
 /** Returns the frame of the figure. */
 async function assertFences(page) {
