@@ -39,8 +39,20 @@ export function listenToSettings() {
 
 function change(input: Input) {
   touched.add(input);
+  keepValue(input);
   for (const settings of settingsOf(input)) settings.change(input);
   drawAll();
+}
+
+/** React takes HTML's `value` for a fixed one, and puts it back while the event bubbles. */
+function keepValue(input: Input) {
+  const { value } = input;
+  const restore = ({ target }: Event) => {
+    if (target === input && input.value !== value) input.value = value;
+  };
+  addEventListener("input", restore, { once: true });
+  // The event may never reach the window.
+  setTimeout(() => removeEventListener("input", restore));
 }
 
 function drawAll() {
