@@ -1,4 +1,4 @@
-/** Keeps a figure's run at the values that its page has set: it repeats the run after each change, and after another run has opened. */
+/** Keeps a figure's run at the values that its page has set. It repeats the run after a change, and when another one opens. */
 
 import type { App } from "../../app/app.ts";
 import { refusal } from "../../base/words.ts";

@@ -1,4 +1,4 @@
-/** Reads the settings that a figure's page writes, such as `ttl=60 s`. It needs no wasm, so it serves a figure that has not loaded. */
+/** Reads the settings that a figure's page writes, such as `ttl=60 s`. It needs no wasm, so it works before the lab loads. */
 
 import { t } from "../../base/language.ts";
 import type { FigureNames, NamedSetting } from "../../netsplit.js";

@@ -72,7 +72,7 @@ const amountOf = (input: Input, readingOf: ReadingOf) => readingOf(wordsFor(inpu
 
 /**
  * Writes a slider's value after it, or a number's unit.
- * @param readingOf is null if the run does not have the control's value. Otherwise the run's is shown, so that it fits the outputs.
+ * @param readingOf is null if the run does not have the control's value. Otherwise the run's is shown, to fit the outputs.
  */
 export function drawLabel(input: Input, readingOf: ReadingOf | null) {
   if (!isAmount(input) || !isPageSettled()) return;

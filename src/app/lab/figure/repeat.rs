@@ -1,6 +1,7 @@
 //! The open run once more with other settings, and the moment in it that matches the cursor.
 //!
-//! The steps of a famous failure or a lesson are taken when they are due in the new run. The reader's own actions keep their times.
+//! The steps of a famous failure or a lesson are taken when they are due in the new run. The reader's own actions keep their
+//! times.
 
 use super::settings;
 use crate::playground::famous_failures::FamousFailures;
