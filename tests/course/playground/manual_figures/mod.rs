@@ -2,6 +2,11 @@
 //!
 //! Each section with a figure has a check here, which plays the figures and buttons that the section names. It returns phrases with
 //! the run's numbers. The section must have those phrases, and no other number.
+//!
+//! `tests/page/published/manual-controls.test.mjs` checks the sliders and the outputs.
+
+mod data_and_services;
+mod pictures;
 
 use super::presses::{open, press, seek};
 use super::service::{wait, with};
@@ -16,7 +21,7 @@ use netsplit_lab::playground::OpenPlayground;
 use netsplit_lab::press::named_node;
 use netsplit_scenario::predicate;
 use netsplit_scenario::verify::{ends_us, with_steps};
-use netsplit_sim::plan::{Action, Cut, Plan};
+use netsplit_sim::plan::{Action, ClockAct, Cut, Plan};
 use netsplit_words::Lang;
 use regex_lite::{Captures, Regex};
 use std::fs;
@@ -40,9 +45,11 @@ const CHECKS: &[(&str, &str, Check)] = &[
     ("docs/systems/router.md", "How long a failover takes", failover_time),
 ];
 
-/// Digits that say nothing of a run: those of list items, code, tags, a link's address, names and citations.
-const NO_NUMBERS: &str =
-    r"(?m)^\d+\. |`[^`]*`|<[^>]*>|\]\([^)]*\)|\bS\d\b|Route 53|\[\w+ \d{4}|\(paper [^)]*\)|paper's figure \d+";
+/// Digits that say nothing of a run: those of list items, code, controls, tags, a link's address, names and citations.
+const NO_NUMBERS: &str = concat!(
+    r"(?m)^\d+\. |`[^`]*`|<output[^>]*>[^<]*|<input[^>]*><[^>]*>[^<]*|<[^>]*>|\]\([^)]*\)|",
+    r"\b([SR]|[Cc]lient )\d\b|Route 53|\[\w+ \d{4}|\(paper [^)]*\)|paper's figure \d+"
+);
 
 /// The text below one heading.
 struct Section {
@@ -54,15 +61,16 @@ struct Section {
 #[test]
 fn every_number_beside_a_figure_is_that_of_its_run() {
     let sections = sections_with_figures(Path::new("docs"));
+    let checks = [CHECKS, data_and_services::CHECKS].concat();
     let mut wrong = Vec::new();
     for section in &sections {
         let place = format!("{}, {}", section.page, section.heading);
-        let check = CHECKS.iter().find(|(page, heading, _)| *page == section.page && *heading == section.heading);
+        let check = checks.iter().find(|(page, heading, _)| *page == section.page && *heading == section.heading);
         let (.., check) = check.unwrap_or_else(|| panic!("{place} has no check"));
         wrong.extend(disagreements(&section.text, &check(section)).into_iter().map(|why| format!("{place}: {why}")));
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
-    assert_eq!(sections.len(), CHECKS.len());
+    assert_eq!(sections.len(), checks.len());
 }
 
 #[test]
@@ -138,6 +146,8 @@ fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
 
 struct Figure {
     id: String,
+    /// The view that it opens with.
+    view: String,
     lab: Playback,
 }
 
@@ -155,19 +165,19 @@ impl Figure {
             let option = size.options.iter().position(|option| option == servers).expect(servers);
             lab = open(id, OpenPlayground::of(lab.run()).plan_with(size.id, option), Lang::En);
         }
-        Figure { id: id.to_owned(), lab }
+        Figure { id: id.to_owned(), view: built_in(id).lesson.view, lab }
     }
 
     fn at(id: &str, plan: Plan, at_us: u64) -> Figure {
         let mut lab = open(id, Some(plan), Lang::En);
         seek(&mut lab, at_us);
-        Figure { id: id.to_owned(), lab }
+        Figure { id: id.to_owned(), view: built_in(id).lesson.view, lab }
     }
 
     /// The ending of the famous failure that these words open.
     fn famous_failure(&mut self, words: &str) -> Figure {
         let famous_failure = press(&mut self.lab, words).famous_failure.expect(words);
-        Figure::at(&self.id, famous_failure.plan, famous_failure.end_us)
+        Figure { view: famous_failure.view, ..Figure::at(&self.id, famous_failure.plan, famous_failure.end_us) }
     }
 
     fn press(&mut self, words: &str) {
@@ -256,7 +266,8 @@ fn election(section: &Section) -> Vec<String> {
         figure.reaches(SECOND, &format!("{old}.role = follower and {old}.leader = {successor}"));
     }
     assert_eq!([default_of("raft", "pre_vote"), section.figure(0).setting("pre_vote")], [1, 0]);
-    let ending = section.figure(1);
+    section.figure(1).shows("1 server with role = leader, status = running, has-committed = yes");
+    let ending = section.figure(2);
     let mut tie = Figure::at(&ending.id, plan_of(&ending.id), 0);
     tie.reaches(SECOND, "exactly 2 servers with role = candidate, votes = 2");
     tie.shows(&format!("{}.role = candidate", ending.name_of("leader")));
@@ -314,11 +325,13 @@ fn leases(section: &Section) -> Vec<String> {
     crashed.press(section.button("Crash the holder"));
     crashed.reaches(20 * SECOND, "1 client with role = holder, status = running");
 
-    let unchecked = section.figure(1);
+    section.figure(1).shows("c1.status = crashed and c2.role = holder");
+
+    let unchecked = section.figure(2);
     unchecked.shows("event world.paused and verdict exclusion-by-effect = violated");
     assert!(unchecked.plan().mutants.contains(&"write_without_recheck".to_owned()));
 
-    let mut checked = section.figure(2);
+    let mut checked = section.figure(3);
     assert!(checked.plan().mutants.is_empty());
     checked
         .famous_failure(section.button("without tokens"))
@@ -383,7 +396,10 @@ fn hybrid_clocks(section: &Section) -> Vec<String> {
     let mut figure = section.figure(0);
     figure.famous_failure(section.button("wall clocks")).shows("S2.reversed = 1");
     figure.famous_failure(section.button("Hybrid clocks")).shows("event clock.receives and S2.reversed = 0");
-    Vec::new()
+    let Action::Clock { act: ClockAct::Jump(by_us), .. } = figure.plan().interventions[0].action else {
+        panic!("no clock jumps")
+    };
+    vec![format!("is {} ms ahead", by_us / 1000)]
 }
 
 fn cut_off_process(section: &Section) -> Vec<String> {
@@ -413,9 +429,7 @@ fn failover(section: &Section) -> Vec<String> {
 }
 
 fn failover_time(section: &Section) -> Vec<String> {
-    let mut figure = section.figure(0);
-    let long = figure.famous_failure(section.button("the TTL of"));
-    let short = figure.famous_failure(section.button("a TTL of"));
+    let long = section.figure(0);
     let [interval, timeout, ttl] = ["check_interval_us", "connect_timeout_us", "ttl_us"].map(|name| long.setting(name) / SECOND);
     let checks = long.setting("check_threshold");
     let usual_us = default_of("router", "check_interval_us");
@@ -424,8 +438,6 @@ fn failover_time(section: &Section) -> Vec<String> {
         format!("every {interval} s, which allows {checks} × ({interval} s + {timeout} s) = {} s", checks * (interval + timeout)),
         format!("another {ttl} s"),
         format!("therefore {worst}, or {usual_worst} with the default interval of {} s", usual_us / SECOND),
-        format!("the TTL of {ttl} s"),
-        format!("a TTL of {} s", short.setting("ttl_us") / SECOND),
     ];
     phrases.extend(table_of_failovers());
     phrases
