@@ -18,6 +18,7 @@ const QUICK = [
   "app/words",
   "course/catalog/order",
   "layout/styles",
+  "published/manual-controls",
   "released/calls",
   "scripts/edit-loop",
   "scripts/gates",

@@ -36,12 +36,12 @@ test("every scenario id is a link that opens its scenario", async (t) => {
   await opens(page, "lock/play");
 });
 
-test("the four main systems have three to five figures, which play and understand every button of the text", async (t) => {
-  for (const system of ["raft", "lock", "clock", "router"]) {
+test("eight systems have three to six figures, which play and understand every button of the text", async (t) => {
+  for (const system of ["raft", "lock", "clock", "router", "store", "rpc", "region", "bus"]) {
     const visit = await lab.visit(t, { path: `docs/systems/${system}.html`, size: sizes.laptop, started: false });
     const { page } = visit;
     const figures = await page.locator("netsplit-figure").all();
-    assert.ok(figures.length >= 3 && figures.length <= 5, system);
+    assert.ok(figures.length >= 3 && figures.length <= 6, system);
     for (const figure of figures) {
       await figure.evaluate((element) => element.scrollIntoView({ block: "center" }));
       await figure.frameLocator("iframe").getByRole("button", { name: "Pause" }).waitFor();

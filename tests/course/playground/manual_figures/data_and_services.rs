@@ -4,6 +4,7 @@ use super::{Check, Figure, Section, at_many_times, wait};
 use netsplit_base::RunSide;
 use netsplit_base::time::{MS, SECOND};
 use netsplit_sim::plan::Plan;
+use netsplit_words::{self as words, Lang};
 
 pub(super) const CHECKS: &[(&str, &str, Check)] = &[
     ("docs/systems/store.md", "How it works", two_stores),
@@ -137,7 +138,7 @@ fn one_region(section: &Section) -> Vec<String> {
 fn second_region(section: &Section) -> Vec<String> {
     let figure = section.figure(0);
     figure.shows("event region.condition-fails at Bob and event region.write-unknown at Yuki");
-    vec![format!("booking takes {} ms", figure.number("controller", "write-latency") / MS)]
+    vec![format!("booking takes {}", words::duration(Lang::En, figure.number("controller", "write-latency")))]
 }
 
 fn cut_off_region(section: &Section) -> Vec<String> {

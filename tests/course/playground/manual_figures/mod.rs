@@ -82,7 +82,8 @@ fn a_wrong_or_unchecked_number_is_found() {
 }
 
 fn disagreements(text: &str, phrases: &[String]) -> Vec<String> {
-    let mut rest = Vec::from_iter(masked(text).split_whitespace()).join(" ");
+    let text = Regex::new("<span data-netsplit-point[^>]*>([^<]*)</span>").unwrap().replace_all(text, "$1");
+    let mut rest = Vec::from_iter(masked(&text).split_whitespace()).join(" ");
     let mut wrong = Vec::new();
     for phrase in phrases {
         if !rest.contains(&masked(phrase)) {

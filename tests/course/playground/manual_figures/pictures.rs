@@ -60,6 +60,6 @@ fn staged(section: &Section, index: usize, name: &str) -> Figure {
 fn svg_of(mut figure: Figure, element: &str) -> String {
     let (tag, _) = element.split_once('>').expect(element);
     let view = attribute(tag, "view").unwrap_or(&figure.view);
-    let still = figure.lab.stills().of_view(view, &ViewOptions::default(), StillCaption::Drawn);
+    let still = figure.lab.stills().of_view(view, &ViewOptions::default(), StillCaption::Elsewhere);
     still.expect(view).svg
 }
