@@ -1,6 +1,6 @@
 //! Keeps the generated parts of the manual current, and the pages of the systems complete.
 
-use super::{json_schema, reference};
+use super::{figure_names, json_schema, reference};
 use netsplit_scenario::library;
 use netsplit_toolkit as toolkit;
 use std::{env, fs};
@@ -30,6 +30,7 @@ fn the_generated_tables_and_the_json_schema_are_current() {
         page("docs/reference/scenario-format.md".to_owned(), reference::reference()),
         page("docs/reference/events.md".to_owned(), reference::events()),
         page("docs/reference/course.md".to_owned(), reference::course()),
+        page("docs/reference/figures.md".to_owned(), figure_names::sections()),
         (format!("{:#}\n", json_schema::schema()), "docs/scenario.schema.json".to_owned()),
     ];
     files.extend(reference::keys().into_iter().map(|(path, tables)| page(path.to_owned(), tables)));

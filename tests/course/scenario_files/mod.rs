@@ -4,6 +4,7 @@ mod algorithms;
 mod captions;
 mod claims;
 mod designs;
+mod figure_names;
 mod json_schema;
 mod manual;
 mod mistakes;
