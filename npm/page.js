@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The command `netsplit-page`. It serves or copies the folder `page/` beside it, verifies lesson files, and writes slides.
+// The command `netsplit-page`. It serves or copies the folder `page/` beside it, verifies lesson files, and writes slides and animations.
 
 import { lstatSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -18,6 +18,8 @@ const USAGE = `Usage: npx --no -- netsplit-page COMMAND
     --only raft,lock    only these systems, without the manual and the tools that need all systems
   verify FILE...        play the steps of lesson files, and check their expectations
   slides SCENARIO DIR   write numbered SVGs and their sentences, for Markdown and Beamer; several scenarios make one deck
+  animation SCENARIO FILE.gif
+                        write a GIF, and print the Markdown that shows it
 
 SCENARIO is an id such as raft/step-by-step, a famous failure such as 'lock/play?show=crash', a lesson file, a saved run, or a link.
 Options of slides:
@@ -27,20 +29,18 @@ Options of slides:
   --algorithm             the algorithm beside each picture, with the deciding line lit
   --lang de               German texts
   --summary               three or four slides for each scenario, with its remedy
-  --hide-answers          show only the question`;
+  --hide-answers          show only the question
+Options of animation: --base, --from, --to, --view, --algorithm and --lang as above, and
+  --remedy                a famous failure with its remedy
+  --theme dark            dark colors
+  --width PIXELS          the width of the picture, from 360 to 1600`;
 
 const TEXT = { type: "string" };
 const SWITCH = { type: "boolean" };
-const SLIDES_FLAGS = {
-  base: TEXT,
-  from: TEXT,
-  to: TEXT,
-  view: TEXT,
-  lang: TEXT,
-  algorithm: SWITCH,
-  summary: SWITCH,
-  "hide-answers": SWITCH,
-};
+const RUN_FLAGS = { base: TEXT, from: TEXT, to: TEXT, view: TEXT, lang: TEXT, algorithm: SWITCH };
+const SLIDES_FLAGS = { ...RUN_FLAGS, summary: SWITCH, "hide-answers": SWITCH };
+const ANIMATION_FLAGS = { ...RUN_FLAGS, remedy: SWITCH, theme: TEXT, width: TEXT };
+const FLAGS = { slides: SLIDES_FLAGS, animation: ANIMATION_FLAGS };
 
 const PAGE = fileURLToPath(new URL("page/", import.meta.url));
 /** The hashes of the site's files. */
@@ -142,7 +142,7 @@ function copy(folder, only) {
   if (!earlier) console.log("The folder is large. Copy it whenever you build your site, and keep it out of version control.");
 }
 
-// Only the next two commands load the wasm.
+// Only the next three commands load the wasm.
 
 async function verifyFiles(files) {
   const { verify } = await import("./verify.js");
@@ -154,17 +154,40 @@ async function slides(sources, folder, flags) {
   await writeSlides(sources, folder, flags);
 }
 
+async function animation(source, file, flags) {
+  const { writeAnimation } = await import("./animation.js");
+  await writeAnimation(source, file, flags);
+}
+
+/** Refuses a flag of `slides` or `animation` that this command does not take. */
+function checkFlags(command, values) {
+  for (const name of Object.keys(values)) {
+    const names = Object.keys(FLAGS).filter((taker) => name in FLAGS[taker]);
+    if (names.length === 0 || names.includes(command)) continue;
+    const subject = names.length === 1 ? `command ${names[0]} takes` : `commands ${names.join(" and ")} take`;
+    fail(`only the ${subject} --${name}.\n${USAGE}`, 2);
+  }
+}
+
 try {
-  const options = { ...SLIDES_FLAGS, port: TEXT, program: TEXT, only: TEXT, help: { type: "boolean", short: "h" } };
+  const options = {
+    ...SLIDES_FLAGS,
+    ...ANIMATION_FLAGS,
+    port: TEXT,
+    program: TEXT,
+    only: TEXT,
+    help: { type: "boolean", short: "h" },
+  };
   const { values, positionals } = parseArgs({ options, allowPositionals: true });
   const [command, folder] = positionals;
-  const slidesFlag = Object.keys(SLIDES_FLAGS).find((name) => name in values);
+  if (!values.help) checkFlags(command, values);
   if (values.help) console.log(USAGE);
-  else if (command !== "slides" && slidesFlag) fail(`only the command slides takes --${slidesFlag}.\n${USAGE}`, 2);
   else if (command !== "copy" && "only" in values) fail(`only the command copy takes --only.\n${USAGE}`, 2);
   else if (command !== "serve" && "program" in values) fail(`only the command serve takes --program.\n${USAGE}`, 2);
   else if (command === "slides" && positionals.length > 2 && !values.port)
     await slides(positionals.slice(1, -1), positionals.at(-1), values);
+  else if (command === "animation" && positionals.length === 3 && !values.port)
+    await animation(positionals[1], positionals[2], values);
   else if (command === "serve" && positionals.length === 1) serve(values.port ?? "8080", values.program);
   else if (command === "copy" && positionals.length === 2 && folder && !values.port) copy(folder, values.only);
   else if (command === "verify" && positionals.length > 1 && !values.port) await verifyFiles(positionals.slice(1));

@@ -1,12 +1,14 @@
 // Bundles the module of the npm package: npm/netsplit.js with a built site's wasm and the engine. Also bundles its commands.
 
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
+import { CHARACTERS } from "../../npm/animation/characters.js";
 import { ENGINE_DEFINE } from "../site/engine.mjs";
+import { staticTypeface } from "../site/typeface.mjs";
 
 const npm = fileURLToPath(new URL("../../npm/", import.meta.url));
 
@@ -54,6 +56,8 @@ export async function writeCommand(name, outfile) {
     format: "esm",
     platform: "node",
     target: "node20",
+    // A bundled package's ES module has named exports, and loses what is not used.
+    mainFields: ["module", "main"],
     logLevel: "warning",
     plugins: [
       {
@@ -65,6 +69,13 @@ export async function writeCommand(name, outfile) {
       },
     ],
   });
+}
+
+/** Writes the typeface that the command `animation` needs beside it. @param {string} folder the command's */
+export async function writeFonts(folder) {
+  mkdirSync(join(folder, "fonts"), { recursive: true });
+  for (const weight of ["Regular", "Bold"])
+    writeFileSync(join(folder, `fonts/${weight.toLowerCase()}.ttf`), await staticTypeface(weight, CHARACTERS));
 }
 
 /**

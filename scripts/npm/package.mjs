@@ -6,7 +6,8 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { ENGINE_PACKAGES } from "../site/engine.mjs";
 import { packageLicenses } from "../site/licenses.mjs";
-import { writeCommand, writeModule } from "./module.mjs";
+import { TYPEFACE_PACKAGE } from "../site/typeface.mjs";
+import { writeCommand, writeFonts, writeModule } from "./module.mjs";
 import { writePage } from "./page.mjs";
 import { withInternalMarks } from "./promised.mjs";
 
@@ -17,7 +18,8 @@ mkdirSync(folder, { recursive: true });
 
 await writeModule("dist", join(folder, "netsplit.js"), 9);
 await writePage(process.cwd(), "dist", join(folder, "page"));
-for (const name of ["grade", "slides", "verify"]) await writeCommand(name, join(folder, `${name}.js`));
+for (const name of ["animation", "grade", "slides", "verify"]) await writeCommand(name, join(folder, `${name}.js`));
+await writeFonts(folder);
 for (const file of ["page.js", "served-program.js", "some-systems.js", "written.js", "testing.js", "testing.d.ts"])
   cpSync(join("npm", file), join(folder, file));
 
@@ -41,6 +43,8 @@ const about = {
     "netsplit.d.ts",
     "testing.js",
     "testing.d.ts",
+    "animation.js",
+    "fonts",
     "grade.js",
     "page.js",
     "slides.js",
@@ -51,6 +55,9 @@ const about = {
     "page",
     "LICENSE-*",
   ],
+  // npm installs it only on request. Only `netsplit-page animation` needs it.
+  peerDependencies: { "@resvg/resvg-wasm": "^2.6.2" },
+  peerDependenciesMeta: { "@resvg/resvg-wasm": { optional: true } },
   sideEffects: false,
   // Links need the compression format "deflate-raw".
   engines: { node: ">=20.12" },
@@ -69,6 +76,7 @@ npx --no -- netsplit-page serve                # the lab and its manual, at http
 npx --no -- netsplit-page copy docs/netsplit   # the same, as a folder of your site
 npx --no -- netsplit-page verify lesson.toml   # play a lesson's steps, and check its expectations
 npx --no -- netsplit-page slides raft/step-by-step deck   # a picture and its sentences for each stop
+npx --no -- netsplit-page animation 'raft/play?show=stale' stale.gif   # a GIF, and the Markdown that shows it
 npx --no -- netsplit-grade own/echo handed-in  # grade a folder of solutions: a table, and grades.csv
 \`\`\`
 
@@ -90,6 +98,7 @@ writeFileSync(join(folder, "netsplit.d.ts"), `/// <reference lib="esnext.disposa
 for (const license of ["LICENSE-APACHE", "LICENSE-MIT"]) cpSync(license, join(folder, license));
 cpSync("dist/lab/crate-licenses.txt", join(folder, "LICENSE-CRATES"));
 writeFileSync(join(folder, "LICENSE-ENGINE"), packageLicenses(".", ENGINE_PACKAGES));
+writeFileSync(join(folder, "LICENSE-ANIMATION"), packageLicenses(".", ["gifenc", TYPEFACE_PACKAGE]));
 const tarball = execFileSync("npm", ["pack", "--silent", "--pack-destination", "target", `./${folder}`], {
   encoding: "utf8",
 }).trim();

@@ -2,9 +2,11 @@
 // Takes docs/playground.png from the built page: Raft's playground, with a number on each part that docs/playground.md explains.
 import { fileURLToPath } from "node:url";
 import { launch, serve } from "../../tests/page/support/harness.mjs";
-import { Camera } from "./camera.mjs";
 
 const WINDOW = { width: 1120, height: 700 };
+const FRAME_MS = 80;
+/** A wait that takes more frames than this has failed. */
+const WAIT_FRAMES_MAX = 2000;
 /** In the order of the legend. */
 const PARTS = [
   "netsplit-service",
@@ -31,7 +33,6 @@ try {
 
 /** Cuts the leader off, and leaves the page's clock stopped. */
 async function playUntilNewLeader(page) {
-  const camera = new Camera(page, { x: 0, y: 0 });
   await page.clock.install();
   // The run then opens paused, so the fault always comes at the same moment.
   await page.emulateMedia({ reducedMotion: "reduce" });
@@ -44,9 +45,18 @@ async function playUntilNewLeader(page) {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await cutOff.dispatchEvent("click");
   await page.evaluate(() => document.querySelector("netsplit-lab").app.time.play());
-  await camera.skipUntil(() => page.locator("netsplit-caption", { hasText: "becomes leader" }).isVisible());
+  await skipUntil(page, () => page.locator("netsplit-caption", { hasText: "becomes leader" }).isVisible());
   await page.keyboard.press("k");
-  await camera.skipUntil(() => page.evaluate(() => document.documentElement.hasAttribute("data-settled")));
+  await skipUntil(page, () => page.evaluate(() => document.documentElement.hasAttribute("data-settled")));
+}
+
+/** Moves the page's paused clock on, frame by frame. @param {() => Promise<boolean>} isOver */
+async function skipUntil(page, isOver) {
+  for (let frames = 0; frames < WAIT_FRAMES_MAX; frames++) {
+    await page.clock.fastForward(FRAME_MS);
+    if (await isOver()) return;
+  }
+  throw new Error(`the page never reaches this state: ${isOver}`);
 }
 
 /** Runs in the page. It frames the visible part of an element, and puts the number on the frame's upper right corner. */

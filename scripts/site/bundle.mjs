@@ -144,6 +144,7 @@ for (const [name, path] of Object.entries({
 /** The style sheets that are not inlined, by their published names in `styles/`. */
 const SHEETS = {
   algorithm: "views/algorithm/algorithm.css",
+  animation: "share/animation/animation.css",
   code: "course/code-editor/workbench.css",
   drag: "views/time-bar/flags/flags.css",
   "embed-lab": "entries/embed/lab.css",

@@ -25,3 +25,19 @@ export function typeface() {
     variationAxes: { opsz: 14, wght: { min: 400, max: 600 } },
   });
 }
+
+/**
+ * One weight as a TrueType file, for a program that reads no variable fonts.
+ * @param {"Regular" | "Bold"} weight
+ * @param {string} characters
+ * @returns {Promise<Buffer>}
+ */
+export function staticTypeface(weight, characters) {
+  const source = createRequire(import.meta.url).resolve(`${TYPEFACE_PACKAGE}/web/Inter-${weight}.woff2`);
+  return subsetFont(readFileSync(source), characters, {
+    targetFormat: "sfnt",
+    keepFeatures: [],
+    noLayoutClosure: true,
+    noHinting: true,
+  });
+}

@@ -115,7 +115,7 @@ impl Lab {
         answer(self.with(|opened, read| {
             let Picture { mut scene, theme, .. } = opened.picture(read, &view, &options, Naming::Full)?;
             if wants_algorithm(read, &options)? {
-                opened.playback.stills().add_algorithm(&mut scene);
+                opened.playback.stills().with_algorithm(true).add_algorithm(&mut scene);
             }
             Ok(to_svg(&scene, theme.palette()).into())
         }))

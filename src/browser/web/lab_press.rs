@@ -16,6 +16,9 @@ use std::rc::Rc;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 
+/// Longest work within one frame that is recorded, milliseconds.
+const RECORDED_TICK_MS: f64 = 1000.0;
+
 #[wasm_bindgen]
 impl Lab {
     /// Does what a reader asks for with one press, such as `"crash leader"`, `"split"`, `"put x 7"`, `{ step: 0 }` or `"undo"`.
@@ -109,23 +112,26 @@ impl Lab {
     }
 
     /// Like `tick`, with the stops and the captions of `cue`, and the steps of `present`. It plays no further than `limit_us`.
-    /// `asks_class` replaces the option that `present` got.
+    /// `asks_class` replaces the option that `present` got. With `clock_ms`, the frame is recorded: that clock times the captions in
+    /// place of the real one, and a slow machine plays as far as a fast one.
     #[wasm_bindgen(unchecked_return_type = "Cued")]
     pub fn advance(
         &self,
         #[wasm_bindgen(unchecked_param_type = "number")] elapsed_ms: JsValue,
         #[wasm_bindgen(unchecked_param_type = "Microseconds")] limit_us: JsValue,
         #[wasm_bindgen(unchecked_optional_param_type = "boolean")] asks_class: JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "number")] clock_ms: JsValue,
     ) -> JsValue {
+        let clock_ms = clock_ms.as_f64();
         let limit_us = limit_us.as_f64().map_or(u64::MAX, |limit_us| limit_us as u64);
         let frame = Frame {
             elapsed_ms: elapsed_ms.as_f64().unwrap_or(0.0),
-            now_ms: now_ms(),
+            now_ms: clock_ms.unwrap_or_else(now_ms),
             limit_us,
             asks_class: asks_class.is_truthy(),
         };
         self.get(row(&Cued::default()), |opened| {
-            let mut spent = stopwatch(TICK_MS);
+            let mut spent = stopwatch(if clock_ms.is_some() { RECORDED_TICK_MS } else { TICK_MS });
             let panic_context = Rc::clone(&opened.panic_context);
             opened.playback.narrator().advance(frame, &mut |event| {
                 panic_context.event.set(event);
@@ -214,7 +220,7 @@ fn context(read: Arguments, options: &JsValue) -> Fallible<Context> {
         keeps_caption: options["keeps_caption"] == true,
         asks_prediction: options["asks_prediction"] == true,
         asks_class: options["asks_class"] == true,
-        now_ms: now_ms(),
+        now_ms: time("clock_ms")?.map_or_else(now_ms, |clock_ms| clock_ms as f64),
     })
 }
 

@@ -142,6 +142,8 @@ export interface PressOptions {
   asks_prediction?: boolean;
   asks_class?: boolean;
   backs_up?: boolean;
+  /** The time on a recording's own clock, in whole milliseconds. See `advance`. */
+  clock_ms?: number;
 }
 export type Cue =
   | number | "reset" | "play" | "resume" | "play-on" | "pause" | "before-step" | "stepped" | "quiet" | "story" | "everything"

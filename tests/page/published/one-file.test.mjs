@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { openAnimation, savedGif } from "../support/animation.mjs";
 import { follow } from "../support/course.mjs";
 import { SMALL, search } from "../support/explorer.mjs";
 import { DIST, laboratory, serve, sizes } from "../support/harness.mjs";
@@ -72,6 +73,15 @@ test("the file saves slides, which link only to a published lab", async (t) => {
   await page.getByLabel("Address of the published lab").fill(course.url);
   const parts = await savedParts(page);
   assert.ok(parts["ppt/slides/_rels/slide2.xml.rels"].includes(`"${course.url}netsplit.html?lang=en`));
+});
+
+test("the file saves an animation, whose Markdown names no folder", async (t) => {
+  const { page } = await fromDisk(t, `${FILE}#raft/play`);
+  await openAnimation(page);
+  await page.getByLabel("Earliest time").fill("1");
+  await page.getByLabel("Latest time").fill("1.02");
+  assert.ok((await savedGif(page)).delays_ms.length > 1);
+  assert.match(await page.getByRole("textbox", { name: "Markdown" }).inputValue(), /^!\[.+\]\([\w-]+\.gif\)$/);
 });
 
 test("the file's links name no folder, and open when they are pasted", async (t) => {

@@ -312,6 +312,13 @@ export const states = [
     }),
     name: "dialog slides",
   },
+  {
+    ...dialog("Share", async (page) => {
+      await page.getByRole("button", { name: "Save as animation" }).click();
+      await page.locator("div.animation").waitFor();
+    }),
+    name: "dialog animation",
+  },
   dialog("Display"),
   dialog("Help"),
   {

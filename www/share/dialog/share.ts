@@ -1,4 +1,4 @@
-/** The Share dialog: link, lesson, picture, CLI command and file. */
+/** The Share dialog: link, lesson, slides, animation, picture, CLI command and file. */
 
 import { html } from "lit-html";
 import { PACKED_MAX, textOf } from "../../app/address/link.ts";
@@ -16,6 +16,7 @@ import type { Lab } from "../../netsplit.js";
 import { copyable, lineToCopy, linkHint } from "../../ui/fields.ts";
 import { type DrawStill, pictureButtons } from "../../ui/picture-buttons.ts";
 import { button } from "../../ui/templates.ts";
+import { openAnimation } from "../animation/dialog.ts";
 import { embedOptions } from "../embed-snippet/embed-code.ts";
 import { openLessonMaker } from "../make-lesson/make-lesson.ts";
 import { openSlides } from "../slides/dialog.ts";
@@ -52,6 +53,7 @@ export async function openShare(app: App) {
       ${text === null ? tooLong(app) : linked(app, text, event)}
       ${app.run.traits.allowsActions ? lessonPart(app, close) : ""}
       ${app.run.awaitsRun ? "" : slidesPart(app, close)}
+      ${app.run.awaitsRun || app.look.hidesAnswers ? "" : animationPart(app, close)}
       ${picture(pictureName, () => stillOfRun(app, algorithm.isChecked()))}
       ${algorithm.label}
       <h3>${t("File")}</h3>
@@ -130,6 +132,13 @@ function slidesPart(app: App, close: () => void) {
     <h3>${t("Slides")}</h3>
     <div class="row">${button(t("Save as slides"), open)}<span class="muted">${t("For PowerPoint, or as a PDF.")}</span></div>
     ${algorithm.label}`;
+}
+
+function animationPart(app: App, close: () => void) {
+  const open = () => tracked(openAnimation(app).then(close));
+  return html`
+    <h3>${t("Animation")}</h3>
+    <div class="row">${button(t("Save as animation"), open)}<span class="muted">${t("A GIF, for a README or a slide.")}</span></div>`;
 }
 
 /** Exports the events up to the cursor for other tools. A trace has timestamps and results, and cannot hide them. */
