@@ -14,6 +14,7 @@ use netsplit_drawing::geometry::Area;
 use netsplit_drawing::label::Label;
 use netsplit_drawing::marks::Head;
 use netsplit_drawing::scene::{Anchor, Role, Scene, Shape};
+use netsplit_toolkit::past::Flight;
 use netsplit_words::render::capital;
 
 /// The longest fixed axis, in multiples of epsilon. On a longer one, an interval would be too short to read.
@@ -27,29 +28,43 @@ struct Lane {
 }
 
 impl Lane {
+    fn shows(&self, commit: &Commit) -> bool {
+        self.commit.is_some_and(|own| own.number == commit.number)
+    }
+
     fn timestamp(&self) -> Option<Timestamp> {
         self.commit?.timestamp
     }
 
     /// The interval from which the timestamp was taken; before that, the interval at the cursor.
     fn interval(&self, moment: &Moment<'_>) -> Interval {
-        let current = || Interval::around(moment.reading_us(self.server), moment.config.epsilon_us);
-        self.timestamp().map_or_else(current, |timestamp| timestamp.interval)
+        match self.timestamp() {
+            Some(timestamp) => timestamp.interval,
+            None => Interval::around(moment.reading_us(self.server), moment.config.epsilon_us),
+        }
     }
 
-    /// The times that the axis must show, microseconds.
-    fn times_us(&self, moment: &Moment<'_>) -> Vec<f64> {
-        let (interval, now_us) = (self.interval(moment), moment.now_us);
-        let mut times = vec![interval.earliest_us as f64, interval.latest_us as f64];
-        times.extend(self.commit.iter().flat_map(|commit| [commit.begun_us as f64, commit.ended_us.unwrap_or(now_us) as f64]));
-        match self.timestamp() {
-            Some(timestamp) => {
-                times.extend([timestamp.value_us as f64, timestamp.chosen_us as f64 + due_wait_us(&timestamp) as f64])
-            }
-            None => times.push(now_us as f64),
+    /// Adds the times that the axis must show, microseconds.
+    fn add_times(&self, times_us: &mut Vec<f64>, moment: &Moment<'_>) {
+        let interval = self.interval(moment);
+        times_us.push(interval.earliest_us as f64);
+        times_us.push(interval.latest_us as f64);
+        if let Some(commit) = &self.commit {
+            times_us.push(commit.begun_us as f64);
+            times_us.push(end_us(moment, commit) as f64);
         }
-        times
+        if let Some(timestamp) = self.timestamp() {
+            times_us.push(timestamp.value_us as f64);
+            times_us.push(timestamp.chosen_us as f64 + due_wait_us(&timestamp) as f64);
+        } else {
+            times_us.push(moment.now_us as f64);
+        }
     }
+}
+
+/// The time at which a commit ended, or the cursor while it is open.
+fn end_us(moment: &Moment<'_>, commit: &Commit) -> u64 {
+    commit.ended_us.unwrap_or(moment.now_us)
 }
 
 /// The wait after which a timestamp has certainly passed, microseconds.
@@ -61,77 +76,138 @@ fn hue(commit: &Commit) -> Role {
     Role::epoch(commit.number)
 }
 
+/// Whether two commits ran one after the other.
+fn is_sequence(pair: &[Commit]) -> bool {
+    matches!(pair, [first, second] if first.precedes(second))
+}
+
 /// Whether two acknowledged commits ran one after the other, and the second has no later timestamp.
 fn is_out_of_order(pair: &[Commit]) -> bool {
-    matches!(pair, [first, second] if first.precedes(second) && second.is_acknowledged && first.timestamp_us() >= second.timestamp_us())
+    let [first, second] = pair else { return false };
+    first.precedes(second) && second.is_acknowledged && first.timestamp_us() >= second.timestamp_us()
+}
+
+/// Whether the second of two commits began before the first had ended.
+fn is_overlapping(pair: &[Commit]) -> bool {
+    let [first, second] = pair else { return false };
+    first.ended_us.is_none_or(|ended_us| ended_us > second.begun_us)
 }
 
 pub(super) fn draw(moment: &Moment<'_>, commits: &Commits) -> Scene {
     let pair = commits.pair();
     let lanes = lanes(moment, &pair);
-    let times: Vec<f64> = lanes.iter().flat_map(|lane| lane.times_us(moment)).collect();
-    let on_the_way_us: u64 = pair.iter().filter_map(|commit| Some(commit.timestamp?.chosen_us - commit.begun_us)).sum();
-    // Intervals reach back before the lesson, and the timestamps of a short lesson lie beyond its end.
-    let epsilon_us = moment.config.epsilon_us as f64;
-    let widened = |from_us: f64, to_us: f64| (from_us - 1.5 * epsilon_us, to_us.max(from_us + 4.5 * epsilon_us));
-    let fixed = moment.past.lesson_span().map(|(from_us, to_us)| widened(from_us as f64, to_us as f64));
-    let fixed = fixed.filter(|(from_us, to_us)| to_us - from_us <= FIXED_EPSILONS_MAX * epsilon_us);
-    let mut picture = Picture::new(moment, &times, 4.0 * epsilon_us + 2.0 * on_the_way_us as f64, fixed);
+    let mut times_us = Vec::new();
+    for lane in &lanes {
+        lane.add_times(&mut times_us, moment);
+    }
+
+    let mut picture = Picture::new(moment, &times_us, usual_length_us(moment, &pair), fixed_span_us(moment));
     let (sides, middle) = picture.sides();
-    let rows = || lanes.iter().zip(sides);
     picture.sheet.lane_line(middle);
-    rows().for_each(|(lane, side)| picture.lane(lane.server, side.lane));
-    let card = |commit: &Commit| {
-        let (_, side) = rows().find(|(lane, _)| lane.commit.is_some_and(|own| own.number == commit.number))?;
-        Some(Reading {
-            title: title(moment, commit),
-            value_us: commit.timestamp_us()?,
-            role: hue(commit),
-            is_reference: false,
-            from_y: side.lane.top,
-        })
-    };
-    let (figure, is_wrong) = (figure(moment, &pair), is_out_of_order(&pair));
-    let is_sequence = matches!(&pair[..], [first, second] if first.precedes(second));
-    let arrow = is_sequence.then_some(if is_wrong { Role::Violated } else { Role::Ink });
-    picture.cards("timestamps", &pair.iter().filter_map(card).collect::<Vec<_>>(), arrow, &figure);
+    for (lane, side) in lanes.iter().zip(&sides) {
+        picture.lane(lane.server, side.lane);
+    }
+    let figure = figure(moment, &pair);
+    let order_role = if is_out_of_order(&pair) { Role::Violated } else { Role::Ink };
+    let arrow = is_sequence(&pair).then_some(order_role);
+    picture.cards("timestamps", &readings(moment, &pair, &lanes, &sides), arrow, &figure);
     if !picture.has_lanes() {
         return picture.finish(&figure);
     }
-    for (lane, side) in rows() {
-        draw_interval(&mut picture, lane, side);
-        if let Some((commit, timestamp)) = lane.commit.zip(lane.timestamp()) {
-            draw_wait(&mut picture, &timestamp, side, is_wrong && commit.number == pair[0].number);
-        }
-    }
-    let overlap = matches!(&pair[..], [first, second] if first.ended_us.is_none_or(|ended_us| ended_us > second.begun_us));
-    let client_row = |side: Side| {
-        let shift = if overlap { middle.height * 0.5 * (side.edge - middle.top).signum() } else { 0.0 };
-        Area { top: middle.top + shift, ..middle }
-    };
-    let shown = || rows().filter_map(|(lane, side)| Some((lane.commit?, side, client_row(side))));
-    shown().for_each(|(commit, _, row)| draw_commit(&mut picture, &commit, row));
-    rows().for_each(|(lane, side)| picture.name_server(lane.server, side.lane));
-    shown().for_each(|(commit, side, row)| draw_messages(&mut picture, &commit, side, row));
+
+    fill_lanes(&mut picture, &pair, &lanes);
     name_clients(&mut picture, &pair, middle);
     picture.note_folded("some-commits", pair.len(), commits.count);
-    if is_sequence {
-        let text = moment.numbered("starts-after", pair[0].number);
-        let end = picture.at(pair[1].ended_us.unwrap_or(moment.now_us) as f64, middle.middle().y);
-        picture.sheet.label(&Label::new(text, picture.size, Role::Muted), &[(end.by(10.0, -8.0), Anchor::Start)]);
+    if is_sequence(&pair) {
+        let label = Label::new(moment.numbered("starts-after", pair[0].number), picture.size, Role::Muted);
+        let end = picture.at(end_us(moment, &pair[1]) as f64, middle.middle().y);
+        picture.sheet.label(&label, &[(end.by(10.0, -8.0), Anchor::Start)]);
     }
     picture.finish(&figure)
 }
 
 /// The lanes of the commits' servers, filled up with other servers, in the order of their numbers.
 fn lanes(moment: &Moment<'_>, pair: &[Commit]) -> Vec<Lane> {
-    let busy = pair.iter().map(|commit| Lane { server: commit.server, commit: Some(*commit) });
-    let idle = moment.servers().filter(|server| pair.iter().all(|commit| commit.server != *server));
-    let mut lanes: Vec<Lane> = busy.chain(idle.map(|server| Lane { server, commit: None })).take(2).collect();
-    if matches!(lanes[..], [upper, lower] if upper.server > lower.server) {
-        lanes.reverse();
+    let mut lanes = Vec::new();
+    for commit in pair {
+        lanes.push(Lane { server: commit.server, commit: Some(*commit) });
+    }
+    for server in moment.servers() {
+        if lanes.len() < 2 && lanes.iter().all(|lane| lane.server != server) {
+            lanes.push(Lane { server, commit: None });
+        }
+    }
+    if lanes.len() == 2 && lanes[0].server > lanes[1].server {
+        lanes.swap(0, 1);
     }
     lanes
+}
+
+/// The time that two commits take with their messages and their waits, microseconds.
+fn usual_length_us(moment: &Moment<'_>, pair: &[Commit]) -> f64 {
+    let mut on_the_way_us = 0;
+    for commit in pair {
+        if let Some(timestamp) = commit.timestamp {
+            on_the_way_us += timestamp.chosen_us - commit.begun_us;
+        }
+    }
+    4.0 * moment.config.epsilon_us as f64 + 2.0 * on_the_way_us as f64
+}
+
+/// The axis of the open lesson, if that is short enough.
+fn fixed_span_us(moment: &Moment<'_>) -> Option<(f64, f64)> {
+    let (start_us, end_us) = moment.past.lesson_span()?;
+    let epsilon_us = moment.config.epsilon_us as f64;
+    // Intervals reach back before the lesson, and the timestamps of a short lesson lie beyond its end.
+    let from_us = start_us as f64 - 1.5 * epsilon_us;
+    let to_us = (end_us as f64).max(start_us as f64 + 4.5 * epsilon_us);
+    (to_us - from_us <= FIXED_EPSILONS_MAX * epsilon_us).then_some((from_us, to_us))
+}
+
+/// A card for each commit that has its timestamp, the earlier commit first.
+fn readings(moment: &Moment<'_>, pair: &[Commit], lanes: &[Lane], sides: &[Side]) -> Vec<Reading> {
+    let mut cards = Vec::new();
+    for commit in pair {
+        let Some(value_us) = commit.timestamp_us() else { continue };
+        let Some(lane) = lanes.iter().position(|lane| lane.shows(commit)) else { continue };
+        let from_y = sides[lane].lane.top;
+        cards.push(Reading { title: title(moment, commit), value_us, role: hue(commit), is_reference: false, from_y });
+    }
+    cards
+}
+
+/// Draws the servers' intervals and waits, and the commits. The messages come last, so that their labels give way to all others.
+fn fill_lanes(picture: &mut Picture<'_>, pair: &[Commit], lanes: &[Lane]) {
+    let (sides, middle) = picture.sides();
+    for (lane, &side) in lanes.iter().zip(&sides) {
+        draw_interval(picture, lane, side);
+        if let Some(timestamp) = lane.timestamp() {
+            let is_to_blame = is_out_of_order(pair) && lane.shows(&pair[0]);
+            draw_wait(picture, &timestamp, side, is_to_blame);
+        }
+    }
+    for (lane, &side) in lanes.iter().zip(&sides) {
+        if let Some(commit) = &lane.commit {
+            draw_commit(picture, commit, client_row(pair, side, middle));
+        }
+    }
+    for (lane, side) in lanes.iter().zip(&sides) {
+        picture.name_server(lane.server, side.lane);
+    }
+    for (lane, &side) in lanes.iter().zip(&sides) {
+        if let Some(commit) = &lane.commit {
+            draw_messages(picture, commit, side, client_row(pair, side, middle));
+        }
+    }
+}
+
+/// The row of a commit. Two that overlap leave the middle, each toward its server.
+fn client_row(pair: &[Commit], side: Side, middle: Area) -> Area {
+    if !is_overlapping(pair) {
+        return middle;
+    }
+    let shift = middle.height * 0.5 * (side.edge - middle.top).signum();
+    Area { top: middle.top + shift, ..middle }
 }
 
 fn title(moment: &Moment<'_>, commit: &Commit) -> String {
@@ -140,17 +216,8 @@ fn title(moment: &Moment<'_>, commit: &Commit) -> String {
 
 /// The difference between the two timestamps or, while there are fewer, the uncertainty.
 fn figure(moment: &Moment<'_>, pair: &[Commit]) -> Figure {
-    let stamped: Vec<(&Commit, i64)> = pair.iter().filter_map(|commit| Some((commit, commit.timestamp_us()?))).collect();
-    let [(first, first_us), (second, second_us)] = stamped[..] else {
-        let most_us = moment.servers().map(|server| moment.skew_us(server).unsigned_abs()).max().unwrap_or(0);
-        return Figure {
-            title: moment.word("uncertainty"),
-            value: format!("±{}", moment.duration(moment.config.epsilon_us)),
-            finding: moment.say_time("off-by-up-to", most_us),
-            is_violated: most_us > moment.config.epsilon_us && moment.is_violated(property::Interval),
-            ..Figure::default()
-        };
-    };
+    let [first, second] = pair else { return uncertainty(moment) };
+    let (Some(first_us), Some(second_us)) = (first.timestamp_us(), second.timestamp_us()) else { return uncertainty(moment) };
     let (finding, remark) = match (first.precedes(second), second.is_acknowledged) {
         (false, _) => ("any-order", "unordered"),
         (true, false) => ("unacknowledged", "ordered"),
@@ -167,17 +234,35 @@ fn figure(moment: &Moment<'_>, pair: &[Commit]) -> Figure {
     }
 }
 
+/// The error that TrueTime allows, and the greatest one that a clock has.
+fn uncertainty(moment: &Moment<'_>) -> Figure {
+    let most_us = moment.servers().map(|server| moment.skew_us(server).unsigned_abs()).max().unwrap_or(0);
+    Figure {
+        title: moment.word("uncertainty"),
+        value: format!("±{}", moment.duration(moment.config.epsilon_us)),
+        finding: moment.say_time("off-by-up-to", most_us),
+        is_violated: most_us > moment.config.epsilon_us && moment.is_violated(property::Interval),
+        ..Figure::default()
+    }
+}
+
+/// Draws a server's interval, with a tick at the timestamp and a dot at the true time.
 fn draw_interval(picture: &mut Picture<'_>, lane: &Lane, side: Side) {
-    let (moment, interval) = (picture.moment, lane.interval(picture.moment));
+    let moment = picture.moment;
+    let interval = lane.interval(moment);
     let true_us = lane.timestamp().map_or(moment.now_us, |timestamp| timestamp.chosen_us);
-    let role = lane.commit.map_or(Role::Muted, |commit| hue(&commit));
     let is_missed = !interval.contains(true_us as i64);
-    let (from, to) = (moment.milliseconds(interval.earliest_us).0, moment.milliseconds(interval.latest_us).0);
+
+    let from = moment.milliseconds(interval.earliest_us).0;
+    let to = moment.milliseconds(interval.latest_us).0;
     let range = moment.say("range", &[("from", &from), ("to", &to)]);
-    let text = moment
-        .say(if is_missed { "interval-missed" } else { "interval" }, &[("node", &moment.name(lane.server)), ("range", &range)]);
-    let style = Fill::Tinted(if is_missed && moment.is_violated(property::Interval) { Role::Violated } else { role });
+    let key = if is_missed { "interval-missed" } else { "interval" };
+    let text = moment.say(key, &[("node", &moment.name(lane.server)), ("range", &range)]);
     let short = if is_missed { moment.word("interval-missed.short") } else { range };
+
+    let role = lane.commit.as_ref().map_or(Role::Muted, hue);
+    let is_violated = is_missed && moment.is_violated(property::Interval);
+    let style = Fill::Tinted(if is_violated { Role::Violated } else { role });
     let period = (interval.earliest_us as f64, interval.latest_us as f64);
     if let Some(area) = picture.bar(period, side.lane, style, &[&text, &short]) {
         picture.sheet.describe(area, || format!("interval:{}", u8::from(side.edge == side.lane.top)), || format!("{text}."));
@@ -191,23 +276,29 @@ fn draw_interval(picture: &mut Picture<'_>, lane: &Lane, side: Side) {
 /// Draws the commit wait, or its outline if the server skipped it. `is_to_blame` says that a later commit overtook this one.
 fn draw_wait(picture: &mut Picture<'_>, timestamp: &Timestamp, side: Side, is_to_blame: bool) {
     let moment = picture.moment;
-    let (due_us, waited_us) = (due_wait_us(timestamp), timestamp.wait_end_us.unwrap_or(moment.now_us) - timestamp.chosen_us);
-    let (key, length_us, style) = match timestamp.wait_end_us {
-        Some(_) if waited_us == 0 => {
-            ("missing-wait", due_us, Fill::Dashed(if is_to_blame { Role::Violated } else { Role::Muted }))
-        }
-        _ => ("wait", waited_us, Fill::Hatched),
+    let due_us = due_wait_us(timestamp);
+    let waited_us = timestamp.wait_end_us.unwrap_or(moment.now_us) - timestamp.chosen_us;
+    let is_over = timestamp.wait_end_us.is_some();
+    let is_skipped = is_over && waited_us == 0;
+    let (key, length_us, style) = if is_skipped {
+        ("missing-wait", due_us, Fill::Dashed(if is_to_blame { Role::Violated } else { Role::Muted }))
+    } else {
+        ("wait", waited_us, Fill::Hatched)
     };
+
     let short = moment.say_time(key, length_us);
     let long = moment.say("until-past", &[("wait", &short), ("timestamp", &moment.milliseconds(timestamp.value_us).0)]);
     let brief = moment.say_time(&format!("{key}.short"), length_us);
-    let texts = [long.as_str(), short.as_str(), brief.as_str()];
-    let period = (timestamp.chosen_us as f64, timestamp.chosen_us as f64 + length_us as f64);
-    if timestamp.wait_end_us.is_some() && waited_us > 0 {
-        let to_reply = Shape::line(picture.at(period.1, side.outer.middle().y), picture.at(period.1, side.edge));
+    // Only a whole wait lasts until the timestamp has passed.
+    let texts: &[&str] = if length_us < due_us { &[&short, &brief] } else { &[&long, &short, &brief] };
+
+    let from_us = timestamp.chosen_us as f64;
+    let to_us = from_us + length_us as f64;
+    if is_over && !is_skipped {
+        let to_reply = Shape::line(picture.at(to_us, side.outer.middle().y), picture.at(to_us, side.edge));
         picture.sheet.push(to_reply.outlined(Role::Ink, 1.5));
     }
-    if let Some(area) = picture.bar(period, side.outer, style, &texts[usize::from(length_us < due_us)..]) {
+    if let Some(area) = picture.bar((from_us, to_us), side.outer, style, texts) {
         picture.sheet.describe(area, || format!("wait:{}", timestamp.value_us), || format!("{short}."));
     }
 }
@@ -215,9 +306,10 @@ fn draw_wait(picture: &mut Picture<'_>, timestamp: &Timestamp, side: Side, is_to
 /// Draws the commit as its client sees it, from the request to the reply.
 fn draw_commit(picture: &mut Picture<'_>, commit: &Commit, row: Area) {
     let moment = picture.moment;
-    let period = (commit.begun_us as f64, commit.ended_us.unwrap_or(moment.now_us) as f64);
+    let period = (commit.begun_us as f64, end_us(moment, commit) as f64);
     let Some(area) = picture.axis.bar(period, row.middle().y, row.height) else { return };
-    let (name, number) = (title(moment, commit), commit.number.to_string());
+    let name = title(moment, commit);
+    let number = commit.number.to_string();
     let (style, outcome) = match commit.ended_us {
         None => (Fill::Tinted(hue(commit)), "open"),
         Some(_) if commit.is_acknowledged => (Fill::Solid(hue(commit)), "acknowledged"),
@@ -225,15 +317,22 @@ fn draw_commit(picture: &mut Picture<'_>, commit: &Commit, row: Area) {
     };
     let outcome = moment.word(outcome);
     let with_outcome = format!("{name}: {outcome}");
-    let texts = [with_outcome.as_str(), name.as_str(), number.as_str()];
-    picture.sheet.span(Area { width: (area.width - 1.0).max(1.5), ..area }, style, &texts[usize::from(commit.is_acknowledged)..]);
-    let describe = || {
-        let (client, server) = (moment.name(commit.op.client), moment.name(commit.server));
-        let timestamp = commit.timestamp_us().map(|us| moment.say("has-timestamp", &[("timestamp", &moment.exact(us))]));
-        let args = [("commit", &*name), ("client", &*client), ("server", &*server), ("outcome", &*outcome)];
-        [Some(moment.say("commit.label", &args)), timestamp].into_iter().flatten().collect::<Vec<_>>().join(" ")
-    };
-    picture.sheet.describe(area, || format!("commit:{number}"), describe);
+    let texts: &[&str] = if commit.is_acknowledged { &[&name, &number] } else { &[&with_outcome, &name, &number] };
+    picture.sheet.span(Area { width: (area.width - 1.0).max(1.5), ..area }, style, texts);
+    picture.sheet.describe(area, || format!("commit:{number}"), || describe_commit(moment, commit, &outcome));
+}
+
+/// A commit for screen readers.
+fn describe_commit(moment: &Moment<'_>, commit: &Commit, outcome: &str) -> String {
+    let name = title(moment, commit);
+    let client = moment.name(commit.op.client);
+    let server = moment.name(commit.server);
+    let sentence =
+        moment.say("commit.label", &[("commit", &name), ("client", &client), ("server", &server), ("outcome", outcome)]);
+    match commit.timestamp_us() {
+        Some(us) => format!("{sentence} {}", moment.say("has-timestamp", &[("timestamp", &moment.exact(us))])),
+        None => sentence,
+    }
 }
 
 fn name_clients(picture: &mut Picture<'_>, pair: &[Commit], row: Area) {
@@ -250,20 +349,23 @@ fn name_clients(picture: &mut Picture<'_>, pair: &[Commit], row: Area) {
 fn draw_messages(picture: &mut Picture<'_>, commit: &Commit, side: Side, row: Area) {
     let moment = picture.moment;
     let client_y = if side.edge < row.top { row.top } else { row.bottom() };
-    let flights = moment.flights(commit.begun_us, commit.ended_us.unwrap_or(moment.now_us));
-    let sent =
-        |from, to, at_us| flights.iter().find(|flight| (flight.from, flight.to, Some(flight.sent_us)) == (from, to, at_us));
-    if let Some(request) = sent(commit.op.client, commit.server, Some(commit.begun_us))
+    let flights = moment.flights(commit.begun_us, end_us(moment, commit));
+    if let Some(request) = find_flight(&flights, commit.op.client, commit.server, commit.begun_us)
         && let Some(ends) = picture.message(request, (client_y, side.edge), hue(commit), Head::Filled)
     {
         let text = moment.say("arrives", &[("time", &moment.milliseconds(request.end_us as i64).0)]);
         picture.along(ends, &text, Role::Muted, Anchor::End);
     }
     if let Some(timestamp) = commit.timestamp
-        && let Some(reply) = sent(commit.server, commit.op.client, timestamp.wait_end_us)
+        && let Some(sent_us) = timestamp.wait_end_us
+        && let Some(reply) = find_flight(&flights, commit.server, commit.op.client, sent_us)
         && let Some(ends) = picture.message(reply, (side.edge, client_y), hue(commit), Head::Hollow)
     {
         let key = if reply.sent_us == timestamp.chosen_us { "acknowledged-at-once" } else { "acknowledged" };
         picture.along(ends, &moment.word(key), hue(commit), Anchor::Start);
     }
+}
+
+fn find_flight(flights: &[Flight], from: NodeId, to: NodeId, sent_us: u64) -> Option<&Flight> {
+    flights.iter().find(|flight| flight.from == from && flight.to == to && flight.sent_us == sent_us)
 }

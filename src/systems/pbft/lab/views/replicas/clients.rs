@@ -21,126 +21,203 @@ use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_replicated::kv::KvResult;
 use netsplit_words as words;
 
+/// A client and its latest request.
+struct Client {
+    node: NodeId,
+    operation: Option<OperationView>,
+    /// Whether it has accepted a false reply.
+    is_deceived: bool,
+    /// The wordings of its state, longest first.
+    remarks: Vec<String>,
+}
+
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, heading: Area, tiles: &[Area]) {
     if heading.height > 0.0 && !tiles.is_empty() {
         let label = Label::new(frame.word("requests"), 13.0, Role::Muted).within(heading.width - 4.0);
         sheet.write(&label, Point::new(heading.left + 3.0, heading.middle().y), Anchor::Start);
     }
-    for (client, tile) in (0..).zip(tiles) {
-        let node = NodeId(frame.config.group.replicas + client);
-        let (object, operation) = (Selectable::Node(node), frame.run.latest_operations(node).pop());
-        let plain = if is_deceived(frame, operation.as_ref()) { (Role::Violated, 2.0) } else { (Role::Line, 0.7) };
-        let (role, width) = frame.actors.highlight(|| object.id()).unwrap_or(plain);
-        let outline = rounded(*tile, 6.0).stroked(role, width, if frame.is_down(node) { Dash::Dashed } else { Dash::Solid });
-        sheet.push(frame.actors.named(outline, object, || {
-            let label = words::node_label(frame.options.lang, &frame.nodes[node.index()], &frame.actors.names);
-            let text = |it: &OperationView| words::operations::request(frame.lang(), "pbft", &it.request);
-            let request = operation.iter().map(|it| format!(". {}: {}", show::label(RequestId { client, n: it.n }), text(it)));
-            request.fold(label, |all, request| all + &request) + ". " + &remarks(frame, story, node, operation.as_ref())[0]
-        }));
-        draw_content(sheet, frame, story, node, operation.as_ref(), *tile);
-        sheet.reserve(*tile);
+    for (index, &tile) in (0..).zip(tiles) {
+        let client = Client::new(frame, story, NodeId(frame.config.group.replicas + index));
+        client.draw_outline(sheet, frame, tile);
+        client.draw_content(sheet, frame, story, tile);
+        sheet.reserve(tile);
     }
 }
 
-fn draw_content(
-    sheet: &mut Sheet,
-    frame: &Frame<'_>,
-    story: &Story<'_>,
-    node: NodeId,
-    operation: Option<&OperationView>,
-    tile: Area,
-) {
-    let (y, margin) = (tile.middle().y, (tile.height * 0.16).min(8.0));
-    let (mut left, right) = (tile.left + margin, tile.right() - margin - 2.0);
-    if let Some(operation) = operation {
-        let id = RequestId { client: node.0 - frame.config.group.replicas, n: operation.n };
-        let request = Digest::of_request(Some(id));
-        let is_held = operation.returned_us.is_some()
-            || holds(frame, frame.config.primary(story.view), id)
-            || holds(frame, story.speaker, id);
-        let fill = if is_held { Fill::Solid(hue_of(request)) } else { Fill::Hollow(hue_of(request)) };
-        let chip = Chip::new(name_of(request), fill, (tile.height - 2.0 * margin).clamp(LETTERED, 26.0));
-        if tile.width < 90.0 || tile.height < LETTERED + 2.0 {
-            sheet.span(tile.inset(1.5), fill, &[&chip.text]);
-            return;
+impl Client {
+    fn new(frame: &Frame<'_>, story: &Story<'_>, node: NodeId) -> Client {
+        let operation = frame.run.latest_operations(node).pop();
+        let is_deceived = operation.as_ref().is_some_and(|operation| has_false_result(frame, operation));
+        let mut client = Client { node, operation, is_deceived, remarks: Vec::new() };
+        client.remarks = client.states(frame);
+        if let Some(audience) = frame.second_audience(story.speaker) {
+            let face = frame.numbered("face", 1 + u64::from(audience.contains(&node)));
+            client.remarks.insert(0, format!("{face}, {}", client.remarks[0]));
         }
-        left = chip.draw(sheet, Point::new(left, y), Anchor::Start).right() + 7.0;
-        let text = Label::new(cards::operation(frame, request), (tile.height * 0.5).floor().min(14.0), Role::Ink);
-        // A second line leaves room for the outcome.
-        let text = if tile.height >= 40.0 && tile.width < 240.0 { text.flowed(64.0) } else { text }.within(right - left);
-        sheet.write(&text, Point::new(left, y), Anchor::Start);
-        left += text.width() + 10.0;
+        client
     }
-    let name = frame.name(node);
-    let role = if operation.is_some_and(|it| it.returned_us.is_some()) { Role::Ink } else { Role::Muted };
-    let remarks = remarks(frame, story, node, operation);
-    let two_lines = remarks.iter().map(|text| Label::new(&name, 12.0, Role::Muted).line(text, 12.0, role));
-    let one_line =
-        remarks.iter().map(|text| format!("{name}: {text}")).chain(remarks.iter().filter(|_| operation.is_some()).cloned());
-    let latency = operation
-        .filter(|_| !frame.is_down(node) && !is_deceived(frame, operation))
-        .and_then(|it| Some(frame.duration(it.returned_us? - it.invoked_us)));
-    let size = if right - left < 80.0 { 15.0 } else { 18.0 };
-    let timed = latency.iter().flat_map(|latency| {
-        let results = [format!("{name}: {}", remarks[0]), remarks[0].clone(), String::new()];
-        results.map(|it| {
-            Label::new(frame.say("after", &[("result", &it)]).trim_start(), 12.0, role).line(latency, size, role).bold()
-        })
-    });
-    let labels = timed.chain(two_lines).chain(one_line.chain([name.clone()]).map(|text| Label::new(text, 12.0, role)));
-    if let Some(label) = fitting(labels, right - left, tile.height) {
+
+    /// The wordings of its state, longest first.
+    fn states(&self, frame: &Frame<'_>) -> Vec<String> {
+        if frame.is_down(self.node) {
+            return vec![words::status(frame.lang(), frame.nodes[self.node.index()].status).to_owned()];
+        }
+        if let NodeKind::Client(core) = &frame.world.core(self.node).kind
+            && !core.replies.is_empty()
+        {
+            return count_replies(frame, &core.replies);
+        }
+        let Some(operation) = &self.operation else { return vec![frame.word("no-request")] };
+        let result = words::stage::outcome(frame.lang(), frame.run, operation);
+        if self.is_deceived {
+            return vec![frame.say("false-result", &[("result", &result)]), result];
+        }
+        vec![result]
+    }
+
+    fn request_id(&self, frame: &Frame<'_>, operation: &OperationView) -> RequestId {
+        RequestId { client: self.node.0 - frame.config.group.replicas, n: operation.n }
+    }
+
+    /// The time that its request took, if that has ended.
+    fn latency_us(&self) -> Option<u64> {
+        let operation = self.operation.as_ref()?;
+        Some(operation.returned_us? - operation.invoked_us)
+    }
+
+    fn draw_outline(&self, sheet: &mut Sheet, frame: &Frame<'_>, tile: Area) {
+        let object = Selectable::Node(self.node);
+        let plain = if self.is_deceived { (Role::Violated, 2.0) } else { (Role::Line, 0.7) };
+        let (role, width) = frame.actors.highlight(|| object.id()).unwrap_or(plain);
+        let dash = if frame.is_down(self.node) { Dash::Dashed } else { Dash::Solid };
+        let outline = rounded(tile, 6.0).stroked(role, width, dash);
+        sheet.push(frame.actors.named(outline, object, || self.describe(frame)));
+    }
+
+    /// The tile for screen readers.
+    fn describe(&self, frame: &Frame<'_>) -> String {
+        let mut text = words::node_label(frame.lang(), &frame.nodes[self.node.index()], &frame.actors.names);
+        if let Some(operation) = &self.operation {
+            let name = show::label(self.request_id(frame, operation));
+            let request = words::operations::request(frame.lang(), "pbft", &operation.request);
+            text = format!("{text}. {name}: {request}");
+        }
+        format!("{text}. {}", self.remarks[0])
+    }
+
+    /// Draws the request on the left, and the outcome on the right. A small tile has only the request's chip.
+    fn draw_content(&self, sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, tile: Area) {
+        let y = tile.middle().y;
+        let margin = (tile.height * 0.16).min(8.0);
+        let right = tile.right() - margin - 2.0;
+        let mut left = tile.left + margin;
+        if let Some(operation) = &self.operation {
+            let id = self.request_id(frame, operation);
+            let request = Digest::of_request(Some(id));
+            let has_arrived = operation.returned_us.is_some()
+                || holds(frame, frame.config.primary(story.view), id)
+                || holds(frame, story.speaker, id);
+            let fill = if has_arrived { Fill::Solid(hue_of(request)) } else { Fill::Hollow(hue_of(request)) };
+            let chip = Chip::new(name_of(request), fill, (tile.height - 2.0 * margin).clamp(LETTERED, 26.0));
+            if tile.width < 90.0 || tile.height < LETTERED + 2.0 {
+                sheet.span(tile.inset(1.5), fill, &[&chip.text]);
+                return;
+            }
+            left = chip.draw(sheet, Point::new(left, y), Anchor::Start).right() + 7.0;
+            let label = request_label(frame, request, tile).within(right - left);
+            sheet.write(&label, Point::new(left, y), Anchor::Start);
+            left += label.width() + 10.0;
+        }
+        let room = right - left;
+        let Some(label) = fitting(self.outcome_labels(frame, room), room, tile.height) else { return };
         sheet.write(&label, Point::new(right, y), Anchor::End);
-        if right - left - label.width() >= NAME_INDENT {
+        if room - label.width() >= NAME_INDENT {
             sheet.emblem(Emblem::Person, Point::new(right - label.width() - NAME_INDENT / 2.0, y), 6.0, Role::Muted);
         }
     }
+
+    /// The labels of the outcome, best first: with its latency, on two lines, on one line, and at last only the client's name.
+    fn outcome_labels(&self, frame: &Frame<'_>, room: f64) -> Vec<Label> {
+        let name = frame.name(self.node);
+        let role = if self.latency_us().is_some() { Role::Ink } else { Role::Muted };
+        let mut labels = Vec::new();
+        if let Some(latency_us) = self.latency_us()
+            && !frame.is_down(self.node)
+            && !self.is_deceived
+        {
+            let size = if room < 80.0 { 15.0 } else { 18.0 };
+            let named = format!("{name}: {}", self.remarks[0]);
+            for result in [named.as_str(), &self.remarks[0], ""] {
+                let text = frame.say("after", &[("result", result)]);
+                labels.push(Label::new(text.trim_start(), 12.0, role).line(frame.duration(latency_us), size, role).bold());
+            }
+        }
+        for remark in &self.remarks {
+            labels.push(Label::new(&name, 12.0, Role::Muted).line(remark, 12.0, role));
+        }
+        for remark in &self.remarks {
+            labels.push(Label::new(format!("{name}: {remark}"), 12.0, role));
+        }
+        if self.operation.is_some() {
+            for remark in &self.remarks {
+                labels.push(Label::new(remark, 12.0, role));
+            }
+        }
+        labels.push(Label::new(name, 12.0, role));
+        labels
+    }
+}
+
+/// What a request asks for. In a narrow tile, a second line leaves room for the outcome.
+fn request_label(frame: &Frame<'_>, request: Digest, tile: Area) -> Label {
+    let label = Label::new(cards::operation(frame, request), (tile.height * 0.5).floor().min(14.0), Role::Ink);
+    if tile.height >= 40.0 && tile.width < 240.0 { label.flowed(64.0) } else { label }
 }
 
 /// Whether an operation's result is the evidence of a false reply.
-fn is_deceived(frame: &Frame<'_>, operation: Option<&OperationView>) -> bool {
-    let Some(operation) = operation.filter(|it| it.returned_us.is_some() && frame.run.violation_count() > 0) else {
+fn has_false_result(frame: &Frame<'_>, operation: &OperationView) -> bool {
+    let Some(returned_us) = operation.returned_us else { return false };
+    if frame.run.violation_count() == 0 {
         return false;
-    };
-    let evidence = frame.run.verdicts().into_iter().find(|it| it.property == property::TrueReplies).and_then(|it| it.evidence);
-    evidence.is_some_and(|it| Some(it.at_us) == operation.returned_us && it.nodes.contains(&operation.client))
+    }
+    let verdicts = frame.run.verdicts();
+    let Some(verdict) = verdicts.iter().find(|verdict| verdict.property == property::TrueReplies) else { return false };
+    let Some(evidence) = &verdict.evidence else { return false };
+    evidence.at_us == returned_us && evidence.nodes.contains(&operation.client)
 }
 
 /// Whether a replica has received a request. A traitor's two faces count as one replica.
 fn holds(frame: &Frame<'_>, replica: NodeId, id: RequestId) -> bool {
-    let mut services = frame.world.faces(replica).filter_map(|face| Some(&face.replica()?.service));
-    services.any(|service| service.pending.iter().any(|request| request.id() == id) || service.state.recent.contains(&id))
-}
-
-/// The wordings of a client's state, longest first.
-fn remarks(frame: &Frame<'_>, story: &Story<'_>, node: NodeId, operation: Option<&OperationView>) -> Vec<String> {
-    let lang = frame.options.lang;
-    let mut texts = match (&frame.world.core(node).kind, operation) {
-        _ if frame.is_down(node) => vec![words::status(lang, frame.nodes[node.index()].status).to_owned()],
-        (NodeKind::Client(client), _) if !client.replies.is_empty() => replies(frame, &client.replies),
-        (_, Some(it)) if is_deceived(frame, operation) => {
-            let result = words::stage::outcome(lang, frame.run, it);
-            vec![frame.say("false-result", &[("result", &result)]), result]
+    for face in frame.world.faces(replica) {
+        let Some(replica) = face.replica() else { continue };
+        let is_pending = replica.service.pending.iter().any(|request| request.id() == id);
+        if is_pending || replica.service.state.recent.contains(&id) {
+            return true;
         }
-        (_, Some(operation)) => vec![words::stage::outcome(lang, frame.run, operation)],
-        (_, None) => vec![frame.word("no-request")],
-    };
-    if let Some(audience) = frame.second_audience(story.speaker) {
-        let face = frame.numbered("face", 1 + u64::from(audience.contains(&node)));
-        texts.insert(0, format!("{face}, {}", texts[0]));
     }
-    texts
+    false
 }
 
-/// The count of equal replies, first with the replies themselves.
-fn replies(frame: &Frame<'_>, replies: &[(NodeId, Reply)]) -> Vec<String> {
-    let equal = replies.iter().map(|(_, one)| replies.iter().filter(|(_, other)| other.result == one.result).count()).max();
-    let needed = frame.config.rules.replies_needed(frame.config.group.tolerated.into());
-    let (n, all) = (equal.unwrap_or(0).to_string(), needed.to_string());
-    let [long, short] = ["replies", "count"].map(|key| frame.say(key, &[("n", &n), ("all", &all)]));
-    let each = |(from, reply): &(NodeId, Reply)| format!("{}: {}", frame.name(*from), show::reply_claim(reply).label);
+/// The wordings of the count of equal replies, longest first. A few replies with values are also listed.
+fn count_replies(frame: &Frame<'_>, replies: &[(NodeId, Reply)]) -> Vec<String> {
+    const LISTED_MAX: usize = 3;
+    let mut most_equal = 0;
+    for (_, one) in replies {
+        let equal = replies.iter().filter(|(_, other)| other.result == one.result).count();
+        most_equal = most_equal.max(equal);
+    }
+    let n = most_equal.to_string();
+    let needed = frame.config.rules.replies_needed(frame.config.group.tolerated.into()).to_string();
+    let long = frame.say("replies", &[("n", &n), ("all", &needed)]);
+    let short = frame.say("count", &[("n", &n), ("all", &needed)]);
+
     let has_values = replies.iter().any(|(_, reply)| matches!(reply.result, KvResult::Value(Some(_))));
-    let listed = (has_values && replies.len() <= 3)
-        .then(|| format!("{} ({short})", replies.iter().map(each).collect::<Vec<_>>().join(", ")));
-    listed.into_iter().chain([long, short]).collect()
+    if !has_values || replies.len() > LISTED_MAX {
+        return vec![long, short];
+    }
+    let mut listed = Vec::new();
+    for (from, reply) in replies {
+        listed.push(format!("{}: {}", frame.name(*from), show::reply_claim(reply).label));
+    }
+    vec![format!("{} ({short})", listed.join(", ")), long, short]
 }

@@ -29,10 +29,7 @@ impl<'a> Story<'a> {
     pub(super) fn new(frame: &Frame<'a>) -> Story<'a> {
         let view = frame.checks.decision_log.view;
         let speaker = speaker(frame, frame.config.primary(view));
-        let number = match frame.checks.decision_log.disputed {
-            Some(disputed) => disputed,
-            None => drafted_number(frame, speaker).unwrap_or_else(|| open_number(frame)),
-        };
+        let number = shown_number(frame, speaker);
         Story {
             view,
             number,
@@ -48,22 +45,33 @@ impl<'a> Story<'a> {
 /// The replica that the picture features at its top left: a traitor with a message to send, else one that the viewer plays.
 /// Failing that it is a lying primary, or the first traitor of a small cluster. Otherwise R0 keeps that place in every view.
 fn speaker(frame: &Frame<'_>, primary: NodeId) -> NodeId {
-    let traitors = || frame.config.group.ids().filter(|node| frame.world.is_traitor(*node));
-    if let Some(traitor) = traitors().find(|node| has_turn(frame, *node)) {
+    let traitors = Vec::from_iter(frame.config.group.ids().filter(|node| frame.world.is_traitor(*node)));
+    if let Some(&traitor) = traitors.iter().find(|node| has_turn(frame, **node)) {
         return traitor;
     }
-    if let Some(played) = traitors().find(|node| frame.is_you(*node)) {
+    if let Some(&played) = traitors.iter().find(|node| frame.is_you(**node)) {
         return played;
     }
-    if frame.world.is_traitor(primary) {
+    if traitors.contains(&primary) {
         return primary;
     }
-    traitors().next().filter(|_| frame.config.group.replicas <= FEW).unwrap_or(NodeId(0))
+    match traitors.first() {
+        Some(&first) if frame.config.group.replicas <= FEW => first,
+        _ => NodeId(0),
+    }
 }
 
 /// Whether a node is a traitor with a drafted message that waits to be sent.
 fn has_turn(frame: &Frame<'_>, node: NodeId) -> bool {
     frame.world.traitor(node).is_some_and(|traitor| !traitor.drafts.is_empty())
+}
+
+/// The sequence number that the picture shows: that of a dispute, else that of the speaker's turn, else the open one.
+fn shown_number(frame: &Frame<'_>, speaker: NodeId) -> u64 {
+    if let Some(disputed) = frame.checks.decision_log.disputed {
+        return disputed;
+    }
+    drafted_number(frame, speaker).unwrap_or_else(|| open_number(frame))
 }
 
 /// The number that the speaker's turn is about.
@@ -72,30 +80,57 @@ fn drafted_number(frame: &Frame<'_>, speaker: NodeId) -> Option<u64> {
     Some(told::phase(&draft.message)?.number)
 }
 
-/// The sequence number that the picture shows: the first unfinished one for which honest replicas hold different requests, else
-/// the oldest unfinished one if work on it has begun, else the last finished one (1 at the start).
+/// The first unfinished number for which honest replicas hold different requests, else the oldest unfinished one if work on it has
+/// begun, else the last finished one (1 at the start).
 fn open_number(frame: &Frame<'_>) -> u64 {
     let Some(highest_executed) = frame.honest().map(Replica::executed).max() else {
-        // All are down, so the picture shows the number at which they stopped.
-        let replicas = frame.config.group.ids().filter_map(|id| frame.replica(id));
-        return replicas.map(Replica::executed).max().unwrap_or(0) + 1;
+        return number_at_stop(frame);
     };
-    let window = frame.config.in_flight;
-    // A replica that is far behind must not hold the picture in the past.
-    let keeping_up = frame.honest().map(Replica::executed).filter(|executed| executed + window >= highest_executed);
-    let finished = keeping_up.min().unwrap_or(0);
+    let finished = finished_number(frame, highest_executed);
     let next = finished + 1;
-    if let Some(contested) = (next..=highest_executed + window).find(|number| is_contested(frame, *number)) {
-        return contested;
+    for number in next..=highest_executed + frame.config.in_flight {
+        if is_contested(frame, number) {
+            return number;
+        }
     }
     if has_begun(frame, next) { next } else { finished.max(1) }
 }
 
+/// The number at which the replicas stopped, when all honest ones are down.
+fn number_at_stop(frame: &Frame<'_>) -> u64 {
+    let mut executed = 0;
+    for node in frame.config.group.ids() {
+        if let Some(replica) = frame.replica(node) {
+            executed = executed.max(replica.executed());
+        }
+    }
+    executed + 1
+}
+
+/// The last number that all honest replicas have executed. One that is far behind does not count, because it would hold the
+/// picture in the past.
+fn finished_number(frame: &Frame<'_>, highest_executed: u64) -> u64 {
+    let mut finished = highest_executed;
+    for replica in frame.honest() {
+        let keeps_up = replica.executed() + frame.config.in_flight >= highest_executed;
+        if keeps_up {
+            finished = finished.min(replica.executed());
+        }
+    }
+    finished
+}
+
 /// Whether honest replicas hold different requests for a sequence number.
 fn is_contested(frame: &Frame<'_>, number: u64) -> bool {
-    let mut requests = frame.honest().filter_map(|replica| SlotStatus::new(frame, replica.id(), number).request);
-    let Some(first) = requests.next() else { return false };
-    requests.any(|other| other != first)
+    let mut seen = None;
+    for replica in frame.honest() {
+        let Some(request) = SlotStatus::new(frame, replica.id(), number).request else { continue };
+        if seen.is_some_and(|other| other != request) {
+            return true;
+        }
+        seen = Some(request);
+    }
+    false
 }
 
 /// Whether a running replica has at least accepted a request for a sequence number.

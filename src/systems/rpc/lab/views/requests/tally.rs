@@ -83,90 +83,155 @@ struct Caller {
     is_blocked: Option<bool>,
 }
 
+impl Caller {
+    /// The attempt that an event delivers or loses. `None` for a copy made by the network, whose attempt is counted already.
+    fn uncounted(&mut self, event: &Event) -> Option<&mut Sent> {
+        let sending = event.cause.n();
+        let first = self.sent.partition_point(|sent| sent.event < sending);
+        for sent in &mut self.sent[first..] {
+            if sent.event != sending {
+                break;
+            }
+            // The event of a loss does not name its call.
+            let is_same_call = event.kind == EventKind::Lost || sent.call == u64::from(event.figure());
+            if is_same_call && sent.counted.is_none() {
+                return Some(sent);
+            }
+        }
+        None
+    }
+}
+
 impl Tally {
     /// Reads as much of the run as one frame can afford.
     pub(super) fn read(source: Source<'_>) -> Tally {
-        let history = source.world.history();
-        let operations = history.operations();
-        let first_us = operations.get(0).map_or(source.now_us, |first| first.invoked.0);
+        let first_call = source.world.history().operations().get(0);
+        let first_us = first_call.map_or(source.now_us, |call| call.invoked.0);
         let from_us = source.past.complete_from_us(first_us..=source.now_us);
-        let starts = (0..operations.len()).rev().filter_map(|index| Some(operations.get(index)?.invoked.0));
-        let returns =
-            (0..history.returns().len()).rev().filter_map(|index| operations.get(*history.returns().get(index)? as usize));
-        let mut tally = Tally { from_us, starts: starts.take_while(|at_us| *at_us >= from_us).collect(), ..Tally::default() };
-        let ends = returns.filter_map(|operation| Some((operation.op.client, operation.returned.as_ref()?)));
-        for (client, (at_us, _, outcome)) in ends.take_while(|(_, end)| end.0 >= from_us) {
-            let is_ok = matches!(outcome, Outcome::Ok(_));
-            tally.ends.push((*at_us, is_ok));
-            tally.failed_at.extend((!is_ok).then_some(client));
-        }
+        let mut tally = Tally { from_us, ..Tally::default() };
+        tally.read_starts(source);
+        tally.read_ends(source);
         let mut callers = vec![Caller::default(); source.run.cluster().nodes()];
         source.past.visit(from_us..=source.now_us, |event, notes| {
             tally.count_message(event, &mut callers);
-            notes.iter().for_each(|note| tally.read_note(event, note, notes.len(), &mut callers));
+            for note in notes {
+                tally.read_note(event, note, notes.len(), &mut callers);
+            }
         });
         tally
     }
 
-    /// Counts an attempt that arrives or is lost. A copy made by the network finds its attempt counted.
+    fn read_starts(&mut self, source: Source<'_>) {
+        let calls = source.world.history().operations();
+        for index in (0..calls.len()).rev() {
+            let Some(call) = calls.get(index) else { continue };
+            let at_us = call.invoked.0;
+            if at_us < self.from_us {
+                break;
+            }
+            self.starts.push(at_us);
+        }
+    }
+
+    fn read_ends(&mut self, source: Source<'_>) {
+        let history = source.world.history();
+        for index in (0..history.returns().len()).rev() {
+            let Some(&returned) = history.returns().get(index) else { continue };
+            let Some(call) = history.operations().get(returned as usize) else { continue };
+            let Some((at_us, _, outcome)) = &call.returned else { continue };
+            if *at_us < self.from_us {
+                break;
+            }
+            let is_ok = matches!(outcome, Outcome::Ok(_));
+            self.ends.push((*at_us, is_ok));
+            if !is_ok {
+                self.failed_at.push(call.op.client);
+            }
+        }
+    }
+
+    /// Counts an attempt that arrives or is lost.
     fn count_message(&mut self, event: &Event, callers: &mut [Caller]) {
         let fate = match event.kind {
             EventKind::Delivered => AttemptFate::Accepted,
             EventKind::Lost => AttemptFate::Lost,
             _ => return,
         };
-        let link = event.item.place();
         let is_attempt = Message::KINDS.get(usize::from(event.sub)).is_some_and(|kind| kind.class == Class::Request);
-        let Some(Caller { sent, .. }) = callers.get_mut(link.node().index()).filter(|_| is_attempt) else { return };
-        let first = sent.partition_point(|sent| sent.event < event.cause.n());
-        let mut together = sent[first..].iter_mut().take_while(|sent| sent.event == event.cause.n());
-        let is_it = |sent: &Sent| fate == AttemptFate::Lost || sent.call == u64::from(event.figure());
-        if let Some(sent) = together.find(|sent| sent.counted.is_none() && is_it(sent)) {
-            sent.counted = Some(self.attempts.len());
-            self.attempts.push(Attempt { tier: link.to(), at_us: event.at_us, is_retry: sent.is_retry, fate });
+        if !is_attempt {
+            return;
         }
+        let link = event.item.place();
+        let Some(caller) = callers.get_mut(link.node().index()) else { return };
+        let Some(sent) = caller.uncounted(event) else { return };
+        sent.counted = Some(self.attempts.len());
+        self.attempts.push(Attempt { tier: link.to(), at_us: event.at_us, is_retry: sent.is_retry, fate });
     }
 
-    fn read_note(&mut self, event: &Event, note: &Note, notes: usize, callers: &mut [Caller]) {
-        let [first, second, ..] = note.args;
-        let Some(own) = event.node().and_then(|node| callers.get_mut(node.index())) else { return };
+    /// Reads one of the `note_count` notes of an event.
+    fn read_note(&mut self, event: &Event, note: &Note, note_count: usize, callers: &mut [Caller]) {
+        let Some(node) = event.node() else { return };
+        let Some(own) = callers.get_mut(node.index()) else { return };
         match note.kind.key {
             note_keys::ASKS => {
+                let [call, attempt, ..] = note.args;
                 // An update's write follows the reply to its read, without any failure in between.
-                let is_first_write = second == 2 && notes == 1 && event.kind == EventKind::Delivered;
-                own.sent.push(Sent { event: event.id.n(), call: first, is_retry: second > 1 && !is_first_write, counted: None });
+                let is_first_write = attempt == 2 && note_count == 1 && event.kind == EventKind::Delivered;
+                let is_retry = attempt > 1 && !is_first_write;
+                own.sent.push(Sent { event: event.id.n(), call, is_retry, counted: None });
             }
             note_keys::BREAKER_OPENS | note_keys::BREAKER_REOPENS => self.set_breaker(own, event.at_us, true),
             note_keys::BREAKER_HALF_OPENS => self.set_breaker(own, event.at_us, false),
             note_keys::TURNS_AWAY | note_keys::DROPS | note_keys::REFUSES | note_keys::HAS_CHANGED => {
-                let latest = callers.get(first as usize).into_iter().flat_map(|caller| caller.sent.iter().rev());
-                let mut arrivals = latest.filter(|sent| sent.call == second).filter_map(|sent| sent.counted);
-                if let Some(index) = arrivals.find(|index| self.attempts[*index].fate == AttemptFate::Accepted) {
-                    self.attempts[index].fate = AttemptFate::Rejected;
+                let [caller, call, ..] = note.args;
+                if let Some(caller) = callers.get(caller as usize) {
+                    self.reject(caller, call);
                 }
             }
             _ => {}
         }
     }
 
+    /// Counts the latest accepted attempt of a call as rejected instead.
+    fn reject(&mut self, caller: &Caller, call: u64) {
+        for sent in caller.sent.iter().rev() {
+            let Some(index) = sent.counted else { continue };
+            let attempt = &mut self.attempts[index];
+            if sent.call == call && attempt.fate == AttemptFate::Accepted {
+                attempt.fate = AttemptFate::Rejected;
+                return;
+            }
+        }
+    }
+
     fn set_breaker(&mut self, caller: &mut Caller, at_us: u64, is_open: bool) {
-        if caller.is_blocked.replace(is_open) != Some(is_open) {
+        if caller.is_blocked != Some(is_open) {
+            caller.is_blocked = Some(is_open);
             self.breakers.push((at_us, is_open));
         }
     }
 
     /// The periods in which at least one breaker is open, latest first, given how many are open at the cursor.
     pub(super) fn blocked_periods(&self, mut open: usize, now_us: u64) -> Vec<(u64, u64)> {
-        let (mut periods, mut to_us) = (Vec::new(), now_us);
+        let mut periods = Vec::new();
+        let mut to_us = now_us;
+        // The walk goes back in time, so one breaker fewer is open before an opening.
         for &(at_us, opens) in self.breakers.iter().rev() {
-            match (opens, open) {
-                (true, 1) => periods.push((at_us, to_us)),
-                (false, 0) => to_us = at_us,
-                _ => {}
+            if opens {
+                if open == 1 {
+                    periods.push((at_us, to_us));
+                }
+                open = open.saturating_sub(1);
+            } else {
+                if open == 0 {
+                    to_us = at_us;
+                }
+                open += 1;
             }
-            open = if opens { open.saturating_sub(1) } else { open + 1 };
         }
-        periods.extend((open > 0).then_some((self.from_us, to_us)));
+        if open > 0 {
+            periods.push((self.from_us, to_us));
+        }
         periods
     }
 }
