@@ -16,7 +16,8 @@ use netsplit_sim::trace::Event;
 use netsplit_timeline::causal_graph::diff::{Content, Differences, Side};
 use netsplit_timeline::causal_graph::{CausalGraph, LaneKind, RunGraph};
 use netsplit_timeline::{BranchId, Replay, Session};
-use netsplit_words as words;
+use netsplit_toolkit::past::Past;
+use netsplit_words::{self as words, Names};
 
 /// A session's causal graph and its diagram.
 #[derive(Clone, Debug)]
@@ -173,6 +174,10 @@ impl Texts for Stage<'_> {
 
     fn message_type(&self, event: u32) -> Option<String> {
         Some(self.run.user_program().message_of(&self.run.session().log().event(event.into())?)?.name())
+    }
+
+    fn past(&self) -> Option<(Past<'_>, Names)> {
+        Some((Past::of(self), self.run.row_context().names))
     }
 
     fn chips(&self) -> Vec<Chip> {

@@ -33,12 +33,22 @@ pub fn sides_of(nodes: usize, cut: &[(NodeId, NodeId)], cuts: &[Cut]) -> Vec<Vec
     bridged.unwrap_or_default()
 }
 
-/// The nodes that a partition cuts off from its largest side, as (side index, node). In a tie, the first side counts as largest.
+/// The index of a node's side. A bridge has none.
+pub fn side_of(sides: &[Vec<NodeId>], node: NodeId) -> Option<usize> {
+    sides.iter().position(|side| side.contains(&node))
+}
+
+/// The index of the side with the most nodes. In a tie, it is the first.
+pub fn largest_side(sides: &[Vec<NodeId>]) -> usize {
+    (0..sides.len()).rev().max_by_key(|side| sides[*side].len()).unwrap_or(0)
+}
+
+/// The nodes that a partition cuts off from its largest side, as (side index, node).
 pub fn separated_nodes(sides: &[Vec<NodeId>]) -> Vec<(usize, NodeId)> {
-    let largest = (0..sides.len()).rev().max_by_key(|side| sides[*side].len());
+    let largest = largest_side(sides);
     let mut separated = Vec::new();
     for (side, nodes) in sides.iter().enumerate() {
-        if Some(side) != largest {
+        if side != largest {
             separated.extend(nodes.iter().map(|node| (side, *node)));
         }
     }

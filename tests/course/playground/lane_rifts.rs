@@ -2,12 +2,16 @@
 
 use super::presses::{open, press, seek};
 use crate::support::legibility::assert_legible;
+use crate::support::scenes::assert_shows;
 use netsplit_base::NodeId;
+use netsplit_drawing::geometry::Area;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::rift;
-use netsplit_drawing::scene::{Dash, Form, STAND, Scene};
+use netsplit_drawing::scene::{Dash, Form, Role, STAND, Scene};
 use netsplit_lab::playback::Playback;
 use netsplit_scenario::library;
+use netsplit_shared_views::space_time::DiagramOptions;
+use netsplit_timeline::causal_graph::Axis;
 use netsplit_words::Lang;
 
 /// A playground, one of its views, and two nodes whose lanes are neighbors.
@@ -90,4 +94,43 @@ fn every_playground_opens_on_a_view_that_a_line_can_cut_and_that_shows_the_rift(
             assert!(picture(&lab, &view, size).find(rift::ID).is_some(), "{system}");
         }
     }
+}
+
+/// The areas of the dark cracks that run along a picture's lanes.
+fn level_cracks(scene: &Scene) -> Vec<Area> {
+    let dark = scene.shapes.iter().filter(|shape| matches!(shape.form, Form::Polygon { .. }) && shape.fill == Some(Role::Ink));
+    dark.map(|shape| shape.area()).filter(|area| area.width > 30.0).collect()
+}
+
+#[test]
+fn space_time_has_a_rift_from_the_cut_to_the_repair_at_which_lost_messages_end() {
+    let mut lab = open("raft/play", None, Lang::En);
+    assert!(level_cracks(&picture(&lab, "space-time", LAPTOP)).is_empty());
+    let cut_us = lab.cursor().at_us;
+    press(&mut lab, "split S1");
+    play(&mut lab, 150_000);
+    press(&mut lab, "heal");
+    play(&mut lab, 50_000);
+
+    let along_time = DiagramOptions {
+        window: (cut_us as f64 - 50_000.0, cut_us as f64 + 200_000.0),
+        ..DiagramOptions::plain(&ViewOptions::sized(LAPTOP.0, LAPTOP.1))
+    };
+    let along_order = DiagramOptions { axis: Axis::Order, window: (0.0, 0.0), ..along_time.clone() };
+    for options in [&along_time, &along_order] {
+        let scene = lab.stage().space_time_scene(options);
+        let [crack] = level_cracks(&scene)[..] else { panic!("one crack along {:?}", options.axis) };
+        let [upper, lower] = ["node:0", "node:1"].map(|id| scene.find(id).expect("it has a lane").area().middle().y);
+        assert!(upper < crack.top && crack.bottom() < lower);
+        let actions = scene.shapes.iter().filter(|shape| shape.stroke.is_some_and(|stroke| stroke.dash == Dash::Dashed));
+        let xs = Vec::from_iter(actions.filter(|shape| shape.id.is_some()).map(|shape| shape.area().middle().x));
+        assert!((crack.left - xs[0]).abs() < 6.0 && (crack.right() - xs[1]).abs() < 6.0, "{crack:?} for {xs:?}");
+    }
+
+    let scene = lab.stage().space_time_scene(&along_time);
+    assert_shows(&scene, &["S1 cut off"]);
+    let rift_y = level_cracks(&scene)[0].middle().y;
+    let is_lost = |label: &str| label.contains("from S1") && label.contains("lost");
+    let last_lost = scene.shapes.iter().rfind(|shape| shape.label.as_deref().is_some_and(is_lost));
+    assert!(last_lost.expect("S1 sends heartbeats").area().bottom() < rift_y);
 }

@@ -11,6 +11,7 @@ use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::rift;
 use netsplit_drawing::scene::{Dash, Scene};
 use netsplit_lab::playback::Playback;
+use netsplit_lab::playground::OpenPlayground;
 use netsplit_scenario::famous_failure::{famous_failures, run_famous_failure};
 use netsplit_scenario::library;
 use netsplit_words::Lang;
@@ -108,4 +109,13 @@ fn a_phone_closes_in_on_a_region_in_trouble() {
     assert!(shows_tokyo(&lab, SIZES[1]));
     press(&mut lab, "crash Virginia");
     assert!(shows_tokyo(&lab, SIZES[0]) && !shows_tokyo(&lab, SIZES[1]));
+}
+
+#[test]
+fn the_first_tab_of_the_regions_is_the_map_and_every_view_has_one() {
+    let lab = open("region/play", None, Lang::En);
+    let tabs = OpenPlayground::of(lab.run()).row().expect("a playground").tabs;
+    let views = lab.run().session().run().info().views;
+    assert_eq!(tabs[0], "world");
+    assert!(tabs.len() == views.len() && views.iter().all(|view| tabs.contains(view)), "{views:?}");
 }

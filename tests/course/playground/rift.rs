@@ -9,6 +9,7 @@ use netsplit_drawing::rift;
 use netsplit_drawing::scene::Scene;
 use netsplit_lab::inspect::availability::Availability;
 use netsplit_lab::playback::Playback;
+use netsplit_lab::press::named_node;
 use netsplit_words::Lang;
 
 const LAPTOP: (f64, f64) = (1060.0, 434.0);
@@ -33,6 +34,23 @@ fn a_split_opens_a_rift_and_a_heal_closes_it() {
         }
         press(&mut lab, "heal");
         assert!(picture(&lab, LAPTOP).find(rift::ID).is_none(), "{system}");
+    }
+}
+
+#[test]
+fn the_rift_closes_around_a_node_that_cannot_leave_its_place() {
+    let cases = [("router", "map", "Virginia"), ("router", "cluster", "Virginia"), ("pbft", "replicas", "R2")];
+    for (system, view, name) in cases {
+        let mut lab = open(&format!("{system}/play"), None, Lang::En);
+        press(&mut lab, &format!("split {name}"));
+        let node = named_node(name, lab.run()).expect("the node exists");
+        for (width, height) in [LAPTOP, (360.0, 430.0), (470.0, 350.0)] {
+            let scene = lab.scene(view, &ViewOptions::sized(width, height)).expect("the system has this view");
+            let crack = scene.find(rift::ID).unwrap_or_else(|| panic!("{view} has no rift at {width}")).area();
+            let body = scene.find(&format!("node:{}", node.0)).expect("it is drawn").area();
+            assert!(crack.contains(body) && crack.height < height / 2.0, "{view} at {width}: {crack:?}");
+            assert_legible(&scene, view);
+        }
     }
 }
 

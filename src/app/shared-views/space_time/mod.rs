@@ -32,7 +32,8 @@ use netsplit_timeline::causal_graph::chain::{self, Link};
 use netsplit_timeline::causal_graph::cone::Cones;
 use netsplit_timeline::causal_graph::diff::Differences;
 use netsplit_timeline::causal_graph::{Axis, CausalGraph};
-use netsplit_words::Lang;
+use netsplit_toolkit::past::Past;
+use netsplit_words::{Lang, Names};
 
 /// How the viewer looks at the diagram.
 #[derive(Clone, Debug, PartialEq)]
@@ -123,7 +124,7 @@ pub struct Now {
     pub at_us: f64,
 }
 
-/// The words of events and messages, asked for only when they are shown.
+/// The words of events and messages and the run's faults, asked for only when they are shown.
 pub trait Texts {
     /// The sentence of an event.
     fn event(&self, event: u32) -> String;
@@ -131,6 +132,10 @@ pub trait Texts {
     fn message(&self, label: u16) -> String;
     /// The type that a program gave the message that this event delivers or loses. It replaces the kind, and labels the arrow.
     fn message_type(&self, _event: u32) -> Option<String> {
+        None
+    }
+    /// The run up to the cursor, with the names of its nodes. An imported trace has none.
+    fn past(&self) -> Option<(Past<'_>, Names)> {
         None
     }
     /// Whether the graph may lack messages, so that events only seem concurrent.

@@ -12,7 +12,6 @@ pub use frames::{dim_around, mark, ring};
 use crate::callout::{self, Callout};
 use crate::geometry::{Area, Point, edges};
 use crate::layout::ViewOptions;
-use crate::rift;
 use crate::scene::{Form, Role, Scene, Shape};
 use crate::sheet::Sheet;
 
@@ -159,13 +158,13 @@ fn cracks(scene: &Scene) -> Vec<Area> {
     pieces
 }
 
-/// Whether a shape is the dark part of a rift. Its id is on the gap around that part, unless the rift is only an outline.
+/// Whether a shape is the dark part of a rift. Its id is on the gap around that part.
 /// Between the rows of a table, it is a flat zigzag.
 fn is_crack(shape: &Shape) -> bool {
     if let Some(stroke) = shape.stroke {
         let is_zigzag = matches!(&shape.form, Form::Line { points } if points.len() >= ZIGZAG_CORNERS_MIN);
         let is_level = shape.area().height < MARK_SIZE && !is_small(shape.area());
-        return shape.id.as_deref() == Some(rift::ID) || (stroke.role == Role::Ink && is_zigzag && is_level);
+        return stroke.role == Role::Ink && is_zigzag && is_level;
     }
     let is_dark = shape.fill == Some(Role::Ink) && shape.opacity >= PALE_OPACITY;
     is_dark && matches!(shape.form, Form::Polygon { .. }) && !is_small(shape.area())

@@ -10,7 +10,7 @@ use crate::geometry::{Area, Point};
 use crate::label::Label;
 use crate::rift;
 use crate::scene::Role;
-use crate::sheet::Sheet;
+use crate::sheet::{Sheet, rounded};
 use netsplit_base::NodeId;
 
 /// The least width of a rift, pixels.
@@ -18,7 +18,7 @@ const WIDTH_MIN: f64 = 16.0;
 /// The greatest height of a thin crack, pixels.
 const CRACK_HEIGHT: f64 = 14.0;
 /// The distance by which a lasting rift passes the cursor, so that it shows from its first moment, pixels.
-const LEAD: f64 = 56.0;
+pub const LEAD: f64 = 56.0;
 /// The distance from a rift's middle to the tips of its dark part, as a multiple of its size.
 const REACH: f64 = 1.2;
 
@@ -189,6 +189,7 @@ impl Sheet {
         const OUTLINED_HEIGHT_MAX: f64 = 60.0;
         // A higher band is the background of other things.
         if area.height > OUTLINED_HEIGHT_MAX {
+            self.push(rounded(area, 0.0).filled(Role::Line).faded(0.08));
             self.hatch(area);
         } else {
             self.panel(area, Fill::Hatched);

@@ -14,9 +14,10 @@ const DETOUR_MAX: f64 = 0.3;
 const DIRECTIONS: u8 = 24;
 const TRIED: usize = 5;
 /// The offsets of consecutive corners from the line, in units of a crack's size.
-const ZIGZAG: [f64; 17] = [-0.6, 0.0, 0.6, 0.3, 0.0, -0.3, -0.6, 0.1, 0.8, 0.2, -0.4, -0.15, 0.1, 0.35, 0.6, 0.2, -0.2];
+pub(super) const ZIGZAG: [f64; 17] =
+    [-0.6, 0.0, 0.6, 0.3, 0.0, -0.3, -0.6, 0.1, 0.8, 0.2, -0.4, -0.15, 0.1, 0.35, 0.6, 0.2, -0.2];
 /// The widths at consecutive corners, as fractions of the greatest.
-const WIDTHS: [f64; 5] = [1.0, 0.8, 0.95, 0.7, 0.85];
+pub(super) const WIDTHS: [f64; 5] = [1.0, 0.8, 0.95, 0.7, 0.85];
 
 /// A directed straight line. The side that a crack splits off lies to its left.
 #[derive(Clone, Copy, Debug)]
@@ -30,16 +31,16 @@ pub(super) struct Line {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Corner {
     pub(super) at: Point,
+    /// The direction from the crack's left edge to its right one.
+    pub(super) across: Point,
     /// The distance from there to either edge, pixels.
     pub(super) half_width: f64,
 }
 
-/// A crack that runs right through an area.
+/// A crack that runs right through an area, or ends where it began.
 #[derive(Clone, Debug)]
 pub(super) struct Crack {
     pub(super) corners: Vec<Corner>,
-    /// The direction from its left edge to its right one.
-    pub(super) across: Point,
 }
 
 /// What a crack must do.
@@ -122,11 +123,11 @@ impl Task<'_> {
             let swing = (free.width() / 2.0 - half_width).clamp(0.0, self.size);
             let wanted = free.nearest(0.0, half_width + swing) + swing * ZIGZAG[n % ZIGZAG.len()];
             let offset = passage(discs.iter().filter(|disc| disc.is_node), distance).nearest(wanted, half_width / 2.0);
-            corners.push(Corner { at: line.origin.along(line.way, distance).along(across, offset), half_width });
+            corners.push(Corner { at: line.origin.along(line.way, distance).along(across, offset), across, half_width });
         }
         self.keep_out(&mut corners, line, &discs);
         taper(&mut corners, self.area);
-        Crack { corners, across }
+        Crack { corners }
     }
 
     /// Once a crack has left the area, its zigzag must not bring it back. Where there is room, this moves such corners outside.
@@ -258,9 +259,21 @@ fn taper(corners: &mut [Corner], area: Area) {
 }
 
 impl Crack {
+    /// Its middle line.
+    pub(super) fn middle(&self) -> Vec<Point> {
+        self.corners.iter().map(|corner| corner.at).collect()
+    }
+
+    /// The points of that line within an area.
+    pub(super) fn middle_within(&self, area: Area) -> Vec<Point> {
+        let mut points = self.middle();
+        points.retain(|at| area.nearest(*at) == *at);
+        points
+    }
+
     /// The outline of its middle, at this fraction of its width.
     pub(super) fn outline(&self, fraction: f64) -> Vec<Point> {
-        let edge = |corner: &Corner, sign: f64| corner.at.along(self.across, sign * fraction * corner.half_width);
+        let edge = |corner: &Corner, sign: f64| corner.at.along(corner.across, sign * fraction * corner.half_width);
         let mut points = Vec::from_iter(self.corners.iter().map(|corner| edge(corner, -1.0)));
         points.extend(self.corners.iter().rev().map(|corner| edge(corner, 1.0)));
         points
@@ -268,9 +281,9 @@ impl Crack {
 
     /// The outline of all that lies to its left, up to a distance.
     pub(super) fn left(&self, distance: f64) -> Vec<Point> {
-        let mut points = Vec::from_iter(self.corners.iter().map(|corner| corner.at));
+        let mut points = self.middle();
         for end in [points[points.len() - 1], points[0]] {
-            points.push(end.along(self.across, -distance));
+            points.push(end.along(self.corners[0].across, -distance));
         }
         points
     }

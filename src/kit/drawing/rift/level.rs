@@ -17,7 +17,7 @@ pub(crate) fn draw_level(sheet: &mut Sheet, actors: Actors<'_>, area: Area, bord
         grounds.push(Ground::new(side, Some(crack), area, area));
     }
     grounds.push(Ground::new(borders.len(), None, area, area));
-    let rift = Rift { grounds, obstacles: Vec::new(), size };
+    let rift = Rift { grounds, obstacles: Vec::new(), size, is_enclosing: false };
     let inert = ViewOptions { naming: Naming::None, hueless: actors.options.hueless, ..ViewOptions::default() };
     rift.draw_grounds(sheet.scene(), if is_open { actors } else { Actors { options: &inert, ..actors } }, &[]);
     sheet.room.cracks.extend(rift.cracks());

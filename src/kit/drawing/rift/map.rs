@@ -8,44 +8,41 @@ use crate::links::Route;
 use netsplit_base::sorted;
 
 impl Rift {
-    /// A rift between those sides that have an obstacle. Where they stand too close, it passes beneath the edges of nodes.
-    /// `None` for a single side, and if the sides are too entangled.
+    /// A rift between those sides that have an obstacle. If they are entangled, it encloses all but the side with the most nodes.
+    /// `None` for a single side.
     pub fn on_map(area: Area, mut obstacles: Vec<Obstacle>, options: &ViewOptions) -> Option<Rift> {
         let sides = sorted::distinct(obstacles.iter().map(|obstacle| obstacle.side).collect());
         for obstacle in &mut obstacles {
             obstacle.side = sides.partition_point(|side| *side < obstacle.side);
         }
-        if let Some(rift) = Rift::of_places(area, &obstacles, sides.len(), options) {
-            return Some(rift);
-        }
-        obstacles.retain(|obstacle| obstacle.is_node);
-        for obstacle in &mut obstacles {
-            obstacle.area = Area::around(obstacle.area.middle(), 2.0, 2.0);
-        }
-        Rift::of_places(area, &obstacles, sides.len(), options)
-    }
-
-    fn of_places(area: Area, obstacles: &[Obstacle], sides: usize, options: &ViewOptions) -> Option<Rift> {
-        if sides == 2
-            && !Rift::is_drawn(obstacles, options)
-            && let Some(rift) = Rift::notch(area, obstacles)
+        if sides.len() == 2
+            && !Rift::is_drawn(&obstacles, options)
+            && let Some(rift) = Rift::notch(area, &obstacles)
         {
             return Some(rift);
         }
-        Rift::around(area, obstacles.to_vec(), sides, options)
+        if let Some(rift) = Rift::around(area, obstacles.clone(), sides.len(), options) {
+            return Some(rift);
+        }
+        let mut largest = 0;
+        for side in 1..sides.len() {
+            if node_count(&obstacles, side) > node_count(&obstacles, largest) {
+                largest = side;
+            }
+        }
+        Rift::enclosing(area, obstacles, largest)
     }
 
     /// A crack that comes in from an edge and passes around a node that is alone on its side. It spares the rest of the world.
     fn notch(area: Area, obstacles: &[Obstacle]) -> Option<Rift> {
         let size = size_in(area);
-        let is_alone = |side: &usize| obstacles.iter().filter(|obstacle| obstacle.is_node && obstacle.side == *side).count() == 1;
-        let side = (0..2).find(is_alone)?;
+        let side = (0..2).find(|side| node_count(obstacles, *side) == 1)?;
         let task = Task { side, obstacles, area, size };
         let outside = area.inset(-3.0 * size).corners();
         let mut lines = edges(&outside).map(|(from, to)| Line::through(from, to));
         let crack = task.crack_along(lines.find(|line| task.has_room_along(*line))?);
         let grounds = vec![Ground::new(side, Some(crack), area, area), Ground::new(1 - side, None, area, area)];
-        Some(Rift { grounds, obstacles: obstacles.to_vec(), size })
+        Some(Rift { grounds, obstacles: obstacles.to_vec(), size, is_enclosing: false })
     }
 
     /// Shortens a line so that it ends before the first crack. Returns whether it met one.
@@ -63,4 +60,8 @@ impl Rift {
         }
         false
     }
+}
+
+fn node_count(obstacles: &[Obstacle], side: usize) -> usize {
+    obstacles.iter().filter(|obstacle| obstacle.is_node && obstacle.side == side).count()
 }

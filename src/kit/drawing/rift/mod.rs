@@ -2,10 +2,12 @@
 //!
 //! One crack after the other splits a side off the rest, so an earlier ground lies on top of the later ones. [`Rift::around`] leaves
 //! all nodes in their places. Where it finds no way, a layout moves the sides into panels, and [`Rift::between`] parts those.
+//! If the nodes cannot move, [`Rift::enclosing`] closes a crack around them.
 //!
 //! The line that a reader has drawn is a display option, so it changes no run and no link.
 
 mod crack;
+mod enclosure;
 mod level;
 mod map;
 mod paint;
@@ -13,7 +15,7 @@ mod paint;
 mod tests;
 
 pub(crate) use level::draw_level;
-pub use paint::{draw_break, draw_cut_off, draw_level_crack, tint};
+pub use paint::{draw_break, draw_level_crack, tint};
 
 use crate::arrangement::Panel;
 use crate::geometry::{self, Area, Point};
@@ -44,6 +46,8 @@ pub struct Rift {
     obstacles: Vec<Obstacle>,
     /// Half the greatest width of a crack, pixels.
     size: f64,
+    /// Whether its cracks are closed. Their grounds have no room for labels, and a side may have several.
+    pub is_enclosing: bool,
 }
 
 /// The ground of one side.
@@ -76,7 +80,7 @@ impl Rift {
             grounds.push(Ground::new(side, Some(crack), area, area));
         }
         grounds.push(Ground::new(remaining[0].side, None, area, area));
-        Some(Rift { grounds, obstacles, size })
+        Some(Rift { grounds, obstacles, size, is_enclosing: false })
     }
 
     /// The rift between panels that stand in rows. It runs through a bridge's panel. `None` unless two of them are sides.
@@ -106,7 +110,7 @@ impl Rift {
             let crack = Task { side, obstacles: &near, area: frame, size }.crack_along(line);
             grounds.push(Ground::new(side, Some(crack), frame, home));
         }
-        Some(Rift { grounds, obstacles, size })
+        Some(Rift { grounds, obstacles, size, is_enclosing: false })
     }
 
     /// Whether the line that the reader drew parts the nodes among these obstacles into their two sides.
@@ -122,7 +126,7 @@ impl Rift {
 
     /// The side on whose ground a point lies.
     pub fn side_at(&self, point: Point) -> Option<usize> {
-        self.grounds.iter().find(|ground| geometry::inside(point, &ground.outline)).map(|ground| ground.side)
+        self.grounds.iter().find(|ground| ground.contains(point)).map(|ground| ground.side)
     }
 
     /// Whether an area lies on one side's ground, clear of the cracks.
@@ -176,8 +180,8 @@ impl Rift {
             for pair in crack.corners.windows(2) {
                 let half = pair[0].half_width * paint::DARK_PART + 2.0;
                 for at in [pair[0].at, pair[0].at.towards(pair[1].at, 0.5)] {
-                    let is_hidden = self.grounds[..n].iter().any(|above| geometry::inside(at, &above.outline));
-                    if ground.frame.nearest(at) == at && !is_hidden {
+                    let is_hidden = self.grounds[..n].iter().any(|above| above.contains(at));
+                    if pair[0].half_width > 0.0 && ground.frame.nearest(at) == at && !is_hidden {
                         areas.push(Area::around(at, half, half));
                     }
                 }
@@ -212,6 +216,10 @@ impl Ground {
             None => rounded_outline(frame),
         };
         Ground { side, outline, crack, frame, home }
+    }
+
+    fn contains(&self, point: Point) -> bool {
+        geometry::inside(point, &self.outline)
     }
 }
 

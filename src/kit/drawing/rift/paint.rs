@@ -3,7 +3,7 @@
 use super::crack::{Line, Task};
 use super::{Ground, ID, Rift, clipped};
 use crate::actors::Actors;
-use crate::geometry::{Area, Point, direction_at, edges};
+use crate::geometry::{Area, Point};
 use crate::label::Label;
 use crate::labels::Labels;
 use crate::layout::{Naming, ViewOptions};
@@ -35,41 +35,7 @@ pub fn tint(shape: Shape, side: usize, has_majority: Option<bool>, options: &Vie
 pub fn draw_level_crack(scene: &mut Scene, gap: Area) {
     let line = Line::through(gap.middle(), gap.middle().by(1.0, 0.0));
     let crack = Task { side: 0, obstacles: &[], area: gap, size: gap.height * 0.42 }.crack_along(line);
-    let points = crack.corners.iter().map(|corner| corner.at).filter(|at| gap.nearest(*at) == *at);
-    scene.push(Shape::polyline(points.collect()).outlined(Role::Ink, (gap.height / 7.0).max(1.5)));
-}
-
-/// Draws a crack all around a node that cannot leave its place, as in a table. A square area stands for a circle.
-pub fn draw_cut_off(scene: &mut Scene, actors: Actors<'_>, area: Area) {
-    const REACHES: [f64; 6] = [0.0, 5.0, 1.0, 4.0, -1.0, 6.0];
-    let mut points = outline(area);
-    for (point, reach) in points.iter_mut().zip(REACHES.into_iter().cycle()) {
-        *point = point.along(area.inset(area.width.min(area.height) / 2.0).nearest(*point).direction(*point), reach);
-    }
-    let shore = Shape::polygon(points).filled(Role::Raised);
-    if actors.options.draft.is_some() {
-        return scene.push(shore.stroked(Role::Ink, 2.0, Dash::Dashed));
-    }
-    let shore = shore.outlined(Role::Ink, if is_pointed_at(actors) { 5.0 } else { 3.5 });
-    scene.push(named(shore, actors.options));
-}
-
-/// Evenly spaced points on the edge of an area, or of its circle if it is a square.
-fn outline(area: Area) -> Vec<Point> {
-    const STEP: f64 = 13.0;
-    let mut points = Vec::new();
-    if (area.width - area.height).abs() < 1.0 {
-        let count = 6 * (area.width / 21.0).clamp(3.0, 10.0) as u8;
-        for n in 0..count {
-            points.push(area.middle().along(direction_at(f64::from(n) / f64::from(count)), area.width / 2.0));
-        }
-        return points;
-    }
-    for (from, to) in edges(&area.corners()) {
-        let count = (from.distance(to) / STEP).clamp(1.0, 60.0) as u8;
-        points.extend((0..count).map(|n| from.towards(to, f64::from(n) / f64::from(count))));
-    }
-    points
+    scene.push(Shape::polyline(crack.middle_within(gap)).outlined(Role::Ink, (gap.height / 7.0).max(1.5)));
 }
 
 /// Draws a short crack across a way that is cut.
@@ -82,22 +48,30 @@ pub fn draw_break(scene: &mut Scene, at: Point, way: Point, strength: f64) {
 impl Rift {
     /// Draws the rift beneath all else, and keeps labels off its cracks. `shares` has one for each side.
     pub fn draw(&self, scene: &mut Scene, labels: &mut Labels, actors: Actors<'_>, shares: &[Share]) {
-        self.draw_grounds(scene, actors, shares);
         labels.sheet.room.cracks.extend(self.cracks());
+        if self.is_enclosing {
+            return self.draw_split_off(scene, actors);
+        }
+        self.draw_grounds(scene, actors, shares);
         for ground in &self.grounds {
             self.label_side(labels, actors.options, ground, &shares[ground.side]);
         }
     }
 
-    /// Draws the rift of a map. It lets the land show through, and counts no nodes.
-    pub fn draw_on_map(&self, sheet: &mut Sheet, actors: Actors<'_>) {
-        for ground in self.grounds.iter().rev().filter(|ground| !ground.outline.is_empty()) {
-            if ground.crack.is_some() {
-                sheet.push(tint(Shape::polygon(ground.outline.clone()), 0, None, actors.options));
-            }
-            draw_crack(sheet.scene(), actors, ground);
-        }
+    /// Draws the rift of a map or a table. It lets what lies beneath show through, and counts no nodes.
+    pub fn draw_translucent(&self, sheet: &mut Sheet, actors: Actors<'_>) {
         sheet.room.cracks.extend(self.cracks());
+        self.draw_split_off(sheet.scene(), actors);
+    }
+
+    /// Draws the cracks, and tints only the grounds that they split off.
+    fn draw_split_off(&self, scene: &mut Scene, actors: Actors<'_>) {
+        for ground in self.grounds.iter().rev() {
+            if ground.crack.is_some() && !ground.outline.is_empty() {
+                scene.push(tint(Shape::polygon(ground.outline.clone()), 0, None, actors.options));
+                draw_crack(scene, actors, ground);
+            }
+        }
     }
 
     /// Draws the grounds and the cracks. A side without a share is gray.
@@ -168,8 +142,7 @@ impl Rift {
 fn draw_crack(scene: &mut Scene, actors: Actors<'_>, ground: &Ground) {
     let Some(crack) = &ground.crack else { return };
     if actors.options.draft.is_some() {
-        let points = crack.corners.iter().map(|corner| corner.at).filter(|at| ground.frame.nearest(*at) == *at);
-        let points = Vec::from_iter(points);
+        let points = crack.middle_within(ground.frame);
         if points.len() > 1 {
             scene.push(Shape::polyline(points).stroked(Role::Ink, 2.5, Dash::Dashed));
         }

@@ -58,3 +58,30 @@ fn a_message_ends_before_the_crack_and_on_its_own_side() {
     assert_eq!(rift.side_at(end), Some(0));
     assert_eq!(rift.side_at(end.along(centers[0].direction(centers[3]), 25.0)), Some(1));
 }
+
+#[test]
+fn entangled_sides_are_enclosed_each_on_its_own_ground() {
+    let sides = [0, 1, 0, 1, 0, 2, 0, 1];
+    let options = ViewOptions::sized(STAGE.width, STAGE.height);
+    let rift = Rift::on_map(STAGE, ring(&sides), &options).expect("it has several sides");
+    assert!(rift.is_enclosing);
+    for obstacle in ring(&sides) {
+        assert!(rift.holds(obstacle.side, obstacle.area.inset(11.0)), "{obstacle:?}");
+    }
+    assert_eq!(rift.side_at(STAGE.middle()), Some(0));
+    assert!(Rift::on_map(STAGE, ring(&[1, 1, 1]), &options).is_none());
+}
+
+#[test]
+fn enclosed_neighbors_share_a_crack_unless_another_side_stands_between_them() {
+    let row = |sides: [usize; 3]| {
+        let mut obstacles = Vec::new();
+        for (x, side) in [200.0, 230.0, 260.0].into_iter().zip(sides) {
+            obstacles.push(Obstacle { area: Area::around(Point::new(x, 200.0), 10.0, 10.0), side, is_node: true });
+        }
+        Rift::enclosing(STAGE, obstacles, 0).expect("side 1 is enclosed")
+    };
+    assert_eq!(row([1, 1, 0]).grounds.len(), 2);
+    let apart = row([1, 0, 1]);
+    assert_eq!([200.0, 230.0, 260.0].map(|x| apart.side_at(Point::new(x, 200.0))), [Some(1), Some(0), Some(1)]);
+}

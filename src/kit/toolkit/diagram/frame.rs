@@ -12,6 +12,7 @@ use netsplit_drawing::links::{LinkFrame, Route};
 use netsplit_drawing::rift::Rift;
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::sides::side_of;
 use std::cell::OnceCell;
 
 /// In a cluster of more nodes, messages come without their content.
@@ -58,7 +59,7 @@ impl<'a> Diagram<'a> {
         }
         Diagram {
             input,
-            rift: layout.rift(&input),
+            rift: layout.rift(&input).or_else(|| layout.enclosing_rift(&input)),
             routes: vec![OnceCell::new(); layout.bodies.len().pow(2)],
             layout,
             nodes: run.brief_nodes(),
@@ -108,7 +109,7 @@ impl<'a> Diagram<'a> {
     }
 
     pub(super) fn side_of(&self, node: NodeId) -> Option<usize> {
-        self.sides.iter().position(|side| side.contains(&node))
+        side_of(&self.sides, node)
     }
 
     /// Whether two nodes are on different sides. A bridge is apart from nobody.

@@ -11,6 +11,7 @@ use netsplit_drawing::node::{Contour, inscribed};
 use netsplit_drawing::rift::{Obstacle, Rift};
 use netsplit_drawing::scene::{Anchor, Shape};
 use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::sides::{largest_side, side_of};
 
 /// The distance that a rift keeps from a body, pixels.
 const BODY_MARGIN: f64 = 2.0;
@@ -26,7 +27,7 @@ pub struct Layout {
     pub grounds: Vec<Shape>,
     /// The room for what stands beside a node. A rift keeps it on that node's side.
     pub notes: Vec<(NodeId, Area)>,
-    /// True if the room between the bodies is too full for a rift.
+    /// True if the room between the bodies is too full for a rift from edge to edge.
     pub is_dense: bool,
 }
 
@@ -63,31 +64,38 @@ impl Layout {
         if input.sides.is_empty() || whole.rift(input).is_some() { (whole, rest) } else { lay_out(input) }
     }
 
-    /// The rift between the panels or, without any, around the bodies.
+    /// The rift between the panels or, without any, between the bodies. `None` if it cannot run from edge to edge.
     pub(super) fn rift(&self, input: &DiagramInput<'_>) -> Option<Rift> {
         let sides = input.sides();
-        let side_of = |node: &NodeId| sides.iter().position(|side| side.contains(node));
-        let mut obstacles = Vec::new();
-        let mut are_all_on_one_side = true;
-        for body in &self.bodies {
-            let side = side_of(&body.node());
-            are_all_on_one_side &= side.is_some() && body.nodes.iter().all(|node| side_of(node) == side);
-            let Some(side) = side else { continue };
-            obstacles.push(Obstacle { area: body.area.inset(-BODY_MARGIN), side, is_node: true });
-            obstacles.extend(body.attachment.map(|area| Obstacle { area, side, is_node: false }));
-        }
-        for (node, area) in &self.notes {
-            obstacles.extend(side_of(node).map(|side| Obstacle { area: *area, side, is_node: false }));
-        }
+        let obstacles = self.obstacles(&sides, None);
         if self.panels.iter().any(|panel| panel.side.is_some()) {
             return Rift::between(&self.panels, obstacles);
         }
-        if self.is_dense || !are_all_on_one_side {
+        if self.is_dense || self.bodies.iter().any(|body| body.side(&sides).is_none()) {
             return None;
         }
-        let options = input.view_input.options;
-        let stage = Area { left: 0.0, top: 0.0, width: options.width, height: options.height };
-        Rift::around(stage.inset(1.0), obstacles, sides.len(), options)
+        Rift::around(ground(input), obstacles, sides.len(), input.view_input.options)
+    }
+
+    /// The rift around the bodies that lie wholly outside the largest side.
+    pub(super) fn enclosing_rift(&self, input: &DiagramInput<'_>) -> Option<Rift> {
+        let sides = input.sides();
+        let largest = largest_side(&sides);
+        Rift::enclosing(ground(input), self.obstacles(&sides, Some(largest)), largest)
+    }
+
+    /// All that must stay on its side. A body without a single side stands on the `shared` one, or else on that of its first node.
+    fn obstacles(&self, sides: &[Vec<NodeId>], shared: Option<usize>) -> Vec<Obstacle> {
+        let mut obstacles = Vec::new();
+        for body in &self.bodies {
+            let Some(side) = body.side(sides).or(shared).or(side_of(sides, body.node())) else { continue };
+            obstacles.push(Obstacle { area: body.area.inset(-BODY_MARGIN), side, is_node: true });
+            obstacles.extend(body.attachment.map(|area| Obstacle { area, side, is_node: false }));
+        }
+        for &(node, area) in &self.notes {
+            obstacles.extend(side_of(sides, node).map(|side| Obstacle { area, side, is_node: false }));
+        }
+        obstacles
     }
 
     fn panel_of(&self, node: NodeId) -> Option<&Panel> {
@@ -114,6 +122,12 @@ impl Layout {
     }
 }
 
+/// The area that a rift divides.
+fn ground(input: &DiagramInput<'_>) -> Area {
+    let options = input.view_input.options;
+    Area { left: 0.0, top: 0.0, width: options.width, height: options.height }.inset(1.0)
+}
+
 impl Body {
     pub fn circle(node: NodeId, center: Point, radius: f64) -> Body {
         Body { nodes: vec![node], area: Area::around(center, radius, radius), contour: Contour::Circle, attachment: None }
@@ -135,6 +149,12 @@ impl Body {
     /// Its first node.
     pub fn node(&self) -> NodeId {
         self.nodes[0]
+    }
+
+    /// The side that has all its nodes.
+    fn side(&self, sides: &[Vec<NodeId>]) -> Option<usize> {
+        let side = side_of(sides, self.node())?;
+        self.nodes.iter().all(|node| sides[side].contains(node)).then_some(side)
     }
 
     fn move_to(&mut self, corner: Point) {

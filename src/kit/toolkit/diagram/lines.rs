@@ -4,11 +4,9 @@ use super::{Body, Content, Diagram, LineLook};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::LinkView;
 use netsplit_drawing::frame::ViewFrame;
-use netsplit_drawing::geometry::Area;
 use netsplit_drawing::labels::Labels;
-use netsplit_drawing::links::{self, LinkFrame, OpenLook};
-use netsplit_drawing::scene::{Dash, Role, Scene};
-use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::links::{self, OpenLook};
+use netsplit_drawing::scene::Scene;
 
 /// Of more lines than this, the hairlines are left out.
 pub(super) const HAIRLINES_UP_TO: usize = 90;
@@ -24,7 +22,7 @@ struct Line {
     is_cut: bool,
 }
 
-pub(super) fn draw(scene: &mut Scene, sheet: &mut Sheet, diagram: &Diagram<'_>, content: &dyn Content) {
+pub(super) fn draw(scene: &mut Scene, diagram: &Diagram<'_>, content: &dyn Content) {
     let bodies = &diagram.layout.bodies;
     let mut lines = Vec::new();
     for (n, first) in bodies.iter().enumerate() {
@@ -42,12 +40,6 @@ pub(super) fn draw(scene: &mut Scene, sheet: &mut Sheet, diagram: &Diagram<'_>, 
             links::draw_open(scene, diagram.actors(), diagram, (line.a, line.b), look);
         } else if let Some(rift) = &diagram.rift {
             links::draw_stubs(scene, diagram, (line.a, line.b), rift);
-        } else if diagram.are_apart(line.a, line.b) {
-            let route = diagram.route(line.a, line.b, 0.0);
-            scene.push(route.shape().stroked(Role::Line, 1.0, Dash::Dashed).faded(0.6));
-            if sheet.is_free(Area::around(route.at(0.5), 7.0, 7.0)) {
-                sheet.cross(route.at(0.5), 4.0);
-            }
         }
     }
 }

@@ -6,7 +6,7 @@
 //! zoom, so the whole stage of the options is free.
 //!
 //! A partition's rift runs between the bodies where it can ([`Layout::parted`]), and else between the layout's panels. Without either,
-//! the nodes carry their side's letter.
+//! it encloses the smaller sides, and the nodes carry their side's letter.
 
 mod bodies;
 pub mod cards;
@@ -155,10 +155,10 @@ pub fn draw(input: &DiagramInput<'_>, layout: Layout, content: &dyn Content) -> 
     }
     sides::draw_rift(&mut scene, &mut labels, diagram, content);
     scene.shapes.extend_from_slice(&diagram.layout.grounds);
-    lines::draw(&mut scene, &mut labels.sheet, diagram, content);
+    lines::draw(&mut scene, diagram, content);
     content.draw_beneath(&mut labels.sheet, diagram);
     bodies::draw(&mut labels.sheet, diagram, content);
-    sides::draw_letters(&mut scene, &mut labels.sheet, diagram);
+    sides::draw_letters(&mut labels.sheet, diagram);
     diagram.layout.draw_headings(&mut labels.sheet);
     content.draw_above(&mut labels.sheet, diagram);
     labels.protect_texts();

@@ -1,4 +1,4 @@
-//! The sides of a partition in a diagram: a rift between them, or else a letter on each body.
+//! The sides of a partition in a diagram: a rift between them, and a letter on each body if the rift has no room for labels.
 
 use super::{Body, Content, Diagram, bodies};
 use netsplit_base::NodeId;
@@ -7,9 +7,9 @@ use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::labels::Labels;
 use netsplit_drawing::quorum::{self, Quorum, Share};
-use netsplit_drawing::rift;
 use netsplit_drawing::scene::{Anchor, Role, Scene};
 use netsplit_drawing::sheet::Sheet;
+use netsplit_drawing::sides::largest_side;
 use netsplit_words as words;
 
 /// Among more bodies than this, those of the largest side carry a letter only in a draft, and only from this height on.
@@ -32,15 +32,14 @@ pub(super) fn share(diagram: &Diagram<'_>, side: &[NodeId]) -> Share {
     Quorum { run, nodes: &diagram.nodes, voters: &voters }.share(diagram.lang(), side, &bridge)
 }
 
-/// Without a rift, each body carries the letters of its nodes' sides. Those outside the largest side get a crack around them.
-pub(super) fn draw_letters(ground: &mut Scene, sheet: &mut Sheet, diagram: &Diagram<'_>) {
-    if diagram.rift.is_some() {
+/// Unless the rift labels its sides, each body carries the letters of its nodes' sides.
+pub(super) fn draw_letters(sheet: &mut Sheet, diagram: &Diagram<'_>) {
+    if diagram.rift.as_ref().is_some_and(|rift| !rift.is_enclosing) {
         return;
     }
-    let all: Vec<Vec<usize>> = diagram.layout.bodies.iter().map(|body| sides_of(diagram, body)).collect();
-    let size = |side: &usize| all.iter().filter(|sides| sides.contains(side)).count();
-    let Some(largest) = (0..diagram.sides.len()).max_by_key(size) else { return };
-    for (body, sides) in diagram.layout.bodies.iter().zip(&all) {
+    let largest = largest_side(&diagram.sides);
+    for body in &diagram.layout.bodies {
+        let sides = sides_of(diagram, body);
         let text = match sides[..] {
             [] => continue,
             [side] => words::bare_side_letter(side),
@@ -48,11 +47,8 @@ pub(super) fn draw_letters(ground: &mut Scene, sheet: &mut Sheet, diagram: &Diag
             [first, ..] => format!("{}+", words::bare_side_letter(first)),
         };
         let is_cut_off = sides[..] != [largest];
-        if is_cut_off {
-            rift::draw_cut_off(ground, diagram.actors(), body.whole().inset(-2.0));
-        }
         let has_room = diagram.actors().options.draft.is_some() && body.whole().height >= LETTERED_HEIGHT;
-        if !is_cut_off && all.len() > LETTERED_UP_TO && !has_room {
+        if !is_cut_off && diagram.layout.bodies.len() > LETTERED_UP_TO && !has_room {
             continue;
         }
         let chip = Chip::new(text, if is_cut_off { Fill::Solid(Role::Ink) } else { Fill::Hollow(Role::Line) }, 16.0);

@@ -3,7 +3,7 @@
 use netsplit_toolkit::playground::{Control, Options, Setup, TRAFFIC, Target};
 
 pub(super) static SETUP: Setup = Setup {
-    tabs: &[],
+    tabs: &["world", "lanes", "copies", "history", "space-time", "cluster"],
     omitted: |_| &[],
     is_tall: false,
     controls: &[

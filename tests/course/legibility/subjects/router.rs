@@ -183,12 +183,12 @@ fn the_cross_of_a_cut_lies_on_its_own_route_and_on_no_other() {
 }
 
 #[test]
-fn a_partition_marks_its_small_side_and_crosses_the_routes_between_the_sides() {
+fn a_partition_encloses_its_small_side_and_crosses_the_routes_between_the_sides() {
     let cut = r#"{ cut = { islands = [["Ireland", "users in Paris"]] } }"#;
     let (lab, traffic) = lab(4, 12, "ttl_us = 60_000_000", &[cut, CRASH]);
     let scene = legible(&lab, "map", "partition").swap_remove(0);
-    // London stands between the two, so no rift can part them from it.
-    assert!(scene.find("rift").is_none() && shows(&scene, "Side B", false));
+    // London stands between the two, so each has a crack of its own.
+    assert_eq!(scene.shapes.iter().filter(|shape| shape.id.as_deref() == Some("rift")).count(), 2);
     let cut_off = traffic.users.iter().skip(1).filter(|users| users.flows.iter().any(|(region, _)| *region == 1)).count();
     assert!(cut_off > 1 && shows(&scene, "crashed", true));
     assert_eq!(crosses(&scene).len(), cut_off);

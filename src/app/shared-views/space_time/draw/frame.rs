@@ -78,7 +78,7 @@ impl Drawing<'_> {
         }
     }
 
-    fn now_place(&self, now: Now) -> f64 {
+    pub(super) fn now_place(&self, now: Now) -> f64 {
         if self.diagram.projection.by_time(self.graph) {
             return now.at_us;
         }

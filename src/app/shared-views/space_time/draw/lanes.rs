@@ -1,17 +1,39 @@
-//! What stands along and beside the lanes: bands of status and role, and names.
+//! What stands along and beside the lanes: rifts, bands of status and role, and names.
 
 use super::super::axis::partition;
-use super::super::{is_narrow, name_size};
+use super::super::{Now, is_narrow, name_size};
 use super::Drawing;
 use netsplit_contract::inspect::{Fill, NodeStatus};
-use netsplit_drawing::geometry::Point;
+use netsplit_drawing::geometry::{Area, Point};
+use netsplit_drawing::layout::{Naming, ViewOptions};
 use netsplit_drawing::scene::{Anchor, Dash, Role, Shape, Text};
+use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_drawing::text::shortened;
 use netsplit_timeline::causal_graph::LaneState;
+use netsplit_words as words;
+
+/// The most bands of one lane that get a label.
+const LABELS_MAX: u32 = 40;
 
 impl Drawing<'_> {
+    /// Draws the lanes with their faults. These have no ids, because the reader points at their events.
+    pub(super) fn lanes(&mut self, now: Option<Now>) {
+        let size = ViewOptions::sized(self.options.width, self.options.height);
+        let options = ViewOptions { lang: self.options.lang, naming: Naming::None, ..size };
+        let mut sheet = Sheet::new(&options);
+        let rifts = now.map_or(Vec::new(), |now| self.draw_rifts(&mut sheet, &options, now));
+        self.bands(&mut sheet);
+        // The edges of the plot are masked later.
+        sheet.reserve(Area { left: 0.0, top: 0.0, width: self.metrics.left, height: options.height });
+        sheet.reserve(Area { left: self.metrics.right, top: 0.0, width: options.width, height: options.height });
+        for rift in rifts.iter().rev() {
+            sheet.name_rift(rift, 12.0);
+        }
+        self.scene.shapes.extend(sheet.finish(String::new()).shapes);
+    }
+
     /// Status and role of each node along its lane.
-    pub(super) fn bands(&mut self) {
+    fn bands(&self, sheet: &mut Sheet) {
         let end = if self.graph.is_empty() { self.metrics.left } else { self.clamped(self.x(self.graph.len() - 1)) };
         for (row, lane) in self.visible_rows() {
             let y = self.metrics.y(row);
@@ -19,12 +41,12 @@ impl Drawing<'_> {
             if self.options.lane == Some(lane) {
                 let top = y - self.metrics.row / 2.0;
                 let width = self.options.width;
-                self.scene.push(Shape::rect(Point::new(0.0, top), width, self.metrics.row, 0.0).filled(Role::Raised));
+                sheet.push(Shape::rect(Point::new(0.0, top), width, self.metrics.row, 0.0).filled(Role::Line).faded(0.08));
             }
             let states = self.graph.lanes()[lane as usize].states();
             let first = states.partition_point(|(event, _)| *event <= self.window.start).saturating_sub(1);
             let mut at = first;
-            let mut letters = 0;
+            let mut labels = 0;
             while let Some(&(event, state)) = states.get(at).filter(|(event, _)| *event < self.window.end) {
                 let from = self.clamped(self.x(event));
                 let mut next = at + 1;
@@ -37,59 +59,38 @@ impl Drawing<'_> {
                 }
                 let to = states.get(next).map_or(end, |(event, _)| self.clamped(self.x(*event)));
                 if to > from {
-                    self.band(from, to, y, height, state, &mut letters);
+                    let area = Area { left: from, top: y - height / 2.0, width: to - from, height };
+                    draw_band(sheet, area, state);
+                    if labels < LABELS_MAX && self.label_band(sheet, area, state) {
+                        labels += 1;
+                    }
                 }
                 at = next;
             }
             let status = states.get(at.wrapping_sub(1)).map_or(NodeStatus::Running, |(_, state)| state.status);
             let line = Shape::line(Point::new(self.metrics.left, y), Point::new(self.metrics.right, y));
             let dash = if status == NodeStatus::Running { Dash::Solid } else { Dash::Dashed };
-            self.scene.push(line.stroked(Role::Line, 1.0, dash).faded(0.6));
+            sheet.push(line.stroked(Role::Line, 1.0, dash).faded(0.6));
         }
     }
 
-    fn band(&mut self, from: f64, to: f64, y: f64, height: f64, state: LaneState, letters: &mut u32) {
-        let ground = |height: f64| Shape::rect(Point::new(from, y - height / 2.0), to - from, height, 0.0);
-        match state.status {
-            NodeStatus::Crashed | NodeStatus::Halted => {
-                let step = 8.0;
-                let count = ((to - from) / step).floor() as usize;
-                let line = |n: usize| {
-                    let x = from + n as f64 * step;
-                    (Point::new(x, y + height / 2.0), Point::new((x + step).min(to), y - height / 2.0))
-                };
-                let role = if state.status == NodeStatus::Halted { Role::Violated } else { Role::Muted };
-                self.scene.push(Shape::hatch((0..=count).map(line).collect()).outlined(role, 1.0).faded(0.5));
-                self.scene.push(ground(height).stroked(role, 1.0, Dash::Dashed).faded(0.6));
-            }
-            NodeStatus::NotStarted => {}
-            NodeStatus::Paused => self.scene.push(ground(height * 0.5).stroked(Role::Muted, 2.0, Dash::Dotted)),
-            NodeStatus::Running => match state.fill {
-                Fill::Solid => {
-                    self.scene.push(ground(height).filled(Role::epoch(state.epoch)).faded(0.22));
-                    self.scene.push(ground(height).outlined(Role::epoch(state.epoch), 1.0).faded(0.7));
-                }
-                Fill::Half => self.scene.push(ground(height * 0.6).stroked(Role::epoch(state.epoch), 1.0, Dash::Dashed)),
-                Fill::Outline | Fill::Diamond => {}
-            },
-        }
-        let letter = match state.status {
-            NodeStatus::Crashed | NodeStatus::Halted => '\u{d7}',
-            NodeStatus::Paused => '\u{2016}',
-            NodeStatus::Running if state.fill != Fill::Outline => state.role,
-            NodeStatus::Running | NodeStatus::NotStarted => return,
+    /// Writes a band's role and epoch, or its fault. Returns whether it has one, and room for it.
+    fn label_band(&self, sheet: &mut Sheet, area: Area, state: LaneState) -> bool {
+        let text = match state.status {
+            NodeStatus::NotStarted => return false,
+            NodeStatus::Running if state.fill == Fill::Outline => return false,
+            NodeStatus::Running if state.epoch > 0 => format!("{} {}", state.role, state.epoch),
+            NodeStatus::Running => state.role.to_string(),
+            fault => words::status(self.options.lang, fault).to_owned(),
         };
-        let text = if state.epoch > 0 && state.status == NodeStatus::Running {
-            format!("{letter} {}", state.epoch)
-        } else {
-            letter.to_string()
-        };
-        if to - from > Text::width_of(&text, 12.0) + 10.0 && height >= 14.0 && *letters < 40 {
-            *letters += 1;
-            // At the upper edge, so that events do not lie on it.
-            let at = Point::new(from + 5.0, y - height / 2.0 + 7.0);
-            self.scene.push(Shape::text(at, text, 12.0).anchored(Anchor::Start).filled(Role::Muted).rimmed());
+        if area.width <= Text::width_of(&text, 12.0) + 10.0 || area.height < 14.0 {
+            return false;
         }
+        // At the upper edge, so that events do not lie on it.
+        let label = Shape::text(area.corner().by(5.0, 7.0), text, 12.0).anchored(Anchor::Start);
+        sheet.reserve(label.area());
+        sheet.push(label.filled(Role::Muted).rimmed());
+        true
     }
 
     pub(super) fn names(&mut self) {
@@ -102,6 +103,27 @@ impl Drawing<'_> {
             let shape = Shape::text(Point::new(x, self.metrics.y(row)), text, size).anchored(Anchor::Start).bold().rimmed();
             self.scene.push(if self.options.spoken { shape.named(format!("node:{lane}"), name) } else { shape });
         }
+    }
+}
+
+/// Draws a period in which a node has one status and one role.
+fn draw_band(sheet: &mut Sheet, area: Area, state: LaneState) {
+    let hue = Role::epoch(state.epoch);
+    match (state.status, state.fill) {
+        (NodeStatus::Crashed | NodeStatus::Paused, _) => sheet.fault_band(area, None),
+        (NodeStatus::Halted, _) => {
+            sheet.fault_band(area, None);
+            sheet.outline(area, 6.0, Some((Role::Violated, 2.0)));
+        }
+        (NodeStatus::Running, Fill::Solid) => {
+            sheet.push(rounded(area, 0.0).filled(hue).faded(0.22));
+            sheet.push(rounded(area, 0.0).outlined(hue, 1.0).faded(0.7));
+        }
+        (NodeStatus::Running, Fill::Half) => {
+            let thinner = Area::around(area.middle(), area.width / 2.0, area.height * 0.3);
+            sheet.push(rounded(thinner, 0.0).stroked(hue, 1.0, Dash::Dashed));
+        }
+        _ => {}
     }
 }
 

@@ -63,7 +63,7 @@ impl Drawing<'_> {
         let (mut heads, mut receding, mut receding_heads) = (vec![], vec![], vec![]);
         let with_heads = self.detail == Detail::Single && found.len() <= HEADS_MAX;
         for &(number, edge) in &found {
-            let Some((a, b)) = ends(self.diagram, self.graph, &self.metrics, &self.rows, edge) else { continue };
+            let Some((a, b)) = self.visible_ends(edge) else { continue };
             if b.x < self.metrics.left - 2.0 || a.x > self.metrics.right + 2.0 {
                 continue;
             }
@@ -119,7 +119,7 @@ impl Drawing<'_> {
         let (mut room, mut written) = (Room::new(plot.inset(-1.0)), Vec::new());
         for (_, edge) in found {
             let Some(label) = self.texts.message_type(edge.to).map(|name| (edge.from, name)) else { continue };
-            let Some((a, b)) = ends(self.diagram, self.graph, &self.metrics, &self.rows, edge) else { continue };
+            let Some((a, b)) = self.visible_ends(edge) else { continue };
             let parts = [0.5, 1.5, 2.5].map(|rows| rows * row / (b.y - a.y).abs()).into_iter().filter(|part| *part < 1.0);
             let mut texts = parts.map(|part| a.towards(b, part)).filter(|at| plot.nearest(*at) == *at).map(|at| {
                 let text = Shape::text(at, &label.1, 12.0).filled(Role::Muted).rimmed();

@@ -7,6 +7,7 @@ mod events;
 mod frame;
 mod lanes;
 mod messages;
+mod rifts;
 mod selection;
 
 use super::{Detail, Diagram, DiagramOptions, Metrics, Now, Texts};
@@ -29,6 +30,7 @@ struct Drawing<'a> {
     rows: Vec<u16>,
     window: std::ops::Range<u32>,
     detail: Detail,
+    rifts: Option<rifts::Rifts>,
     scene: Scene,
 }
 
@@ -49,11 +51,10 @@ pub(super) fn scene(
         &[("lanes", &rows.len().to_string()), ("events", &(window.end - window.start).to_string())],
     );
     let scene = Scene::new(options.width, options.height, label);
-    let mut drawing = Drawing { diagram, graph, options, texts, metrics, rows, window, detail, scene };
+    let mut drawing = Drawing { diagram, graph, options, texts, metrics, rows, window, detail, rifts: None, scene };
     drawing.hosts();
-    drawing.bands();
-    // Nobody can zoom into a saved picture, so there the roles and epochs lie above the events.
-    let lifted = if options.spoken { take_texts(&mut drawing.scene) } else { Vec::new() };
+    drawing.lanes(now);
+    let lifted = take_texts(&mut drawing.scene, options);
     drawing.network();
     let messages = drawing.messages();
     drawing.cone_stripes();
@@ -72,8 +73,11 @@ pub(super) fn scene(
     drawing.scene
 }
 
-fn take_texts(scene: &mut Scene) -> Vec<Shape> {
-    let (texts, others) = std::mem::take(&mut scene.shapes).into_iter().partition(|shape| matches!(shape.form, Form::Text(_)));
+/// Removes the texts that belong above the events: the bold names of rifts and, because nobody can zoom into a saved picture, there
+/// also the roles and epochs.
+fn take_texts(scene: &mut Scene, options: &DiagramOptions) -> Vec<Shape> {
+    let is_lifted = |shape: &Shape| matches!(&shape.form, Form::Text(text) if text.bold || options.spoken);
+    let (texts, others) = std::mem::take(&mut scene.shapes).into_iter().partition(is_lifted);
     scene.shapes = others;
     texts
 }

@@ -179,7 +179,11 @@ impl<'a> Canvas<'a> {
             let rest = Shape::rect(Point::new(self.x(OPEN), area.top), width, area.height, 0.0);
             self.sheet.push(rest.filled(role).faded(opacity));
         }
-        self.sheet.panel(if bar.kind.is_obstacle() { self.lasting(area, bar.until_us) } else { area }, bar.kind.fill());
+        if bar.kind.is_obstacle() {
+            self.sheet.fault_band(self.lasting(area, bar.until_us), None);
+        } else {
+            self.sheet.panel(area, bar.kind.fill());
+        }
         bar.texts.iter().take(1).for_each(|text| self.note(lane, bar.from_us, text));
         self.bars.push((area, bar));
     }

@@ -26,7 +26,7 @@ pub(super) fn draw_gaps(sheet: &mut Sheet, chart: &Chart, layout: &Layout) {
     for (n, (from_us, until_us)) in chart.gaps().into_iter().rev().enumerate() {
         let until_us = until_us.min(chart.now_us);
         let Some(gap) = layout.axis.bar((from_us as f64, until_us as f64), top.midpoint(bottom), bottom - top) else { continue };
-        hatch(sheet, gap);
+        sheet.fault_band(gap, None);
         if n == 0 {
             let text = chart.text("without-leader", &[("length", &chart.duration(until_us - from_us))]);
             let label = Label::new(text, if layout.columns.plot.height < 290.0 { 12.0 } else { 14.0 }, Role::Ink).bold();
@@ -34,11 +34,6 @@ pub(super) fn draw_gaps(sheet: &mut Sheet, chart: &Chart, layout: &Layout) {
             sheet.label(&label, &[Anchor::Middle, Anchor::End, Anchor::Start].map(|anchor| (at, anchor)));
         }
     }
-}
-
-fn hatch(sheet: &mut Sheet, area: Area) {
-    sheet.push(rounded(area, 0.0).filled(Role::Raised));
-    sheet.hatch(area);
 }
 
 /// The visible countdowns.
@@ -180,7 +175,7 @@ pub(super) fn draw_log(canvas: &mut Canvas<'_>, lane: &Lane, node: NodeId) {
         let Some(area) = canvas.area(bar, outage.from_us, outage.to_us.unwrap_or(OPEN)) else { continue };
         let area = canvas.lasting(area, outage.to_us.unwrap_or(OPEN));
         let text = chart.text(if outage.is_pause { "paused" } else { "crashed" }, &[]);
-        hatch(&mut canvas.sheet, area);
+        canvas.sheet.fault_band(area, None);
         canvas.note(lane, outage.from_us, &text);
         words.push((Label::new(text, 12.0, Role::Muted), area));
         faults.push(area);

@@ -11,6 +11,7 @@ mod layout;
 mod messages;
 mod nodes;
 pub(super) mod phases;
+mod sides;
 mod story;
 pub(super) mod tally;
 mod told;
@@ -39,7 +40,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     let story = Story::new(&frame);
     let layout = Layout::new(&frame, &story);
 
-    nodes::draw_sides(&mut sheet, &frame, &story, &layout);
+    sides::draw_rift(&mut sheet, &frame, &story, &layout);
     arrows::draw(&mut sheet, &frame, &story, &layout);
     let captions = messages::draw(&mut sheet, &frame, &story, &layout);
     arrows::draw_labels(&mut sheet, &frame, &story, &layout);
@@ -51,7 +52,7 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     nodes::draw(&mut sheet, &frame, &story, &layout);
     clients::draw(&mut sheet, &frame, &story, layout.clients_heading, &layout.clients);
     arrows::label_faces(&mut sheet, &frame, &story, &layout);
-    nodes::label_sides(&mut sheet, &frame, &story, &layout);
+    sides::label(&mut sheet, &frame, &story, &layout);
     sheet.label_messages(&captions, 6.0);
 
     sheet.finish(if input.options.naming == Naming::Full { summary(&frame, &story) } else { String::new() })

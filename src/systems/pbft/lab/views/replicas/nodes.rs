@@ -1,4 +1,4 @@
-//! The discs of the replicas, each with a pill for its state, and the sides of a partition.
+//! The discs of the replicas, each with a pill for its state.
 
 use super::layout::Layout;
 use super::story::Story;
@@ -6,17 +6,12 @@ use super::votes;
 use crate::roles;
 use crate::views::frame::{Frame, hue_of};
 use crate::views::standing::{SlotStatus, Stage};
-use netsplit_base::NodeId;
 use netsplit_drawing::chip::{Chip, Fill};
 use netsplit_drawing::frame::ViewFrame;
-use netsplit_drawing::geometry::{Area, Point};
-use netsplit_drawing::label::Label;
 use netsplit_drawing::layout::Placement;
 use netsplit_drawing::node::Disc;
-use netsplit_drawing::rift;
 use netsplit_drawing::scene::{Anchor, Dash, Role, Shape};
 use netsplit_drawing::sheet::Sheet;
-use netsplit_drawing::sides::separated_nodes;
 use netsplit_words as words;
 
 /// The least radius at which the speaker has a pill, pixels.
@@ -28,12 +23,6 @@ const FULL_STATE_RADIUS: f64 = 42.0;
 struct Pill {
     text: String,
     color: Role,
-}
-
-/// The area behind a node that shows its side of a partition.
-struct SidePatch {
-    side: usize,
-    area: Area,
 }
 
 /// Draws each replica's disc, and a pill with its state if the disc is large enough. The speaker, which is the featured traitor
@@ -180,58 +169,4 @@ fn describe(frame: &Frame<'_>, standing: &SlotStatus<'_>) -> String {
     let label = words::node_label(frame.options.lang, &frame.nodes[standing.node.index()], &frame.actors.names);
     let number = frame.numbered("number", standing.number);
     format!("{label}. {number}: {}. {}", state(frame, standing), votes::describe(frame, standing))
-}
-
-/// The area around each drawn node of a partition, with the node's side, so that the sides can be labeled.
-fn side_patches(frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) -> Vec<SidePatch> {
-    let mut patches = Vec::new();
-    for (side, nodes) in story.sides.iter().enumerate() {
-        for node in nodes {
-            if let Some(area) = area_around(frame, layout, *node) {
-                patches.push(SidePatch { side, area });
-            }
-        }
-    }
-    patches
-}
-
-/// A client's box, or a square with a margin around a replica's disc.
-fn area_around(frame: &Frame<'_>, layout: &Layout, node: NodeId) -> Option<Area> {
-    const MARGIN_PER_RADIUS: f64 = 0.2;
-    const MARGIN_MAX: f64 = 9.0;
-    if let Some(client) = node.index().checked_sub(frame.config.group.replicas.into()) {
-        return layout.clients.get(client).copied();
-    }
-    let Placement { center, radius } = layout.disc(node);
-    let half = radius + (radius * MARGIN_PER_RADIUS).min(MARGIN_MAX);
-    Some(Area::around(center, half, half))
-}
-
-/// Draws a crack around each node outside the largest side.
-pub(super) fn draw_sides(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
-    for (_, node) in separated_nodes(&story.sides) {
-        if let Some(area) = area_around(frame, layout, node) {
-            rift::draw_cut_off(sheet.scene(), frame.actors, area);
-        }
-    }
-}
-
-/// Names the side of a partition at each node's patch, unless the patch is small or flat.
-pub(super) fn label_sides(sheet: &mut Sheet, frame: &Frame<'_>, story: &Story<'_>, layout: &Layout) {
-    const HEIGHT_MIN: f64 = 30.0;
-    const FONT_SIZE: f64 = 12.0;
-    const HALF_LINE: f64 = 7.0;
-    const GAP_BESIDE: f64 = 3.0;
-    const INDENT_BELOW: f64 = 8.0;
-    const GAP_BELOW: f64 = 11.0;
-    for SidePatch { side, area } in side_patches(frame, story, layout) {
-        if area.height < HEIGHT_MIN || area.width >= 2.0 * area.height {
-            continue;
-        }
-        let label = Label::new(words::side_letter(frame.options.lang, side), FONT_SIZE, Role::Ink).bold();
-        let above = Point::new(area.middle().x, area.top - HALF_LINE);
-        let beside = area.corner().by(-GAP_BESIDE, HALF_LINE);
-        let below = Point::new(area.middle().x + INDENT_BELOW, area.bottom() + GAP_BELOW);
-        sheet.label(&label, &[(above, Anchor::Middle), (beside, Anchor::End), (below, Anchor::Start)]);
-    }
 }

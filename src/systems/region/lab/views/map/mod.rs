@@ -8,7 +8,7 @@ mod users;
 
 use super::frame::Frame;
 use super::lanes::{self, Present};
-use netsplit_base::{NodeId, sorted};
+use netsplit_base::NodeId;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
@@ -125,7 +125,7 @@ fn draw_map(input: &ViewInput<'_>) -> Scene {
     let names = regions::label(&mut sheet, frame, &stage, &sides);
     let rift = rift(frame, &stage, &sides, &bodies, &names);
     if let Some(rift) = &rift {
-        rift.draw_on_map(&mut sheet, frame.actors());
+        rift.draw_translucent(&mut sheet, frame.actors());
     }
     sheet.label(&Label::new(land::SOURCE, 12.0, Role::Muted), &[(Point::new(stage.area.right() - 4.0, 9.0), Anchor::End)]);
     if input.options.shows("link") {
@@ -136,7 +136,7 @@ fn draw_map(input: &ViewInput<'_>) -> Scene {
     sheet.finish(frame.numbered("summary", frame.config.region_count() as u64))
 }
 
-/// The rift between the nodes and their names. A side that lies between two parts of another gets a crack on either hand.
+/// The rift between the nodes and their names.
 fn rift(
     frame: &Frame<'_>,
     stage: &Stage,
@@ -150,16 +150,6 @@ fn rift(
         if area.width > 0.0 {
             obstacles.push(Obstacle { area, side, is_node: n < bodies.len() });
         }
-    }
-    if let Some(rift) = Rift::on_map(stage.area, obstacles.clone(), frame.options) {
-        return Some(rift);
-    }
-    sorted::sort_by_key(&mut obstacles, |obstacle| obstacle.area.middle().x as u32);
-    let mut strip = 0;
-    let mut previous_side = obstacles.first()?.side;
-    for obstacle in &mut obstacles {
-        strip += usize::from(obstacle.side != previous_side);
-        previous_side = std::mem::replace(&mut obstacle.side, strip);
     }
     Rift::on_map(stage.area, obstacles, frame.options)
 }

@@ -11,7 +11,6 @@ use netsplit_drawing::geometry::Point;
 use netsplit_drawing::scene::{Dash, Role, Shape};
 use netsplit_drawing::selectable::Selectable;
 use netsplit_drawing::sheet::Sheet;
-use netsplit_drawing::sides::separated_nodes;
 use netsplit_words as words;
 
 /// The bow of a line, which sets it apart from a stream between the same places.
@@ -29,14 +28,14 @@ const CROSS_ARM: f64 = 4.5;
 const MARK_RADIUS: f64 = 5.5;
 const MARK_CROSS_ARM: f64 = 2.5;
 
-/// The name of a checker or of a side, which is written near a point once the regions' cards have their places.
+/// The name of a checker, which is written near a point once the regions' cards have their places.
 pub(super) struct LinkName {
     pub(super) near: Point,
     pub(super) text: String,
 }
 
 /// Draws the lines of faulty links, and a cross on each line or traffic stream that is cut. Returns the labels that remain to be
-/// placed: the names of health checkers that have a line, and of a partition's smaller sides.
+/// placed: the names of health checkers that have a line.
 pub(super) fn draw_lines(sheet: &mut Sheet, frame: &Frame<'_>, streams: &[Stream]) -> Vec<LinkName> {
     let input = frame.input;
     let mut names = Vec::new();
@@ -63,9 +62,6 @@ pub(super) fn draw_lines(sheet: &mut Sheet, frame: &Frame<'_>, streams: &[Stream
     for center in crosses {
         sheet.push(Shape::circle(center, CROSS).filled(Role::Paper));
         sheet.cross(center, CROSS_ARM);
-    }
-    if frame.rift.is_none() {
-        add_side_names(&mut names, frame);
     }
     names
 }
@@ -99,17 +95,6 @@ fn draw_line(sheet: &mut Sheet, frame: &Frame<'_>, link: &LinkView, from: End, t
     sheet.room.avoided.extend(way.points());
     sheet.push(Shape::dots(vec![from.point, to.point], END_DOT_SIZE).filled(Role::Ink));
     way
-}
-
-/// Adds the letter of each small side below its first visible node, for a partition whose sides no rift can part.
-fn add_side_names(names: &mut Vec<LinkName>, frame: &Frame<'_>) {
-    let mut first_nodes = separated_nodes(&frame.faults.sides);
-    first_nodes.retain(|(_, node)| frame.sees(*node));
-    first_nodes.dedup_by_key(|(side, _)| *side);
-    for (side, node) in first_nodes {
-        let spot = frame.spots[node.index()];
-        names.push(LinkName { near: spot.center.by(0.0, spot.radius), text: words::side_letter(frame.input.lang(), side) });
-    }
 }
 
 /// The place for a cross on a way: the visible point with the most clearance, and of those the nearest to its middle.

@@ -31,6 +31,6 @@ pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>) {
         frame.input.actors().stand(sheet.scene(), node, Area::around(at, 0.0, 0.0));
     }
     if let Some(rift) = &frame.rift {
-        rift.draw_on_map(sheet, frame.input.actors());
+        rift.draw_translucent(sheet, frame.input.actors());
     }
 }

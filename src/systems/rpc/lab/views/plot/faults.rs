@@ -5,7 +5,7 @@ use super::panel::Panel;
 use crate::journal::load::{Fault, FaultKind};
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::Label;
-use netsplit_drawing::scene::{Anchor, Role, Shape};
+use netsplit_drawing::scene::{Anchor, Role};
 use netsplit_drawing::sheet::Sheet;
 use netsplit_words as words;
 
@@ -29,26 +29,23 @@ fn key(kind: FaultKind) -> &'static str {
 
 /// Draws the faults of the last tier and then all others.
 pub(super) fn draw_bands(sheet: &mut Sheet, plot: &Plot<'_>) -> Vec<Band> {
-    let (chart, whole) = (plot.chart, plot.columns.plot);
-    let band = |span, title, about| Some(Band { area: plot.axis.bar(span, whole.middle().y, whole.height)?, title, about });
-    let others = chart.other_faults.iter().filter_map(|span| band(*span, plot.text("plot.trouble", &[]), String::new()));
-    let own = chart.faults.iter().filter_map(|fault| band(chart.span_of(fault), title(plot, fault), about(plot, fault.kind)));
-    let bands: Vec<Band> = own.chain(others).collect();
-    for (n, Band { area, title, about }) in bands.iter().enumerate() {
-        sheet.push(Shape::rect(area.corner(), area.width, area.height, 0.0).filled(Role::Raised));
-        sheet.hatch(*area);
-        let edges = [area.left, area.right()].map(|x| (Point::new(x, area.top), Point::new(x, area.bottom())));
-        sheet.push(Shape::hatch(edges.to_vec()).outlined(Role::Line, 1.0));
-        sheet.describe(
-            *area,
-            || format!("fault:{n}"),
-            || if about.is_empty() { title.clone() } else { format!("{title}: {about}") },
-        );
+    let chart = plot.chart;
+    let whole = plot.columns.plot;
+    let mut bands = Vec::new();
+    for fault in &chart.faults {
+        let span = chart.span_of(fault);
+        let Some(area) = plot.axis.bar(span, whole.middle().y, whole.height) else { continue };
+        sheet.fault_band(area, Some(span.1 as u64));
+        bands.push(Band { area, title: title(plot, fault), about: about(plot, fault.kind) });
     }
-    for span in chart.faults.iter().map(|fault| chart.span_of(fault)) {
-        if let Some(bar) = plot.axis.bar(span, whole.middle().y, whole.height) {
-            sheet.mark_repair(span.1 as u64, bar);
-        }
+    for &span in &chart.other_faults {
+        let Some(area) = plot.axis.bar(span, whole.middle().y, whole.height) else { continue };
+        sheet.fault_band(area, None);
+        bands.push(Band { area, title: plot.text("plot.trouble", &[]), about: String::new() });
+    }
+    for (n, Band { area, title, about }) in bands.iter().enumerate() {
+        let text = || if about.is_empty() { title.clone() } else { format!("{title}: {about}") };
+        sheet.describe(*area, || format!("fault:{n}"), text);
     }
     bands
 }
