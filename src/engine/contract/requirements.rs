@@ -1,9 +1,8 @@
 //! The conditions under which a system's settings, broken rules and faults take effect. The lab tells the user when one is not met.
 
 use super::inspect::SystemInfo;
-use super::settings::SettingOf;
+use super::settings::{SettingOf, setting_name};
 use netsplit_base::NodeId;
-use netsplit_base::names::is_same;
 use netsplit_node::{Message, kind_number};
 use netsplit_sim::plan::{Cluster, Operation, Plan};
 
@@ -73,15 +72,9 @@ impl Eq for Fact {}
 impl Condition {
     /// Panics if it names a setting that the table lacks. In a constant, that is a compile error.
     pub const fn check<Config>(&self, settings: &[SettingOf<Config>]) {
-        let (Condition::Is(name, _) | Condition::Above(name, _) | Condition::BelowServers(name)) = *self else { return };
-        let mut index = 0;
-        while index < settings.len() {
-            if is_same(settings[index].name, name) {
-                return;
-            }
-            index += 1;
+        if let Condition::Is(name, _) | Condition::Above(name, _) | Condition::BelowServers(name) = *self {
+            setting_name(name, settings);
         }
-        panic!("the system has no setting of this name")
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::inspect::SettingInfo;
 use netsplit_base::NodeId;
+use netsplit_base::names::is_same;
 use netsplit_sim::plan::Plan;
 use std::ops::RangeInclusive;
 
@@ -32,6 +33,18 @@ pub const fn setting<Config>(name: &'static str, range: RangeInclusive<i64>, fie
 /// A setting that no single field holds: the system reads it from the plan itself.
 pub const fn special_setting<Config>(name: &'static str, default: i64, range: RangeInclusive<i64>) -> SettingOf<Config> {
     SettingOf { name, min: *range.start(), max: *range.end(), value: ValueOf::Special { default } }
+}
+
+/// The name itself. In a constant, a name that the table lacks is a compile error.
+pub const fn setting_name<'a, Config>(name: &'a str, settings: &[SettingOf<Config>]) -> &'a str {
+    let mut index = 0;
+    while index < settings.len() {
+        if is_same(settings[index].name, name) {
+            return name;
+        }
+        index += 1;
+    }
+    panic!("the system has no setting of this name")
 }
 
 /// What the lab shows of these settings. Made once for a system, and kept.

@@ -1,24 +1,32 @@
 //! What the properties of the event bus survive.
 
+use super::requests::VERBS;
+use super::setup::SETTINGS;
 use crate::lab::checks::property;
+use netsplit_base::names::listed;
 use netsplit_base::time::SECOND;
 use netsplit_contract::promises::{Premise, Promises, Recovery};
+use netsplit_contract::settings::setting_name;
 use netsplit_contract::tolerance::{Tolerance, first_nodes};
+
+const DEAD_LETTERS: Premise = Premise::Default(setting_name("dead_letters", SETTINGS));
+const INBOX: Premise = Premise::Default(setting_name("inbox", SETTINGS));
+const VERSIONS: Premise = Premise::Default(setting_name("versions", SETTINGS));
 
 pub(super) const PROMISES: Promises = Promises {
     survives_damaged_disks: false,
     premises: &[
-        (property::Delivered, Premise::Default("dead_letters")),
-        (property::OneEffect, Premise::Default("inbox")),
-        (property::Replay, Premise::Default("inbox")),
-        (property::AllOrNothing, Premise::Default("inbox")),
-        (property::AllOrNothing, Premise::Default("dead_letters")),
-        (property::Balance, Premise::Default("dead_letters")),
-        (property::StepOnce, Premise::Default("inbox")),
-        (property::Balance, Premise::Default("inbox")),
-        (property::Status, Premise::Default("versions")),
+        (property::Delivered, DEAD_LETTERS),
+        (property::OneEffect, INBOX),
+        (property::Replay, INBOX),
+        (property::AllOrNothing, INBOX),
+        (property::AllOrNothing, DEAD_LETTERS),
+        (property::Balance, DEAD_LETTERS),
+        (property::StepOnce, INBOX),
+        (property::Balance, INBOX),
+        (property::Status, VERSIONS),
     ],
-    recovery: Some(Recovery { verb: "order", args: &[80], after_us: 3 * SECOND }),
+    recovery: Some(Recovery { verb: listed("order", VERBS), args: &[80], after_us: 3 * SECOND }),
 };
 
 /// The limits of every property: each part keeps its orders, messages or inbox on its own disk only.

@@ -23,6 +23,7 @@ use self::core::rules::{MUTANTS, Rules};
 use crate::core;
 use crate::lab::checks::property;
 use netsplit_base::NodeId;
+use netsplit_base::names::listed;
 use netsplit_base::random::Sequence;
 use netsplit_base::time::SECOND;
 use netsplit_contract::inspect::{Field, Mutant, Scope, SystemInfo};
@@ -57,7 +58,7 @@ pub static ENTRY: Entry = Entry {
     shelf: Category { id: "paxos", broken_rules: true },
     teaching_order: 9,
     template: "commit/no-vote",
-    usual_verb: "put",
+    usual_verb: const { listed("put", requests::VERBS) },
     numbers: &[("put", &[VALUE]), ("veto", &[Number { key: "commit.ask.participant", usual: DefaultValue::Is(1) }])],
     playground: Playground { setup: Some(&playground::SETUP), board: board::spec, faults: show::faults, ..Playground::NONE },
     pictures: Pictures {

@@ -1,9 +1,11 @@
 //! What the properties of locks survive.
 
-use super::Locks;
 use super::core::config::Variant;
+use super::{Locks, SETTINGS, VERBS};
 use crate::lab::checks::property;
+use netsplit_base::names::listed;
 use netsplit_contract::promises::{Premise, Promises, Recovery};
+use netsplit_contract::settings::setting_name;
 use netsplit_contract::tolerance::{Tolerance, first_nodes};
 use netsplit_raft as raft;
 
@@ -12,11 +14,11 @@ pub(super) const PROMISES: Promises = Promises {
     premises: &[
         (property::Belief, Premise::EqualRates),
         (property::Covered, Premise::EqualRates),
-        (property::Effect, Premise::Default("fencing")),
+        (property::Effect, Premise::Default(setting_name("fencing", SETTINGS))),
         (property::NoLivelock, Premise::Defaults),
     ],
     // Nodes without memory wait for the duration of a lease.
-    recovery: Some(Recovery { verb: "acquire", args: &[], after_us: 12_000_000 }),
+    recovery: Some(Recovery { verb: listed("acquire", VERBS), args: &[], after_us: 12_000_000 }),
 };
 
 /// What locks lose with a committed entry of Raft's log.

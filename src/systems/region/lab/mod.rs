@@ -27,6 +27,7 @@ use self::core::node::Node;
 use self::core::rules::MUTANTS;
 use crate::core;
 use crate::core::rules::Rules;
+use netsplit_base::names::listed;
 use netsplit_base::random::Sequence;
 use netsplit_base::time::SECOND;
 use netsplit_base::{NodeId, Note, NoteKind, OpId, Side, rule};
@@ -79,7 +80,7 @@ pub static ENTRY: Entry = Entry {
     service: |run, at_us| Probe::judge(run, at_us, service::judge),
     teaching_order: 7,
     template: "region/same-seat",
-    usual_verb: "put",
+    usual_verb: const { listed("put", requests::VERBS) },
     numbers: &[("put", &[VALUE]), ("book", &[VALUE]), ("cas", &[EXPECTED, VALUE]), ("add", &[AMOUNT])],
     playground: Playground {
         setup: Some(&playground::SETUP),

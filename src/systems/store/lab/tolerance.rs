@@ -1,7 +1,9 @@
 //! What the properties of the stores survive.
 
 use super::core::config::Config;
+use super::core::request::Op;
 use crate::lab::checks::ap::property;
+use netsplit_base::names::listed;
 use netsplit_base::time::SECOND;
 use netsplit_contract::promises::{Promises, Recovery};
 use netsplit_contract::tolerance::{Tolerance, first_nodes};
@@ -9,7 +11,7 @@ use netsplit_contract::tolerance::{Tolerance, first_nodes};
 pub(super) const PROMISES: Promises = Promises {
     survives_damaged_disks: false,
     premises: &[],
-    recovery: Some(Recovery { verb: "put", args: &[1], after_us: 3 * SECOND }),
+    recovery: Some(Recovery { verb: listed("put", Op::VERBS), args: &[1], after_us: 3 * SECOND }),
 };
 
 pub(super) fn limit(config: &Config, property: &str, tolerance: &mut Tolerance) {
