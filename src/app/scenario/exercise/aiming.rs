@@ -61,48 +61,53 @@ struct AimState {
 
 impl Aimer {
     pub(super) fn new(aims: &[Aim], during_us: Range<u64>, plan: &Plan, run: &dyn Run) -> Aimer {
-        let state = |aim: &Aim| {
-            let AimedFault { on, chance, times, waits, .. } = aim.written;
-            let tactic = Tactic::fixed(sign(on, run)?, chance.map(|chance| chance.ppm), aim.clone());
-            Some(AimState { tactic, waits, strikes_left: times.unwrap_or(u32::MAX), ready_us: during_us.start, strike_us: 0 })
-        };
-        let (aims, draws) = (aims.iter().filter_map(state).collect(), Sequence::new(plan.seed, Purpose::Nemesis, DRAWS));
-        let servers = run.program().map_or(0, |program| program.servers);
-        Aimer { aims, servers, during_us, plan: plan.clone(), draws, episodes: Vec::new(), agenda: Vec::new(), done: 0 }
+        Aimer {
+            aims: aims.iter().filter_map(|aim| AimState::new(aim, during_us.start, run)).collect(),
+            servers: run.program().map_or(0, |program| program.servers),
+            during_us,
+            plan: plan.clone(),
+            draws: Sequence::new(plan.seed, Purpose::Nemesis, DRAWS),
+            episodes: Vec::new(),
+            agenda: Vec::new(),
+            done: 0,
+        }
     }
 
     /// Executes the action that is due, or else the run's next event, which may set off an aim.
     pub(super) fn step(&mut self, run: &mut dyn Run) {
-        if let Some(PlannedAction { at_us, action }) =
-            self.agenda.pop_if(|next| run.next_due_us().is_none_or(|us| next.at_us <= us))
-        {
-            run.advance_to(at_us);
+        if let Some(due) = self.take_due_action(run) {
+            run.advance_to(due.at_us);
             // A refused action, such as a second crash, has no effect in the replay either.
-            _ = run.act(self.done, &action, &mut NoTrace);
+            _ = run.act(self.done, &due.action, &mut NoTrace);
             self.done += 1;
             return;
         }
         let mut signature = EventSignature::default();
-        if let Some(node) = run.step(&mut signature).and_then(|event| event.node())
-            && node.0 < self.servers
-            && let Some((aim, start_us)) = self.choose(&signature.signs, run.now_us())
-        {
+        let Some(node) = run.step(&mut signature).and_then(|event| event.node()) else { return };
+        if node.0 >= self.servers {
+            return;
+        }
+        if let Some((aim, start_us)) = self.choose(&signature.signs, run.now_us()) {
             self.strike(&aim, node, start_us, run.now_us());
         }
+    }
+
+    /// The agenda's next action, unless an event of the run comes before it.
+    fn take_due_action(&mut self, run: &dyn Run) -> Option<PlannedAction> {
+        let action_us = self.agenda.last()?.at_us;
+        let is_event_first = run.next_due_us().is_some_and(|event_us| event_us < action_us);
+        if is_event_first { None } else { self.agenda.pop() }
     }
 
     /// The first aim that takes an event, and the time of its strike.
     fn choose(&mut self, signs: &[u64], now_us: u64) -> Option<(Aim, u64)> {
         let mut is_previous_over = true;
-        for AimState { tactic, waits, strikes_left, ready_us, strike_us } in &mut self.aims {
-            let is_ready = *strikes_left > 0 && *ready_us <= now_us && (is_previous_over || !*waits);
-            if is_ready && let Some(aim) = tactic.answer(signs, 0, &mut self.draws) {
-                (*strikes_left, *ready_us) = (*strikes_left - 1, now_us.saturating_add(aim.written.gap.unwrap_or_default().us));
-                let after_us = aim.written.after.map_or(0, |after| self.draws.range(after.min.us, after.max.us));
-                *strike_us = now_us.saturating_add(after_us.max(1));
-                return Some((aim.clone(), *strike_us));
+        for state in &mut self.aims {
+            let has_turn = is_previous_over || !state.waits;
+            if has_turn && let Some(aim) = state.take_event(signs, now_us, &mut self.draws) {
+                return Some((aim, state.strike_us));
             }
-            is_previous_over = *strikes_left == 0 && *strike_us <= now_us;
+            is_previous_over = state.is_over(now_us);
         }
         None
     }
@@ -124,28 +129,77 @@ impl Aimer {
         self.agenda.reverse();
     }
 
-    fn episode(&self, Aim { written, actions }: &Aim, node: NodeId, start_us: u64) -> Episode {
-        let (number, end_us) = (self.episodes.len() as u64, self.during_us.end);
-        let drawn = written.fault.map(|fault| {
-            let random = RandomFault::new(fault, written.lasts);
-            Series::aimed(random, &self.plan, self.servers, DRAWS + 1 + number, node).episode(start_us, end_us)
-        });
-        let scripted = actions[node.index()].iter().cloned().map(|PlannedAction { at_us, mut action }| {
-            if let Action::Request { operation, .. } = &mut action {
-                operation.args.iter_mut().for_each(|arg| *arg = arg.saturating_add(number * NUMBER_STEP));
-            }
-            PlannedAction { at_us: end_us.min(start_us.saturating_add(at_us)), action }
-        });
-        drawn.into_iter().flat_map(|(episode, _)| episode).chain(scripted).collect()
+    /// The actions of the next strike: the aim's random fault, and then its scripted actions.
+    fn episode(&self, aim: &Aim, node: NodeId, start_us: u64) -> Episode {
+        let earlier_strikes = self.episodes.len() as u64;
+        let end_us = self.during_us.end;
+        let mut episode = Episode::new();
+        if let Some(fault) = aim.written.fault {
+            let random = RandomFault::new(fault, aim.written.lasts);
+            let mut series = Series::aimed(random, &self.plan, self.servers, DRAWS + 1 + earlier_strikes, node);
+            (episode, _) = series.episode(start_us, end_us);
+        }
+        for scripted in &aim.actions[node.index()] {
+            let at_us = start_us.saturating_add(scripted.at_us).min(end_us);
+            let action = with_larger_numbers(&scripted.action, earlier_strikes * NUMBER_STEP);
+            episode.push(PlannedAction { at_us, action });
+        }
+        episode
     }
 
     /// Ends the partitions that have begun before a new one. Their own repair would also heal the new one.
     fn heal_by(&mut self, at_us: u64) {
-        let has_begun = |episode: &&mut Episode| episode.iter().filter(|planned| is_cut(planned)).all(|cut| cut.at_us <= at_us);
-        for planned in self.episodes.iter_mut().filter(has_begun).flatten().filter(|planned| heals_all(&planned.action)) {
-            planned.at_us = planned.at_us.min(at_us);
+        for episode in &mut self.episodes {
+            let has_later_cut = episode.iter().any(|planned| is_cut(planned) && planned.at_us > at_us);
+            if has_later_cut {
+                continue;
+            }
+            for planned in episode {
+                if heals_all(&planned.action) {
+                    planned.at_us = planned.at_us.min(at_us);
+                }
+            }
         }
     }
+}
+
+impl AimState {
+    /// `None` if the run has no events that could set the aim off.
+    fn new(aim: &Aim, ready_us: u64, run: &dyn Run) -> Option<AimState> {
+        let AimedFault { on, chance, times, waits, .. } = aim.written;
+        let tactic = Tactic::fixed(sign(on, run)?, chance.map(|chance| chance.ppm), aim.clone());
+        Some(AimState { tactic, waits, strikes_left: times.unwrap_or(u32::MAX), ready_us, strike_us: 0 })
+    }
+
+    /// Schedules a strike and returns its aim, if an event with these signs sets it off.
+    fn take_event(&mut self, signs: &[u64], now_us: u64, draws: &mut Sequence) -> Option<Aim> {
+        if self.strikes_left == 0 || now_us < self.ready_us {
+            return None;
+        }
+        let aim = self.tactic.answer(signs, 0, draws)?.clone();
+        let gap_us = aim.written.gap.unwrap_or_default().us;
+        let after_us = aim.written.after.map_or(0, |after| draws.range(after.min.us, after.max.us));
+        self.strikes_left -= 1;
+        self.ready_us = now_us.saturating_add(gap_us);
+        self.strike_us = now_us.saturating_add(after_us.max(1));
+        Some(aim)
+    }
+
+    /// Whether its last strike has begun.
+    fn is_over(&self, now_us: u64) -> bool {
+        self.strikes_left == 0 && self.strike_us <= now_us
+    }
+}
+
+/// A request with an amount added to each of its numbers. Any other action stays as it is.
+fn with_larger_numbers(action: &Action, amount: u64) -> Action {
+    let mut action = action.clone();
+    if let Action::Request { operation, .. } = &mut action {
+        for number in &mut operation.args {
+            *number = number.saturating_add(amount);
+        }
+    }
+    action
 }
 
 fn is_cut(planned: &PlannedAction) -> bool {
