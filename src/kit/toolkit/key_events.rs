@@ -1,7 +1,9 @@
 //! The few events at which a playground's playback slows down. Each system lists its own in its `key_events.rs`.
 
+use crate::algorithm::has_mutant;
 use netsplit_base::{NodeId, Note, NoteKind};
 use netsplit_contract::run::Run;
+use netsplit_node::mutants::MutantInfo;
 use netsplit_sim::trace::Event;
 
 /// A kind of key event. If several kinds fit one event, the first in the system's list counts.
@@ -22,6 +24,8 @@ pub struct KeyEventKind {
     pub is_per_subject: bool,
     /// The callouts of which one must have come earlier. Without that, the event is routine.
     pub follows: &'static [&'static str],
+    /// The broken rule that its callout explains. It is then a key event only in runs that break just this rule.
+    pub broken_rule: Option<&'static str>,
     /// Whether the title and the callout are true of a note. An action resets what counts as a repeat, so an event that must be
     /// told only once needs a condition that only one note meets.
     pub applies: fn(&Occurrence<'_>) -> bool,
@@ -51,6 +55,7 @@ impl KeyEventKind {
             is_shared: false,
             is_per_subject: false,
             follows: &[],
+            broken_rule: None,
             applies: |_| true,
         }
     }
@@ -74,6 +79,12 @@ impl KeyEventKind {
 
     pub const fn after(self, follows: &'static [&'static str]) -> KeyEventKind {
         KeyEventKind { follows, ..self }
+    }
+
+    /// In a static, a broken rule that the system lacks is a compile error.
+    pub const fn if_broken<M>(self, id: &'static str, mutants: &[MutantInfo<M>]) -> KeyEventKind {
+        assert!(has_mutant(mutants, id), "the system has no broken rule with this id");
+        KeyEventKind { broken_rule: Some(id), ..self }
     }
 
     pub const fn when(self, applies: fn(&Occurrence<'_>) -> bool) -> KeyEventKind {

@@ -5,6 +5,7 @@
 mod cards;
 mod clocks;
 mod declarations;
+mod endings;
 mod reader;
 mod runs;
 mod truth;

@@ -5,7 +5,7 @@ use super::pictures::golden;
 use crate::support::lab::lab_at;
 use crate::support::legibility::{Fault, assert_legible_except};
 use crate::support::scenarios::{plan_of, plan_with_steps};
-use crate::support::scenes::assert_shows;
+use crate::support::scenes::{assert_shows, texts};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::palette::Theme;
 use netsplit_words::Lang;
@@ -76,6 +76,16 @@ fn deliveries_to_a_crashed_queue_are_pending_and_then_dead_letters() {
     let flow = |at_us| lab_at(plan_with_steps("bus/target-down"), at_us).scene("flow", &wide()).expect("it has the view");
     assert_shows(&flow(120 * SECOND), &["crashed", "pending"]);
     assert_shows(&flow(25 * 3_600 * SECOND), &["100 for Billing queue", "dead letter"]);
+}
+
+#[test]
+fn pending_deliveries_without_room_for_a_chip_are_counted() {
+    let scene = lab_at(plan_with_steps("bus/target-down"), 120 * SECOND).scene("flow", &wide()).expect("it has the view");
+    let texts = texts(&scene);
+    let row = texts.iter().position(|text| text.contains(" pending")).expect("a rule has pending deliveries");
+    let pending: usize = texts[row].split(' ').next().and_then(|count| count.parse().ok()).expect("a number");
+    let chips = texts[row + 1..].iter().take_while(|text| !text.starts_with('+')).count();
+    assert_eq!(texts[row + 1 + chips], format!("+{}", pending - chips));
 }
 
 #[test]

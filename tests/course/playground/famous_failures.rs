@@ -1,6 +1,6 @@
 //! Each famous failure shows what it says, within a minute, and ends on the frame that proves it. Its remedy lessens the harm.
 
-use crate::support::lab::{lab_of, seek, stored};
+use crate::support::lab::{lab_at, lab_of, seek, session_of, stored};
 use crate::support::scenes::{assert_shows, texts};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_drawing::layout::ViewOptions;
@@ -141,20 +141,90 @@ fn an_action_during_a_famous_failure_leaves_its_remaining_steps_and_its_callout_
     assert!(lab.scene("cluster", &ViewOptions::sized(1026.0, 434.0)).expect("it exists").find("callout").is_none());
 }
 
+/// The callouts of a famous failure's key events, each with the time on screen at which it appears, and the whole time.
+fn callouts_of(system: &str, id: &str) -> (Vec<(u32, String)>, u32) {
+    let playground = playground(system);
+    let famous_failure = famous_failures(&playground).iter().find(|known| known.id == id).expect(id);
+    let run = run_famous_failure(&playground, famous_failure, false, Lang::En).expect(id);
+    let pace = library::compiled(&playground.id).expect("it exists").expect("it compiles").lesson.pace_us_per_ms;
+    let mut lab = stored(session_of(run.plan), Lang::En, pace as f64);
+    seek(&mut lab, run.start_us);
+    lab.set_pacing(true);
+    let mut callouts: Vec<(u32, String)> = Vec::new();
+    let mut shown_ms = 0;
+    while lab.cursor().at_us < run.end_us {
+        lab.set_playing(true);
+        lab.tick(FRAME_MS.into(), &mut |_| false);
+        shown_ms += FRAME_MS;
+        let Some(text) = lab.pacing().callout else { continue };
+        if callouts.last().is_none_or(|(_, last)| *last != text) {
+            callouts.push((shown_ms, text));
+        }
+    }
+    (callouts, shown_ms)
+}
+
+#[test]
+fn the_cause_gets_a_callout_before_the_result_does() {
+    for (system, id, cause) in [
+        ("bus", "unpublished", "Order 2 is on disk, but its event is only in memory."),
+        ("bus", "order", "The cancellation comes first."),
+        ("bus", "saga", "Saga takes the silence for a refusal."),
+        ("commit", "no", "P2 must vote no on T2. The earlier T1 keeps its lock"),
+        ("raft", "disruptive", "S3 is cut off from the leader. Each failed election raises its term"),
+        ("store", "siblings", "3 values pile up."),
+    ] {
+        let (callouts, _) = callouts_of(system, id);
+        assert!(callouts.iter().any(|(_, text)| text.starts_with(cause)), "{id}: {callouts:?}");
+    }
+}
+
+#[test]
+fn the_overload_is_called_out_in_the_first_half() {
+    let (callouts, whole_ms) = callouts_of("router", "overload");
+    let (at_ms, first) = &callouts[0];
+    assert!(first.contains("Ireland gets more users than it can serve") && 2 * at_ms < whole_ms, "{callouts:?} of {whole_ms}");
+    assert!(callouts[1].1.starts_with("The queue of Ireland has filled up."), "{callouts:?}");
+}
+
+#[test]
+fn the_storms_remedy_ends_on_the_calls_that_succeed_again() {
+    let playground = playground("rpc");
+    let storm = famous_failures(&playground).iter().find(|known| known.id == "storm").expect("it exists");
+    let run = run_famous_failure(&playground, storm, true, Lang::En).expect("it is built in");
+    let scene = lab_at(run.plan, run.end_us).scene(&run.view, &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
+    let figure = scene.find("figure").and_then(|shape| shape.label.clone()).expect("it has a card");
+    assert!(figure.starts_with("Succeeded in a row: ") && figure.contains("After 45 failed calls."), "{figure}");
+}
+
+#[test]
+fn the_table_of_votes_names_its_transaction_beside_an_earlier_one() {
+    let playground = playground("commit");
+    let no = famous_failures(&playground).iter().find(|known| known.id == "no").expect("it exists");
+    let run = run_famous_failure(&playground, no, false, Lang::En).expect("it is built in");
+    let scene = lab_at(run.plan, run.end_us).scene(&run.view, &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
+    assert_shows(&scene, &["T1 in doubt for", "Vote on T2", "Decision on T2", "by earlier T1"]);
+}
+
+#[test]
+fn an_event_is_seen_in_memory_before_the_crash_erases_it() {
+    let playground = playground("bus");
+    let unpublished = famous_failures(&playground).iter().find(|known| known.id == "unpublished").expect("it exists");
+    let run = run_famous_failure(&playground, unpublished, false, Lang::En).expect("it is built in");
+    for (at_us, fate) in [(run.steps[2].at_us - 1, "event waits"), (run.end_us, "event lost")] {
+        let scene =
+            lab_at(run.plan.clone(), at_us).scene(&run.view, &ViewOptions::sized(1026.0, 434.0)).expect("the view exists");
+        assert_shows(&scene, &["#2 saved", fate]);
+    }
+}
+
 #[test]
 fn the_minority_has_one_election_and_a_callout_for_its_two_leaders() {
     let playground = playground("raft");
     let run = run_famous_failure(&playground, &famous_failures(&playground)[1], false, Lang::En).expect("it is built in");
-    let mut lab = lab_of(run.plan);
-    seek(&mut lab, run.start_us);
-    lab.set_pacing(true);
-    let mut callouts = Vec::new();
-    while lab.cursor().at_us < run.end_us {
-        lab.set_playing(true);
-        lab.tick(FRAME_MS.into(), &mut |_| false);
-        callouts.extend(lab.pacing().callout);
-    }
-    assert!(callouts.iter().any(|text| text.contains("Two leaders, but only S4 can commit")));
+    let (callouts, _) = callouts_of("raft", "minority");
+    assert!(callouts.iter().any(|(_, text)| text.contains("Two leaders, but only S4 can commit")));
+    let lab = lab_at(run.plan, run.end_us);
     assert!(lab.run().session().run().brief_nodes().iter().all(|node| node.client || node.epoch == Some(2)));
 }
 

@@ -20,6 +20,8 @@ use crate::run::OpenRun;
 use netsplit_base::{Level, NodeId};
 use netsplit_contract::fields::FieldMeaning;
 use netsplit_drawing::scene::Role;
+use netsplit_scenario::lesson::node_named;
+use netsplit_scenario::measure::split_run;
 use netsplit_timeline::decisions::Reported;
 use netsplit_toolkit::algorithm::{Line, Listing};
 use netsplit_toolkit::lanes;
@@ -105,12 +107,20 @@ impl<'a> AlgorithmReader<'a> {
         at_stop.or_else(|| self.of_event(self.latest(Level::Protocol, None)?))
     }
 
+    /// The last decision of the deciding line. The node at which the callout points comes first, if it has made one since the
+    /// first step.
     fn of_famous_failure(&self) -> Option<DecisionRow> {
         let ended = FamousFailures::of(self.run).ended()?;
         let id = if ended.has_remedy() { format!("{}.remedy", ended.id()) } else { ended.id().to_owned() };
         let (line, kind) = self.listing.deciding(&id)?;
         let is_decisive = |reported: &Reported| reported.notes.iter().any(|note| note.kind.key == kind.key);
-        self.card(&self.last_event(0..self.position(), &is_decisive)?, Some(line))
+        let last = self.last_event(0..self.position(), &is_decisive)?;
+        let (_, subject) = split_run(ended.callout(self.run.lang()).1);
+        let Some(node) = node_named(subject, self.run.session().run()) else { return self.card(&last, Some(line)) };
+        let began_us = ended.actions.first()?.at.at_us;
+        let is_own = |reported: &Reported| reported.event.node() == Some(node) && reported.event.at_us >= began_us;
+        let own = self.last_event(0..last.n + 1, &|reported| is_own(reported) && is_decisive(reported));
+        self.card(&own.unwrap_or(last), Some(line))
     }
 
     fn of_event(&self, n: u64) -> Option<DecisionRow> {

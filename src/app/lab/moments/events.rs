@@ -42,9 +42,11 @@ impl<'a> MomentWriter<'a> {
         Some(row)
     }
 
-    /// The text of the event's callout. It describes the correct protocol, so a run with a broken rule or a violation has none.
+    /// The text of the event's callout. One that describes the correct protocol is left out in a run with a broken rule or a
+    /// violation.
     pub(crate) fn meaning_of(&self, key_event: &KeyEvent) -> Option<String> {
-        if !key_event.is_sound || !self.run.plans()[key_event.run().index()].mutants.is_empty() {
+        let is_correct = key_event.is_sound && self.run.plans()[key_event.run().index()].mutants.is_empty();
+        if !is_correct && key_event.kind.broken_rule.is_none() {
             return None;
         }
         Some(self.fill_for(key_event, key_event.kind.meaning))

@@ -1,12 +1,13 @@
 //! Finds the next key event by playing a copy of the run ahead of the cursor, up to the next recorded action.
 
+use crate::run::OpenRun;
 use netsplit_base::{NodeId, Note, RunSide};
 use netsplit_contract::pair::part;
 use netsplit_shared_views::rows::is_action;
 use netsplit_sim::plan::Intervention;
 use netsplit_sim::trace::{Event, Sink};
+use netsplit_timeline::Stepped;
 use netsplit_timeline::player::Player;
-use netsplit_timeline::{Session, Stepped};
 use netsplit_toolkit::key_events::{KeyEventKind, Occurrence};
 use netsplit_toolkit::narration_of;
 
@@ -47,6 +48,8 @@ pub struct KeyEvent {
 pub(crate) struct Lookahead {
     player: Player,
     script: Vec<Intervention>,
+    /// The ids of the broken rules, for each run of a pair.
+    broken_rules: Vec<Vec<String>>,
     /// The reader's latest action.
     action: Option<Event>,
     /// Each kind of key event since then, at its latest occurrence.
@@ -75,11 +78,13 @@ impl Sink for Notes {
 }
 
 impl Lookahead {
-    /// Begins at the session's cursor.
-    pub(crate) fn new(session: &Session) -> Lookahead {
+    /// Begins at the run's cursor.
+    pub(crate) fn new(run: &OpenRun) -> Lookahead {
+        let session = run.session();
+        let broken_rules = run.plans().iter().map(|plan| plan.mutants.clone()).collect();
         let action = session.log().faults_backward().map(|(_, event)| *event).find(|event| event.by_hand());
         let script = session.branch_tree().script_on(session.cursor().branch).to_vec();
-        Lookahead { player: session.player().clone(), script, action, seen: Vec::new(), found: Vec::new() }
+        Lookahead { player: session.player().clone(), script, broken_rules, action, seen: Vec::new(), found: Vec::new() }
     }
 
     /// The run as far as it was played ahead.
@@ -166,6 +171,9 @@ impl Lookahead {
         let run = part(self.player.run(), event.id.which());
         for kind in narration_of(run).key_events {
             if !kind.follows.is_empty() && !self.seen.iter().any(|seen| kind.follows.contains(&seen.meaning)) {
+                continue;
+            }
+            if kind.broken_rule.is_some_and(|id| self.broken_rules[event.id.which().index()] != [id]) {
                 continue;
             }
             let mut found: Option<KeyEvent> = None;

@@ -64,7 +64,7 @@ impl KeyMomentSearch {
         let replica = &mut self.replica;
         if self.begun.is_none() {
             replica.approach(self.from, spent)?;
-            self.begun = Some((replica.session().cursor().position, Lookahead::new(replica.session())));
+            self.begun = Some((replica.session().cursor().position, Lookahead::new(replica)));
         }
         replica.approach(all_of(self.to_us), spent)?;
         let (first, lookahead) = self.begun.as_mut()?;

@@ -139,7 +139,7 @@ impl Playback {
             row.story = finish_press(&mut self.run, pacer.lookahead.player().clone(), actions_before);
             row.events += self.run.session().cursor().position - pacer.place.position;
             // A replayed press gets as much time as when it was made.
-            pacer = Pacer::new(self.run.session());
+            pacer = Pacer::new(&self.run);
         }
         self.transport.pacer = Some(pacer);
         row
@@ -153,7 +153,7 @@ impl Playback {
         }
         match self.transport.pacer.take() {
             Some(pacer) if pacer.place == Place::of(self.run.session()) => Some(pacer),
-            _ => Some(Pacer::new(self.run.session())),
+            _ => Some(Pacer::new(&self.run)),
         }
     }
 }
@@ -188,13 +188,14 @@ fn is_in_outage(run: &OpenRun) -> bool {
 }
 
 impl Pacer {
-    fn new(session: &Session) -> Pacer {
+    fn new(run: &OpenRun) -> Pacer {
+        let session = run.session();
         let place = Place::of(session);
         let done = &session.branch_tree().script_on(place.branch)[..session.player().next_intervention()];
         let just_done = done.last().filter(|last| last.at.at_us == place.at_us);
         Pacer {
             place,
-            lookahead: Lookahead::new(session),
+            lookahead: Lookahead::new(run),
             callout: None,
             reading_ms: if just_done.is_some() { ACTION_MS } else { 0.0 },
             awaits_effect: just_done.is_some_and(|last| !matches!(last.action, Action::Request { .. })),

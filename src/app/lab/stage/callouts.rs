@@ -83,8 +83,9 @@ impl<'a> Callouts<'a> {
         if run != self.stage.run.focus() || options.draft.is_some() {
             return None;
         }
-        let mut callout =
-            Callout { is_violated: self.stage.run.session().part(run).violation_count() > 0, ..Callout::of_sentences(text) };
+        // A remedy's callout says what has gone well, even if another rule is still broken.
+        let is_violated = !famous_failure.has_remedy() && self.stage.run.session().part(run).violation_count() > 0;
+        let mut callout = Callout { is_violated, ..Callout::of_sentences(text) };
         if options.width < REASON_WIDTH_MIN {
             callout.reason.clear();
         }

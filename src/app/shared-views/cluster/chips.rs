@@ -18,7 +18,8 @@ const GAP: f64 = 6.0;
 const RIGHT_MARGIN: f64 = 4.0;
 
 /// Draws the badges of broken rules and violated properties in a row from `at`, on a stage of this `width`. A chip without room
-/// for its text uses its short text. Returns the x at which another one would begin.
+/// for its text uses its short text. A broken rule does so too if that leaves room for the words of the next ones.
+/// Returns the x at which another one would begin.
 pub fn draw_chips(shapes: &mut Vec<Shape>, chips: &[Chip], mut at: Point, width: f64) -> f64 {
     let chips = &chips[..chips.len().min(DRAWN_MAX)];
     let mut sheet = Sheet::new(&ViewOptions::default());
@@ -26,13 +27,15 @@ pub fn draw_chips(shapes: &mut Vec<Shape>, chips: &[Chip], mut at: Point, width:
         let remaining_signs = (chips.len() - index) as f64 * (SIGN_WIDTH + GAP);
         let room = width - RIGHT_MARGIN - at.x - remaining_signs;
         let role = if chip.violated { Role::Violated } else { Role::Ink };
-        let short_text = if chip.short_text.is_empty() { &chip.text } else { &chip.short_text };
-        let mut short = Label::new(short_text, Text::LEAST, role);
+        let mut short = Label::new(short_text(chip), Text::LEAST, role);
         // The first chip keeps its words, with an ellipsis if need be. The others shrink to their signs.
         if index == 0 {
             short = short.within(room);
         }
-        let label = Label::first_within([Label::new(&chip.text, Text::LEAST, role), short], room);
+        let whole = Label::new(&chip.text, Text::LEAST, role);
+        let crowds_out_next = !chip.violated && whole.width() + short_width(&chips[index + 1..]) > room;
+        let first_choice = if crowds_out_next { short.clone() } else { whole };
+        let label = Label::first_within([first_choice, short], room);
         let chip_width = if label.width() > 0.0 { label.width() + PADDING } else { SIGN_WIDTH };
         let area = Anchor::Start.area(at, chip_width, layout::CHIP);
         sheet.push(rounded(area, 6.0).filled(Role::Raised).outlined(role, 1.0));
@@ -42,6 +45,15 @@ pub fn draw_chips(shapes: &mut Vec<Shape>, chips: &[Chip], mut at: Point, width:
     }
     shapes.extend(sheet.finish(String::new()).shapes);
     at.x
+}
+
+fn short_text(chip: &Chip) -> &str {
+    if chip.short_text.is_empty() { &chip.text } else { &chip.short_text }
+}
+
+/// The width that chips need for their short texts, beyond that of their signs.
+fn short_width(chips: &[Chip]) -> f64 {
+    chips.iter().map(|chip| Text::width_of(short_text(chip), Text::LEAST) + PADDING - SIGN_WIDTH).sum()
 }
 
 /// Draws a chip's icon: the violation sign for a violated property, or a struck-out circle for a broken rule.

@@ -154,7 +154,7 @@ const fn check_mutants<M>(mut ids: &[&str], mutants: &[MutantInfo<M>]) {
     }
 }
 
-const fn has_mutant<M>(mutants: &[MutantInfo<M>], id: &str) -> bool {
+pub(crate) const fn has_mutant<M>(mutants: &[MutantInfo<M>], id: &str) -> bool {
     match mutants {
         [] => false,
         [first, others @ ..] => is_same(first.id, id) || has_mutant(others, id),

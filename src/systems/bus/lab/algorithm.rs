@@ -276,6 +276,7 @@ algorithm! {
         line step_timeout "after a timeout, compensate the open step too" if [ORCHESTRATOR] {
             rust: "consumer.rs#watch_steps rules.rs#compensates_after_timeout",
             paper: RICHARDSON,
+            decides: ["saga": notes::ASSUMES_REFUSAL, "saga.remedy": notes::TIMES_OUT],
             broken "timeout_is_refusal": "after a timeout, take the open step for refused",
             case undoes of [notes::TIMES_OUT] () {
                 asks: "can the overdue step of order {order} still take effect?", test: true, answer: true,

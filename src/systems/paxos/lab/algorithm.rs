@@ -212,7 +212,6 @@ algorithm! {
         line reject_accept "reject it if it has promised a higher ballot" {
             rust: "rules.rs#may_vote",
             paper: "Lamport 2001, section 2.2",
-            decides: ["duel": notes::REJECTS_ACCEPT],
             broken "breaks_promise": "never reject it, whatever it has promised",
             also: [notes::REJECTS_ACCEPT],
             case first of [decisions::CHECKS_ACCEPT] (promised) {
@@ -242,7 +241,6 @@ algorithm! {
         line chosen "a quorum of votes in one ballot chooses the value" {
             rust: "proposer.rs#on_vote rules.rs#counts_toward rules.rs#majority",
             paper: "Lamport 2001, section 2.3",
-            decides: ["duel.remedy": notes::LEARNS],
             broken "mixed_ballots": "a quorum of votes from any ballots chooses the value",
             broken "even_majority": "half of the votes in one ballot choose the value",
             also: [notes::COUNTS_VOTE, notes::LEARNS],
@@ -301,6 +299,7 @@ algorithm! {
         line back_off "retry after a random backoff whose limit doubles" if [Is("retries", 1)] {
             rust: "rules.rs#longest_backoff_us",
             paper: "Lamport 2001, section 2.4",
+            decides: ["duel": decisions::BACKS_OFF, "duel.remedy": decisions::BACKS_OFF],
             broken "no_backoff": "retry at once",
             case waits of [decisions::BACKS_OFF] (first, failures) {
                 says: "{me} waits for up to {longest} before its next ballot.",

@@ -16,6 +16,7 @@ const OPERATIONS_MAX: usize = 16;
 const CANDIDATE: Argument =
     Argument::of(&[&notes::VOTE_REFUSED_LOG, &notes::PRE_VOTE_REFUSED_LOG, &notes::PRE_VOTE_REFUSED_LEADER], "candidate");
 const CLIENT: Argument = Argument::of(&[&notes::PROPOSES], "client");
+const COUNT: Argument = Argument::of(&[&notes::ASKS_AGAIN], "count");
 const FOLLOWER: Argument = Argument::of(&[&notes::SENDS_SNAPSHOT], "follower");
 const INDEX: Argument = Argument::of(&[&notes::COMMITS, &notes::PROPOSES, &notes::SENDS_SNAPSHOT], "index");
 const ITS_LAST_INDEX: Argument = Argument::of(&[&notes::VOTE_REFUSED_LOG, &notes::PRE_VOTE_REFUSED_LOG], "its_last_index");
@@ -26,6 +27,7 @@ pub(super) static EVENTS: &[KeyEventKind] = &[
     KeyEventKind::new(&notes::BECOMES_LEADER, NEW_LEADER),
     KeyEventKind::new(&notes::TIMES_OUT, "raft.meaning.timeout").shared(),
     KeyEventKind::new(&notes::TIMES_OUT_PRE, "raft.meaning.pre-vote").shared(),
+    KeyEventKind::new(&notes::ASKS_AGAIN, "raft.meaning.rising-term").when(is_alone_beside_leader),
     KeyEventKind::new(&notes::ASKS_AGAIN, "raft.meaning.no-majority").shared(),
     KeyEventKind::new(&notes::VOTE_REFUSED_LOG, "raft.meaning.stale").about("candidate").shared().when(is_undecided),
     KeyEventKind::new(&notes::PRE_VOTE_REFUSED_LOG, "raft.meaning.stale").about("candidate").shared().when(is_undecided),
@@ -52,6 +54,16 @@ fn is_undecided(occurrence: &Occurrence<'_>) -> bool {
     let Some(server) = members::servers(live.world()).nth(id.index()) else { return false };
     let is_candidate = matches!(server.role(), Role::Candidate { .. } | Role::PreCandidate { .. });
     is_candidate && occurrence.number(ITS_LAST_INDEX).is_none_or(|index| index == server.log().last_index())
+}
+
+/// Whether a candidate has got only its own vote, and is cut off from a running leader.
+fn is_alone_beside_leader(occurrence: &Occurrence<'_>) -> bool {
+    let Some(live) = CheckedWorld::<Raft>::of(occurrence.run) else { return false };
+    let world = live.world();
+    let Some(leader) = members::servers(world).find(|server| server.is_leader() && members::is_up(world, server)) else {
+        return false;
+    };
+    occurrence.number(COUNT) == Some(1) && world.kernel().links.is_cut((leader.id(), occurrence.node))
 }
 
 /// Whether a server that steps down was a leader. A candidate has no entry of its own term.

@@ -1245,6 +1245,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     ("raft.meaning.pre-vote.title", "A pre-vote begins"),
     ("raft.meaning.pre-vote", "{who} {many|checks|check} for support first. A pre-vote raises no term."),
+    ("raft.meaning.rising-term.title", "A term rises in isolation"),
+    ("raft.meaning.rising-term", "{me} is cut off from the leader. Each failed election raises its term, now to {term}."),
     ("raft.meaning.no-majority.title", "Too few votes"),
     ("raft.meaning.no-majority", "{who} got too few votes. In a new term, all may vote again."),
     ("raft.meaning.stale.title", "A candidate with a stale log"),

@@ -14,11 +14,13 @@ use netsplit_toolkit::key_events::{Argument, KeyEventKind, Occurrence};
 use netsplit_toolkit::service::Probe;
 use netsplit_words::render::Arg;
 use netsplit_words::{CaptionFacts, Lang};
+use std::ops::RangeInclusive;
 
 /// The callout when no region is healthy, which systems behind this DNS share.
 pub const NONE_HEALTHY: &str = "router.meaning.none-healthy";
 /// The same for a region that leaves the answers.
 pub const TAKEN_OUT: &str = "router.meaning.taken-out";
+const FLOODED: &str = "router.meaning.flooded";
 
 const CHANGED_ANSWER: &[&str] = &[
     TAKEN_OUT,
@@ -30,41 +32,51 @@ const CHANGED_ANSWER: &[&str] = &[
 
 const CHECKERS: Argument = Argument::of(&[&notes::TAKES_OUT, &notes::PUTS_BACK], "checkers");
 const COUNT: Argument = Argument::of(&[&notes::CHECK_FAILS], "count");
+const FROM: Argument = Argument::of(&[&notes::MOVE], "from");
 const OF: Argument = Argument::of(&[&notes::CHECK_FAILS], "of");
 const PERCENT: Argument = Argument::of(&[&notes::MOVE], "percent");
-const REGION: Argument = Argument::of(&[&notes::CHECK_FAILS, &notes::TAKES_OUT, &notes::PUTS_BACK], "region");
+const REGION: Argument = Argument::of(&[&notes::CHECK_FAILS, &notes::TAKES_OUT, &notes::PUTS_BACK, &notes::MOVE], "region");
+
+/// The loads at which a region is almost full, in percent of its capacity.
+const ALMOST_FULL: RangeInclusive<u64> = 95..=100;
 
 pub(super) static EVENTS: &[KeyEventKind] = &[
-    KeyEventKind::new(&notes::CHECK_FAILS, "router.meaning.suspected")
-        .about("region")
-        .when(|check| is_first_failure(check) && is_still_offered(check) && !is_tight(check)),
+    KeyEventKind::new(&notes::CHECK_FAILS, "router.meaning.suspected").about("region").when(raises_first_doubt),
     KeyEventKind::new(&notes::CHECK_FAILS, "router.meaning.almost-down").about("region").when(may_yet_pass),
     KeyEventKind::new(&notes::FINDS_NONE_HEALTHY, NONE_HEALTHY).about("region"),
-    KeyEventKind::new(&notes::TAKES_OUT, "router.meaning.no-fallback").for_each("region").when(lacks_fallback),
-    KeyEventKind::new(&notes::TAKES_OUT, "router.meaning.taken-out-connected")
-        .for_each("region")
-        .when(|drop| has_record(drop) && stay_cause(drop) == Some(Cause::Connection)),
-    KeyEventKind::new(&notes::TAKES_OUT, "router.meaning.taken-out-late")
-        .for_each("region")
-        .when(|drop| has_record(drop) && stay_cause(drop) == Some(Cause::LateCache)),
-    KeyEventKind::new(&notes::TAKES_OUT, "router.meaning.taken-out-tight")
-        .for_each("region")
-        .when(|drop| has_record(drop) && is_tight(drop)),
-    KeyEventKind::new(&notes::TAKES_OUT, TAKEN_OUT).for_each("region").when(has_record),
-    KeyEventKind::new(&notes::PUTS_BACK, "router.meaning.put-back-connected")
-        .for_each("region")
-        .when(|change| has_record(change) && keeps_connections(change)),
-    KeyEventKind::new(&notes::PUTS_BACK, "router.meaning.put-back").for_each("region").when(has_record),
-    KeyEventKind::new(&notes::MOVE, "router.meaning.reconnecting")
-        .after(CHANGED_ANSWER)
-        .when(|shift| is_under_way(shift) && keeps_connections(shift)),
+    taken_out("router.meaning.no-fallback").when(lacks_fallback),
+    taken_out("router.meaning.taken-out-connected").when(is_held_by_connections),
+    taken_out("router.meaning.taken-out-late").when(is_held_by_late_caches),
+    taken_out(TAKEN_OUT).when(is_ordinary_failover),
+    put_back("router.meaning.put-back-connected").when(returns_to_connected_users),
+    put_back("router.meaning.put-back").when(has_record),
+    KeyEventKind::new(&notes::MOVE, FLOODED).about("region").when(floods_region),
+    KeyEventKind::new(&notes::MOVE, "router.meaning.reconnecting").after(CHANGED_ANSWER).when(is_reconnecting),
     KeyEventKind::new(&notes::MOVE, "router.meaning.moving").after(CHANGED_ANSWER).when(is_under_way),
+    KeyEventKind::new(&notes::IS_FULL, "router.meaning.bystanders").after(&[FLOODED]),
     KeyEventKind::new(&notes::IS_FULL, "router.meaning.overloaded"),
 ];
 
+const fn taken_out(meaning: &'static str) -> KeyEventKind {
+    KeyEventKind::new(&notes::TAKES_OUT, meaning).for_each("region")
+}
+
+const fn put_back(meaning: &'static str) -> KeyEventKind {
+    KeyEventKind::new(&notes::PUTS_BACK, meaning).for_each("region")
+}
+
 /// The region that the note names.
 fn region_of(occurrence: &Occurrence<'_>) -> Option<RegionTraffic> {
-    traffic_of(occurrence.run)?.regions.into_iter().find(|region| Some(region.node) == occurrence.named(REGION))
+    region_named(occurrence, REGION)
+}
+
+fn region_named(occurrence: &Occurrence<'_>, argument: Argument) -> Option<RegionTraffic> {
+    let node = occurrence.named(argument)?;
+    traffic_of(occurrence.run)?.regions.into_iter().find(|region| region.node == node)
+}
+
+fn raises_first_doubt(check: &Occurrence<'_>) -> bool {
+    is_first_failure(check) && is_still_offered(check) && !is_another_region_almost_full(check)
 }
 
 /// Whether no other failed check of this region counts toward a checker's threshold.
@@ -75,9 +87,10 @@ fn is_first_failure(check: &Occurrence<'_>) -> bool {
     let probe = Probe::new(check.run, live, check.event.at_us);
     let mut failures = 0;
     for node in probe.running(&probe.servers()) {
-        if let Role::Checker(checker) = live.world().core(node) {
-            let view = checker.views()[usize::from(region)];
-            failures += if view.is_healthy { view.against } else { 0 };
+        let Role::Checker(checker) = live.world().core(node) else { continue };
+        let view = checker.views()[usize::from(region)];
+        if view.is_healthy {
+            failures += view.against;
         }
     }
     failures == 1
@@ -85,35 +98,75 @@ fn is_first_failure(check: &Occurrence<'_>) -> bool {
 
 /// Whether a failed check leaves its region in DNS for now. A checker may also begin to doubt a region that DNS has dropped already.
 fn is_still_offered(check: &Occurrence<'_>) -> bool {
-    check.number(OF) > Some(1) && region_of(check).is_some_and(|region| region.is_healthy && !region.is_drained)
+    let Some(threshold) = check.number(OF) else { return false };
+    let Some(region) = region_of(check) else { return false };
+    threshold > 1 && region.is_healthy && !region.is_drained
 }
 
 /// Whether a checker lacks only one failure, and the region passes some of its checks.
 fn may_yet_pass(check: &Occurrence<'_>) -> bool {
-    let is_last_but_one = check.number(COUNT).is_some_and(|count| count > 1 && Some(count + 1) == check.number(OF));
-    is_last_but_one && region_of(check).is_some_and(|region| region.runs && (1..100).contains(&region.fails_percent))
+    let Some(failures) = check.number(COUNT) else { return false };
+    let Some(threshold) = check.number(OF) else { return false };
+    if failures < 2 || failures + 1 != threshold {
+        return false;
+    }
+    let Some(region) = region_of(check) else { return false };
+    region.runs && (1..100).contains(&region.fails_percent)
 }
 
-/// Whether another region is almost full. The reader's time then goes to the overload, and not to the steps of the failover.
-fn is_tight(occurrence: &Occurrence<'_>) -> bool {
+/// Whether an overload is ahead. The reader's time then goes to that, and not to the steps of the failover.
+fn is_another_region_almost_full(occurrence: &Occurrence<'_>) -> bool {
     let Some(traffic) = traffic_of(occurrence.run) else { return false };
-    let mut others = traffic.regions.iter().filter(|region| Some(region.node) != occurrence.named(REGION));
-    others.any(|region| region.runs && region.is_healthy && (95..=100).contains(&region.load_percent()))
+    let named = occurrence.named(REGION);
+    traffic.regions.iter().any(|region| Some(region.node) != named && is_almost_full(region))
 }
 
-fn lacks_fallback(occurrence: &Occurrence<'_>) -> bool {
-    region_of(occurrence).is_some_and(|region| region.lacks_fallback)
+fn is_almost_full(region: &RegionTraffic) -> bool {
+    region.runs && region.is_healthy && ALMOST_FULL.contains(&region.load_percent())
+}
+
+fn lacks_fallback(change: &Occurrence<'_>) -> bool {
+    region_of(change).is_some_and(|region| region.lacks_fallback)
 }
 
 /// The health of a drained region changes no answer.
-fn has_record(occurrence: &Occurrence<'_>) -> bool {
-    region_of(occurrence).is_some_and(|region| !region.is_drained)
+fn has_record(change: &Occurrence<'_>) -> bool {
+    region_of(change).is_some_and(|region| !region.is_drained)
 }
 
-fn stay_cause(occurrence: &Occurrence<'_>) -> Option<Cause> {
-    let live = CheckedWorld::<Router>::of(occurrence.run)?;
-    let region = live.world().deployment().config().region_at(occurrence.named(REGION)?)?;
-    stay::longest(&Probe::new(occurrence.run, live, occurrence.event.at_us), live.world(), Regions::only(region))
+fn is_held_by_connections(change: &Occurrence<'_>) -> bool {
+    has_record(change) && stay_cause(change) == Some(Cause::Connection)
+}
+
+fn is_held_by_late_caches(change: &Occurrence<'_>) -> bool {
+    has_record(change) && stay_cause(change) == Some(Cause::LateCache)
+}
+
+fn is_ordinary_failover(change: &Occurrence<'_>) -> bool {
+    has_record(change) && !is_another_region_almost_full(change)
+}
+
+fn returns_to_connected_users(change: &Occurrence<'_>) -> bool {
+    has_record(change) && keeps_connections(change)
+}
+
+fn is_reconnecting(shift: &Occurrence<'_>) -> bool {
+    is_under_way(shift) && keeps_connections(shift)
+}
+
+/// Whether users leave a region that DNS has dropped, for one that is overloaded.
+fn floods_region(shift: &Occurrence<'_>) -> bool {
+    let Some(former) = region_named(shift, FROM) else { return false };
+    !former.is_healthy && region_of(shift).is_some_and(|region| region.is_overloaded())
+}
+
+/// What keeps users longest at the region that the note names.
+fn stay_cause(change: &Occurrence<'_>) -> Option<Cause> {
+    let live = CheckedWorld::<Router>::of(change.run)?;
+    let config = live.world().deployment().config();
+    let region = config.region_at(change.named(REGION)?)?;
+    let probe = Probe::new(change.run, live, change.event.at_us);
+    stay::longest(&probe, live.world(), Regions::only(region))
 }
 
 /// Whether the users at whom the event happens keep their connections open. For an event elsewhere, any users count.

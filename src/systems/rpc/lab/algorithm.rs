@@ -170,7 +170,6 @@ algorithm! {
         line at_once "otherwise retry at once" if [Is("backoff", 0)] {
             rust: "client/retries.rs#fail",
             paper: BROOKER,
-            decides: ["storm": decisions::RETRIES_AT_ONCE],
             case retries of [decisions::RETRIES_AT_ONCE] () {
                 says: "{me} has no backoff, so it retries at once.",
             }
@@ -350,6 +349,7 @@ algorithm! {
         line expire "drop it if its caller has timed out or canceled" {
             rust: "server/work.rs#begin_next rules.rs#may_start server.rs#cancel",
             paper: DEADLINES,
+            decides: ["storm": decisions::CHECKS_EXPIRY],
             broken "ignores_deadline": "drop it only if its caller has canceled",
             also: [notes::STARTS, notes::STARTS_LATE, notes::DROPS, notes::STOPS],
             case waited of [decisions::CHECKS_EXPIRY] (waited, timeout, drops) {

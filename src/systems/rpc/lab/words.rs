@@ -405,6 +405,8 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("requests.gets.done", "Done"),
     ("requests.gets.waiting", "Waiting"),
     ("requests.gets.nothing", "No answer"),
+    ("requests.in-a-row", "Succeeded in a row"),
+    ("requests.failed-before", "After {n} failed {n|call|calls}"),
     ("requests.failed-calls", "Failed"),
     ("requests.succeeded", "succeeded"),
     ("requests.failed", "failed"),

@@ -667,6 +667,11 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("store.meaning.retry", "Any replica takes requests. There is no leader to wait for."),
     ("store.meaning.stale.title", "A stale read"),
     ("store.meaning.stale", "The answer is stale. It misses a write that was already acknowledged."),
+    ("store.meaning.piles-up.title", "Siblings pile up"),
+    (
+        "store.meaning.piles-up",
+        "{count} values pile up. A client that has missed another's write cannot even replace its own old value.",
+    ),
     ("store.meaning.purged.title", "A tombstone is purged"),
     ("store.meaning.purged", "{me} forgets the delete. It can no longer tell deleted from never written."),
     ("store.meaning.conflict.title", "A lost write"),

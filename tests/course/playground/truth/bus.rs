@@ -8,15 +8,15 @@ use netsplit_base::NodeId;
 pub(super) const ORDERS: NodeId = NodeId(0);
 const RELAY: NodeId = NodeId(1);
 const BUS: NodeId = NodeId(2);
-/// The playground's queues with their consumers.
-const QUEUES: [(NodeId, NodeId); 3] = [(NodeId(3), NodeId(6)), (NodeId(4), NodeId(7)), (NodeId(5), NodeId(8))];
 
 pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Option<bool> {
     let me = run.node(said, "me");
     Some(match key.strip_prefix("bus.")? {
         "service.unpublished" => run.number(ORDERS, "unsent") > 0 && !(passes(run, ORDERS, RELAY) && passes(run, RELAY, BUS)),
-        "service.at-bus" => run.number(BUS, "pending") > 0 && QUEUES.into_iter().any(|(queue, _)| !passes(run, BUS, queue)),
-        "service.in-queue" => QUEUES.into_iter().any(|(queue, consumer)| is_filled(run, queue) && !passes(run, queue, consumer)),
+        "service.at-bus" => run.number(BUS, "pending") > 0 && queues(run).into_iter().any(|(queue, _)| !passes(run, BUS, queue)),
+        "service.in-queue" => {
+            queues(run).into_iter().any(|(queue, consumer)| is_filled(run, queue) && !passes(run, queue, consumer))
+        }
         "service.still-accepted" => run.runs(ORDERS) && run.running_clients().iter().all(|client| run.reaches(*client, ORDERS)),
         "meaning.dead-letter" => run.recent("bus.dead-letters").is_some_and(|note| run.number(note.node, "dead") > 0),
         "meaning.redelivered" => run.recent("bus.visible-again").is_some(),
@@ -28,8 +28,27 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
             run.notes("bus.charges").filter(|charge| Some(charge.number("order")) == order).count() > 1
         }
         "meaning.skipped" => run.setting("inbox") == 1 && run.recent("bus.skips").is_some(),
+        "meaning.in-memory" => {
+            run.recent("bus.saves-order").is_some_and(|saved| !is_noted(run, "bus.publishes", saved.number("order")))
+        }
+        "meaning.hidden" => run.recent("bus.fails").is_some(),
+        "meaning.overtakes" => run
+            .recent("bus.tracks-canceled")
+            .is_some_and(|canceled| !is_noted(run, "bus.tracks-placed", canceled.number("order"))),
+        "meaning.assumed" => run.recent("bus.assumes-refusal").is_some(),
+        "meaning.overdue" => run.recent("bus.times-out").is_some(),
         _ => return None,
     })
+}
+
+/// The queues with their consumers. In the playground's designs, each queue has one, and they come in the same order.
+fn queues(run: &Observer<'_>) -> Vec<(NodeId, NodeId)> {
+    let with_role = |role: &'static str| run.nodes.iter().map(|node| node.id).filter(move |node| run.role(*node) == role);
+    with_role("queue").zip(with_role("consumer")).collect()
+}
+
+fn is_noted(run: &Observer<'_>, key: &str, order: u64) -> bool {
+    run.notes(key).any(|note| note.number("order") == order)
 }
 
 fn passes(run: &Observer<'_>, from: NodeId, to: NodeId) -> bool {
@@ -49,7 +68,7 @@ pub(super) fn headline(run: &Observer<'_>, headline: &Headline) -> Option<bool> 
         return Some(headline.is_in_label() && said.number("n") == orders);
     }
     if let Some(said) = parse("{n} {n|order waits|orders wait} at the bus, cut off from {n|its|their} consumers", label) {
-        let is_cut = QUEUES.into_iter().any(|(queue, _)| !run.reaches(BUS, queue));
+        let is_cut = queues(run).into_iter().any(|(queue, _)| !run.reaches(BUS, queue));
         return Some(headline.is_in_label() && is_cut && (1..=run.number(BUS, "pending") as usize).contains(&said.number("n")));
     }
     if let Some(said) = parse("No reply to the customer of order {n}", label) {

@@ -128,7 +128,7 @@ fn participant(run: &Observer<'_>, node: NodeId, cells: &[&str]) -> Option<bool>
         "x free" | "–" => !is_locked || !is_settled(run, node),
         "x locked, after a restart" => run.is_down(node),
         _ => {
-            let holder = parse("x locked, by T{n}", lock).or_else(|| parse("x locked, T{n} in doubt", lock));
+            let holder = parse("x locked, by T{n}", lock).or_else(|| parse("x locked, by earlier T{n}", lock));
             let refused = || parse("x locked, refused T{n}", lock).map(|_| number);
             is_locked && may_doubt(run, node, holder.map(|said| said.number("n") as u64).or_else(refused)?)
         }

@@ -34,6 +34,10 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "meaning.overtaken.title" => run.running_clients().iter().any(|each| run.number(*each, "retries") > 0),
         "meaning.timeout" => all_noted("raft.times-out"),
         "meaning.pre-vote" => all_noted("raft.times-out-pre") && run.setting("pre_vote") == 1,
+        "meaning.rising-term" => {
+            let is_cut_off = run.count_members(|node| run.role(node) == "leader" && !run.reaches(node, me)) > 0;
+            is_cut_off && run.has_just_noted(me, "raft.asks-again")
+        }
         "meaning.no-majority" => all_noted("raft.asks-again") && who.iter().all(|node| run.role(*node) != "leader"),
         "meaning.stale" => is_candidate(run, candidate) && who.iter().all(|voter| log_end(run, candidate) < log_end(run, *voter)),
         "meaning.loyal" => is_candidate(run, candidate) && all_noted("raft.pre-vote-refused-leader"),

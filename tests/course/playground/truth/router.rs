@@ -89,10 +89,7 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "service.failing" => run.runs(region.node) && region.rate.errors > 0,
         "meaning.suspected" => run.setting("check_threshold") > 1 && is_offered(region),
         "meaning.almost-down" | "meaning.almost-down.title" => run.setting("check_threshold") > 2,
-        "meaning.taken-out-tight.title" => all_named(&is_gone),
-        "meaning.taken-out-tight" => {
-            all_named(&is_gone) && regions.iter().any(|one| one.is_healthy && 100 * one.rate.requests >= 94 * one.capacity)
-        }
+        "meaning.flooded" => regions.iter().any(|one| !one.is_healthy) && region.rate.requests > region.capacity,
         "meaning.none-healthy" | "headline.none-healthy" => regions.iter().all(|one| !one.is_healthy),
         "meaning.taken-out.title" | "meaning.taken-out-connected.title" | "meaning.taken-out-late.title" => {
             all_named(&|one| is_gone(one) && !one.is_drained)
@@ -112,7 +109,7 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
             }
             _ => keeps_connections,
         },
-        "meaning.overloaded" => region.queue.0 > 0 || region.rate.requests > region.capacity,
+        "meaning.overloaded" | "meaning.bystanders" => region.queue.0 > 0 || region.rate.requests > region.capacity,
         "headline.no-failures" => failed == 0,
         "headline.errors-in" => fails_requests(region),
         "headline.errors-in-several" => regions.iter().filter(|one| fails_requests(one)).count() == said.number("n"),

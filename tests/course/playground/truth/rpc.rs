@@ -158,7 +158,12 @@ fn figure(run: &Observer<'_>, sentence: &str, card: &str) -> Option<bool> {
         let [all, latest] = attempts_in_chain(run, NodeId(2));
         return Some([(calls.len(), all), (1, latest)].contains(&(said, sent)));
     }
-    if let Some(said) = number("Failed: {n}") {
+    if let Some(said) = number("Succeeded in a row: {n}") {
+        let failures = calls.iter().filter(|call| ["fail", "unknown"].contains(&call.outcome));
+        let failed_us = failures.filter_map(|call| call.returned_us).max();
+        return Some(said == calls.iter().filter(|call| call.outcome == "ok" && call.returned_us > failed_us).count());
+    }
+    if let Some(said) = number("Failed: {n}").or_else(|| number("After {n} failed {n|call|calls}")) {
         return Some(said == calls.iter().filter(|call| ["fail", "unknown"].contains(&call.outcome)).count());
     }
     if let Some(said) = number("Out of {n} {n|call|calls}") {

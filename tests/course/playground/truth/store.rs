@@ -21,6 +21,9 @@ pub(super) fn condition(key: &str, run: &Observer<'_>, said: &Arguments) -> Opti
         "meaning.unknown" => is_recent("store.cp.unknown"),
         "meaning.retry" => is_recent("store.ap.writes-again") || is_recent("store.ap.fails-over"),
         "meaning.stale" => run.recent("store.ap.reads").is_some_and(|read| has_read_stale(run, read.node)),
+        "meaning.piles-up" => {
+            run.recent("store.ap.conflict").is_some_and(|note| note.number("count") > u64::from(run.run.cluster().clients))
+        }
         "meaning.purged" => is_recent("store.ap.purges"),
         "meaning.conflict.title" => is_recent("store.ap.discards"),
         "meaning.conflict" => {

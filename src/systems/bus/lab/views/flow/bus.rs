@@ -1,5 +1,6 @@
 //! The bus and its rules: each with its pattern, its answer to the followed event, and the deliveries that it still retries.
 
+use super::lanes::draw_messages;
 use super::layout::Layout;
 use super::panel::sizes;
 use crate::core::config::BUS;
@@ -229,7 +230,7 @@ fn write_full_rule(canvas: &mut Canvas<'_>, area: Area, rule: usize, name: &Phra
         // Among several events, the followed one's chip matters more than the limit of attempts.
         let longest = if retries.tickets.len() == 1 { &whole } else { &retries.summary };
         let rest = canvas.write_whole(rows[2], Anchor::Start, &[longest, &retries.summary, &retries.count]);
-        canvas.chips(rest, Anchor::End, &retries.tickets);
+        draw_messages(canvas, rest, &retries.tickets, retries.tickets.len());
     }
 }
 

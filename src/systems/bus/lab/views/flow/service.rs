@@ -45,6 +45,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
     }
     let (tone, fate) = match outcome::times_published(&frame.traces) {
         _ if outcome::is_lost(frame, &frame.traces) => (Tone::Violated, Tone::Violated.of(frame.word("event-lost"))),
+        0 if is_in_memory(frame) => (Tone::Followed, Tone::Followed.of(frame.word("event-waits"))),
         0 => (Tone::Plain, Phrase::default()),
         copies => (Tone::Followed, Tone::Plain.of(frame.repeated("has-published", copies))),
     };
@@ -58,6 +59,12 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, layout: &Layout) {
         canvas.describe_node(layout.relay.body, node, || publisher.text());
     }
     publisher.draw(canvas, layout.relay.texts);
+}
+
+/// Whether the service has no outbox, and has yet to publish the followed order's event.
+fn is_in_memory(frame: &Frame<'_>) -> bool {
+    let (_, waiting) = unsent(frame);
+    !frame.has_outbox() && !frame.is_down(ORDERS) && waiting.iter().any(|ticket| ticket.is_followed)
 }
 
 fn state(canvas: &Canvas<'_>, node: NodeId) -> Phrase {

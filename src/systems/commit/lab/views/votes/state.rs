@@ -153,6 +153,11 @@ impl<'a> Frame<'a> {
         self.timed().map_or(0, |entry| entry.transaction.number)
     }
 
+    /// Whether the time in doubt is that of an earlier transaction than the table's.
+    pub(super) fn has_two_transactions(&self) -> bool {
+        self.entry.is_some() && self.timed_number() != self.number()
+    }
+
     pub(super) fn doubt_hue(&self) -> Role {
         Role::epoch(self.timed_number().into())
     }
@@ -226,8 +231,10 @@ impl<'a> Frame<'a> {
             _ => self.fact("no-record", "presumed", Style::Negative),
         };
         // Beside the time of another transaction, the card names its own.
-        let is_other = self.entry.is_some() && self.timed_number() != self.number();
-        Fact { above: self.text(if is_other { "disk-of" } else { "disk" }, &[("name", &self.name(COORDINATOR))]), ..fact }
+        Fact {
+            above: self.text(if self.has_two_transactions() { "disk-of" } else { "disk" }, &[("name", &self.name(COORDINATOR))]),
+            ..fact
+        }
     }
 
     pub(super) fn vote(&self, node: NodeId) -> Fact {

@@ -25,11 +25,15 @@ pub(super) fn column_text(frame: &Frame<'_>, participant: NodeId) -> String {
 pub(super) fn draw(sheet: &mut Sheet, frame: &Frame<'_>, layout: &Layout) {
     for (row, heading) in HEADINGS.into_iter().enumerate() {
         let area = layout.heading(row);
+        // The lock's cells name their own transactions.
+        let is_named = frame.has_two_transactions() && heading != "row.lock";
+        let wordings = [if is_named { format!("{heading}.of") } else { heading.to_owned() }, heading.to_owned()];
+        let title = |size| wordings.each_ref().map(|key| Label::new(frame.text(key, &[]), size, Role::Ink));
         let label = if layout.is_narrow || area.height < 40.0 {
-            Label::new(frame.text(heading, &[]), Text::LEAST, Role::Ink).within(area.width)
+            Label::first_within(title(Text::LEAST), area.width)
         } else {
-            let title = Label::new(frame.text(heading, &[]), 17.0, Role::Ink).bold().within(area.width);
-            title.line(frame.text(&format!("{heading}.about"), &[]), 13.0, Role::Muted).within(area.width)
+            let large = Label::first_within(title(17.0).map(Label::bold), area.width);
+            large.line(frame.text(&format!("{heading}.about"), &[]), 13.0, Role::Muted).within(area.width)
         };
         sheet.write(&label, area.corner().by(0.0, area.height / 2.0), Anchor::Start);
     }

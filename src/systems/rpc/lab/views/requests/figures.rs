@@ -18,6 +18,8 @@ use netsplit_words as words;
 const CARD: (f64, f64) = (122.0, 180.0);
 /// Below this height of the lanes, the card takes the place of the counts beside a chain of tiers, pixels.
 const LOW: f64 = 330.0;
+/// The number of calls that must succeed in a row before earlier failures count as past.
+const RECOVERY_CALLS: usize = 20;
 /// The properties that limit the number of attempts.
 const ATTEMPT_LIMITS: [&str; 3] = [property::BoundedAttempts, property::BoundedWork, property::RetryBudget];
 
@@ -213,13 +215,32 @@ pub(super) fn of_tally(stage: &mut Stage<'_>, lanes: &[Area], tally: &Tally) -> 
         counts.push((lane.top + (lane.height / 2.0).min(70.0), Count::new(at_worker.all(), "noun.attempts", remark)));
     }
     let attempts = attempts_figure(stage, at_worker.all(), calls);
-    let figure = if calls == 0 || attempts.is_violated { attempts } else { failures(stage, tally, calls, at_worker.all()) };
+    let figure = if calls == 0 || attempts.is_violated {
+        attempts
+    } else {
+        recovery(stage, tally, at_worker.all()).unwrap_or_else(|| failures(stage, tally, calls, at_worker.all()))
+    };
     draw(stage, &figure, &counts)
 }
 
 /// The attempts at the last tier, with its name.
 fn attempts_text(stage: &Stage<'_>, n: usize) -> String {
     stage.say("after-attempts", &[("n", &n.to_string()), ("server", &stage.name(stage.worker()))])
+}
+
+/// The calls that have succeeded since the last failure, if they are so many that a playground's outage is over.
+fn recovery(stage: &Stage<'_>, tally: &Tally, attempts: usize) -> Option<Figure> {
+    let in_a_row = tally.ends.iter().position(|(_, is_ok)| !is_ok)?;
+    if !stage.circumstances.is_playground || in_a_row < RECOVERY_CALLS {
+        return None;
+    }
+    Some(Figure {
+        title: stage.word("in-a-row"),
+        value: in_a_row.to_string(),
+        finding: stage.counted("failed-before", tally.failed_at.len()),
+        remark: attempts_text(stage, attempts),
+        ..Figure::default()
+    })
 }
 
 /// The failed calls. Two clients are compared with each other.

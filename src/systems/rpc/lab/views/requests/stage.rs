@@ -133,8 +133,13 @@ impl<'a> Stage<'a> {
 
     /// Makes the left end of a lane the target for a node.
     pub(super) fn describe_node(&mut self, node: NodeId, lane: Area) {
-        let area = Area { left: 2.0, width: (self.columns.plot.left - 4.0).max(56.0), ..lane };
+        let area = self.name_area(lane);
         self.actors.describe_lane(&mut self.sheet, area, Selectable::Node(node).id(), || node_text(self.input, node));
+    }
+
+    /// The left end of a lane, which has its name.
+    pub(super) fn name_area(&self, lane: Area) -> Area {
+        Area { left: 2.0, width: (self.columns.plot.left - 4.0).max(56.0), ..lane }
     }
 
     /// Draws a node's pauses and crashes, and the last tier's slowdown, across a strip.

@@ -5,6 +5,7 @@ use super::stage::Stage;
 use super::tally::{Attempt, AttemptFate, Counts, Tally};
 use super::{figures, rifts};
 use netsplit_base::{NodeId, sorted};
+use netsplit_drawing::annotation;
 use netsplit_drawing::chip::Fill;
 use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
@@ -45,7 +46,18 @@ pub(super) fn draw(mut stage: Stage<'_>, tally: &Tally) -> Scene {
         draw_tier(&mut stage, &slices, *lane, tier, tally);
     }
     stage.draw_violations(&axis, |_| lanes[0].top + 12.0);
-    stage.finish(&figure)
+    let cluster = stage.input.names.cluster;
+    let is_crowd_deciding = cluster.clients > 1 && stage.input.options.deciding.is_some_and(|node| cluster.is_client(node));
+    if !is_crowd_deciding {
+        return stage.finish(&figure);
+    }
+    // The clients share a lane, so that gets the ring of the one that has decided.
+    let name = stage.counted("n.clients", cluster.clients);
+    let area = stage.name_area(lanes[0]);
+    stage.sheet.describe(area, || "clients".to_owned(), || name);
+    let mut scene = stage.finish(&figure);
+    annotation::ring(&mut scene, "clients", Role::epoch(1));
+    scene
 }
 
 fn draw_clients(stage: &mut Stage<'_>, slices: &Slices, lane: Area, tally: &Tally) {
