@@ -2258,7 +2258,6 @@ export type RunKind = {
   playground: Playground;
   introduction: Introduction | null;
   omitted: Array<string>;
-  is_tall: boolean;
 } | {
   "name": "lesson";
   is_made: boolean;

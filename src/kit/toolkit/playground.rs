@@ -13,8 +13,6 @@ pub struct Setup {
     /// The ids of the views, panels of switches and quick buttons that the page does not offer for a plan. An address still opens
     /// such a view, and the nodes' menus keep such a panel's switches.
     pub omitted: fn(&Plan) -> &'static [&'static str],
-    /// Whether its picture has a second part below the nodes, for which the page of a low phone may scroll.
-    pub is_tall: bool,
     pub controls: &'static [Control],
     /// Fits the rest of a plan to its controls, after each change.
     pub adjust: fn(&mut Plan),

@@ -94,17 +94,15 @@ class Playground extends Part<
     if (isPhone) this.#board.open = true;
   }
 
-  /** A picture of two parts, such as a ring and its logs, loses one of them to the unfolded controls. */
+  /** A famous failure gets the whole picture. The banner has its question, its result and its remedy. */
   #foldForPicture() {
     if (this.#famousFailures.popover) this.#famousFailures.togglePopover(false);
-    if (!this.#isUnfolded || !this.hasAttribute("data-tall")) return;
+    if (!this.#isUnfolded) return;
     this.#unfold(false);
     this.#toggle.focus();
   }
 
   #opened() {
-    const { kind } = this.app.run;
-    this.toggleAttribute("data-tall", kind.name === "playground" && kind.is_tall);
     setText(this.#heading, t("Playground: {system}", { system: this.app.run.system?.name ?? "" }));
     const stop = this.app.run.playground?.from_stop ?? null;
     this.#return.hidden = stop === null;

@@ -63,7 +63,7 @@ pub(crate) struct Script {
 pub enum KindRow {
     Custom { introduction: Option<IntroductionRow> },
     Recording { program: ProgramRow },
-    Playground { playground: PlaygroundRow, introduction: Option<IntroductionRow>, omitted: Vec<&'static str>, is_tall: bool },
+    Playground { playground: PlaygroundRow, introduction: Option<IntroductionRow>, omitted: Vec<&'static str> },
     Lesson { is_made: bool },
     Walkthrough,
     Challenge,
@@ -202,11 +202,10 @@ impl OpenRun {
         Some(match &self.kind {
             RunKind::Custom(_) => KindRow::Custom { introduction: IntroductionRow::of(self) },
             RunKind::Recording => KindRow::Recording { program: self.user_program().row()? },
-            RunKind::Playground(run) => KindRow::Playground {
+            RunKind::Playground(_) => KindRow::Playground {
                 playground: OpenPlayground::of(self).row()?,
                 introduction: IntroductionRow::of(self),
                 omitted: OpenPlayground::of(self).omitted(),
-                is_tall: run.setup.is_tall,
             },
             RunKind::Lesson(_) => KindRow::Lesson { is_made: self.kind.is_made_lesson() },
             RunKind::Walkthrough(..) => KindRow::Walkthrough,

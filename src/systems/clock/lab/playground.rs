@@ -7,7 +7,6 @@ use netsplit_toolkit::playground::{CLOCK, Control, OTHER, Options, Setup, TRAFFI
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
     omitted: |plan| if has_intervals(plan) { &[] } else { &["intervals"] },
-    is_tall: false,
     controls: &[
         Control::size(&[2, 3, 4, 5, 6], Target::Servers { others: 0 }),
         Control { target: Target::Custom { read: traffic, write: set_traffic }, ..TRAFFIC },

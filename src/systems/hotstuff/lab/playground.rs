@@ -5,7 +5,6 @@ use netsplit_toolkit::playground::{Control, Options, Setup, TRAFFIC, Target};
 pub(super) static SETUP: Setup = Setup {
     tabs: &["cluster", "blocks", "space-time", "history"],
     omitted: |_| &[],
-    is_tall: true,
     controls: &[
         Control::size(&[4, 5, 6, 7], Target::Servers { others: 0 }),
         TRAFFIC,

@@ -8,7 +8,6 @@ use netsplit_toolkit::playground::{Control, Options, Setup, TRAFFIC, Target, is_
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
     omitted: |_| &[],
-    is_tall: false,
     controls: &[
         Control::size(&[3, 4, 5, 6, 7], Target::Servers { others: 1 }),
         TRAFFIC,

@@ -12,7 +12,6 @@ const TRAFFIC_END_US: u64 = 25 * SECOND;
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
     omitted: |_| &[],
-    is_tall: false,
     controls: &[Control::size(&[1, 2, 3, 4, 5, 6, 7, 8, 9], Target::Servers { others: 0 }), TRAFFIC],
     adjust: fit_traffic,
 };

@@ -5,7 +5,6 @@ use netsplit_toolkit::playground::{Control, Options, Setup, TRAFFIC, Target};
 pub(super) static SETUP: Setup = Setup {
     tabs: &["world", "lanes", "copies", "history", "space-time", "cluster"],
     omitted: |_| &[],
-    is_tall: false,
     controls: &[
         Control::size(&[2, 3, 4], Target::Clients),
         TRAFFIC,

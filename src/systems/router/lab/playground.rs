@@ -8,7 +8,6 @@ pub(super) static SETUP: Setup = Setup {
     tabs: &["cluster", "map", "load"],
     // The board of faults has the switches of both panels. One message or request is lost among a thousand per second.
     omitted: |_| &["router.board.regions", "router.board.probes", "space-time", "request"],
-    is_tall: false,
     controls: &[
         Control::size(&[2, 3, 4, 5, 6], Target::Custom { read: regions, write: set_regions }),
         Control::setting(

@@ -5,7 +5,6 @@ use netsplit_toolkit::playground::{Control, Options, Setup, TRAFFIC, Target, is_
 pub(super) static SETUP: Setup = Setup {
     tabs: &[],
     omitted: |_| &[],
-    is_tall: false,
     controls: &[
         Control::size(&[1, 2, 3], Target::Clients),
         TRAFFIC,

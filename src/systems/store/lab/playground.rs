@@ -8,7 +8,6 @@ pub(super) static SETUP: Setup = Setup {
     tabs: &["cluster", "lanes", "space-time", "history"],
     // Steady traffic soon outgrows the history that this view can order.
     omitted: |_| &["sequence"],
-    is_tall: false,
     controls: &[
         Control::size(&[3, 4, 5], Target::Servers { others: 0 }),
         TRAFFIC,
