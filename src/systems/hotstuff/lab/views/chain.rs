@@ -59,9 +59,8 @@ fn draw_block(sheet: &mut Sheet, frame: &Frame<'_>, placed: &Placed, area: Area)
     }
 
     let states = tree::state(frame, placed);
-    let titles = titles(frame, id, fill.ink());
-    let with_state = titles.iter().flat_map(|title| states.iter().map(|state| title.clone().line(state, 12.0, fill.ink())));
-    if let Some(label) = fitting(with_state.chain(titles.clone()), room.width - 2.0, room.height + 1.0) {
+    let labels = tree::with_states(titles(frame, id, fill.ink()), &states, fill.ink());
+    if let Some(label) = fitting(labels, room.width - 2.0, room.height + 1.0) {
         sheet.write(&label, room.middle(), Anchor::Middle);
     }
     sheet.describe(area, || format!("block:{}", frame.block_name(id)), || tree::sentence(frame, placed, &states[0]));

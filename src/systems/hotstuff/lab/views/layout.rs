@@ -18,6 +18,11 @@ const WHOLE_MAX: usize = 10;
 const SLIM: f64 = 20.0;
 /// The least height of a strip with a line for a reason.
 const STRIP_WITH_REASON: f64 = 90.0;
+/// The least heights of the columns' heads and of a reason's line.
+const HEAD: f64 = 30.0;
+const REASON: f64 = 23.0;
+/// The width below which a stage is narrow.
+const NARROW: f64 = 600.0;
 /// The least height of a row with words in it.
 pub(super) const LETTERED: f64 = 15.0;
 
@@ -36,15 +41,72 @@ pub(super) struct Column {
 struct Widths {
     width: f64,
     narrow: f64,
-    /// The least width of a wide column, and the one at which all words fit.
-    wide: [f64; 2],
+    /// The least width of a wide column.
+    least: f64,
+    /// The width of a wide column at which all words fit.
+    ample: f64,
 }
 
 impl Widths {
+    /// Adds a view to those with a column, unless a wide column would then have less than `width`. Returns whether it has one.
+    fn admit(&self, frame: &Frame<'_>, views: &mut BTreeSet<u64>, view: u64, width: f64) -> bool {
+        if views.insert(view) && self.share(&with_folds(frame, views)) < width {
+            views.remove(&view);
+        }
+        views.contains(&view)
+    }
+
     /// The width that each wide column can have.
     fn share(&self, columns: &[Column]) -> f64 {
         let wide = columns.iter().filter(|column| column.is_wide).count();
         (self.width - self.narrow * (columns.len() - wide) as f64) / wide as f64
+    }
+}
+
+/// Equal rows of the picture, each with its least height and the greatest that it can use.
+#[derive(Clone, Copy)]
+struct Part {
+    count: usize,
+    least: f64,
+    most: f64,
+}
+
+impl Part {
+    /// The height of all rows if each gets this share, from 0 to 1, of what it could use beyond its least height.
+    fn height(self, share: f64) -> f64 {
+        self.count as f64 * (self.least + (self.most - self.least) * share)
+    }
+}
+
+/// The heights of the picture's parts, from top to bottom.
+struct Heights {
+    head: f64,
+    tree: f64,
+    reasons: f64,
+    /// The room for a callout.
+    spare: f64,
+    rows: f64,
+}
+
+impl Heights {
+    /// Every part gets its least height, and then the same share of what it could use beyond that. If the least heights are too
+    /// much, the tree and the rows shrink.
+    fn within(height: f64, lanes: usize, lines: usize, rows: Option<usize>) -> Heights {
+        // Without pins, blocks are higher and a callout has room below the reasons.
+        let has_pins = rows.is_some();
+        let parts = [
+            Part { count: 1, least: HEAD, most: 44.0 },
+            Part { count: lanes, least: 22.0, most: if has_pins { 96.0 } else { 170.0 } },
+            Part { count: lines, least: REASON, most: 36.0 },
+            Part { count: usize::from(!has_pins), least: 40.0, most: 110.0 },
+            Part { count: rows.unwrap_or(1), least: LETTERED, most: 38.0 },
+        ];
+        let least: f64 = parts.iter().map(|part| part.height(0.0)).sum();
+        let most: f64 = parts.iter().map(|part| part.height(1.0)).sum();
+        let share = ((height - least) / (most - least)).clamp(0.0, 1.0);
+        let [head, tree, reasons, spare, rows] = parts.map(|part| part.height(share));
+        let squeeze = ((height - head - reasons - spare) / (tree + rows)).clamp(0.01, 1.0);
+        Heights { head, tree: tree * squeeze, reasons, spare, rows: rows * squeeze }
     }
 }
 
@@ -82,55 +144,44 @@ impl Layout {
     /// `rows` is the number of rows with pins. Without them, the replicas share one line.
     pub(super) fn new(frame: &Frame<'_>, reasons: &[Reason], rows: Option<usize>) -> Layout {
         let stage = Area { left: 0.0, top: 0.0, width: frame.options.width, height: frame.options.height }.inset(MARGIN);
-        let is_narrow = stage.width < 600.0;
+        let is_narrow = stage.width < NARROW;
         let names = if is_narrow { 48.0 } else { (stage.width * 0.155).floor().clamp(98.0, 124.0) };
-        let (narrow, wide) = if is_narrow { (40.0, [44.0, 52.0]) } else { (44.0, [66.0, 92.0]) };
-        let mut room = Widths { width: stage.width - names, narrow, wide };
-        // The first request's four blocks fill the picture, so that their jobs can be read.
-        // That starts with the second block, because four columns would give away a prediction of their number.
-        let is_first_request =
-            rows.is_none() && matches!(frame.blocks.views_before(u64::MAX).next(), Some(2..=4)) && frame.newest_view() <= 5;
-        let columns = match whole_chain(frame).filter(|all| room.share(all) < wide[1] && SLIM * all.len() as f64 <= room.width) {
-            _ if is_first_request => {
-                room.narrow = if is_narrow { SLIM } else { narrow.max(room.width * 0.06) };
-                with_folds(frame, &(1..=4).collect())
+        let width = stage.width - names;
+        let mut room = if is_narrow {
+            Widths { width, narrow: 40.0, least: 44.0, ample: 52.0 }
+        } else {
+            Widths { width, narrow: 44.0, least: 66.0, ample: 92.0 }
+        };
+        let columns = if rows.is_none() && is_at_first_request(frame) {
+            room.narrow = if is_narrow { SLIM } else { room.narrow.max(width * 0.06) };
+            with_folds(frame, &(1..=4).collect())
+        } else if let Some(all) = whole_chain(frame, &room) {
+            if room.share(&all) < room.narrow + 4.0 {
+                room.narrow = SLIM;
             }
-            Some(all) => {
-                room.narrow = if room.share(&all) < narrow + 4.0 { SLIM } else { narrow };
-                all
-            }
-            None => columns(frame, reasons, &room),
+            all
+        } else {
+            columns(frame, reasons, &room)
         };
         let placed = place(frame, &columns);
-        let lanes = placed.iter().map(|placed| placed.lane + 1).max().unwrap_or(1);
 
-        // Every part gets its least height, and then the same share of what it could use beyond that. Two lanes and two reasons
-        // are set aside if they fit, so that the picture rarely jumps.
-        let lanes = if stage.height < 320.0 || rows.is_none() { lanes } else { lanes.max(2) };
+        // Two lanes and two reasons are set aside if they fit, so that the picture rarely jumps.
+        let lanes_min = if stage.height < 320.0 || rows.is_none() { 1 } else { 2 };
+        let lanes = lane_count(&placed).max(lanes_min);
         let lines = if stage.height < 260.0 { 1 } else { 2 };
         // A short stage explains the pins only if they have no words beside them.
         let needs_key = !frame.options.is_short() || is_narrow || room.share(&columns) < 78.0;
-        let key = if rows.is_some() && needs_key && stage.height >= 230.0 { 20.0 } else { 0.0 };
-        // Without pins, blocks are higher and a callout has room below the reasons.
-        let (lane, spare) = if rows.is_some() { (96.0, 0) } else { (170.0, 1) };
-        let parts = [
-            (1, 30.0, 44.0),
-            (lanes, 22.0, lane),
-            (lines, 23.0, 36.0),
-            (spare, 40.0, 110.0),
-            (rows.unwrap_or(1), LETTERED, 38.0),
-        ];
-        let [least, most] = [0, 1].map(|end| parts.iter().map(|(n, low, high)| *n as f64 * [low, high][end]).sum::<f64>());
-        let share = ((stage.height - key - least) / (most - least)).clamp(0.0, 1.0);
-        let [head, tree, lines_height, spare, rows] = parts.map(|(n, low, high)| n as f64 * (low + (high - low) * share));
-        let squeeze = ((stage.height - key - head - lines_height - spare) / (tree + rows)).clamp(0.01, 1.0);
+        let has_key = rows.is_some() && needs_key && stage.height >= 230.0;
+        let key_height = if has_key { 20.0 } else { 0.0 };
+        let heights = Heights::within(stage.height - key_height, lanes, lines, rows);
 
-        let (head, rest) = stage.split_top(head);
-        let (tree, rest) = rest.split_top(tree * squeeze);
-        let height = lines_height / lines as f64;
-        let reasons = (0..lines).map(|n| Area { top: rest.top + height * n as f64, height, ..rest }).collect();
-        let (rows, rest) = rest.split_top(lines_height + spare).1.split_top(rows * squeeze);
-        let key = (key > 0.0).then_some(Area { top: rest.top + 4.0, height: key - 4.0, ..rest });
+        let (head, rest) = stage.split_top(heights.head);
+        let (tree, rest) = rest.split_top(heights.tree);
+        let line = heights.reasons / lines as f64;
+        let reasons = (0..lines).map(|n| Area { top: rest.top + line * n as f64, height: line, ..rest }).collect();
+        let (_, rest) = rest.split_top(heights.reasons + heights.spare);
+        let (rows, rest) = rest.split_top(heights.rows);
+        let key = has_key.then_some(Area { top: rest.top + 4.0, height: key_height - 4.0, ..rest });
         Layout { is_narrow, columns, placed, names, head, tree, reasons, rows, key, lanes, room }
     }
 
@@ -138,16 +189,21 @@ impl Layout {
     /// reason.
     pub(super) fn strip(frame: &Frame<'_>, reasons: &[Reason], height: f64) -> Layout {
         let stage = Area { left: MARGIN, top: MARGIN, width: frame.options.width - 2.0 * MARGIN, height: height - MARGIN };
-        let is_narrow = stage.width < 600.0;
+        let is_narrow = stage.width < NARROW;
         let names = 48.0;
-        let wide = if is_narrow { [44.0, 52.0] } else { [92.0, 108.0] };
-        let room = Widths { width: stage.width - names, narrow: 44.0, wide };
+        let width = stage.width - names;
+        let room = if is_narrow {
+            Widths { width, narrow: 44.0, least: 44.0, ample: 52.0 }
+        } else {
+            Widths { width, narrow: 44.0, least: 92.0, ample: 108.0 }
+        };
         let columns = columns(frame, reasons, &room);
         let placed = place(frame, &columns);
-        let lanes = placed.iter().map(|placed| placed.lane + 1).max().unwrap_or(1);
-        let (head, below) = stage.split_top(30.0);
-        let (tree, line) = below.split_top(below.height - if height >= STRIP_WITH_REASON { 23.0 } else { 0.0 });
-        let reasons = if line.height > 0.0 { vec![line] } else { Vec::new() };
+        let lanes = lane_count(&placed);
+        let has_reason = height >= STRIP_WITH_REASON;
+        let (head, below) = stage.split_top(HEAD);
+        let (tree, line) = below.split_top(below.height - if has_reason { REASON } else { 0.0 });
+        let reasons = if has_reason { vec![line] } else { Vec::new() };
         Layout { is_narrow, columns, placed, names, head, tree, reasons, rows: tree, key: None, lanes, room }
     }
 
@@ -169,10 +225,11 @@ impl Layout {
     }
 
     pub(super) fn block(&self, placed: &Placed) -> Area {
-        let (column, lane) = (self.column_of(placed.block.id.view), self.tree.height / self.lanes as f64);
-        let (top, height) = (self.tree.top + lane * (placed.lane as f64 + 0.1), lane * 0.8);
+        let column = self.column_of(placed.block.id.view);
+        let lane = self.tree.height / self.lanes as f64;
+        let top = self.tree.top + lane * (placed.lane as f64 + 0.1);
         let left = column.left + if placed.block.id == genesis() { 0.0 } else { self.gutter() };
-        Area { left, top, width: column.right() - self.gutter() - left, height }
+        Area { left, top, width: column.right() - self.gutter() - left, height: lane * 0.8 }
     }
 
     pub(super) fn find(&self, id: BlockId) -> Option<&Placed> {
@@ -185,35 +242,57 @@ pub(super) fn index_of(columns: &[Column], view: u64) -> usize {
     columns.partition_point(|column| column.last < view).min(columns.len() - 1)
 }
 
-/// The columns for all blocks, if they are few. Rivals and conflicts need wider columns for their names.
-fn whole_chain(frame: &Frame<'_>) -> Option<Vec<Column>> {
+/// Whether the first request's four blocks fill the picture, so that their jobs can be read. That starts with the second block,
+/// because four columns would give away a prediction of their number.
+fn is_at_first_request(frame: &Frame<'_>) -> bool {
+    let newest_block = frame.blocks.views_before(u64::MAX).next();
+    matches!(newest_block, Some(2..=4)) && frame.newest_view() <= 5
+}
+
+/// The columns for all blocks, if they are few and fill the room. Rivals and conflicts need wider columns for their names.
+fn whole_chain(frame: &Frame<'_>, room: &Widths) -> Option<Vec<Column>> {
     let views = sorted::set_of(frame.blocks.views_before(u64::MAX).take(WHOLE_MAX + 1).chain([frame.newest_view()]));
-    let is_plain = frame.conflict.is_none() && views.iter().all(|view| frame.blocks.of_view(*view).len() <= 1);
-    (is_plain && views.len() <= WHOLE_MAX).then(|| with_folds(frame, &views))
+    let has_rivals = views.iter().any(|view| frame.blocks.of_view(*view).len() > 1);
+    if frame.conflict.is_some() || has_rivals || views.len() > WHOLE_MAX {
+        return None;
+    }
+    let all = with_folds(frame, &views);
+    let fills_room = room.share(&all) < room.ample;
+    let fits = SLIM * all.len() as f64 <= room.width;
+    if fills_room && fits { Some(all) } else { None }
 }
 
 /// Chooses the views that get a column: first those that the reasons and the newest request need, then the newest that fit.
 fn columns(frame: &Frame<'_>, reasons: &[Reason], room: &Widths) -> Vec<Column> {
     let newest = frame.newest_view();
     let recent = || frame.blocks.views_before(newest + 1).take(NEWEST_MAX);
-    let request = recent().find(|view| frame.blocks.of_view(*view).iter().any(|block| block.id.digest.request.is_some()));
     let mut views = sorted::set_of(std::iter::once(newest));
-    let mut add = |view: u64, width: f64| {
-        if views.insert(view) && room.share(&with_folds(frame, &views)) < width {
-            views.remove(&view);
+    for reason in reasons {
+        for &view in &reason.views {
+            room.admit(frame, &mut views, view, room.least);
         }
-        views.contains(&view)
-    };
-    let [least, ample] = room.wide;
-    reasons.iter().flat_map(|reason| reason.views.iter().copied()).chain(request).for_each(|view| _ = add(view, least));
+    }
+    if let Some(view) = recent().find(|view| has_request(frame, *view)) {
+        room.admit(frame, &mut views, view, room.least);
+    }
     // Spare room shows the views to come, so that the first blocks of a run keep their places.
-    _ = recent().chain((newest + 1..).take(NEWEST_MAX)).all(|view| add(view, ample));
+    let coming = (newest + 1..).take(NEWEST_MAX);
+    for view in recent().chain(coming) {
+        if !room.admit(frame, &mut views, view, room.ample) {
+            break;
+        }
+    }
     with_folds(frame, &views)
+}
+
+fn has_request(frame: &Frame<'_>, view: u64) -> bool {
+    frame.blocks.of_view(view).iter().any(|block| block.id.digest.request.is_some())
 }
 
 /// A column for each of these views, and one for each range before them.
 fn with_folds(frame: &Frame<'_>, views: &BTreeSet<u64>) -> Vec<Column> {
-    let (mut columns, mut first) = (Vec::new(), 0);
+    let mut columns = Vec::new();
+    let mut first = 0;
     for &view in views {
         if view > first {
             let has_blocks = frame.blocks.views_before(view).next().unwrap_or(0) >= first;
@@ -228,26 +307,64 @@ fn with_folds(frame: &Frame<'_>, views: &BTreeSet<u64>) -> Vec<Column> {
 
 /// Gives each visible block its ancestor's lane, or else the first one in which its arrow has room. Dead branches come last.
 fn place(frame: &Frame<'_>, columns: &[Column]) -> Vec<Placed> {
-    let root = SeenBlock { id: genesis(), parent: genesis(), letter: 'a', voters: Signers::default(), is_certified: true };
-    let views = columns.iter().filter(|column| !column.hides_blocks).map(|column| column.first);
-    let blocks = views.flat_map(|view| (view == 0).then_some(&root).into_iter().chain(frame.blocks.of_view(view)));
-    let mut blocks: Vec<(bool, SeenBlock)> = blocks.map(|block| (frame.is_dead(block.id), *block)).collect();
-    sorted::sort_by_key(&mut blocks, |(is_dead, _)| *is_dead);
-
+    let blocks = visible_blocks(frame, columns);
     // For each lane, a bit for each column that is taken.
-    let (mut placed, mut lanes) = (Vec::<Placed>::new(), vec![0_u128; blocks.len()]);
-    for (is_dead, block) in blocks {
-        let parent = placed.iter().find(|other| other.block.id == block.parent);
-        let ancestor = parent.or_else(|| placed.iter().rfind(|other| descends(frame, block.id, other.block.id)));
-        let own = index_of(columns, block.id.view);
-        let from = ancestor.map_or(index_of(columns, block.parent.view), |it| index_of(columns, it.block.id.view) + 1);
-        let needed = (from.min(own)..=own).fold(0, |bits, column| bits | 1 << column);
-        let lane = ancestor.map(|it| it.lane).into_iter().chain(0..lanes.len()).find(|lane| lanes[*lane] & needed == 0);
-        let (lane, ancestor) = (lane.unwrap_or(0), ancestor.map(|it| it.block.id));
-        lanes[lane] |= needed;
-        placed.push(Placed { block, is_dead, ancestor, lane });
+    let mut taken = vec![0_u128; blocks.len()];
+    let mut placed = Vec::new();
+    for is_dead in [false, true] {
+        for block in &blocks {
+            if frame.is_dead(block.id) != is_dead {
+                continue;
+            }
+            let ancestor = newest_ancestor(frame, &placed, block);
+            let needed = spanned_columns(columns, block, ancestor);
+            let lane = match ancestor {
+                Some(ancestor) if taken[ancestor.lane] & needed == 0 => ancestor.lane,
+                _ => taken.iter().position(|bits| bits & needed == 0).unwrap_or(0),
+            };
+            taken[lane] |= needed;
+            let ancestor = ancestor.map(|ancestor| ancestor.block.id);
+            placed.push(Placed { block: *block, is_dead, ancestor, lane });
+        }
     }
     placed
+}
+
+/// The blocks that have a column, oldest first.
+fn visible_blocks(frame: &Frame<'_>, columns: &[Column]) -> Vec<SeenBlock> {
+    let root = SeenBlock { id: genesis(), parent: genesis(), letter: 'a', voters: Signers::default(), is_certified: true };
+    let mut blocks = Vec::new();
+    for column in columns.iter().filter(|column| !column.hides_blocks) {
+        if column.first == 0 {
+            blocks.push(root);
+        }
+        blocks.extend_from_slice(frame.blocks.of_view(column.first));
+    }
+    blocks
+}
+
+/// A block's parent or, if that is hidden, its newest ancestor among the placed blocks.
+fn newest_ancestor<'a>(frame: &Frame<'_>, placed: &'a [Placed], block: &SeenBlock) -> Option<&'a Placed> {
+    let parent = placed.iter().find(|other| other.block.id == block.parent);
+    parent.or_else(|| placed.iter().rfind(|other| descends(frame, block.id, other.block.id)))
+}
+
+/// A bit for each column that a block and its arrow take.
+fn spanned_columns(columns: &[Column], block: &SeenBlock, ancestor: Option<&Placed>) -> u128 {
+    let own = index_of(columns, block.id.view);
+    let arrow_end = match ancestor {
+        Some(ancestor) => index_of(columns, ancestor.block.id.view) + 1,
+        None => index_of(columns, block.parent.view),
+    };
+    let mut bits = 0;
+    for column in arrow_end.min(own)..=own {
+        bits |= 1 << column;
+    }
+    bits
+}
+
+fn lane_count(placed: &[Placed]) -> usize {
+    placed.iter().map(|placed| placed.lane + 1).max().unwrap_or(1)
 }
 
 /// Whether a replica holds a block on top of an older one that it has committed.
