@@ -1,6 +1,7 @@
-//! The last frame of each famous failure and of its remedy on a laptop. Its callout covers no text, no node and no rift.
+//! The last frame of each famous failure and of its remedy. Every text can be read. On a laptop, its callout covers no text, no node
+//! and no rift. A phone has the callout outside the picture.
 
-use super::splits::{LAPTOP, half_of, hidden_by_callout};
+use super::splits::{LAPTOP, STAGES, half_of, hidden_by_callout};
 use super::write_sheet;
 use crate::playground::famous_failures::playground;
 use crate::support::lab::{seek, session_of, stored};
@@ -20,16 +21,23 @@ pub(super) fn check(system: &str) {
             let mut lab = stored(session_of(run.plan), Lang::En, 1.0);
             seek(&mut lab, run.end_us);
             lab.run_mut().set_focus(run.focus);
-            let (width, height) = if lab.run().is_pair() { half_of(LAPTOP) } else { LAPTOP };
             for lang in Lang::ALL {
                 lab.run_mut().set_lang(lang);
-                let options = ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
-                let scene = lab.scene(&run.view, &options).expect("the view exists");
-                let mut found = text_faults(&scene);
-                found.extend(hidden_by_callout(&scene));
-                found.extend(scene.find(callout::ID).is_none().then(|| "the callout is missing".to_owned()));
-                faults.extend(found.iter().map(|fault| format!("{}, remedy {with_remedy}, {lang:?}: {fault}", failure.id)));
-                sheet.push(scene);
+                for stage in STAGES {
+                    let (width, height) = if lab.run().is_pair() { half_of(stage) } else { stage };
+                    let callout_elsewhere = stage != LAPTOP;
+                    let options =
+                        ViewOptions { lang, verdicts_elsewhere: true, callout_elsewhere, ..ViewOptions::sized(width, height) };
+                    let scene = lab.scene(&run.view, &options).expect("the view exists");
+                    let mut found = text_faults(&scene);
+                    found.extend(hidden_by_callout(&scene));
+                    if !callout_elsewhere && scene.find(callout::ID).is_none() {
+                        found.push("the callout is missing".to_owned());
+                    }
+                    let picture = format!("{}, remedy {with_remedy}, {lang:?}, {width} x {height}", failure.id);
+                    faults.extend(found.iter().map(|fault| format!("{picture}: {fault}")));
+                    sheet.push(scene);
+                }
             }
         }
     }

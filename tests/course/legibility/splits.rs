@@ -1,11 +1,11 @@
 //! Each playground's opening view after *Split the network*. The split soon harms someone, and the picture has its rift and the
-//! nodes that the caption names. Every text can be read, and no callout lies on the rift or on a node.
+//! nodes that the caption names. Every text can be read, and no callout lies on the rift, a node or a client's answer.
 
 use super::write_sheet;
 use crate::playground::presses::{open, press};
 use crate::support::legibility::text_faults;
 use crate::support::scenarios::built_in;
-use crate::support::scenes::texts;
+use crate::support::scenes::{text_of, texts};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_drawing::geometry::Area;
 use netsplit_drawing::layout::ViewOptions;
@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 
 /// The stage on a laptop, on an upright phone and on a turned one.
 pub(super) const LAPTOP: (f64, f64) = (1026.0, 434.0);
-const STAGES: [(f64, f64); 3] = [LAPTOP, (360.0, 430.0), (470.0, 350.0)];
+pub(super) const STAGES: [(f64, f64); 3] = [LAPTOP, (360.0, 430.0), (470.0, 350.0)];
 /// The height of a run's title above each picture of a pair.
 const TITLE: f64 = 32.0;
 const FRAME_MS: u32 = 100;
@@ -96,7 +96,7 @@ fn read(lab: &mut Playback, view: &str, moment: &str, faults: &mut Faults) {
         for stage in STAGES {
             let (width, height) = if lab.run().is_pair() { half_of(stage) } else { stage };
             let options = ViewOptions { lang, verdicts_elsewhere: true, ..ViewOptions::sized(width, height) };
-            // A phone has a key event's callout below the picture, unless its board of faults is unfolded.
+            // A phone has a key event's callout outside the picture, unless its board of faults is unfolded.
             let usual = ViewOptions { callout_elsewhere: stage != LAPTOP && lab.pacing().callout.is_some(), ..options.clone() };
             for &run in runs(lab) {
                 let draw = |options| lab.run().with_focus(run, || lab.scene(view, options)).expect("the view exists");
@@ -119,12 +119,20 @@ pub(super) fn half_of((width, height): (f64, f64)) -> (f64, f64) {
     if height > width { (width, height / 2.0) } else { (width / 2.0, height - TITLE) }
 }
 
-/// A sentence for each node and rift that a picture's callout covers.
+/// A sentence for each node, rift and bold text that a picture's callout covers. What a client gets is bold in every view.
 pub(super) fn hidden_by_callout(scene: &Scene) -> Vec<String> {
     let Some(bubble) = scene.find(callout::ID).or(scene.find(callout::BRIEF_ID)) else { return Vec::new() };
     let bubble = bubble.area();
     let mut hidden = Vec::new();
+    let faults = text_faults(scene);
     for (layer, shape) in scene.shapes.iter().enumerate() {
+        if let Some(text) = text_of(shape)
+            && text.bold
+            && shape.area().overlaps(bubble)
+            && faults.contains(&format!("`{}` is covered", text.content))
+        {
+            hidden.push(format!("the callout covers `{}`", text.content));
+        }
         let Some(id) = shape.id.as_deref() else { continue };
         let is_lane = shape.area().width >= scene.width / 2.0;
         let hides_node = id.starts_with("node:") && !is_lane && shape.area().overlaps(bubble);

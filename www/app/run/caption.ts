@@ -4,6 +4,7 @@ import { t } from "../../base/language.ts";
 import { refusal, time } from "../../base/words.ts";
 import type { Cue, Cued, CueOptions, EventRow, Caption as LabCaption, Result } from "../../netsplit.js";
 import type { Frames } from "../frames.ts";
+import { isPhoneWindow } from "./phone.ts";
 import type { OpenRun, Verdict } from "./run.ts";
 
 export type Caption = Omit<LabCaption, "verdict"> & { verdict: Verdict | null };
@@ -61,13 +62,13 @@ export class Captions {
     return playground?.famous_failure && !playing && !failure ? (lab?.pacing()?.ending ?? null) : null;
   }
 
-  /** A playground's callout, if it stands in the caption's place. On a phone it would cover the picture. */
+  /** A playground's callout, if it stands in the caption's place. On a phone, held either way, it would cover the picture. */
   get callout() {
     const { lab, playground, failure } = this.run;
-    if (!playground || failure || !isPhone()) return null;
-    // The unfolded board hides the caption during playback.
-    const isHidden = document.querySelector("netsplit-playground[data-open]") !== null;
-    return this.ending ?? (isHidden ? null : (lab?.pacing()?.callout ?? null));
+    if (!playground || failure || !(isPhone() || isPhoneWindow())) return null;
+    // The unfolded board hides the caption. An upright phone still has one for a famous failure's end.
+    if (document.querySelector("netsplit-playground[data-open]")) return isPhone() ? this.ending : null;
+    return this.ending ?? lab?.pacing()?.callout ?? null;
   }
 
   /** What is shown instead of a sentence about the run. At a famous failure's end, it is what the picture has no room for. */

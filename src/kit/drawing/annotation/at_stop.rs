@@ -40,7 +40,7 @@ const MINOR_COST: f64 = 0.2;
 const TEXT_COST: f64 = 10_000.0;
 
 /// The shapes of a callout that stays only for a moment, so that the picture does not make room for it. It hides as little as it can,
-/// and never a node, a rift or a text that it quotes. If need be it loses its reason, and then its place.
+/// and never a node, a rift, a text that it quotes, or a bold one such as a client's answer. If need be it loses its reason, and then its place.
 pub fn over(scene: &Scene, callout: &Callout, subject: Option<Area>) -> Vec<Shape> {
     let near = subject.unwrap_or(Area::around(Point::new(scene.width / 2.0, 0.0), 0.0, 0.0));
     let search = Search::new(scene, callout, near);
@@ -79,8 +79,9 @@ impl<'a> Search<'a> {
             let is_body = has_id_or_kind(shape, "node:") && area.width < scene.width / 2.0;
             if is_body || is_quoted(shape, &told) {
                 barred.push(area);
-            } else if matches!(shape.form, Form::Text(_)) {
-                texts.push(area);
+            } else if let Form::Text(text) = &shape.form {
+                // A callout may come as close to a bold text as to any other.
+                if text.bold { barred.push(area.inset(MARGIN)) } else { texts.push(area) }
             }
             // Idle links may be covered, or else the inside of a ring would never be used.
             if shape.stroke.is_none_or(|stroke| stroke.role != Role::Line) {
