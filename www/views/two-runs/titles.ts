@@ -23,7 +23,7 @@ const FULL_MIN = { width: 768, height: 900 };
 /** The least height of a window for two stages one above the other, in logical pixels. */
 const STACK_MIN = 800;
 /** The least length of a phone's window for two stages, in pixels. */
-const PHONE_MIN = 736;
+const PHONE_MIN = 600;
 
 class Titles extends Part<
   "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson"
