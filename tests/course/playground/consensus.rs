@@ -4,8 +4,9 @@ use super::famous_failures::playground;
 use super::presses::{open, press};
 use crate::support::lab::seek;
 use crate::support::legibility::assert_legible;
-use crate::support::scenes::{assert_shows, texts};
+use crate::support::scenes::{assert_shows, text_of, texts};
 use netsplit_base::time::{MS, SECOND};
+use netsplit_drawing::geometry::Area;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
 use netsplit_lab::playback::Playback;
@@ -100,4 +101,55 @@ fn the_pictures_are_legible_after_a_split() {
             }
         }
     }
+}
+
+/// A phone held upright, the same below a browser's bars, and a turned one.
+const PHONES: [(f64, f64); 3] = [(360.0, 430.0), (360.0, 360.0), (470.0, 350.0)];
+
+fn servers(lab: &Playback, scene: &Scene) -> Vec<Area> {
+    let count = lab.run().session().run().cluster().servers;
+    (0..count).map(|n| scene.find(&format!("node:{n}")).expect("it is drawn").area()).collect()
+}
+
+/// The texts such as `x = 1` just below the servers.
+fn values_at_servers(lab: &Playback, size: (f64, f64)) -> Vec<String> {
+    let scene = picture(lab, "cluster", size);
+    let mut values = Vec::new();
+    for server in servers(lab, &scene) {
+        let below = Area { top: server.bottom(), height: 36.0, ..server };
+        let texts = scene.shapes.iter().filter(|shape| below.overlaps(shape.area())).filter_map(text_of);
+        values.extend(texts.map(|text| text.content.clone()).filter(|text| text.contains(" = ")));
+    }
+    values
+}
+
+#[test]
+fn on_a_phone_servers_show_their_values_only_beside_a_traitor() {
+    for (system, id) in [("paxos", "leader"), ("pbft", "primary"), ("hotstuff", "leader")] {
+        let lab = at_end_of(system, id);
+        for size in PHONES {
+            let values = values_at_servers(&lab, size);
+            assert!(values.is_empty(), "{system} at {size:?}: {values:?}");
+        }
+    }
+    let values = values_at_servers(&at_end_of("hotstuff", "two-blocks"), PHONES[0]).join(", ");
+    assert!(values.contains("x = 1") && values.contains("x = 2"), "{values}");
+}
+
+#[test]
+fn on_a_phone_a_split_moves_no_server() {
+    let mut moved = Vec::new();
+    for system in ["paxos", "pbft", "hotstuff"] {
+        let mut lab = open(&format!("{system}/play"), None, Lang::En);
+        let places =
+            |lab: &Playback, size| Vec::from_iter(servers(lab, &picture(lab, "cluster", size)).into_iter().map(Area::middle));
+        let before = PHONES.map(|size| places(&lab, size));
+        press(&mut lab, "split");
+        for (size, before) in PHONES.into_iter().zip(before) {
+            if places(&lab, size) != before {
+                moved.push((system, size));
+            }
+        }
+    }
+    assert!(moved.is_empty(), "{moved:?}");
 }

@@ -56,10 +56,11 @@ impl<'a> ClusterView<'a> {
             && options.shows(LOGS)
             && let Some(strip) = (pictures_of(view_input.run).below_ring)(&view_input)
         {
-            return with_strip(strip, options, |rest| self.peers_scene(links, evidence, rest));
+            let context = Context { has_strip: true, ..self.context(options) };
+            return with_strip(strip, options, |rest| self.peers_scene(links, evidence, context, rest));
         }
         let Some(draw) = (pictures_of(view_input.run).cluster)(&view_input) else {
-            return self.peers_scene(links, evidence, options);
+            return self.peers_scene(links, evidence, self.context(options), options);
         };
         let shows_all = self.shows_all_nodes(options);
         let input = DiagramInput { view_input, evidence, shows_all, links, sides: &view_input.actors().sides(run) };
@@ -108,7 +109,13 @@ impl<'a> ClusterView<'a> {
     }
 
     /// The cluster view of a system without a layout of its own. A chain stands in a row instead of a ring.
-    fn peers_scene(&self, links: &[LinkView], evidence: Option<&ViolationEvidence>, options: &ViewOptions) -> Scene {
+    fn peers_scene(
+        &self,
+        links: &[LinkView],
+        evidence: Option<&ViolationEvidence>,
+        context: Context<'_>,
+        options: &ViewOptions,
+    ) -> Scene {
         let run = self.stage.run.session().run();
         let chips = Chips::of(self.stage).all(options);
         let cuts = run.cuts();
@@ -129,7 +136,7 @@ impl<'a> ClusterView<'a> {
             evidence,
             options,
         };
-        run_scene(&input, Some(run), Past::of(self.stage), self.context(options))
+        run_scene(&input, Some(run), Past::of(self.stage), context)
     }
 
     /// An ending explains the cause of a violation, which its evidence may not name. *Show evidence* selects a node, and still dims.
@@ -159,6 +166,7 @@ impl<'a> ClusterView<'a> {
             is_playing: self.stage.playing,
             shows_all: self.shows_all_nodes(options),
             is_ending,
+            has_strip: false,
         }
     }
 

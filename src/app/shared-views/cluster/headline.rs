@@ -31,6 +31,8 @@ pub struct Context<'a> {
     pub is_ending: bool,
     /// True if the nodes outside the evidence are not dimmed.
     pub shows_all: bool,
+    /// Whether a strip beside the picture shows the servers' state.
+    pub has_strip: bool,
 }
 
 /// The number that sums up a run, with its caption: the cost of a decision beside a rival protocol, or else an unusual number of

@@ -44,7 +44,7 @@ use netsplit_contract::inspect::{LinkView, MessageView, NodeView, ViolationEvide
 use netsplit_contract::run::Run;
 use netsplit_drawing::actors::DIMMED;
 use netsplit_drawing::arrangement::{Arrangement, SharedStage, Subject};
-use netsplit_drawing::layout::{self, LOGS, ViewOptions};
+use netsplit_drawing::layout::{self, LOGS, LayoutKind, ViewOptions};
 use netsplit_drawing::scene::Scene;
 use netsplit_drawing::sheet::Sheet;
 use netsplit_drawing::sides::sides_of_links;
@@ -126,7 +126,7 @@ pub fn run_scene(input: &ClusterInput<'_>, run: Option<&dyn Run>, past: Past<'_>
     let head = head_height(input, banner.as_ref(), &context);
     let live_logs = run.and_then(|run| live_logs(input, run, past, head, majorities.as_ref()?));
     let majorities = if live_logs.is_some() { majorities } else { None };
-    let subject = if live_logs.is_some() { grid_subject(past) } else { subject(run, &context) };
+    let subject = if live_logs.is_some() { grid_subject(past) } else { subject(input.options, run, &context) };
     let elections = votes::elections(input, past, majorities.as_ref(), subject);
     let evidence = shown_evidence(input, run, &elections);
     let input = &ClusterInput { evidence: evidence.as_ref(), ..*input };
@@ -216,11 +216,15 @@ fn partition_sides(input: &ClusterInput<'_>, run: Option<&dyn Run>) -> Vec<Vec<N
 }
 
 /// What a picture without a grid is mainly about, which decides what the layout leaves room for.
-fn subject(run: Option<&dyn Run>, context: &Context<'_>) -> Subject {
+fn subject(options: &ViewOptions, run: Option<&dyn Run>, context: &Context<'_>) -> Subject {
+    // A traitor's victims differ only in their values, so they keep them.
+    let has_traitor = run.is_some_and(|run| !run.traitors().is_empty());
     if run.and_then(program_facts).is_some() {
         Subject::Programs
     } else if context.rival_costs.is_some() {
         Subject::Links
+    } else if context.has_strip && options.is_compact() && options.layout == LayoutKind::Ring && !has_traitor {
+        Subject::Strip
     } else {
         Subject::Servers
     }

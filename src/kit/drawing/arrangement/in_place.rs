@@ -99,7 +99,7 @@ impl Parting<'_> {
         if self.cluster.is_client(node) {
             return (self.cluster.clients <= 8).then(|| self.client_room(placement, notes));
         }
-        if self.subject.has_grid() {
+        if self.subject.has_bare_ring() {
             return Some(placement.with_capsules());
         }
         (notes != Notes::Below(0)).then(|| servers::footprint(placement, notes))

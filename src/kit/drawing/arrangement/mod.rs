@@ -41,6 +41,8 @@ pub enum Subject {
     Programs,
     /// The servers have no data, and keep their ring so that no link runs through one.
     Links,
+    /// On a phone, a strip beside the ring has the servers' data. They stand as beside a grid.
+    Strip,
 }
 
 /// The area of one side, or of the nodes that are on no side. Sides whose nodes keep their places share one area.
@@ -71,6 +73,11 @@ impl Subject {
     /// Whether all logs stand together, apart from the ring.
     pub fn has_grid(self) -> bool {
         matches!(self, Subject::Grid | Subject::Tally | Subject::Table)
+    }
+
+    /// Whether the servers need room only for their capsules.
+    fn has_bare_ring(self) -> bool {
+        self.has_grid() || self == Subject::Strip
     }
 
     /// The distance between two of its panels on a stage of this width.
@@ -202,7 +209,7 @@ impl Arrangement {
             put(n, &panel.clients, places);
             rooms.push((panel.servers.len(), rest));
         }
-        let places = if subject.has_grid() {
+        let places = if subject.has_bare_ring() {
             grid::place_servers(&rooms)
         } else if options.is_compact()
             && layout == LayoutKind::Ring

@@ -14,7 +14,7 @@ const SERVERS_MAX: u16 = 7;
 /// The least size of a stage on which the table stands beside the ring, pixels.
 const BESIDE_FROM: (f64, f64) = (860.0, 260.0);
 /// The least size of a stage on which it stands below.
-const BELOW_FROM: (f64, f64) = (340.0, 340.0);
+const BELOW_FROM: (f64, f64) = (340.0, 300.0);
 /// The width of the rows' titles.
 const TITLES: f64 = 88.0;
 /// The height of a line beside the ring, and below it.
