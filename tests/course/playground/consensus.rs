@@ -111,29 +111,25 @@ fn servers(lab: &Playback, scene: &Scene) -> Vec<Area> {
     (0..count).map(|n| scene.find(&format!("node:{n}")).expect("it is drawn").area()).collect()
 }
 
-/// The texts such as `x = 1` just below the servers.
-fn values_at_servers(lab: &Playback, size: (f64, f64)) -> Vec<String> {
+/// The number of servers with a box for `x` just below them.
+fn servers_with_values(lab: &Playback, size: (f64, f64)) -> usize {
     let scene = picture(lab, "cluster", size);
-    let mut values = Vec::new();
-    for server in servers(lab, &scene) {
-        let below = Area { top: server.bottom(), height: 36.0, ..server };
-        let texts = scene.shapes.iter().filter(|shape| below.overlaps(shape.area())).filter_map(text_of);
-        values.extend(texts.map(|text| text.content.clone()).filter(|text| text.contains(" = ")));
-    }
-    values
+    let keys = Vec::from_iter(scene.shapes.iter().filter(|shape| text_of(shape).is_some_and(|text| text.content == "x")));
+    let has_value =
+        |server: &Area| keys.iter().any(|key| Area { top: server.bottom(), height: 40.0, ..*server }.overlaps(key.area()));
+    servers(lab, &scene).into_iter().filter(has_value).count()
 }
 
 #[test]
 fn on_a_phone_servers_show_their_values_only_beside_a_traitor() {
-    for (system, id) in [("paxos", "leader"), ("pbft", "primary"), ("hotstuff", "leader")] {
+    for (system, id, wanted) in
+        [("paxos", "leader", 0), ("pbft", "primary", 0), ("hotstuff", "leader", 0), ("hotstuff", "two-blocks", 4)]
+    {
         let lab = at_end_of(system, id);
         for size in PHONES {
-            let values = values_at_servers(&lab, size);
-            assert!(values.is_empty(), "{system} at {size:?}: {values:?}");
+            assert_eq!(servers_with_values(&lab, size), wanted, "{system}, {id}, {size:?}");
         }
     }
-    let values = values_at_servers(&at_end_of("hotstuff", "two-blocks"), PHONES[0]).join(", ");
-    assert!(values.contains("x = 1") && values.contains("x = 2"), "{values}");
 }
 
 #[test]

@@ -219,7 +219,12 @@ impl Arrangement {
         } else {
             servers::place(&rooms, layout, subject)
         };
-        for (n, places) in places.into_iter().enumerate() {
+        for (n, mut places) in places.into_iter().enumerate() {
+            // A phone has no room for a client beside a square's upper corners. So the first server, which a split often cuts off
+            // with the first client, stands above that client.
+            if options.is_compact() && sides.is_empty() && layout == LayoutKind::Ring && places.len() == 4 {
+                places.rotate_right(1);
+            }
             put(n, &panels[n].servers, places);
         }
         let mut arrangement = Arrangement { placements, notes, panels, panel_of, shared, rift: None };
