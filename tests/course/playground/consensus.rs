@@ -149,3 +149,17 @@ fn on_a_phone_a_split_moves_no_server() {
     }
     assert!(moved.is_empty(), "{moved:?}");
 }
+
+#[test]
+fn on_a_phone_each_block_of_a_fork_has_its_label() {
+    let lab = at_end_of("hotstuff", "two-blocks");
+    for size in PHONES {
+        let scene = picture(&lab, "cluster", size);
+        assert!(scene.find("block:1").is_some() && scene.find("block:11b").is_some(), "{size:?}");
+        for block in scene.shapes.iter().filter(|shape| shape.id.as_ref().is_some_and(|id| id.starts_with("block:"))) {
+            let has_label =
+                scene.shapes.iter().any(|shape| text_of(shape).is_some() && block.area().overlaps(shape.area().inset(5.0)));
+            assert!(has_label, "{:?} at {size:?}", block.id);
+        }
+    }
+}

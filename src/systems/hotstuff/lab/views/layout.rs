@@ -21,6 +21,8 @@ const STRIP_WITH_REASON: f64 = 90.0;
 /// The least heights of the columns' heads and of a reason's line.
 const HEAD: f64 = 30.0;
 const REASON: f64 = 23.0;
+/// The least height of a lane whose blocks have labels.
+const LANE_MIN: f64 = 18.0;
 /// The width below which a stage is narrow.
 const NARROW: f64 = 600.0;
 /// The least height of a row with words in it.
@@ -192,17 +194,24 @@ impl Layout {
         let is_narrow = stage.width < NARROW;
         let names = 48.0;
         let width = stage.width - names;
-        let room = if is_narrow {
+        let mut room = if is_narrow {
             Widths { width, narrow: 44.0, least: 44.0, ample: 52.0 }
         } else {
             Widths { width, narrow: 44.0, least: 92.0, ample: 108.0 }
         };
-        let columns = columns(frame, reasons, &room);
-        let placed = place(frame, &columns);
-        let lanes = lane_count(&placed);
         let has_reason = height >= STRIP_WITH_REASON;
         let (head, below) = stage.split_top(HEAD);
         let (tree, line) = below.split_top(below.height - if has_reason { REASON } else { 0.0 });
+        // Wider columns fold more of the old views away, and with them the branches that leave a block no height for its label.
+        let (columns, placed) = loop {
+            let columns = columns(frame, reasons, &room);
+            let placed = place(frame, &columns);
+            if LANE_MIN * lane_count(&placed) as f64 <= tree.height || room.ample >= width {
+                break (columns, placed);
+            }
+            room.ample *= 1.25;
+        };
+        let lanes = lane_count(&placed);
         let reasons = if has_reason { vec![line] } else { Vec::new() };
         Layout { is_narrow, columns, placed, names, head, tree, reasons, rows: tree, key: None, lanes, room }
     }
