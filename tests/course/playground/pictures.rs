@@ -176,6 +176,26 @@ fn what_a_cut_off_client_gets_is_the_largest_text() {
 }
 
 #[test]
+fn a_phone_labels_lost_requests_and_keeps_each_title_above_its_call() {
+    let mut lab = lab_at(plan_of("rpc/play"), 1_000 * MS);
+    lab.act(Action::Cut(Cut::Isolate(NodeId(1)))).expect("it is connected");
+    for at_ms in [2_000, 3_000, 4_200, 5_000] {
+        seek(&mut lab, at_ms * MS);
+        for (width, height) in [(360.0, 430.0), (470.0, 350.0)] {
+            let scene = lab.scene("requests", &ViewOptions::sized(width, height)).expect("the view exists");
+            let with = |part: &'static str| {
+                scene.shapes.iter().filter(move |shape| matches!(&shape.form, Form::Text(text) if text.content.contains(part)))
+            };
+            assert!(with("lost").count() > 0, "{at_ms} ms, {width} px");
+            let long_call = scene.find("call:1:2").expect("it waits in vain").area();
+            for title in with("Call 3") {
+                assert!(title.area().left >= long_call.right(), "{at_ms} ms, {width} px");
+            }
+        }
+    }
+}
+
+#[test]
 fn a_slower_link_stands_out_on_a_slow_network() {
     let mut player = Player::of("raft/play");
     let delay = |ms| ChannelPatch { delay_us: Some((ms * MS, ms * MS)), ..ChannelPatch::default() };

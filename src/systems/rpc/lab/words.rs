@@ -364,6 +364,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("requests.lost.request", "Request lost"),
     ("requests.lost.reply", "Reply lost"),
     ("requests.lost.cancellation", "Cancellation lost"),
+    ("requests.lost.short", "lost"),
     ("requests.lost.on-purpose", "dropped on purpose"),
     ("requests.lost.cut", "the link is cut"),
     ("requests.slow", "slow"),

@@ -178,10 +178,12 @@ fn lost_text(stage: &Stage<'_>, arrow: &Arrow) -> String {
 /// Labels the first loss of each kind, then the clients' attempts, then the replies to them.
 pub(super) fn label(stage: &mut Stage<'_>, layout: &Layout, episode: &Episode, drawn: &[Drawn]) {
     let mut losses = Vec::new();
-    for one in drawn {
-        let text = lost_text(stage, &one.arrow);
-        if !losses.contains(&text) && label_loss(stage, one, &text) {
-            losses.push(text);
+    for label in [label_loss, label_loss_briefly] {
+        for one in drawn {
+            let text = lost_text(stage, &one.arrow);
+            if !losses.contains(&text) && label(stage, one, &text) {
+                losses.push(text);
+            }
         }
     }
     let cluster = stage.input.names.cluster;
@@ -211,6 +213,16 @@ fn label_loss(stage: &mut Stage<'_>, drawn: &Drawn, text: &str) -> bool {
     let short = Label::new(text, stage.size(15.0), Role::Ink).bold();
     let whole = Label::new(text, stage.size(20.0), Role::Ink).bold().line(why, stage.size(14.0), Role::Muted);
     [whole, short.clone(), short.flowed(1.0)].iter().any(|label| stage.label_in_plot(label, &places[..2]).is_some())
+}
+
+/// Between crosses that stand close together, one word may fit. Otherwise the label goes below the rift that stops the message.
+fn label_loss_briefly(stage: &mut Stage<'_>, drawn: &Drawn, text: &str) -> bool {
+    const BELOW_RIFT: f64 = 34.0;
+    let Some(cross) = drawn.cross.filter(|_| drawn.arrow.flight.fate == Fate::Lost(Loss::Cut)) else { return false };
+    let word = Label::new(stage.word("lost.short"), stage.size(15.0), Role::Ink).bold();
+    let whole = Label::new(text, stage.size(15.0), Role::Ink).bold();
+    stage.label_in_lanes(&word, &beside(cross.middle(), cross.width / 2.0 + 4.0, 0.0)[..2])
+        || stage.label_in_lanes(&whole, &[(cross.middle().by(0.0, BELOW_RIFT), Anchor::Middle)])
 }
 
 /// Writes a label left of an attempt or right of a reply, or else on the other side.

@@ -108,8 +108,8 @@ pub(super) fn draw_title(stage: &mut Stage<'_>, layout: &Layout, episode: &Episo
         let labels = [&whole, &title, &request].map(|text| Label::new(text, size, Role::Ink).bold());
         let own = between_neighbors(stage, layout, episode, call);
         written = labels.iter().find_map(|label| stage.sheet.label_inside(own, label, &places));
-        // The latest call keeps its title even in a crowd.
-        if written.is_none() && index + 1 == episode.calls.len() {
+        // A lesson's latest call keeps its title even in a crowd. A playground's would take the place of the previous call's.
+        if written.is_none() && index + 1 == episode.calls.len() && !stage.circumstances.is_playground {
             written = labels.iter().find_map(|label| stage.label_in_plot(label, &places));
         }
     }
