@@ -105,7 +105,7 @@ fn a_split_soon_shows_a_refusal_in_a_store_that_has_half_of_a_phone() {
     press(&mut lab, "split");
     let later_us = lab.cursor().at_us + 1_400_000;
     seek(&mut lab, later_us);
-    for size in [(360.0, 170.0), (360.0, 215.0), (235.0, 350.0)] {
+    for size in [(360.0, 160.0), (360.0, 170.0), (360.0, 215.0), (235.0, 350.0)] {
         let scene = picture(&lab, size);
         assert_shows(&scene, &["Refused"]);
         assert_legible(&scene, "the CP store");

@@ -9,6 +9,8 @@ use netsplit_drawing::layout::{NARROW, Placement, ViewOptions};
 pub(super) const ROWS: usize = 3;
 /// The height of the line below a narrow table, pixels.
 const FOOTER: f64 = 17.0;
+/// The room above a participant for the ring that marks it, pixels.
+const RING_ROOM: f64 = 8.0;
 
 pub(super) struct Layout {
     pub(super) is_narrow: bool,
@@ -49,7 +51,8 @@ impl Layout {
         let above_table = Area { left: 2.0, top: 2.0, width: width - 4.0, height: table.top - 3.0 };
         let (title, network) = above_table.split_top(if is_narrow { (height * 0.105).clamp(18.0, 46.0) } else { 0.0 });
         let head_top = network.top + margin / 2.0;
-        let head = (height * if is_narrow { 0.14 } else { 0.19 }).clamp(48.0, 112.0).min(participants_y - radius - head_top);
+        let head_max = participants_y - radius - RING_ROOM - head_top;
+        let head = (height * if is_narrow { 0.14 } else { 0.19 }).clamp(48.0, 112.0).min(head_max);
         let band = |left: f64, right: f64| Area { left, top: head_top, width: (right - left).max(0.0), height: head.max(0.0) };
         let x = if is_narrow { width * 0.46 } else { table.middle().x };
         let coordinator = Point::new(x, head_top + head / 2.0);

@@ -55,7 +55,9 @@ fn draw_struck(sheet: &mut Sheet, picture: &Picture<'_>, diagram: &Diagram<'_>, 
     Value::new(&text, picture.hue(write.token.client), ValueState::Replaced).draw(sheet, place);
     let verdict = picture.word(&format!("{fate}.short"));
     let token = if write.fence > 0 { picture.numbered("token", write.fence) } else { String::new() };
-    sheet.write(&Label::new(token, size, Role::Ink).line(&verdict, size, Role::Ink), foot.middle(), Anchor::Middle);
+    let label = Label::new(token, size, Role::Ink).line(&verdict, size, Role::Ink);
+    let inside = sheet.room.pulled_in(label.area(foot.middle(), Anchor::Middle));
+    sheet.write(&label, inside.middle(), Anchor::Middle);
     name_detail(sheet, picture.view_input.options, area, fate, 0, &verdict);
 }
 

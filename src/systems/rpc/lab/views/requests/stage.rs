@@ -22,6 +22,9 @@ use netsplit_words as words;
 /// The room right of the time axis for the outcome of a call that has just ended, pixels.
 const TAIL: f64 = 26.0;
 
+/// The room at the end of a fault's band that its name leaves free, pixels.
+const BURST_ROOM: f64 = 8.0;
+
 /// A picture under construction.
 pub(super) struct Stage<'a> {
     pub(super) input: &'a RequestsInput<'a>,
@@ -154,8 +157,10 @@ impl<'a> Stage<'a> {
             let Some(bar) = axis.bar((from_us as f64, to_us as f64), strip.middle().y, strip.height) else { continue };
             self.sheet.fault_band(bar, Some(to_us));
             let label = Label::new(words::word(self.lang(), key), self.size(14.0), Role::Ink).bold();
-            let inside = Point::new(bar.middle().x, bar.middle().y.min(bar.top + 24.0));
+            let mut inside = Point::new(bar.middle().x, bar.middle().y.min(bar.top + 24.0));
             let outside = [bar.bottom() + 9.0, bar.top - 9.0].map(|y| (Point::new(inside.x, y), Anchor::Middle));
+            // The burst that follows a fault reaches into its band.
+            inside.x = inside.x.min(bar.right() - BURST_ROOM - label.width() / 2.0);
             let first = if label.width() < bar.width { (inside, Anchor::Middle) } else { outside[1] };
             self.label_in_plot(&label, &[first, outside[1], outside[0]]);
         }
