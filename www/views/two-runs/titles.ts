@@ -22,8 +22,8 @@ const BOTH_MIN = 700;
 const FULL_MIN = { width: 768, height: 900 };
 /** The least height of a window for two stages one above the other, in logical pixels. */
 const STACK_MIN = 800;
-/** The least length of a phone's window for two stages, in pixels. */
-const PHONE_MIN = 600;
+/** What two stages need of a phone's window, in pixels: this width side by side, or this height one above the other. */
+const PHONE_MIN = { width: 736, height: 600 };
 
 class Titles extends Part<
   "settings" | "wasm" | "run" | "caption" | "time" | "actions" | "look" | "runs" | "navigation" | "searchLesson"
@@ -44,7 +44,7 @@ class Titles extends Part<
   /** A phone's playground has no other rows, so it has room for both stages while Details is closed. */
   get #isOnPhone() {
     const { run, look } = this.app;
-    const hasRoom = look.tab === null && Math.max(innerWidth, innerHeight) >= PHONE_MIN;
+    const hasRoom = look.tab === null && (innerWidth >= PHONE_MIN.width || innerHeight >= PHONE_MIN.height);
     return run.traits.panel === "playground" && isPhoneWindow() && hasRoom;
   }
 

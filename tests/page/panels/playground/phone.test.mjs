@@ -93,6 +93,42 @@ test("both stores are in sight, also above the board", async (t) => {
   assert.ok(height >= 320 && bottom <= (await box(page, ".play-controls")).top);
 });
 
+test("two stores are stacked below a browser's bars too", async (t) => {
+  const { page } = await visit(t, "#store/play", { width: 360, height: 640 });
+  await page.locator("#stage-second").waitFor();
+  await settled(page);
+  const first = await box(page, "#stage");
+  assert.ok(first.height >= 166 && first.bottom <= (await box(page, "#stage-second")).top);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), 640);
+});
+
+for (const lang of ["en", "de"])
+  test(`a violation leaves the picture 400 px, in "${lang}"`, async (t) => {
+    for (const failure of ["lock/play?show=paused-holder", "pbft/play?show=two-faced", "paxos/play?show=adopt"]) {
+      const { page } = await visit(t, `?lang=${lang}#${failure}`);
+      await endFamousFailure(page);
+      await page.locator("netsplit-caption.violated [data-key=evidence]").waitFor();
+      const { height } = await box(page, "#stage");
+      assert.ok(height >= 400, `${failure}: ${height}`);
+    }
+  });
+
+test("a turned phone has its callouts in the column beside the picture", async (t) => {
+  const { page } = await visit(t, "#paxos/play?show=leader", TURNED);
+  await endFamousFailure(page);
+  await page.locator(".caption-text", { hasText: /^A new leader serves the clients/ }).waitFor();
+  assert.equal(await page.locator("#stage-callout").count(), 0);
+  const caption = await box(page, "netsplit-caption");
+  assert.ok(caption.top >= (await box(page, ".play-head")).bottom && caption.right <= (await box(page, "#stage")).left);
+});
+
+test("a famous failure's last picture has all the room above the algorithm", async (t) => {
+  const { page } = await visit(t, "?tab=algorithm#commit/play?show=timeout");
+  await endFamousFailure(page);
+  const stage = await box(page, "#stage");
+  assert.ok(stage.height >= 280 && (await box(page, "netsplit-panel")).top - stage.bottom <= 2);
+});
+
 test("the menus have the tabs, the views, Details and the speed", async (t) => {
   const { page } = await visit(t, "#raft/play");
   const choose = (name) => page.getByRole("menuitem", { name }).click();
