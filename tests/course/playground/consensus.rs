@@ -4,8 +4,9 @@ use super::famous_failures::playground;
 use super::presses::{open, press};
 use crate::support::lab::seek;
 use crate::support::legibility::assert_legible;
-use crate::support::scenes::{assert_shows, texts};
+use crate::support::scenes::{assert_shows, text_of, texts};
 use netsplit_base::time::{MS, SECOND};
+use netsplit_drawing::geometry::Area;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Scene;
 use netsplit_lab::playback::Playback;
@@ -98,6 +99,67 @@ fn the_pictures_are_legible_after_a_split() {
             for size in STAGES {
                 assert_legible(&picture(&lab, "cluster", size), system);
             }
+        }
+    }
+}
+
+/// A phone held upright, the same below a browser's bars, and a turned one.
+const PHONES: [(f64, f64); 3] = [(360.0, 430.0), (360.0, 360.0), (470.0, 350.0)];
+
+fn servers(lab: &Playback, scene: &Scene) -> Vec<Area> {
+    let count = lab.run().session().run().cluster().servers;
+    (0..count).map(|n| scene.find(&format!("node:{n}")).expect("it is drawn").area()).collect()
+}
+
+/// The number of servers with a box for `x` just below them.
+fn servers_with_values(lab: &Playback, size: (f64, f64)) -> usize {
+    let scene = picture(lab, "cluster", size);
+    let keys = Vec::from_iter(scene.shapes.iter().filter(|shape| text_of(shape).is_some_and(|text| text.content == "x")));
+    let has_value =
+        |server: &Area| keys.iter().any(|key| Area { top: server.bottom(), height: 40.0, ..*server }.overlaps(key.area()));
+    servers(lab, &scene).into_iter().filter(has_value).count()
+}
+
+#[test]
+fn on_a_phone_servers_show_their_values_only_beside_a_traitor() {
+    for (system, id, wanted) in
+        [("paxos", "leader", 0), ("pbft", "primary", 0), ("hotstuff", "leader", 0), ("hotstuff", "two-blocks", 4)]
+    {
+        let lab = at_end_of(system, id);
+        for size in PHONES {
+            assert_eq!(servers_with_values(&lab, size), wanted, "{system}, {id}, {size:?}");
+        }
+    }
+}
+
+#[test]
+fn on_a_phone_a_split_moves_no_server() {
+    let mut moved = Vec::new();
+    for system in ["paxos", "pbft", "hotstuff"] {
+        let mut lab = open(&format!("{system}/play"), None, Lang::En);
+        let places =
+            |lab: &Playback, size| Vec::from_iter(servers(lab, &picture(lab, "cluster", size)).into_iter().map(Area::middle));
+        let before = PHONES.map(|size| places(&lab, size));
+        press(&mut lab, "split");
+        for (size, before) in PHONES.into_iter().zip(before) {
+            if places(&lab, size) != before {
+                moved.push((system, size));
+            }
+        }
+    }
+    assert!(moved.is_empty(), "{moved:?}");
+}
+
+#[test]
+fn on_a_phone_each_block_of_a_fork_has_its_label() {
+    let lab = at_end_of("hotstuff", "two-blocks");
+    for size in PHONES {
+        let scene = picture(&lab, "cluster", size);
+        assert!(scene.find("block:1").is_some() && scene.find("block:11b").is_some(), "{size:?}");
+        for block in scene.shapes.iter().filter(|shape| shape.id.as_ref().is_some_and(|id| id.starts_with("block:"))) {
+            let has_label =
+                scene.shapes.iter().any(|shape| text_of(shape).is_some() && block.area().overlaps(shape.area().inset(5.0)));
+            assert!(has_label, "{:?} at {size:?}", block.id);
         }
     }
 }
