@@ -115,7 +115,7 @@ impl<'a> AlgorithmReader<'a> {
         let (line, kind) = self.listing.deciding(&id)?;
         let is_decisive = |reported: &Reported| reported.notes.iter().any(|note| note.kind.key == kind.key);
         let last = self.last_event(0..self.position(), &is_decisive)?;
-        let (_, subject) = split_run(ended.callout(self.run.lang()).1);
+        let (_, subject) = split_run(ended.callout(self.run.lang())?.1);
         let Some(node) = node_named(subject, self.run.session().run()) else { return self.card(&last, Some(line)) };
         let began_us = ended.actions.first()?.at.at_us;
         let is_own = |reported: &Reported| reported.event.node() == Some(node) && reported.event.at_us >= began_us;
