@@ -11,7 +11,7 @@ use netsplit_drawing::palette::Theme;
 use netsplit_drawing::quorum::{self, Quorum};
 use netsplit_drawing::scene::{Role, STAND, Scene, Shape};
 use netsplit_drawing::selectable::Selectable;
-use netsplit_drawing::sides::{separated_nodes, sides_of};
+use netsplit_drawing::sides::{largest_side, sides_of};
 use netsplit_scenario::lesson::{node_named, roles};
 use netsplit_words::Lang;
 use serde::Serialize;
@@ -157,7 +157,7 @@ impl<'a> Pointer<'a> {
         let sides = sides_of(run.cluster().nodes(), &run.cut_links(), &run.cuts());
         for (index, side) in sides.iter().enumerate() {
             let has_quorum = has_quorum(run, side);
-            let is_largest = separated_nodes(&sides).iter().all(|(other, _)| *other != index);
+            let is_largest = largest_side(&sides) == index;
             let size = if has_quorum.unwrap_or(is_largest) { "majority" } else { "minority" };
             let letter = netsplit_words::bare_side_letter(index).to_ascii_lowercase();
             if name != size && name.strip_prefix("side ") != Some(letter.as_str()) {

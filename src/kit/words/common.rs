@@ -638,6 +638,7 @@ pub(super) static TEXTS: &[(&str, &str)] = &[
     ("world.missed.request", "A planned request of {client} is skipped. {reason}"),
     ("world.missed", "A planned action is skipped because its target is not available."),
     ("slides.setup", "The setup"),
+    ("output.more-than", "more than {time}"),
     ("slides.changed", "Changed in this run: {changes}."),
     ("slides.incident", "The real incident"),
     ("slides.source", "(Source: {source})"),

@@ -130,6 +130,39 @@ fn a_routing_policy_is_chosen_by_its_name() {
 }
 
 #[test]
+fn every_routing_policy_tells_of_its_outage() {
+    let mut figure = Figure::ended("router", "failover");
+    for policy in ["latency", "geolocation", "geoproximity", "weighted", "failover", "multivalue"] {
+        let names = FigureNames::of(figure.lab.run());
+        let policies = &names.settings.iter().find(|setting| setting.name == "policy").expect("it is listed").choices;
+        let index = policies.iter().position(|known| *known == policy).expect(policy);
+        let outage = figure.set(&[("policy", index as u64)]).text("outage");
+        // By geography, some users have no other region. A single standby is too small for all users.
+        assert_eq!(outage.starts_with("more than "), matches!(policy, "geolocation" | "failover"), "{policy}: {outage}");
+        assert!(!outage.starts_with('0'), "{policy}: {outage}");
+    }
+}
+
+#[test]
+fn a_slow_first_election_is_no_outage() {
+    let mut figure = Figure::open("raft/play");
+    figure.set(&[("timeout", 1500 * MS)]);
+    seek(&mut figure.lab, 8 * SECOND);
+    assert_ne!(figure.read("leader"), Shown::Nothing);
+    assert_eq!(figure.read("outage"), Shown::Nothing);
+}
+
+#[test]
+fn a_lesson_returns_to_its_result_after_a_value_that_misses_it() {
+    let mut figure = Figure::open("rpc/reply-lost");
+    let performed = figure.scenario.performed_within(&figure.plan(), usize::MAX, 100_000).expect("it opens");
+    figure.lab = opened(&figure.scenario, performed.plan(), &figure.start.1);
+    seek(&mut figure.lab, performed.point().at_us);
+    assert_eq!(figure.set(&[("retries", 0)]).text("charges"), "1");
+    assert_eq!(figure.set(&[("retries", 2)]).text("charges"), "2");
+}
+
+#[test]
 fn a_fixed_wait_lasts_until_the_result_of_a_longer_ttl() {
     let mut figure = Figure::ended("router", "overload");
     assert_ne!(figure.set(&[("ttl", 300 * SECOND)]).text("rejected"), "0");
@@ -312,7 +345,7 @@ fn every_name_of_every_system_is_unique_and_works() {
 
 #[test]
 fn every_famous_failure_ends_although_half_of_all_messages_are_lost() {
-    for playground in library::all_playgrounds().filter(|playground| playground.system != "router") {
+    for playground in library::all_playgrounds() {
         for famous_failure in famous_failures(playground) {
             let mut figure = Figure::ended(&playground.system, &famous_failure.id);
             figure.set(&[("loss", 50 * PERCENT)]);

@@ -12,6 +12,7 @@ use netsplit_timeline::outages::lasting;
 use netsplit_timeline::watch::field_of;
 use netsplit_toolkit::entry;
 use netsplit_toolkit::figure::Output;
+use netsplit_toolkit::service::ServiceState;
 use netsplit_words::{self as words, render};
 
 const OUTAGE: &str = "outage";
@@ -30,6 +31,11 @@ pub enum Shown {
     /// The run does not show it at this moment.
     Nothing,
     UnknownName,
+}
+
+enum Outage {
+    Over { length_us: u64 },
+    GoesOn { length_us: u64 },
 }
 
 impl<'a> Outputs<'a> {
@@ -55,7 +61,13 @@ impl<'a> Outputs<'a> {
         if !self.run.sides().contains(&which) {
             return Shown::UnknownName;
         }
-        match self.read_declared(which, name).unwrap_or_else(|| self.read_common(which, name)) {
+        let shown = match self.read_declared(which, name) {
+            // A system's own measure of an outage may never get a value.
+            Some(Shown::Nothing) if name == OUTAGE && self.has_ended() => self.read_outage(which),
+            Some(declared) => declared,
+            None => self.read_common(which, name),
+        };
+        match shown {
             Shown::Text(_) if self.run.hides_answers() => Shown::Nothing,
             shown => shown,
         }
@@ -81,9 +93,7 @@ impl<'a> Outputs<'a> {
     fn read_common(&self, which: RunSide, name: &str) -> Shown {
         let part = self.run.session().part(which);
         match name {
-            OUTAGE if self.run.run_kind().has_status_card() => {
-                self.text(which, self.outage_us(which).map(FieldValue::DurationUs))
-            }
+            OUTAGE if self.run.run_kind().has_status_card() => self.read_outage(which),
             SERVICE => Availability::of(self.run).service(which).map_or(Shown::Nothing, |service| Shown::Text(service.headline)),
             role if is_role(part, role) => self.text(which, node_named(role, part).map(|node| FieldValue::Node(Some(node)))),
             measure => self.read_measure(which, measure),
@@ -105,12 +115,30 @@ impl<'a> Outputs<'a> {
         if reading.is_measure(&measure) { self.text(which, reading.value(&measure)) } else { Shown::UnknownName }
     }
 
-    /// The length of the latest outage, once that is over. A famous failure that has ended without one has had 0.
-    fn outage_us(&self, which: RunSide) -> Option<u64> {
+    /// The length of the latest outage, once that is over. At a famous failure's end, it also tells of none and of one that goes on.
+    fn read_outage(&self, which: RunSide) -> Shown {
+        let duration = |length_us| self.text(which, Some(FieldValue::DurationUs(length_us)));
+        match self.latest_outage(which) {
+            Some(Outage::Over { length_us }) => duration(length_us),
+            _ if !self.has_ended() => Shown::Nothing,
+            Some(Outage::GoesOn { length_us }) => {
+                let lang = self.run.lang();
+                Shown::Text(words::format(lang, "output.more-than", &[("time", &words::duration(lang, length_us))]))
+            }
+            None => duration(0),
+        }
+    }
+
+    fn has_ended(&self) -> bool {
+        FamousFailurePhase::of(self.run) == Some(FamousFailurePhase::Ended)
+    }
+
+    /// The time in which a cluster starts is no outage, unless an action falls into it.
+    fn latest_outage(&self, which: RunSide) -> Option<Outage> {
         let now_us = self.run.session().cursor().moment.at_us;
-        let opening_us = self.run.run_kind().start().map_or(0, |start| start.lesson.start_us);
-        let has_ended = FamousFailurePhase::of(self.run) == Some(FamousFailurePhase::Ended);
-        let mut length_us = has_ended.then_some(0);
+        let first_action_us = self.run.interventions().first().map_or(u64::MAX, |first| first.at.at_us);
+        let mut has_started = false;
+        let mut latest = None;
         let mut since_us = None;
         for change in lasting(self.run.session().log().service_changes(which)) {
             if change.at_us > now_us {
@@ -118,13 +146,16 @@ impl<'a> Outputs<'a> {
             }
             if change.state.is_outage() {
                 since_us.get_or_insert(change.at_us);
-            } else if let Some(from_us) = since_us.take()
-                && change.at_us > opening_us
-            {
-                length_us = Some(change.at_us - from_us);
+                continue;
             }
+            if let Some(from_us) = since_us.take()
+                && (has_started || first_action_us < change.at_us)
+            {
+                latest = Some(Outage::Over { length_us: change.at_us - from_us });
+            }
+            has_started |= change.state == ServiceState::Up;
         }
-        if since_us.is_some() { None } else { length_us }
+        since_us.map(|from_us| Outage::GoesOn { length_us: now_us - from_us }).or(latest)
     }
 
     fn text(&self, which: RunSide, value: Option<FieldValue>) -> Shown {

@@ -105,7 +105,7 @@ fn repeat_steps(run: &OpenRun, scenario: &Compiled, plan: &mut Plan) -> Option<P
         return None;
     }
     plan.interventions = scripted.plan().interventions;
-    if run.steps().goal_reached() {
+    if run.steps().goal_reached() || is_where_steps_fail(run, scenario) {
         return Some(end);
     }
     let taken = run.session().player().next_intervention();
@@ -114,6 +114,13 @@ fn repeat_steps(run: &OpenRun, scenario: &Compiled, plan: &mut Plan) -> Option<P
     plan.interventions.truncate(taken);
     let earliest_us = plan.interventions.last().map_or(scenario.lesson.start_us, |last| last.at.at_us);
     Some(at(run.session().cursor().moment.at_us.min(latest_us).max(earliest_us)))
+}
+
+/// Whether the run's settings keep the lesson from its goal, and the cursor has come as far as its steps lead.
+fn is_where_steps_fail(run: &OpenRun, scenario: &Compiled) -> bool {
+    let plan = run.session().plan();
+    let Ok(scripted) = scenario.clone().for_plan(&plan).performed_within(&plan, usize::MAX, EVENTS_MAX) else { return false };
+    scripted.lesson().completed_at().is_none() && run.session().cursor().moment.at_us >= scripted.point().at_us
 }
 
 fn at(at_us: u64) -> Point {

@@ -144,7 +144,8 @@ fn named_client(name: &str, open: &OpenRun) -> Result<NodeId, Problem> {
         return Ok(client);
     }
     let lower = name.to_ascii_lowercase();
-    if matches!(after("the", &lower).unwrap_or(&lower), "minority" | "majority") || lower.contains("side ") {
+    let bare = after("the", &lower).unwrap_or(&lower);
+    if matches!(bare, "minority" | "majority") || bare.starts_with("side ") {
         let message = netsplit_words::word(open.lang(), "quick.request.none").to_owned();
         return Err(Problem { message, ..Problem::new(open.lang(), "cannot-now", "intent", &[]) });
     }

@@ -50,7 +50,9 @@ pub(super) fn storyboard(open: &OpenRun, options: &DeckOptions) -> Result<Box<dy
     let mut replica = open.replica()?;
     replica.session_mut().record_service(true);
     let opening = open.opening();
-    let famous_failure = FamousFailures::of(open).current().and_then(|famous_failure| famous_failure.run(open.lang()));
+    let famous_failure = FamousFailures::of(open)
+        .current()
+        .and_then(|played| played.run(open.lang()).or_else(|| played.changed_run(open.session().plan())));
     let to_us = options.to_us.unwrap_or_else(|| default_end_us(open, opening, famous_failure.as_ref()));
     let view = options.view.clone().unwrap_or_else(|| first_view(open, famous_failure.as_ref()));
     let from = match options.from_us {
@@ -287,11 +289,12 @@ impl Played {
         let mut paragraphs = Vec::new();
         if let Some(famous_failure) = &self.famous_failure
             && famous_failure.end_us == self.to_us
+            && !famous_failure.result.is_empty()
         {
             paragraphs.push(famous_failure.result.clone());
         }
+        let is_told_by_result = self.is_summary && !paragraphs.is_empty();
         for &which in self.replica.sides() {
-            let is_told_by_result = self.is_summary && self.famous_failure.is_some();
             let mut told = if is_told_by_result { Vec::new() } else { self.outages(which) };
             told.push(self.replica.labels().with_run_name(which, self.checks(which)));
             paragraphs.push(told.join(" "));

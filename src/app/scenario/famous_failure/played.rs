@@ -160,8 +160,8 @@ impl PlayedFamousFailure {
     pub fn title(&self, lang: Lang) -> String {
         let title = self.text(lang, "title", &self.famous_failure.title);
         match self.remedy {
-            Some(remedy) => format!("{title}. {}", self.text(lang, "remedy", &remedy.label)),
-            None => title.to_owned(),
+            Some(remedy) if !self.is_changed => format!("{title}. {}", self.text(lang, "remedy", &remedy.label)),
+            _ => title.to_owned(),
         }
     }
 

@@ -129,7 +129,7 @@ pub static ENTRY: Entry = Entry {
     aliases: &[Alias::new("timeout", "election_timeout")],
     outputs: &[
         ("term", Output::Measure("leader.term")),
-        ("elections", Output::Measure("event raft.becomes-leader")),
+        ("elections-won", Output::Measure("event raft.becomes-leader")),
         ("acknowledged", Output::Measure("operations ok")),
     ],
     ..Entry::new("raft", info, live::<Raft>)
