@@ -23,7 +23,7 @@ use netsplit_words as words;
 const TAIL: f64 = 26.0;
 
 /// The room at the end of a fault's band that its name leaves free, pixels.
-const BURST_ROOM: f64 = 8.0;
+const BURST_ROOM: f64 = 13.0;
 
 /// A picture under construction.
 pub(super) struct Stage<'a> {
