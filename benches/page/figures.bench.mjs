@@ -1,6 +1,6 @@
 /** What figures cost: a page with the four main systems, a lesson file on a slow telephone, and figures that are out of view. */
 import { execFileSync } from "node:child_process";
-import { LESSON, MAIN_SYSTEMS, pageWith, siteWith } from "../../tests/page/support/figures.mjs";
+import { EIGHT_SYSTEMS, LESSON, MAIN_SYSTEMS, pageWith, siteWith } from "../../tests/page/support/figures.mjs";
 import { launch, serve, sizes } from "../../tests/page/support/harness.mjs";
 import { slow, transfers } from "../../tests/page/support/network.mjs";
 
@@ -27,6 +27,7 @@ try {
   report("upload", labBytes, "B");
   await measureMainSystems();
   await measureLesson();
+  await measureEightSystems();
   await measureMemory();
 } finally {
   await browser.close();
@@ -50,6 +51,22 @@ async function measureMainSystems() {
   await page.waitForTimeout(IDLE_MS);
   report("tasks out of view", Math.round(1000 * ((await taskSeconds(session)) - before)), "ms");
   await page.close();
+}
+
+async function measureEightSystems() {
+  const body = EIGHT_SYSTEMS.map((system) => figureOf(`${system}/play`) + GAP).join("");
+  const eight = siteWith({ "index.html": pageWith(body) }, EIGHT_SYSTEMS);
+  const host = await serve(eight.folder, "/", "max-age=600");
+  const page = await browser.newPage({ viewport: sizes.desktop });
+  const transferred = await transfers(page);
+  await page.goto(host.url);
+  for (const figure of await page.locator("netsplit-figure").all()) await playing(figure);
+  const bytes = transferred().reduce((sum, { bytes }) => sum + bytes, 0);
+  report("eight, download", bytes, "B");
+  report("eight, upload", eight.labBytes, "B");
+  await page.close();
+  await host.stop();
+  eight.remove();
 }
 
 async function measureLesson() {

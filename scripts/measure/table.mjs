@@ -62,6 +62,8 @@ const PAGE = {
   ],
   figuresDownload: ["A page with figures of the four main systems: download, with gzip", "figures, download", "MB", 1e6],
   figuresUpload: ["Its copy of the lab", "figures, upload", "MB", 1e6],
+  eightDownload: ["A page with figures of eight systems: download, with gzip", "figures, eight, download", "MB", 1e6],
+  eightUpload: ["The copy of the lab with those eight", "figures, eight, upload", "MB", 1e6],
   figuresIdle: ["Its main-thread tasks in 5 s while they are out of view", "figures, tasks out of view"],
   figuresLesson: ["Slow phone: time until the figure of a lesson file plays", "figures, lesson file", "s", 1e3],
   cluster: ["Playing 200 servers", "200 servers, frames", "frames/s"],
