@@ -56,7 +56,9 @@ export class FigureReadings {
   /** Takes the reader's values. Resolves once the figure shows their run. */
   async set(all: string[]) {
     await this.embed.load();
-    await (await this.#followed).set(all);
+    const rerun = await this.#followed;
+    await rerun.set(all);
+    if (this.#outputs.length > 0) await rerun.skipToResult();
   }
 
   async #followLab() {

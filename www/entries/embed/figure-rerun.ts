@@ -53,6 +53,18 @@ export class Rerun {
     return this.#work.then(() => job);
   }
 
+  /** Outputs tell what a change does only at a famous failure's result. A loop, and a moment that the reader has chosen, stay. */
+  async skipToResult() {
+    const { lab, run, time } = this.app;
+    const famousFailure = run.playground?.famous_failure;
+    if (!famousFailure || lab?.famousFailurePhase() !== "playing") return;
+    if (this.figure.options.loops || time.isPausedByReader) return;
+    const computed = lab.rehearse(...famousFailure);
+    if (!computed.ok) return;
+    this.figure.pause();
+    await time.seekTime(computed.value.end_us);
+  }
+
   #endJob() {
     this.#jobs -= 1;
     this.onDone();

@@ -88,6 +88,21 @@ test("a slider repeats the failover, and the sentence around it is true at every
   assert.match(await page.getByRole("slider").getAttribute("aria-valuetext"), /^5\ss$/);
 });
 
+test("a famous failure with an output skips to its result at the first move, unless the reader has paused it", async (t) => {
+  const text = `<p>${slider("retries", 'min="0" max="2"')}${output("S3.turned-away")}</p>`;
+  const page = await notes(t, text + figure("rpc/play?show=tiers"));
+  const frame = await loaded(page);
+  await page.getByRole("slider").fill("1");
+  await shows(page, "output", "8");
+  await press(page, "start over");
+  await frame.waitForFunction(() => app.run.playing);
+  await press(page, "pause");
+  const before = await cursorIn(frame);
+  await page.getByRole("slider").fill("2");
+  await shows(page, ".netsplit-value", "2");
+  assert.equal((await cursorIn(frame)).at_us, before.at_us);
+});
+
 test("the settings of src and of a slider stay after Start over and in a loop", async (t) => {
   const text = `<p>${slider("retries", 'min="0" max="2"')}${output("S3.turned-away")}</p>`;
   const page = await notes(t, text + figure("rpc/play?show=tiers&timeout=15s", "loop"));
