@@ -1580,7 +1580,7 @@ export interface NamedSetting {
   /** Its name in plans without the unit, or an everyday name. */
   name: string;
   /** The unit of the numbers: microseconds, parts per million, thousandths of a token, or none. */
-  unit: "us" | "ppm" | "mtok" | "";
+  unit: "us" | "ppm" | "mtok" | '';
   /** The least value. */
   min: number;
   /** The greatest value. */
