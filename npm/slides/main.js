@@ -20,8 +20,7 @@ import { asksToHideAnswers, openRun } from "./run.js";
 export async function writeSlides(sources, folder, flags) {
   const hasSeveral = sources.length > 1;
   if (hasSeveral && (flags.from ?? flags.to) !== undefined) throw new Error("--from and --to need a single scenario");
-  if (hasSeveral && /\.(toml|json)$|\/play(\?|$)/i.test(folder))
-    throw new Error(`name a folder after the last scenario, ${folder}`);
+  if (/\.(toml|json)$|\/play(\?|$)/i.test(folder)) throw new Error(`name a folder after the last scenario, ${folder}`);
   const { lang } = readOptions(sources[0], flags);
   const parts = [];
   for (const source of sources) parts.push(await partOf(source, readOptions(source, { ...flags, lang }), hasSeveral));

@@ -3,6 +3,7 @@
 import type { App } from "../../app/app.ts";
 import type { Result } from "../../netsplit.js";
 import { printedSvg, printsSubstitute } from "../../share/print.ts";
+import { remedySettings } from "./figure-remedy.ts";
 
 /** A run's packed link, and what that leaves out. It survives JSON. */
 export type KeptRun = NonNullable<ReturnType<typeof keepRun>>;
@@ -24,6 +25,7 @@ export function keepRun(app: App) {
     module: run.module,
     pictures: picturesOf(app),
     printsEnding: printsSubstitute(lab),
+    remedy: remedySettings.keep(),
     speed,
     isByEvent: by_event,
     view: look.view,
@@ -52,6 +54,7 @@ export async function restoreRun(app: App, kept: KeptRun) {
   await wasm.loadFor(kept.module);
   const isOpen = await runs.open({ link: Uint8Array.from(kept.link) }, { play: false, instance: wasm.instanceFor(kept.module) });
   if (!isOpen) return caption.current.text;
+  if (kept.remedy) remedySettings.restore(run.need(), kept.remedy);
   for (const saved of runs.saved.splice(0)) saved.lab?.free();
   await app.navigation.arrive();
   // A lesson goes on performing its steps, although the link has actions.

@@ -67,6 +67,14 @@ function mistakeInTarget(name: string, names: Names) {
   return mistake && `${mistake} ${t("The sides are: {sides}.", { sides: "minority, majority, side A, side B" })}`;
 }
 
+/** Whether a run has the node or the role in an output such as `S3.term`. */
+export function hasNodeOf(output: string, names: Names) {
+  const [node = ""] = normalized(output)
+    .replace(/^second /, "")
+    .split(".");
+  return mistakeInNode(node, names) === "";
+}
+
 function mistakeInNode(name: string, names: Names) {
   if (names.roles.includes(name) || isNode(name, names)) return "";
   const nodes = names.nodes.length > LISTED_MAX ? [...names.nodes.slice(0, LISTED_MAX), "…"] : names.nodes;

@@ -2,9 +2,11 @@
 
 import type { App } from "../../app/app.ts";
 import { fetchFile } from "../../base/download/files.ts";
-import type { FigureNames } from "../../netsplit.js";
+import type { FigureNames, Lab, Names } from "../../netsplit.js";
 import type { Embed } from "./embed.ts";
 import type { Figure } from "./figure.ts";
+import { hasNodeOf } from "./figure-names.ts";
+import { relatedNames } from "./figure-related.ts";
 import type { Rerun } from "./figure-rerun.ts";
 import { isWrongOutput, noSuchOutput, readSetting } from "./figure-values.ts";
 
@@ -24,6 +26,8 @@ export class FigureReadings {
   /** The values that came before the lab had loaded. */
   #preset: string[] = [];
   #file: NamesFile | null = null;
+  /** Null until an output is missing in the open run, and these have arrived. */
+  #related: Names[] | null = null;
   #rerun: Rerun | null = null;
   readonly #followed: Promise<Rerun>;
   #told = "";
@@ -49,7 +53,7 @@ export class FigureReadings {
 
   /** Takes the values that the page's author wrote, without loading the lab for that. */
   async preset(all: string[]) {
-    if (this.#rerun) await this.#rerun.set(all);
+    if (this.#rerun) await this.#rerun.preset(all);
     else this.#preset.push(...all);
   }
 
@@ -66,7 +70,7 @@ export class FigureReadings {
     const { Rerun } = await import("./lab.ts");
     const rerun = (this.#rerun = new Rerun(app, this.figure, () => this.#look()));
     app.on(["open", "moment", "branches", "failed"], () => this.#look(), { slow: true });
-    await rerun.set(this.#preset);
+    await rerun.preset(this.#preset);
     return rerun;
   }
 
@@ -112,10 +116,26 @@ export class FigureReadings {
     };
     const ofOutput = (name: string) => {
       const text = lab.output(name);
-      if (text === null) return { mistake: noSuchOutput(name, names) };
+      if (text === null) return this.#ofMissingOutput(name, lab, names);
       return rerun.hasAllValues ? { text } : {};
     };
     return { settings: byWords(this.#settings, ofSetting), outputs: byWords(this.#outputs, ofOutput), refusal: rerun.refusal };
+  }
+
+  /** An output is only empty if its node belongs to another run that a button can open. */
+  #ofMissingOutput(name: string, lab: Lab, names: FigureNames): OutputReading {
+    if (!this.#related) {
+      void this.#fetchRelated();
+      return {};
+    }
+    const isElsewhere = !hasNodeOf(name, lab.names()) && this.#related.some((other) => hasNodeOf(name, other));
+    const roles = this.#related.flatMap((other) => other.roles);
+    return isElsewhere && !isWrongOutput(name, names, roles) ? {} : { mistake: noSuchOutput(name, names) };
+  }
+
+  async #fetchRelated() {
+    this.#related = await relatedNames();
+    this.#look();
   }
 }
 

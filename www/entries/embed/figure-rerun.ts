@@ -2,9 +2,10 @@
 
 import type { App } from "../../app/app.ts";
 import { refusal } from "../../base/words.ts";
-import type { Lab, Setting } from "../../netsplit.js";
+import type { FigureNames, Lab, Setting } from "../../netsplit.js";
 import type { Figure } from "./figure.ts";
 import { prepareEnding } from "./figure-lab.ts";
+import { remedySettings } from "./figure-remedy.ts";
 import { readSetting } from "./figure-values.ts";
 
 export class Rerun {
@@ -14,14 +15,12 @@ export class Rerun {
   #areWordsValid = true;
   /** The page's words by the name of their setting, latest last. */
   readonly #wanted = new Map<string, string>();
+  /** The latest of those words that a run has accepted. They count again when later ones are withdrawn. */
+  readonly #accepted = new Map<string, string>();
   /** The lab that has been given the values. */
   #lab: Lab | null = null;
   /** The saved run from before any change. */
   #start: object = {};
-  /** The values with which the latest run without a remedy opened. */
-  #usual = new Map<string, number>();
-  /** The settings that the remedy on show has changed. They keep its values until the reader changes them. */
-  #remedied = new Set<string>();
   #work = Promise.resolve();
   #jobs = 0;
 
@@ -32,7 +31,7 @@ export class Rerun {
     private readonly onDone: () => void,
   ) {
     app.on(["open", "moment"], () => {
-      if (this.#jobs === 0 && app.lab !== this.#lab && this.#isAtRest) void this.set([]);
+      if (this.#jobs === 0 && app.lab !== this.#lab && this.#isAtRest) void this.preset([]);
     });
   }
 
@@ -45,10 +44,19 @@ export class Rerun {
     return this.#areWordsValid && this.refusal === "";
   }
 
-  /** Changes some settings, such as `ttl=60 s`. The others stay. */
+  /** Takes the author's values, such as `ttl=60 s`, which yield to a remedy's. A name alone withdraws its value. */
+  preset(all: string[]) {
+    return this.#addJob(() => this.#follow(all, "author"));
+  }
+
+  /** Takes the reader's values in the same form. They replace a remedy's too. */
   set(all: string[]) {
+    return this.#addJob(() => this.#follow(all, "reader"));
+  }
+
+  #addJob(work: () => Promise<void>) {
     this.#jobs += 1;
-    const job = this.#work.then(() => this.#follow(all));
+    const job = this.#work.then(work);
     this.#work = job.catch(() => {}).then(() => this.#endJob());
     return this.#work.then(() => job);
   }
@@ -76,36 +84,47 @@ export class Rerun {
     return lab !== null && !run.failure && !run.busy && !run.awaitsRun && !this.figure.isRestarting;
   }
 
-  async #follow(all: string[]) {
+  async #follow(all: string[], giver: "author" | "reader") {
     const { lab, run } = this.app;
     if (!lab || run.failure) return;
     const isNew = lab !== this.#lab;
     if (isNew && this.#isAtRest) this.#adopt(lab);
     const names = lab.figureNames();
     for (const words of all) {
+      this.#want(words);
       const read = readSetting(words, names);
-      const written = words.split("=")[0] ?? "";
-      this.#wanted.delete(written);
-      this.#wanted.set(written, words);
-      if ("setting" in read) this.#remedied.delete(read.setting.name);
+      if (giver === "reader" && "setting" in read && read.value !== null) remedySettings.release(read.setting.name);
     }
     if (lab !== this.#lab) return;
     const values = this.#valuesFor(lab);
     const isChanged = ({ name, value }: Setting) => names.settings.some((known) => known.name === name && known.value !== value);
     this.refusal = "";
-    if (!values.some(isChanged)) return;
-    await this.#repeat(lab, values);
-    if (isNew && !run.playing && this.app.lab?.famousFailurePhase() === "playing") await prepareEnding(this.app);
+    const needsRepeat = values.some(isChanged);
+    if (needsRepeat) await this.#repeat(lab, values);
+    if (this.refusal === "") this.#acceptWanted(names);
+    if (needsRepeat && isNew && !run.playing && this.app.lab?.famousFailurePhase() === "playing") await prepareEnding(this.app);
+  }
+
+  #want(words: string) {
+    const [written = ""] = words.split("=");
+    const isWithdrawal = words === written;
+    const wanted = isWithdrawal ? this.#accepted.get(written) : words;
+    this.#wanted.delete(written);
+    if (wanted !== undefined) this.#wanted.set(written, wanted);
+  }
+
+  #acceptWanted(names: FigureNames) {
+    for (const [written, words] of this.#wanted) {
+      const read = readSetting(words, names);
+      if ("setting" in read && read.value !== null) this.#accepted.set(written, words);
+    }
   }
 
   /** Takes a run that the figure or a button has opened as the one to change. */
   #adopt(lab: Lab) {
     this.#lab = lab;
     this.#start = lab.savedRun();
-    const values = new Map(lab.figureNames().settings.map(({ name, value }) => [name, value]));
-    const hasRemedy = this.app.run.playground?.famous_failure?.[1] || lab.lessonParts()?.is_fix;
-    if (!hasRemedy) this.#usual = values;
-    this.#remedied = new Set([...this.#usual.keys()].filter((name) => this.#usual.get(name) !== values.get(name)));
+    remedySettings.follow(lab);
   }
 
   #valuesFor(lab: Lab): Setting[] {
@@ -115,7 +134,7 @@ export class Rerun {
     for (const words of this.#wanted.values()) {
       const read = readSetting(words, names);
       if ("mistake" in read || read.value === null) this.#areWordsValid = false;
-      else if (!this.#remedied.has(read.setting.name)) values.push({ name: read.setting.name, value: read.value });
+      else if (!remedySettings.has(read.setting.name)) values.push({ name: read.setting.name, value: read.value });
     }
     return values;
   }

@@ -1,14 +1,11 @@
 /** Tells a page about the words of its buttons and pointing words: their wrong names at once, and all else once the lab has loaded. */
 
-import { fetchFile } from "../../base/download/files.ts";
 import type { Names } from "../../netsplit.js";
 import type { Embed } from "./embed.ts";
 import { mistakeInPoint, mistakeInPress } from "./figure-names.ts";
 import type { FigurePointer, Target } from "./figure-pointer.ts";
 import type { Obstacle } from "./figure-presses.ts";
-
-/** A file of `scripts/site/names.mjs`. `of` has the ids of scenarios, and `PLAYGROUND.ID` for a famous failure. */
-type NamesFile = { of: string[]; names: Names }[];
+import { relatedNames } from "./figure-related.ts";
 
 /** What only a loaded lab knows. */
 type Loaded = { obstacleOf(words: string, all: string[]): Obstacle | null; pointer: FigurePointer; isReady(): boolean };
@@ -69,24 +66,17 @@ export class FigureWatch {
   async #lookSoon() {
     if (this.#intents.length + this.#points.length === 0) return;
     await (this.#fetching ??= this.#fetchNames());
-    if (this.#known.length === 0 || this.#loaded?.isReady() === false) return;
+    // A figure without a poster may have other nodes than any built-in run.
+    const isReady = this.#loaded ? this.#loaded.isReady() : Boolean(this.embed.figure?.options.poster);
+    if (this.#known.length === 0 || !isReady) return;
     this.#tellIfNew("obstacles", Object.fromEntries(this.#intents.map((words) => [words, this.#obstacleOf(words)])));
     this.#tellIfNew("targets", this.#targets());
   }
 
-  /** A figure without a poster is no built-in run, and loads with the page. */
   async #fetchNames() {
-    const id = this.embed.figure?.options.poster?.replace(/\.figure$/, "");
-    if (!id) return;
-    const [scenario] = id.split(".");
-    try {
-      const file: NamesFile = await (await fetchFile(`data/names/${id.split("/")[0]}.json`)).json();
-      const own = file.filter(({ of }) => of.includes(id));
-      const related = file.filter(({ of }) => of.some((other) => other.split(".")[0] === scenario));
-      for (const { names } of [...own, ...related]) this.#known.push(names);
-    } catch {
-      // The lab has the names too, once it has loaded.
-    }
+    if (!this.embed.figure) return;
+    const related = await relatedNames();
+    this.#known.push(...related);
   }
 
   /** A name is right if any of the figure's runs has it, because a button may open another one. */
@@ -97,7 +87,12 @@ export class FigureWatch {
 
   #obstacleOf(words: string): Obstacle | null {
     const message = this.#mistake((names) => mistakeInPress(words, names));
-    return message ? { message, isWrong: true } : (this.#loaded?.obstacleOf(words, this.#intents) ?? null);
+    if (message) return { message, isWrong: true };
+    const [open] = this.#known;
+    if (!this.#loaded || !open) return null;
+    const mistakeInOpenRun = mistakeInPress(words, open);
+    if (mistakeInOpenRun) return { message: mistakeInOpenRun, isWrong: false };
+    return this.#loaded.obstacleOf(words, this.#intents);
   }
 
   #targets(): Record<string, Target> {

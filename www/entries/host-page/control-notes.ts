@@ -1,9 +1,14 @@
 /** Explains an author's mistake beside the control that has it. */
 
 import { h } from "../../base/dom.ts";
-import { isPageSettled, onPageChange } from "./page-changes.ts";
+import { isPageSettled, onPageChange, removeCopies } from "./page-changes.ts";
 
 const notes = new Map<HTMLElement, HTMLElement>();
+
+/** Only one script of a page may call this, because it removes the notes of any other. */
+export function keepNotesInPlace() {
+  onPageChange(placeNotes);
+}
 
 /** Says after a control what is wrong with one of its attributes, such as `data-netsplit`. An empty message takes that back. */
 export function explain(control: HTMLElement, attribute: string, message: string) {
@@ -14,7 +19,7 @@ export function explain(control: HTMLElement, attribute: string, message: string
   notes.get(control)?.remove();
   notes.delete(control);
   if (!text) return;
-  const note = h("span", { role: "alert" }, text);
+  const note = h("span", { class: "netsplit-note", role: "alert" }, text);
   note.style.cssText = "margin: 0 4px; border-left: 4px solid #d9463e; background: #8882";
   notes.set(control, note);
   if (isPageSettled()) control.after(note);
@@ -26,6 +31,5 @@ function placeNotes() {
     if (!control.isConnected) explain(control, "", "");
     else if (!note.isConnected) control.after(note);
   }
+  removeCopies(".netsplit-note", notes.values());
 }
-
-onPageChange(placeNotes);

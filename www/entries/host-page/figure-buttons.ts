@@ -7,6 +7,7 @@ import { bringIntoView, missingFigure } from "./figure-links.ts";
 import { controlsOf, figuresOf } from "./figures-of.ts";
 import type { Message } from "./frame.ts";
 import { onPageChange } from "./page-changes.ts";
+import { SentWords } from "./sent-words.ts";
 import { t } from "./words.ts";
 
 const BUTTONS = "[data-netsplit]";
@@ -45,7 +46,7 @@ function draw(button: HTMLElement) {
 export class ButtonsOf implements Controls {
   #send: Send | null = null;
   /** The words about which the embed has been asked. */
-  #watched = "";
+  readonly #watched = new SentWords((intents) => this.#send?.({ type: "watch", intents }));
   #obstacles = new Map<string, Obstacle | null>();
   #hasFailed = false;
 
@@ -55,16 +56,14 @@ export class ButtonsOf implements Controls {
 
   connect(send: Send) {
     this.#send = send;
-    this.#watched = "";
+    this.#watched.reset();
     this.update();
   }
 
   /** Asks the embed about the buttons' words, unless it knows them all. */
   update() {
     const buttons = controlsOf(this.figure, BUTTONS);
-    const intents = [...new Set(buttons.map(wordsOf))];
-    if (JSON.stringify(intents) !== this.#watched) this.#send?.({ type: "watch", intents });
-    this.#watched = JSON.stringify(intents);
+    this.#watched.update(buttons.map(wordsOf));
     for (const button of buttons) draw(button);
   }
 

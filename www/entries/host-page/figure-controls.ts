@@ -12,7 +12,7 @@ export type Absence = "unloaded" | "reset" | "failed";
 
 /** All controls of one kind that act on one figure. */
 export interface Controls {
-  /** A new frame listens. `send` reaches only this frame, whereas the figure's `request` also brings back an unloaded one. */
+  /** A new frame listens. `send` reaches only this frame, whereas the figure's `request` waits for a frame and for its answer. */
   connect(send: Send): void;
   /** The page may have added, changed or removed controls. The figure may have no frame. */
   update(): void;

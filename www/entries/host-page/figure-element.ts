@@ -141,13 +141,13 @@ export class FigureElement extends HTMLElement {
     clearTimeout(this.#unloadTimer);
     // An unloaded frame stays until the next one has its picture, in case the reader prints just then.
     if (absence !== "unloaded") this.#place.replaceChildren();
-    for (const answer of this.#answers.values()) answer(null);
-    this.#answers.clear();
     this.#renewConnection(absence);
     return this.#life.signal;
   }
 
   #renewConnection(absence: Absence) {
+    for (const answer of this.#answers.values()) answer(null);
+    this.#answers.clear();
     if (this.#connection.isSettled) this.#connection = later();
     if (absence === "failed") this.#connection.resolve(null);
     for (const controls of this.#controls) controls.disconnect(absence);

@@ -8,6 +8,7 @@ import { missingFigure } from "./figure-links.ts";
 import { controlsOf, figuresOf } from "./figures-of.ts";
 import type { Message } from "./frame.ts";
 import { isPageSettled, onPageChange } from "./page-changes.ts";
+import { SentWords } from "./sent-words.ts";
 import { writeText } from "./setting-inputs.ts";
 
 const ATTRIBUTE = "data-netsplit-show";
@@ -55,7 +56,7 @@ function drawAll() {
 export class OutputsOf implements Controls {
   #send: Send | null = null;
   /** The names about which the embed has been asked. */
-  #watched = "";
+  readonly #watched = new SentWords((words) => this.#send?.({ type: "watch-outputs", words }));
   /** Null until the figure has had a frame. So the author's own text stays where no figure can be shown. */
   #readings: Map<string, OutputReading> | null = null;
   #isAnnouncementDue = false;
@@ -71,16 +72,14 @@ export class OutputsOf implements Controls {
 
   connect(send: Send) {
     this.#send = send;
-    this.#watched = "[]";
+    this.#watched.reset();
     this.#readings ??= new Map();
     this.update();
     drawAll();
   }
 
   update() {
-    const words = [...new Set(controlsOf(this.figure, OUTPUTS).map(nameOf))];
-    if (JSON.stringify(words) !== this.#watched) this.#send?.({ type: "watch-outputs", words });
-    this.#watched = JSON.stringify(words);
+    this.#watched.update(controlsOf(this.figure, OUTPUTS).map(nameOf));
   }
 
   receive({ readings }: Message) {

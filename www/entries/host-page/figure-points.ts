@@ -7,6 +7,7 @@ import { bringIntoView, missingFigure } from "./figure-links.ts";
 import { controlsOf, figuresOf } from "./figures-of.ts";
 import type { Message } from "./frame.ts";
 import { isPageSettled, onPageChange } from "./page-changes.ts";
+import { SentWords } from "./sent-words.ts";
 import { followTheme, themeAround } from "./theme.ts";
 
 const ATTRIBUTE = "data-netsplit-point";
@@ -102,8 +103,8 @@ function themeOfText(place: Element) {
 export class PointsOf implements Controls {
   #send: Send | null = null;
   /** The words about which the embed has been asked, and those that it rings. */
-  #watched = "[]";
-  #pointed = "[]";
+  readonly #watched = new SentWords((words) => this.#send?.({ type: "watch-points", words }));
+  readonly #pointed = new SentWords((words) => this.#send?.({ type: "point", words }));
   #targets = new Map<string, Target>();
   #themeWatch = new AbortController();
 
@@ -113,25 +114,22 @@ export class PointsOf implements Controls {
 
   connect(send: Send) {
     this.#send = send;
-    this.#watched = this.#pointed = "[]";
+    this.#watched.reset();
+    this.#pointed.reset();
     this.#themeWatch = new AbortController();
     followTheme(this.figure, () => this.#draw(), this.#themeWatch.signal);
     this.update();
   }
 
   update() {
-    const words = [...new Set(controlsOf(this.figure, POINTS).map(wordsOf))];
-    if (JSON.stringify(words) !== this.#watched) this.#send?.({ type: "watch-points", words });
-    this.#watched = JSON.stringify(words);
+    this.#watched.update(controlsOf(this.figure, POINTS).map(wordsOf));
     this.point();
   }
 
   /** Has the embed ring the target of the active word, if that is one of this figure's. */
   point() {
     const isOwn = active?.isConnected && figuresOf(active).some((figure) => figure === this.figure);
-    const words = active && isOwn ? [wordsOf(active)] : [];
-    if (JSON.stringify(words) !== this.#pointed) this.#send?.({ type: "point", words });
-    this.#pointed = JSON.stringify(words);
+    this.#pointed.update(active && isOwn ? [wordsOf(active)] : []);
   }
 
   receive({ targets }: Message) {

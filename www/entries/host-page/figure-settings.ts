@@ -9,6 +9,7 @@ import { announceOutputs } from "./figure-outputs.ts";
 import { controlsOf, figuresOf } from "./figures-of.ts";
 import type { Message } from "./frame.ts";
 import { isPageSettled, onPageChange } from "./page-changes.ts";
+import { SentWords } from "./sent-words.ts";
 import { drawLabel, follow, type Input, nameOf, offeredWords, removeOldLabels, touched, wordsOf } from "./setting-inputs.ts";
 import { settingsIn } from "./source-settings.ts";
 import { t } from "./words.ts";
@@ -22,6 +23,9 @@ input[${ATTRIBUTE}][type=range] { width: 9em; max-width: 60%; height: 1.5em; mar
 input[${ATTRIBUTE}][type=number] { width: 4em; color: revert; font: inherit }
 select[${ATTRIBUTE}] { font: inherit }
 .netsplit-value:not(:empty) { margin-left: 0.3em; font-weight: 600; font-variant-numeric: tabular-nums; white-space: nowrap }`;
+
+/** What the author or the reader has set with a control. `words` is null if the control states no value. */
+type Given = { name: string; words: string | null };
 
 /** The settings of each figure. */
 const byFigure = new WeakMap<Element, SettingsOf>();
@@ -78,11 +82,11 @@ export class SettingsOf implements Controls {
   readings: Readings | null = null;
   #send: Send | null = null;
   /** The words about which the embed has been asked. */
-  #watched = "";
-  /** The name under which each control has given this frame its first value. */
-  #known = new WeakMap<Input, string>();
-  /** The reader's values that have yet to be sent, by name. */
-  readonly #waiting = new Map<string, string>();
+  readonly #watched = new SentWords((words) => this.#send?.({ type: "watch-settings", words }));
+  /** Latest last. A control's own value cannot tell this, because it follows the run, also to a remedy's value. */
+  readonly #given = new Map<Input, Given>();
+  /** The names whose values the reader has changed since they were last sent. */
+  readonly #waiting = new Set<string>();
   #isSending = false;
   /** The control that gave the latest value. */
   #latest: Input | null = null;
@@ -106,30 +110,35 @@ export class SettingsOf implements Controls {
     return settingsIn(this.figure.getAttribute("src") ?? "").settings;
   }
 
+  /** The words of the `src` and of the controls. A later value for a name replaces an earlier one. */
+  get #allWords() {
+    return [...this.#fromSource, ...[...this.#given.values()].flatMap(({ words }) => words ?? [])];
+  }
+
   connect(send: Send) {
     this.#send = send;
-    this.#watched = "[]";
+    this.#watched.reset();
     this.#openPresets = 0;
-    this.#known = new WeakMap();
-    this.#preset(this.#fromSource);
-    this.update();
+    const inputs = controlsOf<Input>(this.figure, INPUTS);
+    this.#followControls(inputs);
+    this.#latest ??= inputs.find((input) => this.#given.get(input)?.words) ?? null;
+    this.#preset(this.#allWords);
+    this.#watch(inputs);
   }
 
   update() {
     if (!this.#send) return;
     const inputs = controlsOf<Input>(this.figure, INPUTS);
-    const added = inputs.filter((input) => this.#known.get(input) !== nameOf(input));
-    for (const input of added) this.#known.set(input, nameOf(input));
-    this.#latest = added.find(wordsOf) ?? this.#latest;
-    this.#preset(added.flatMap((input) => wordsOf(input) ?? []));
+    this.#preset(this.#followControls(inputs).map((name) => this.#wordsFor(name)));
     this.#watch(inputs);
   }
 
   change(input: Input) {
-    const words = wordsOf(input);
-    if (words === null) return;
+    this.#given.delete(input);
+    this.#given.set(input, { name: nameOf(input), words: wordsOf(input) });
     this.#latest = input;
-    this.#waiting.set(nameOf(input), words);
+    this.#waiting.delete(nameOf(input));
+    this.#waiting.add(nameOf(input));
     announceOutputs(this.figure);
     if (!this.#isSending) void this.#sendWaiting();
   }
@@ -156,6 +165,30 @@ export class SettingsOf implements Controls {
     return mistake ?? (input === this.#latest ? (this.readings?.refusal ?? "") : "");
   }
 
+  /** Takes note of the controls that the page has added, removed or renamed. Returns the names whose values that changes. */
+  #followControls(inputs: Input[]) {
+    const changed: Given[] = [];
+    for (const [input, given] of this.#given) {
+      if (inputs.includes(input) && given.name === nameOf(input)) continue;
+      this.#given.delete(input);
+      changed.push(given);
+    }
+    const added = inputs.filter((input) => !this.#given.has(input));
+    for (const input of added) {
+      const given = { name: nameOf(input), words: wordsOf(input) };
+      this.#given.set(input, given);
+      changed.push(given);
+    }
+    this.#latest = added.find(wordsOf) ?? this.#latest;
+    return changed.filter(({ words }) => words !== null).map(({ name }) => name);
+  }
+
+  /** The latest words for a name. If there are none, the name alone withdraws those that the embed has. */
+  #wordsFor(name: string) {
+    const [written = ""] = name.split("=");
+    return this.#allWords.findLast((words) => words.startsWith(`${written}=`)) ?? written;
+  }
+
   #preset(words: string[]) {
     if (words.length === 0) return;
     this.#openPresets += 1;
@@ -165,15 +198,13 @@ export class SettingsOf implements Controls {
   /** Asks the embed about the controls' words, unless it knows them all. A typed value may lie outside the author's range. */
   #watch(inputs: Input[]) {
     const typed = inputs.flatMap((input) => (["number", "text"].includes(input.type) ? (wordsOf(input) ?? []) : []));
-    const words = [...new Set([...this.#fromSource, ...inputs.flatMap(offeredWords), ...typed])];
-    if (JSON.stringify(words) !== this.#watched) this.#send?.({ type: "watch-settings", words });
-    this.#watched = JSON.stringify(words);
+    this.#watched.update([...this.#fromSource, ...inputs.flatMap(offeredWords), ...typed]);
   }
 
   async #sendWaiting() {
     this.#isSending = true;
     while (this.#waiting.size > 0) {
-      const words = [...this.#waiting.values()];
+      const words = [...this.#waiting].map((name) => this.#wordsFor(name));
       this.#waiting.clear();
       this.update();
       await this.figure.request({ type: "set", words });

@@ -1,5 +1,6 @@
 /** `figure.js`, a classic script for other sites: it defines `<netsplit-figure>`, and lets buttons act on it. `fence.js` includes it. */
 
+import { keepNotesInPlace } from "./control-notes.ts";
 import { listenToButtons } from "./figure-buttons.ts";
 import { FigureElement } from "./figure-element.ts";
 import { listenToOutputs, OUTPUT_STYLE } from "./figure-outputs.ts";
@@ -18,6 +19,7 @@ netsplit-figure:not([hidden]) { display: block; min-width: 0; max-width: 100%; m
 // A page may load both scripts.
 if (!customElements.get("netsplit-figure")) {
   addStyle(STYLE + POINT_STYLE + SETTING_STYLE + OUTPUT_STYLE);
+  keepNotesInPlace();
   customElements.define("netsplit-figure", FigureElement);
   listenToButtons();
   listenToPoints();

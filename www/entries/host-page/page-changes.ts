@@ -29,6 +29,14 @@ export function onPageChange(listener: () => void) {
   return () => void listeners.delete(listener);
 }
 
+/** Removes the elements that only look like this script's own. reveal.js leaves such copies when it restores a deck from its HTML. */
+export function removeCopies(selector: string, originals: Iterable<Element>) {
+  const own = new Set(originals);
+  for (const element of document.querySelectorAll(selector)) {
+    if (!own.has(element)) element.remove();
+  }
+}
+
 function tellListeners() {
   if (!isPageSettled()) return;
   for (const listener of listeners) listener();

@@ -2,7 +2,7 @@
 
 import { h } from "../../base/dom.ts";
 import type { SettingReading } from "../embed/figure-readings.ts";
-import { isPageSettled } from "./page-changes.ts";
+import { isPageSettled, removeCopies } from "./page-changes.ts";
 import { t } from "./words.ts";
 
 export type Input = HTMLInputElement | HTMLSelectElement;
@@ -105,6 +105,7 @@ export function removeOldLabels() {
     label.remove();
     labels.delete(input);
   }
+  removeCopies(".netsplit-value", labels.values());
 }
 
 /** Changes a text node in place, which the page's observers take no notice of. */

@@ -7,6 +7,9 @@ import { settingsIn } from "./source-settings.ts";
 /** From `scripts/site/classic-script.mjs`: the systems of each shared module. */
 declare const SHARED: { main: string[]; eight: string[] };
 
+/** Whether a lesson file has needed the module of eight systems, which then serves all later embeds too. */
+let lessonNeedsEight = false;
+
 /**
  * Asks for a shared module in an embed's address, if one serves the page best. No other small module reads lesson files.
  * @param lesson the text of the embed's lesson file, if it has one
@@ -22,7 +25,7 @@ export function chooseModule(url: URL, lesson?: string) {
   const ofEight = SHARED.eight.filter((system) => systems.includes(system)).length;
 
   if (lesson !== undefined && !isLessonOf(SHARED.eight, lesson)) return;
-  const lessonNeedsEight = lesson !== undefined && !isLessonOf(SHARED.main, lesson);
+  if (lesson !== undefined && !isLessonOf(SHARED.main, lesson)) lessonNeedsEight = true;
   if (lessonNeedsEight || (ofEight > 2 && ofEight > ofMain)) url.searchParams.set("cores", "8");
   else if (lesson !== undefined || ofMain > 1 || sources.some(isLessonFile)) url.searchParams.set("cores", "1");
 }

@@ -92,7 +92,9 @@ export class FamousFailures extends Part<
     const computed = famousFailure && this.#compute(...famousFailure);
     if (!famousFailure || !computed) return null;
     const [id, hasRemedy] = famousFailure;
-    state.results = hasRemedy ? [this.#compute(id, false)?.result ?? "", computed.result] : [computed.result];
+    // A run with other settings has no result.
+    if (computed.result === "") state.results = [];
+    else state.results = hasRemedy ? [this.#compute(id, false)?.result ?? "", computed.result] : [computed.result];
     return computed;
   }
 

@@ -4,11 +4,12 @@
  * The script is played twice. The first time finds its length and the room for its texts, and the second paints the frames.
  */
 
+import { unwrap } from "../../base/result.ts";
 import type { Lab, LabSource, Result } from "../../netsplit.js";
 import { paletteOf, type Theme } from "./colors.ts";
 import { Frame, type Ruler, type Size, sizeOf } from "./frame.ts";
 import { GifWriter, type Pixels } from "./gif.ts";
-import { type Script, unwrap } from "./script.ts";
+import type { Script } from "./script.ts";
 import { FRAME_MS, LAST_MS_MAX, type Look, type Shot, Shots } from "./shots.ts";
 
 export { FONT_FAMILY } from "./frame.ts";

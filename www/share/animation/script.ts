@@ -1,6 +1,7 @@
 /** Decides what the animation of a run shows: a famous failure, a lesson's steps, a walkthrough's stops, or what was played. */
 
-import type { Lab, LabSource, Result, ViewName, Which } from "../../netsplit.js";
+import { unwrap } from "../../base/result.ts";
+import type { Lab, LabSource, ViewName, Which } from "../../netsplit.js";
 
 /** How long a played run is shown before its first action, in milliseconds on screen. */
 const LEAD_MS = 1_500;
@@ -28,12 +29,6 @@ export type Script = {
   hash: string | null;
 };
 
-/** The value of a call. An error keeps the lab's message. */
-export function unwrap<T>(result: Result<T>): T {
-  if (!result.ok) throw Object.assign(new Error(result.error.message), result.error);
-  return result.value;
-}
-
 /** The id of the famous failure that a run shows unchanged, and whether it has its remedy. */
 export const famousFailureIn = (lab: Lab) => (lab.isFamousFailure() ? (lab.playground()?.famous_failure ?? null) : null);
 
@@ -60,18 +55,21 @@ function famousFailureScript(lab: Lab, id: string, withRemedy: boolean): Script 
   const { plan, view, start_us, end_us, result } = unwrap(lab.rehearse(id, withRemedy));
   const { title = "", question = "", remedy = "" } = lab.playground()?.famous_failures.find((each) => each.id === id) ?? {};
   const scenario = lab.scenario()?.id ?? "";
+  // A run with other settings has no result. The address and the remedy's label would name another run.
+  const isChanged = result === "";
+  const namesRemedy = withRemedy && !isChanged;
   return {
     kind: "famous-failure",
     source: { scenario, plan },
-    title: withRemedy ? `${title}: ${remedy}` : title,
-    opening: withRemedy ? `${remedy}.` : question,
+    title: namesRemedy ? `${title}: ${remedy}` : title,
+    opening: namesRemedy ? `${remedy}.` : question,
     result,
     view,
     focus: null,
     speed: null,
     from_us: start_us,
     to_us: end_us,
-    hash: withRemedy ? null : `#${scenario}?show=${id}`,
+    hash: withRemedy || isChanged ? null : `#${scenario}?show=${id}`,
   };
 }
 

@@ -1,7 +1,8 @@
 /** Plays a script on a clock of its own, with the pace and the captions that the lab gives a reader. */
 
+import { unwrap } from "../../base/result.ts";
 import type { AlgorithmOption, Caption, Cued, Lab, PaintOptions, ViewName } from "../../netsplit.js";
-import { actionTimes, type Script, unwrap } from "./script.ts";
+import { actionTimes, type Script } from "./script.ts";
 
 /** The length of a frame while the run plays. A GIF counts in hundredths of a second. */
 export const FRAME_MS = 80;

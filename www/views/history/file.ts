@@ -6,9 +6,10 @@ import { Part } from "../../app/elements/part.ts";
 import type { Tools } from "../../app/wasm/instance.ts";
 import { h } from "../../base/dom.ts";
 import { t } from "../../base/language.ts";
+import { unwrap } from "../../base/result.ts";
 import { tracked } from "../../base/settled.ts";
 import { refusal } from "../../base/words.ts";
-import type { DataType, HistoryContents, HistoryFile, HistoryModel, HistoryReport, Result } from "../../netsplit.js";
+import type { DataType, HistoryContents, HistoryFile, HistoryModel, HistoryReport } from "../../netsplit.js";
 import { check, field, select } from "../../ui/fields.ts";
 import { pictureButtons } from "../../ui/picture-buttons.ts";
 import { findings } from "../imported-traces/open.ts";
@@ -53,11 +54,6 @@ const chunkAt = async (file: Blob, at: number) => new Uint8Array(await file.slic
 
 /** Resolves after the browser has shown pending changes. */
 const painted = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
-
-function unwrap<T>(result: Result<T>) {
-  if (result.ok) return result.value;
-  throw new Error(refusal(result.error));
-}
 
 export const isHistory = async (tools: Tools, file: Blob) => tools.isHistory(await chunkAt(file, 0));
 
@@ -159,7 +155,7 @@ class FileHistory extends Part<keyof App> {
     for (const list of [this.#evidence, this.#causes, this.#findings]) list.replaceChildren();
     drawVerdict(this.#verdict, t("Reading the file…"));
     Object.assign(this.#progress, { hidden: false, max: this.file.size || 1, value: 0 });
-    const contents = await tracked(this.#read()).catch((error: Error) => error.message);
+    const contents = await tracked(this.#read()).catch(refusal);
     if (contents === null) return;
     this.#progress.hidden = true;
     if (typeof contents === "string") return drawVerdict(this.#verdict, contents);

@@ -217,3 +217,111 @@ test("a wrong setting in src is explained in the figure's place", async (t) => {
   await page.getByText(/There is no setting "quorum"/).waitFor();
   await page.getByRole("alert").nth(1).getByText("W must not exceed N").waitFor();
 });
+
+const FAR = '<p id="end" style="margin-top: 900vh">End</p>';
+
+/** Lets the figure unload, and returns its next frame once that has loaded. */
+async function leaveAndReturn(page) {
+  await page.locator("#end").scrollIntoViewIfNeeded();
+  await page.locator("netsplit-figure iframe[src*='kept=1']:only-child").waitFor({ state: "attached" });
+  await page.locator("h1").scrollIntoViewIfNeeded();
+  return loaded(page);
+}
+
+test("a remedy's value outlasts an unloading, and Start over returns to the author's", async (t) => {
+  const text = `<p>${slider("max_receives", 'min="0" max="3" value="0"')}${output("time")}</p>`;
+  const page = await notes(t, text + figure("bus/play?show=poison&max_receives=1") + FAR, { calm: true });
+  await loaded(page);
+  await press(page, "remedy poison");
+  await shows(page, ".netsplit-value", "3");
+  const frame = await leaveAndReturn(page);
+  await press(page, "step");
+  await press(page, "pause");
+  await frame.locator(":root[data-settled]").waitFor({ state: "attached" });
+  await hasValue(frame, "max_receives", 3);
+  await press(page, "start over");
+  await shows(page, ".netsplit-value", "0");
+  await playToEnd(page, frame);
+  await hasValue(frame, "max_receives", 0);
+});
+
+test("a remedy keeps a value that the reader set before an unloading", async (t) => {
+  const text = `<p>${slider("delay", 'min="20" max="600" step="20" value="60" data-unit="ms"')}</p>`;
+  const page = await notes(t, text + figure("clock/play?show=wall") + FAR, { calm: true });
+  const first = await loaded(page);
+  await page.getByRole("slider").fill("300");
+  await hasValue(first, "delay", 300_000);
+  const frame = await leaveAndReturn(page);
+  await press(page, "remedy wall");
+  await hasValue(frame, "delay", 300_000);
+});
+
+for (const more of ["", 'view="cluster"']) {
+  test(`a node of a related run disables its button and empties its output, without a note (${more || "with a poster"})`, async (t) => {
+    const text = `<p>${button("show tiers")}${button("crash S3")}${output("S3.turned-away")}${output("S99.turned-away")}</p>`;
+    const page = await notes(t, text + figure("rpc/play", more), { calm: true });
+    await loaded(page);
+    await page.locator("[data-netsplit='crash S3']:disabled").waitFor();
+    await page.getByText(/no output "S99/).waitFor();
+    assert.equal(await page.getByRole("alert").count(), 1);
+    await press(page, "show tiers");
+    await page.locator("[data-netsplit='crash S3']:enabled").waitFor();
+    await shows(page, "output", "\\d+");
+  });
+}
+
+test("a frame that reloads itself answers the open requests, and its slider works on", async (t) => {
+  const page = await notes(t, `<p>${slider("retries", 'min="0" max="2"')}</p>${figure("rpc/play?show=tiers")}`, { calm: true });
+  const first = await loaded(page);
+  await shows(page, ".netsplit-value", "2");
+  // Opening a document anew removes its listeners, so the frame hears no more commands.
+  await first.evaluate(() => void document.open());
+  await page.getByRole("slider").fill("1");
+  await page.locator("netsplit-figure").evaluate((figure) => void (window.pressed = figure.press("pause")));
+  await first.goto(
+    await page
+      .locator("iframe")
+      .getAttribute("src")
+      .then((src) => src.replace("?", "?theme=light&")),
+  );
+  assert.equal(await page.evaluate(async () => (await pressed).ok), false);
+  const frame = await loaded(page);
+  await hasValue(frame, "attempts", 2);
+  await page.getByRole("slider").fill("0");
+  await hasValue(frame, "attempts", 1);
+});
+
+test("the outputs return when a wrong number is deleted, or a wrong control is removed or renamed", async (t) => {
+  const wrong = slider("first", 'id="first" value="1"') + slider("second", 'id="second" min="1" max="3" value="1"');
+  const text = `<p>${wrong}<input type="number" data-netsplit-set="r">${output("time")}</p>`;
+  const page = await notes(t, text + figure("store/play"), { calm: true });
+  await loaded(page);
+  await page.getByRole("alert").nth(1).waitFor();
+  await page.locator("#first").evaluate((input) => input.remove());
+  await page.locator("#second").evaluate((input) => input.setAttribute("data-netsplit-set", "w"));
+  await shows(page, "output", ".+ s");
+
+  const number = page.getByRole("spinbutton");
+  await number.fill("2");
+  // The first is out of range, and the second exceeds N.
+  for (const value of ["999", "4"]) {
+    await number.fill(value);
+    await page.getByRole("alert").waitFor();
+    await shows(page, "output", "");
+    await number.fill("");
+    await number.blur();
+    await shows(page, "output", ".+ s");
+    await page.waitForFunction(() => document.querySelector("[type=number]").value === "2");
+    assert.equal(await page.getByRole("alert").count(), 0);
+  }
+});
+
+test("a page that restores itself from its HTML has each value and each note once", async (t) => {
+  const page = await notes(t, `<p>${TTL}${button("crash Atlantis")}</p>${figure("router/play?show=failover")}`, { calm: true });
+  await page.getByRole("alert").waitFor();
+  await page.locator("main").evaluate((main) => main.setHTMLUnsafe(main.innerHTML));
+  await loaded(page);
+  await page.locator("button:disabled + [role=alert]").waitFor();
+  assert.equal(await page.getByRole("alert").count(), 1);
+  assert.equal(await page.locator(".netsplit-value").count(), 1);
+});
