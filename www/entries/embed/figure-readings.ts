@@ -26,8 +26,7 @@ export class FigureReadings {
   /** The values that came before the lab had loaded. */
   #preset: string[] = [];
   #file: NamesFile | null = null;
-  /** Null until an output is missing in the open run, and these have arrived. */
-  #related: Names[] | null = null;
+  #related: Names[] = [];
   #rerun: Rerun | null = null;
   readonly #followed: Promise<Rerun>;
   #told = "";
@@ -66,7 +65,8 @@ export class FigureReadings {
   }
 
   async #followLab() {
-    const app = await this.embed.loaded;
+    const [app, related] = await Promise.all([this.embed.loaded, relatedNames()]);
+    this.#related = related;
     const { Rerun } = await import("./lab.ts");
     const rerun = (this.#rerun = new Rerun(app, this.figure, () => this.#look()));
     app.on(["open", "moment", "branches", "failed"], () => this.#look(), { slow: true });
@@ -124,18 +124,9 @@ export class FigureReadings {
 
   /** An output is only empty if its node belongs to another run that a button can open. */
   #ofMissingOutput(name: string, lab: Lab, names: FigureNames): OutputReading {
-    if (!this.#related) {
-      void this.#fetchRelated();
-      return {};
-    }
     const isElsewhere = !hasNodeOf(name, lab.names()) && this.#related.some((other) => hasNodeOf(name, other));
     const roles = this.#related.flatMap((other) => other.roles);
     return isElsewhere && !isWrongOutput(name, names, roles) ? {} : { mistake: noSuchOutput(name, names) };
-  }
-
-  async #fetchRelated() {
-    this.#related = await relatedNames();
-    this.#look();
   }
 }
 

@@ -200,7 +200,7 @@ test("wrong names and values are explained beside their controls before the figu
   const page = await notes(t, `${text}<p style="height: 500vh">Text</p>${figure("router/play?show=failover")}`);
   await page.getByRole("alert").nth(3).waitFor();
   const alerts = await page.getByRole("alert").allTextContents();
-  assert.equal(alerts.length, 4);
+  assert.equal(alerts.length, 4, alerts.join("\n"));
   for (const [n, pattern] of [
     /no setting "tll".*\bttl\b/,
     /one of these units/,
@@ -271,20 +271,22 @@ for (const more of ["", 'view="cluster"']) {
 }
 
 test("a frame that reloads itself answers the open requests, and its slider works on", async (t) => {
-  const page = await notes(t, `<p>${slider("retries", 'min="0" max="2"')}</p>${figure("rpc/play?show=tiers")}`, { calm: true });
-  const first = await loaded(page);
-  await shows(page, ".netsplit-value", "2");
-  // Opening a document anew removes its listeners, so the frame hears no more commands.
-  await first.evaluate(() => void document.open());
+  const text = `<p>${slider("retries", 'min="0" max="2"')}${output("outtage")}</p><p style="height: 500vh">Text</p>`;
+  const page = await notes(t, text + figure("rpc/play?show=tiers"), { calm: true });
+  // The note shows that the frame listens.
+  await page.getByRole("alert").waitFor();
+  let release;
+  const held = new Promise((resolve) => (release = resolve));
+  await page.route("**/*.wasm", (route) => held.then(() => route.continue()).catch(() => {}));
   await page.getByRole("slider").fill("1");
   await page.locator("netsplit-figure").evaluate((figure) => void (window.pressed = figure.press("pause")));
-  await first.goto(
-    await page
-      .locator("iframe")
-      .getAttribute("src")
-      .then((src) => src.replace("?", "?theme=light&")),
-  );
+  await page
+    .frameLocator("iframe")
+    .locator(":root")
+    .evaluate(() => void setTimeout(() => location.reload()));
   assert.equal(await page.evaluate(async () => (await pressed).ok), false);
+  release();
+  await page.locator("netsplit-figure").scrollIntoViewIfNeeded();
   const frame = await loaded(page);
   await hasValue(frame, "attempts", 2);
   await page.getByRole("slider").fill("0");
