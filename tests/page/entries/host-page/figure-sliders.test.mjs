@@ -273,11 +273,12 @@ for (const more of ["", 'view="cluster"']) {
 test("a frame that reloads itself answers the open requests, and its slider works on", async (t) => {
   const text = `<p>${slider("retries", 'min="0" max="2"')}${output("outtage")}</p><p style="height: 500vh">Text</p>`;
   const page = await notes(t, text + figure("rpc/play?show=tiers"), { calm: true });
-  // The note shows that the frame listens.
-  await page.getByRole("alert").waitFor();
   let release;
   const held = new Promise((resolve) => (release = resolve));
   await page.route("**/*.wasm", (route) => held.then(() => route.continue()).catch(() => {}));
+  await page.reload();
+  // The note shows that the frame listens.
+  await page.getByRole("alert").waitFor();
   await page.getByRole("slider").fill("1");
   await page.locator("netsplit-figure").evaluate((figure) => void (window.pressed = figure.press("pause")));
   await page
