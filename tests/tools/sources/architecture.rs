@@ -456,7 +456,9 @@ fn the_page_names_no_system() {
             ("app/progress/own-track.ts", "own"),
             ("course/catalog/own-track-row.ts", "own"),
             ("app/engine/limits.ts", "log"),
+            ("entries/host-page/silence.ts", "load"),
             ("entries/host-page/theme.ts", "load"),
+            ("share/animation/canvas.ts", "load"),
             ("panels/settings/settings.ts", "load"),
         ];
         let here = namesakes.iter().filter(|(module, _)| path.ends_with(module));
