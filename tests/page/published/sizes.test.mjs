@@ -41,8 +41,8 @@ function assertWithin(t, budget, files) {
 test("the opening takes at most 1.503 MB", async (t) => assertWithin(t, 1_503_000, await filesUntilReady(t, "")));
 
 test("the largest module's system takes at most 1.798 MB in German, as a page and as an embed", async (t) => {
-  // The budget of the main systems' module is in the test of figures.
-  const systems = readdirSync(join(DIST, "modules")).flatMap((file) => /^(?!main)(\w+)_bg\.wasm$/.exec(file)?.[1] ?? []);
+  // The budgets of the shared modules are in the tests of figures.
+  const systems = readdirSync(join(DIST, "modules")).flatMap((file) => /^(?!main|eight)(\w+)_bg\.wasm$/.exec(file)?.[1] ?? []);
   const sizes = new Map(systems.map((each) => [each, sizeOf(`modules/${each}_bg.wasm`, `modules/${each}.de.json`)]));
   const [largest] = systems.sort((a, b) => sizes.get(b) - sizes.get(a));
   const { id } = JSON.parse(readFileSync(join(DIST, "data/course/en.json"))).cards.find(({ system }) => system === largest);
