@@ -30,7 +30,7 @@ export async function smallModules(root, profile, { lab, languages }, site) {
 
   const json = (/** @type {unknown} */ value) => Buffer.from(JSON.stringify(value));
   for (const name of names) {
-    const owners = systemsOf(name, "PACKAGE");
+    const owners = SHARED[name] ?? [name];
     for (const lang of languages.slice(1))
       files.set(`modules/${name}.${lang}.json`, json(textsIn(root, lang, systemsOf(name, "ENGLISH"), owners)));
   }
