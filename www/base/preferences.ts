@@ -127,3 +127,6 @@ export function stored(): Partial<Values> {
     return {};
   }
 }
+
+/** Whether the reader has asked the browser to save data. */
+export const savesData = () => Boolean(Reflect.get(navigator, "connection")?.saveData);

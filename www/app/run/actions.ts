@@ -61,16 +61,14 @@ export class Actions {
   #press(intent: Intent, more: PressOptions) {
     const { run, time } = this;
     const stays_paused = this.settings.reducedMotion || time.isPausedByReader;
-    const result = run
-      .need()
-      .press(intent, {
-        ...run.embedLimits.options,
-        ...time.options,
-        stays_paused,
-        keeps_caption: this.keepsCaption,
-        backs_up: true,
-        ...more,
-      });
+    const result = run.need().press(intent, {
+      ...run.embedLimits.options,
+      ...time.options,
+      stays_paused,
+      keeps_caption: this.keepsCaption,
+      backs_up: true,
+      ...more,
+    });
     if (!result.ok || result.value.opens) return result;
     const { actions, cued, backup } = result.value;
     if (actions.length > 0) this.#acted(cued.cursor.at_us, more.is_by_host ?? false);

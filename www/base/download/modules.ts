@@ -22,7 +22,7 @@ const SHARED: Record<string, string[]> = JSON.parse(meta?.dataset.shared || "{}"
 export const SHARES_MODULE = /[?&]cores=[18]/.test(location.search);
 
 /** The shared module that this page may load. A copy with only some systems has at most one. */
-export const SHARED_MODULE = Object.keys(SHARED).at(/[?&]cores=8/.test(location.search) ? -1 : 0) ?? "";
+export const SHARED_MODULE = Object.keys(SHARED).at(location.search.includes("cores=8") ? -1 : 0) ?? "";
 export const SHARED_SYSTEMS = SHARED[SHARED_MODULE] ?? [];
 
 /** The paths of a module's glue and wasm in the site. */

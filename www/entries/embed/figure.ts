@@ -6,7 +6,7 @@
 import type { App } from "../../app/app.ts";
 import { h } from "../../base/dom.ts";
 import { preloadFirstModule, SHARES_MODULE } from "../../base/download/modules.ts";
-import { savesData } from "./data-saving.ts";
+import { savesData } from "../../base/preferences.ts";
 import type { Embed } from "./embed.ts";
 import type { KeptRun } from "./figure-kept.ts";
 import { readFigureOptions } from "./figure-options.ts";

@@ -160,6 +160,10 @@ impl Playback {
             if update.is_none() && newest.is_some() {
                 update = RequestProgress::of(&self.run).outcome_since(position);
             }
+            // Both results of the reader's request say more than a key event, which is about one run.
+            if update.is_some() && self.run.is_pair() {
+                row.story = None;
+            }
         }
         row.story = row.story.or(update).or(newest);
         row

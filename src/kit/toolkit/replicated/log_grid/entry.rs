@@ -104,7 +104,7 @@ impl<'a> EntryBox<'a> {
             return number;
         }
         let epoch = words::epoch(actors.options.lang, actors.names.system, self.epoch);
-        let short_epoch = format!("{}{}", epoch.to_uppercase().chars().next().unwrap_or(' '), self.epoch);
+        let short_epoch = format!("{}{}", epoch.chars().next().unwrap_or(' ').to_ascii_uppercase(), self.epoch);
         let tight = self.command.replace(" = ", "=");
         if area.width < SHORTENED_FROM && Text::width_of(&tight, Text::LEAST) > area.width - 3.0 {
             let wordings = [epoch, short_epoch].map(|text| Label::new(text, Text::LEAST, ink));
