@@ -89,7 +89,7 @@ impl Figure {
         FigureNames::of(self.lab.run()).settings.iter().find(|setting| setting.name == name).map(|setting| setting.value)
     }
 
-    fn callout(&self) -> Option<String> {
+    fn ending(&self) -> Option<String> {
         self.lab.pacing().ending
     }
 
@@ -250,13 +250,13 @@ fn a_poison_message_fails_once_for_each_allowed_receive() {
 #[test]
 fn only_the_very_settings_of_a_failure_or_its_remedy_have_a_callout() {
     let mut figure = Figure::ended("lock", "paused-holder");
-    let own = figure.callout().expect("it has one");
-    assert_eq!(figure.set(&[("lease", 12 * SECOND)]).callout(), None);
+    let own = figure.ending().expect("it has one");
+    assert_eq!(figure.set(&[("lease", 12 * SECOND)]).ending(), None);
     let (rehearsed, origin) = FamousFailures::of(figure.lab.run()).rehearse("paused-holder", false).expect("it is open");
     assert_eq!((rehearsed.result.as_str(), rehearsed.steps.len(), rehearsed.end_us), ("", 0, figure.now_us()));
     assert_eq!(stated_origin(figure.lab.run(), &figure.plan()), origin, "a link keeps the changed ending");
-    assert!(figure.set(&[("fencing", 1)]).callout().expect("it is the remedy").contains("is rejected"));
-    assert_eq!(figure.set(&[("fencing", 0), ("lease", 10 * SECOND)]).callout(), Some(own));
+    assert!(figure.set(&[("fencing", 1)]).ending().expect("it is the remedy").contains("is rejected"));
+    assert_eq!(figure.set(&[("fencing", 0), ("lease", 10 * SECOND)]).ending(), Some(own));
     assert_eq!(figure.plan(), figure.start.0);
 }
 
@@ -349,7 +349,7 @@ fn every_famous_failure_ends_although_half_of_all_messages_are_lost() {
         for famous_failure in famous_failures(playground) {
             let mut figure = Figure::ended(&playground.system, &famous_failure.id);
             figure.set(&[("loss", 50 * PERCENT)]);
-            assert_eq!((figure.phase(), figure.callout()), (Some(FamousFailurePhase::Ended), None), "{}", famous_failure.id);
+            assert_eq!((figure.phase(), figure.ending()), (Some(FamousFailurePhase::Ended), None), "{}", famous_failure.id);
         }
     }
 }
