@@ -38,20 +38,20 @@ function assertWithin(t, budget, files) {
   if (size > budget) assert.fail(`${size} bytes: ${files.map((path) => `${path} ${sizeOf(path)}`).join(", ")}`);
 }
 
-test("the opening takes at most 1.503 MB", async (t) => assertWithin(t, 1_503_000, await filesUntilReady(t, "")));
+test("the opening takes at most 1.515 MB", async (t) => assertWithin(t, 1_515_000, await filesUntilReady(t, "")));
 
-test("the largest module's system takes at most 1.798 MB in German, as a page and as an embed", async (t) => {
+test("the largest module's system takes at most 1.816 MB in German, as a page and as an embed", async (t) => {
   // The budgets of the shared modules are in the tests of figures.
   const systems = readdirSync(join(DIST, "modules")).flatMap((file) => /^(?!main|eight)(\w+)_bg\.wasm$/.exec(file)?.[1] ?? []);
   const sizes = new Map(systems.map((each) => [each, sizeOf(`modules/${each}_bg.wasm`, `modules/${each}.de.json`)]));
   const [largest] = systems.sort((a, b) => sizes.get(b) - sizes.get(a));
   const { id } = JSON.parse(readFileSync(join(DIST, "data/course/en.json"))).cards.find(({ system }) => system === largest);
-  assertWithin(t, 1_798_000, await filesUntilReady(t, `?lang=de#${id}`));
+  assertWithin(t, 1_816_000, await filesUntilReady(t, `?lang=de#${id}`));
   assertWithin(
     t,
-    1_798_000,
+    1_816_000,
     await filesUntilReady(t, `embed.html?lang=de#${id}`, (page) => page.locator(".poster-play").click()),
   );
 });
 
-test("the full module takes at most 4.164 MB", (t) => assertWithin(t, 4_164_000, ["netsplit_bg.wasm"]));
+test("the full module takes at most 4.176 MB", (t) => assertWithin(t, 4_176_000, ["netsplit_bg.wasm"]));

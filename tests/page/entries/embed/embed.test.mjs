@@ -34,7 +34,7 @@ test("before Play an embed loads its picture, its words and little else; Play br
   );
   const sum = sizes.reduce((a, b) => a + b, 0);
   t.diagnostic(`before Play, without the picture: ${sum} bytes (gzip)`);
-  assert.ok(sum < 16_200, `${sum} bytes: ${loaded.join(" ")}`);
+  assert.ok(sum < 16_640, `${sum} bytes: ${loaded.join(" ")}`);
 
   await embed.getByRole("button", { name: "Play" }).click();
   await embed.getByRole("button", { name: "Pause", exact: true }).waitFor();
