@@ -37,3 +37,4 @@ mod sliders;
 mod traffic;
 mod truth;
 mod undo;
+mod votes;

@@ -185,6 +185,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("commit.votes.is-in-doubt", "T{n} in doubt for"),
     ("commit.votes.was-in-doubt", "T{n} was in doubt for"),
     ("commit.votes.locked-at", "{count} of {all} must wait"),
+    ("commit.votes.heard", "decision received"),
     ("commit.votes.committed", "committed"),
     ("commit.votes.aborted", "aborted"),
     ("commit.votes.split", "decisions differ"),

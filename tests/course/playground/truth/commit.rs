@@ -66,6 +66,11 @@ fn doubt(run: &Observer<'_>, label: &str) -> Option<bool> {
         "aborted" => is_latest && !has_doubter && !has(run, "commit.saves-commit", number),
         "decisions differ" => has(run, "commit.saves-commit", number) && has(run, "commit.aborts-alone", number),
         "no vote is saved" => is_latest && !has_doubter,
+        "decision received" => {
+            let has_heard = |node| DECISIONS.iter().any(|key| about(run, key, number).any(|note| note.node == node));
+            let unsaved = Vec::from_iter(run.members().into_iter().filter(|node| may_doubt(run, *node, number)));
+            !unsaved.is_empty() && unsaved.into_iter().all(has_heard)
+        }
         _ => {
             let waiting = parse("{n} of {all} must wait", state)?;
             let at_most = run.count_members(|node| may_doubt(run, node, number));

@@ -186,10 +186,19 @@ impl<'a> Frame<'a> {
 
     /// Whether a participant has been in doubt for longer than its timeout.
     pub(super) fn is_blocked(&self, node: NodeId) -> bool {
-        let oldest = self.ledger.doubts.iter().find(|(_, participant)| *participant == node);
+        let oldest =
+            self.ledger.doubts.iter().find(|(number, participant)| *participant == node && self.must_wait(node, *number));
         let entry = oldest.and_then(|(number, _)| self.ledger.entry(*number));
         let doubt_us = entry.and_then(|entry| entry.parts[node.index()].doubt_us());
         doubt_us.is_some_and(|(from_us, _)| self.is_overdue(node, from_us)) && !self.has_lost_log(node)
+    }
+
+    /// Whether a participant lacks the decision on a transaction. The ledger counts it as in doubt until the decision is on disk,
+    /// but it frees its lock as soon as it hears the decision.
+    fn must_wait(&self, node: NodeId, number: u32) -> bool {
+        let mut unsaved = self.world.hosts()[node.index()].disk.pending();
+        let has_heard = unsaved.any(|pending| matches!(pending.record, Record::Decided(decided, _) if decided == number));
+        !has_heard && self.ledger.doubts.contains(&(number, node))
     }
 
     fn is_overdue(&self, node: NodeId, from_us: u64) -> bool {
@@ -201,10 +210,11 @@ impl<'a> Frame<'a> {
         let idle = if self.unanswered.is_some() { "unstarted" } else { "idle" };
         let Some(entry) = self.timed() else { return Fact { above: self.text(idle, &[]), ..Fact::default() } };
         let (from_us, to_us) = entry.doubt_us().unwrap_or((0, Some(0)));
-        let in_doubt = entry.parts.iter().filter(|part| matches!(part.doubt_us(), Some((_, None)))).count();
-        let (count, all) = (in_doubt.to_string(), self.participants().count().to_string());
+        let waiting = self.participants().filter(|node| self.must_wait(*node, entry.transaction.number)).count();
+        let (count, all) = (waiting.to_string(), self.participants().count().to_string());
         let (above, below, style) = match (entry.saved(Decision::Commit), entry.saved(Decision::Abort)) {
             (Some(_), Some(_)) => (if to_us.is_some() { "was-in-doubt" } else { "is-in-doubt" }, "split", Style::Negative),
+            _ if to_us.is_none() && waiting == 0 => ("was-in-doubt", "heard", Style::Open),
             _ if to_us.is_none() => ("is-in-doubt", "locked-at", Style::Open),
             (Some(_), None) => ("was-in-doubt", "committed", Style::Negative),
             (None, Some(_)) => ("was-in-doubt", "aborted", Style::Negative),
