@@ -9,7 +9,7 @@ use netsplit_drawing::frame::ViewFrame;
 use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::label::{Label, fitting};
 use netsplit_drawing::layout::Placement;
-use netsplit_drawing::node::{self, Disc, time_ring};
+use netsplit_drawing::node::{Disc, time_ring};
 use netsplit_drawing::scene::{Anchor, Role, Text};
 use netsplit_drawing::sheet::{Sheet, rounded};
 use netsplit_drawing::value::{Value, ValueState};
@@ -106,7 +106,7 @@ fn draw_key(sheet: &mut Sheet, picture: &Picture<'_>, entry: &Entry, area: Area)
     let own = area.split_left((area.width - TIME).min(area.width * 0.6).min(190.0)).0;
     let middle = Point::new(own.left + PADLOCK, own.middle().y);
     let bar = Anchor::Start.area(middle.by(PADLOCK + 8.0, 8.0), own.width - 2.0 * (PADLOCK + GAP) - GAP, BAR);
-    let left = node::time_left(entry.left_us.unwrap_or(0) as f64 / picture.facts.ttl_us as f64, picture.view_input.options);
+    let left = bar_fill(picture, entry);
     sheet.push(rounded(bar, BAR).filled(Role::Line).faded(0.2));
     sheet.faded(if entry.is_relied_on { 1.0 } else { 0.45 }, &mut |sheet| {
         sheet.emblem(Emblem::Padlock, middle, PADLOCK, hue);
@@ -116,6 +116,13 @@ fn draw_key(sheet: &mut Sheet, picture: &Picture<'_>, entry: &Entry, area: Area)
     sheet.write(&name, bar.corner().by(0.0, -9.0), Anchor::Start);
     sheet.reserve(own);
     own
+}
+
+/// The part of a lease that is left, from 0 to 1. With reduced motion, its steps are fine enough to agree with the time beside it.
+fn bar_fill(picture: &Picture<'_>, entry: &Entry) -> f64 {
+    const STEPS: f64 = 20.0;
+    let left = (entry.left_us.unwrap_or(0) as f64 / picture.facts.ttl_us as f64).min(1.0);
+    if picture.view_input.options.reduced_motion { (left * STEPS).ceil() / STEPS } else { left }
 }
 
 /// The ring shows the lease of the first lock that the node has granted.
