@@ -498,7 +498,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("router.overlay.cached", "users still try {region}: {time}"),
     ("router.overlay.cached.short", "{time} still tried"),
     ("router.overlay.left", "{region} fails and has no users"),
-    ("router.overlay.left.short", "no users"),
+    ("router.overlay.left.short", "{region} fails"),
     ("router.overlay.distrusted", "{region} works but counts as unhealthy: {time}"),
     ("router.overlay.distrusted.short", "counts as unhealthy"),
     // The plots
