@@ -677,6 +677,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("bus.view.figure.status", "is the status that customers see for order {n}"),
     ("bus.view.figure.held", "{n} {n|order waits|orders wait}"),
     ("bus.view.figure.held.why", "at the bus, cut off from {n|its|their} consumers"),
+    ("bus.view.acknowledged", "got OK"),
     ("bus.view.figure.no-reply", "No reply"),
     ("bus.view.figure.no-reply.why", "to the customer of order {n}"),
     ("bus.view.empty-again", "empty again"),

@@ -5,6 +5,8 @@ use super::layout::Layout;
 use crate::core::config::RELAY;
 use crate::core::design::Part;
 use crate::views::canvas::{Canvas, Tone};
+use crate::views::followed::requests;
+use crate::views::frame::Frame;
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_drawing::chip::Fill;
@@ -13,6 +15,7 @@ use netsplit_drawing::geometry::{Area, Point};
 use netsplit_drawing::node::{BADGE_TURNS, Contour, Disc, client, inscribed, lid_edge};
 use netsplit_drawing::scene::{Anchor, Role};
 use netsplit_drawing::sheet::rounded;
+use netsplit_node::Outcome;
 
 /// The place of a node.
 #[derive(Clone, Copy)]
@@ -114,7 +117,7 @@ impl Canvas<'_> {
     }
 }
 
-/// Draws the first client, which stands for all. A wide stage has room for its name.
+/// Draws the first client, which stands for all. A wide stage has room for its name, and for a single client's reply.
 pub(super) fn draw_clients(canvas: &mut Canvas<'_>, layout: &Layout) {
     let frame = canvas.frame;
     let clients = frame.clients();
@@ -131,7 +134,15 @@ pub(super) fn draw_clients(canvas: &mut Canvas<'_>, layout: &Layout) {
     let rest = canvas.write_whole(station.texts, Anchor::Start, &[&Tone::Strong.of(frame.short_name(first))]);
     if !others.is_empty() {
         canvas.write_whole(rest, Anchor::Start, &[&Tone::Quiet.of(format!("+{}", others.len()))]);
+    } else if is_acknowledged(frame) {
+        canvas.write_whole(rest, Anchor::Start, &[&Tone::Followed.of(frame.word("acknowledged"))]);
     }
+}
+
+/// Whether the latest request about the followed order has succeeded, whatever happens to its event.
+fn is_acknowledged(frame: &Frame<'_>) -> bool {
+    let latest = requests(frame.world).find(|(_, order)| Some(*order) == frame.order);
+    latest.is_some_and(|(request, _)| matches!(request.returned, Some((.., Outcome::Ok(_)))))
 }
 
 /// Gives the nodes that are not drawn an id, so that keys reach them and a dragged line puts them on a side. An idle relay lies
