@@ -37,7 +37,7 @@ export function lineList(app: App, follower: Follower, { handlers, folded }: Alg
     <button type="button" class="algorithm-fold" aria-expanded=${fold.isOpen} ?hidden=${folded.length === 0}
       ?data-lit=${isLit} ?data-broken=${foldedLines.some(isBroken)} @click=${fold.toggle}>
       <span class="line-text">${t("{n} more {n|line|lines}", { n: foldedLines.length })}</span>
-      ${isLit ? nameChip(decision) : nothing}
+      ${isLit ? lineEnd(decision) : nothing}
     </button>`;
 }
 
@@ -55,7 +55,7 @@ function lineRow(app: App, line: LineRow, decision: DecisionRow | null, isPinned
       ?data-lit=${isLit} ?data-marked=${decision?.marked.includes(line.id)} ?data-broken=${isBroken(line)} ?data-unused=${!line.is_in_use}
       @click=${() => app.look.setPin(isPinned ? null : { line: line.id })}>
       <span class="line-text">${lineText(line)}</span>
-      ${isLit ? nameChip(decision) : nothing}
+      ${isLit ? lineEnd(decision) : nothing}
     </div>`;
 }
 
@@ -65,6 +65,8 @@ export function lineText(line: LineRow) {
   const versions = activeVersions(line).map(({ text }) => html`<ins>${text}</ins>`);
   return html`<del>${line.text}</del> <span class="hidden">${t("is replaced by:")}</span> ${versions}`;
 }
+
+const lineEnd = (decision: DecisionRow | null) => html`<span class="line-end">${nameChip(decision)}</span>`;
 
 export const nameChip = (decision: DecisionRow | null) =>
   decision?.node_name ? html`<span class="line-node">${decision.node_name}</span>` : nothing;
