@@ -231,13 +231,14 @@ fn same_fault(a: &LinkView, b: &LinkView) -> bool {
     ends(a) == ends(b)
 }
 
-/// Beside a line, first on the side that faces away from the middle of the stage.
+/// Beside a line, first on the side that faces away from the middle of the stage. The last places are far enough from the line
+/// to clear the crack of a cut.
 pub fn label_places(from: Point, to: Point, middle: Point) -> Vec<(Point, Anchor)> {
     let right = from.direction(to).right();
     let half = from.towards(to, 0.5);
     let outwards = (half.x - middle.x) * right.x + (half.y - middle.y) * right.y >= 0.0;
     let sides = if outwards { [1.0, -1.0] } else { [-1.0, 1.0] };
-    let place = |sign: f64, part: f64| {
+    let place = |sign: f64, part: f64, distance: f64| {
         let x = right.x * sign;
         let anchor = if x > 0.3 {
             Anchor::Start
@@ -246,7 +247,15 @@ pub fn label_places(from: Point, to: Point, middle: Point) -> Vec<(Point, Anchor
         } else {
             Anchor::Middle
         };
-        (from.towards(to, part).along(right, sign * 13.0), anchor)
+        (from.towards(to, part).along(right, sign * distance), anchor)
     };
-    sides.iter().flat_map(|&sign| [0.5, 0.35, 0.65, 0.22, 0.78].map(|part| place(sign, part))).collect()
+    let mut places = Vec::new();
+    for distance in [13.0, 22.0] {
+        for sign in sides {
+            for part in [0.5, 0.35, 0.65, 0.22, 0.78] {
+                places.push(place(sign, part, distance));
+            }
+        }
+    }
+    places
 }

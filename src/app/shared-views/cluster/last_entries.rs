@@ -16,6 +16,8 @@ use netsplit_words as words;
 pub(super) const COLUMNS: u64 = 3;
 /// The size of an entry and the gap beside it, pixels.
 const WIDTH: f64 = 54.0;
+/// The word `snapshot` is wider than a command.
+const SNAPSHOT_WIDTH: f64 = 66.0;
 const HEIGHT: f64 = Placement::LAST_ENTRY;
 const GAP: f64 = 3.0;
 
@@ -49,12 +51,14 @@ fn differ(frame: &Frame<'_>, logs: &LiveLogs) -> bool {
 fn draw_row(labels: &mut Labels, frame: &Frame<'_>, server: &NodeView, log: &LiveLog) {
     let (Some(run), Some(LogSummary { last: last @ 1.., .. })) = (frame.run, server.log) else { return };
     let deleted = log.deleted.first();
-    let width = if deleted.is_some() { 2.0 * WIDTH + GAP } else { WIDTH };
+    let last_entry = run.log(server.id, last, last).pop();
+    let last_width = if last_entry.is_some() { WIDTH } else { SNAPSHOT_WIDTH };
+    let width = if deleted.is_some() { WIDTH + GAP + last_width } else { last_width };
     let Placement { center, radius } = frame.placement(server.id);
     let top = if wears_epoch(frame, server) { frame.area(server).bottom() + 1.0 } else { center.y + radius - 5.0 };
     let wanted = Area::around(Point::new(center.x, top + HEIGHT / 2.0), width / 2.0, HEIGHT / 2.0);
     let row = labels.sheet.room.pulled_in(wanted);
-    let cell = row.split_left(width - WIDTH).1;
+    let cell = row.split_left(width - last_width).1;
     let node = server.id.0;
 
     if let Some(entry) = deleted {
@@ -63,7 +67,7 @@ fn draw_row(labels: &mut Labels, frame: &Frame<'_>, server: &NodeView, log: &Liv
         let args = [("node", &*frame.name(server.id)), ("n", &*entry.index.to_string()), ("command", &*entry.label)];
         labels.sheet.describe(area, || format!("deleted:{node}"), || frame.say("log.live.deleted.label", &args));
     }
-    if let Some(entry) = run.log(server.id, last, last).pop() {
+    if let Some(entry) = last_entry {
         let label = if entry.label == "-" { frame.word("log.live.no-op") } else { spaced(&entry.label) };
         let entry = EntryView { label, ..entry };
         draw_entry(labels, frame, EntryBox::of(&entry), cell);

@@ -45,7 +45,7 @@ pub(super) fn draw_pill(shapes: &mut Vec<Shape>, frame: &Frame<'_>, node: &NodeV
     const MARGINS: f64 = 10.0;
     const RADIUS: f64 = 8.5;
     let Some(Pill { wordings, heard_face }) = pill_of(frame, node.id) else { return };
-    let Some(at) = pill_center(node, placement) else { return };
+    let Some(at) = pill_center(frame, node, placement) else { return };
     let node_half_width = if node.client { placement.client_half_width() } else { placement.radius };
     let room_min = if placement.radius >= Placement::NAMED { 80.0 } else { 64.0 };
     let room = (node_half_width * PILL_RADII).max(room_min);
@@ -92,13 +92,16 @@ fn pill_of(frame: &Frame<'_>, node: NodeId) -> Option<Pill> {
 }
 
 /// The center of a pill at a node's upper edge. `None` if it would cover the node's name.
-fn pill_center(node: &NodeView, Placement { center, radius }: Placement) -> Option<Point> {
+fn pill_center(frame: &Frame<'_>, node: &NodeView, Placement { center, radius }: Placement) -> Option<Point> {
     const Y_MIN: f64 = 10.0;
     const SINK_MAX: f64 = 4.0;
     const NAME_DISTANCE_MIN: f64 = 16.0;
     let lift = if node.status == NodeStatus::Paused {
         // The pause sign stays visible below the pill.
         12.0
+    } else if node.client && frame.options.is_playground {
+        // A playground has room for the pill above a client's icon.
+        10.0
     } else if node.client || radius < Placement::TITLED {
         // On a client or a small node, the pill would cover the name.
         6.0

@@ -175,7 +175,9 @@ impl Layout {
                 };
             }
         }
-        let (radius, margin) = ((12.0 + 6.0 * scale.min(1.0)).min(width / 2.6).floor(), ((pitch - width) / 2.0 - 1.0).min(16.0));
+        // A smaller disc would have the cross of a crash on its name.
+        let radius = (Placement::LETTERED + 6.0 * scale.clamp(0.0, 1.0)).min(width / 2.6).floor();
+        let margin = ((pitch - width) / 2.0 - 1.0).min(16.0);
         let is_cp = config.is_some_and(|config| config.mode == Mode::Cp);
         let has_payloads = is_cp && !has_quorums && arrows >= PAYLOAD_ROOM;
         Layout { groups, boxes, outcomes, radius, margin, scale: scale.clamp(0.0, 1.0), has_quorums, has_payloads }
