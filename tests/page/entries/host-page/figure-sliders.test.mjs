@@ -45,7 +45,9 @@ const secondsIn = async (page) => Number.parseFloat(await page.locator("output")
 
 async function playToEnd(page, frame) {
   await press(page, "speed 100");
-  await press(page, "play");
+  // A figure that was playing may have ended already, and would then play on.
+  const waits = await frame.evaluate(() => !app.run.playing && app.lab.famousFailurePhase() !== "ended" && !app.lab.goal());
+  if (waits) await press(page, "play");
   await frame.waitForFunction(() => !app.run.playing && (app.lab.famousFailurePhase() === "ended" || app.lab.goal()));
 }
 
