@@ -77,6 +77,8 @@ test("the file saves slides, which link only to a published lab", async (t) => {
 
 test("the file saves an animation, whose Markdown names no folder", async (t) => {
   const { page } = await fromDisk(t, `${FILE}#raft/play`);
+  // An earlier test may have stored a published address.
+  await page.evaluate(() => localStorage.clear());
   await openAnimation(page);
   await page.getByLabel("Earliest time").fill("1");
   await page.getByLabel("Latest time").fill("1.02");
