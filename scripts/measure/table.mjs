@@ -376,7 +376,7 @@ Each frame rate is one run. A flag is dragged with the mouse, and its picture co
 The second visit is a new tab after the service worker has cached the site. The emulation slows neither that worker's thread nor its
 requests, so the benchmark fails if this visit downloads any file before the simulation responds.
 
-Tests limit the downloads, with gzip and without the HTTP headers that the table counts: 1.515 MB for the opening, 1.816 MB for any lesson, and 4.176 MB for the full wasm module.
+Tests limit the downloads, with gzip and without the HTTP headers that the table counts: 1.515 MB for the opening, 1.82 MB for any lesson, and 4.176 MB for the full wasm module.
 
 ${table([["Case", "Result"], ...Object.values(page)])}
 

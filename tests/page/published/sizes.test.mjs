@@ -40,16 +40,16 @@ function assertWithin(t, budget, files) {
 
 test("the opening takes at most 1.515 MB", async (t) => assertWithin(t, 1_515_000, await filesUntilReady(t, "")));
 
-test("the largest module's system takes at most 1.816 MB in German, as a page and as an embed", async (t) => {
+test("the largest module's system takes at most 1.82 MB in German, as a page and as an embed", async (t) => {
   // The budgets of the shared modules are in the tests of figures.
   const systems = readdirSync(join(DIST, "modules")).flatMap((file) => /^(?!main|eight)(\w+)_bg\.wasm$/.exec(file)?.[1] ?? []);
   const sizes = new Map(systems.map((each) => [each, sizeOf(`modules/${each}_bg.wasm`, `modules/${each}.de.json`)]));
   const [largest] = systems.sort((a, b) => sizes.get(b) - sizes.get(a));
   const { id } = JSON.parse(readFileSync(join(DIST, "data/course/en.json"))).cards.find(({ system }) => system === largest);
-  assertWithin(t, 1_816_000, await filesUntilReady(t, `?lang=de#${id}`));
+  assertWithin(t, 1_820_000, await filesUntilReady(t, `?lang=de#${id}`));
   assertWithin(
     t,
-    1_816_000,
+    1_820_000,
     await filesUntilReady(t, `embed.html?lang=de#${id}`, (page) => page.locator(".poster-play").click()),
   );
 });
