@@ -63,7 +63,7 @@ function brokenRules(system) {
   for (const { id, property } of rules.filter(({ id }) => isChosen(system, `${system}/${id}`))) {
     report(`broken rule: ${system}/${id}`, budget, () => {
       const { seconds, finding } = explore(budget, "--system", system, "--mutant", id, "--property", property);
-      return { value: finding ? seconds : null, unit: "s", search: { system, rule: id, property, rules: rules.length } };
+      return { value: finding ? seconds : null, unit: "s", search: { system, rule: id, property } };
     });
   }
 }

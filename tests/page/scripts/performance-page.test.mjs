@@ -23,11 +23,11 @@ function benchTable(figures, ...options) {
   return result;
 }
 
-test("the page's summary is the one that its tables give", () => {
+test("the page is the one that the script writes from its tables", () => {
   assert.equal(benchTable([], UPDATE).stdout, readFileSync(join(ROOT, "docs/development/performance.md"), "utf8"));
 });
 
-test("a new figure changes its row and the summary, and one that is not selected adds no row", () => {
+test("a new figure changes its row, and one that is not selected adds no row", () => {
   const { stdout } = benchTable(
     [
       { name: "page: transferred until the stage reacts, gzip", value: 987_000_000, unit: "B" },
@@ -35,11 +35,11 @@ test("a new figure changes its row and the summary, and one that is not selected
     ],
     UPDATE,
   );
-  assert.match(stdout, /a download of 987 MB\..*with gzip \| 987 MB \|/s);
+  assert.match(stdout, /with gzip \| 987 MB \|/);
   assert.doesNotMatch(stdout, /a detail/);
 });
 
-test("the summary counts a case as won only if Netsplit finishes it and no peer is faster", () => {
+test("the page counts a case as won only if Netsplit finishes it and no peer is faster", () => {
   const cases = [
     { value: 1, peer_value: 2 },
     { value: 1, peer_value: null, peer_note: "over 2 s" },
@@ -47,11 +47,19 @@ test("the summary counts a case as won only if Netsplit finishes it and no peer 
     { value: null, note: "over 2 s", peer_value: 1 },
   ];
   const figures = cases.map((each, n) => ({ name: `checkers: case ${n}`, unit: "ms", peer: "other", ...each }));
-  assert.match(benchTable(figures, UPDATE).stdout, /the judge of linearizability is the fastest in 2 of 4 cases/);
+  assert.match(benchTable(figures, UPDATE).stdout, /judge is the fastest in 2 of 4 cases/);
+});
+
+test("the summary counts the searches that have found their rule, and the violations of correct systems", () => {
+  const rule = (name, value, property) => ({ name: `broken rule: ${name}`, value, search: { property, budget: 5 } });
+  const system = (name, violated) => ({ name: `correct system: ${name}`, value: 1, search: { runs: 10, violated } });
+  const rules = [rule("a", 1, "election-safety"), rule("b", null, "election-safety"), rule("c", null, "convergence")];
+  const { stdout } = benchTable([...rules, system("raft", null), system("lock", "no-livelock")], UPDATE);
+  assert.match(stdout, /1 of 2, within 5 s each.*0 of 1, within 5 s each.*1 in 20 runs of 2 systems/s);
 });
 
 test("a whole run that lacks a selected figure fails", () => {
   const { status, stderr } = benchTable([]);
   assert.equal(status, 1);
-  assert.match(stderr, /no figure for "Raft, 5 servers"/);
+  assert.match(stderr, /no figure for "Five Raft servers/);
 });
