@@ -33,7 +33,8 @@ export function writeManual(root, site) {
   for (const [path, successor] of successors) {
     if (documents.includes(path)) continue;
     const { html } = render(path, movedNotice(path, successor), scenarios);
-    publish(site, path, page(path, sectionsOf(html), contents, { successor, isWhole: true }));
+    const redirects = allRedirects.filter((redirect) => redirect.page === path);
+    publish(site, path, page(path, sectionsOf(html), contents, { successor, redirects, isWhole: true }));
   }
   publish(site, "docs/search.json", JSON.stringify(searchable));
 }

@@ -29,7 +29,7 @@ fn the_generated_tables_and_the_json_schema_are_current() {
     let mut files = vec![
         page("docs/reference/scenario-format.md".to_owned(), reference::reference()),
         page("docs/reference/events.md".to_owned(), reference::events()),
-        page("docs/reference/course.md".to_owned(), reference::course()),
+        page("docs/course.md".to_owned(), reference::course()),
         page("docs/reference/figures.md".to_owned(), figure_names::sections()),
         (format!("{:#}\n", json_schema::schema()), "docs/scenario.schema.json".to_owned()),
     ];
@@ -67,7 +67,7 @@ fn every_system_has_a_page_with_its_checks_its_limits_and_existing_scenarios() {
 #[test]
 fn the_first_commands_that_the_guide_gives_to_learners_and_teachers_succeed() {
     let folder = tempfile::TempDir::new().unwrap();
-    for path in ["docs/install.md", "docs/scenario-format.md", "docs/sharing-lessons.md"] {
+    for path in ["docs/install.md", "docs/scenario-format.md", "docs/first-lesson.md"] {
         let page = fs::read_to_string(path).unwrap();
         let block = page.split("```sh\n").nth(1).unwrap().split("```").next().unwrap();
         let script = format!("netsplit() {{ \"$0\" \"$@\"; }}\n{block}");

@@ -21,9 +21,9 @@ use std::fs;
 /// The pages whose TOML blocks are whole scenario files.
 const GUIDES: [&str; 5] = [
     include_str!("../../../docs/scenario-format.md"),
-    include_str!("../../../docs/reference/lesson-texts.md"),
+    include_str!("../../../docs/reference/scenario-keys.md"),
     include_str!("../../../docs/reference/assignments.md"),
-    include_str!("../../../docs/reference/scenario-plans.md"),
+    include_str!("../../../docs/reference/plan-keys.md"),
     include_str!("../../../docs/first-lesson.md"),
 ];
 

@@ -131,7 +131,7 @@ fn event_groups() -> BTreeMap<Vec<&'static str>, Vec<&'static str>> {
     groups
 }
 
-/// The tracks of docs/reference/course.md, each with its lessons and its challenge.
+/// The tracks of docs/course.md, each with its lessons and its challenge.
 pub(super) fn course() -> String {
     let row = |id: &str| {
         let scenario = library::find(id).unwrap();

@@ -5,5 +5,6 @@ mod declarations;
 mod examples;
 mod german;
 mod lab_types;
+mod manual;
 mod rules;
 mod texts;

@@ -1,4 +1,4 @@
-/** The file with the reader's progress and code. docs/reference/course.md describes its format. */
+/** The file with the reader's progress and code. docs/course.md describes its format. */
 
 import { t } from "../../base/language.ts";
 import { count } from "../../base/words.ts";

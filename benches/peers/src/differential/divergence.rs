@@ -11,7 +11,7 @@ use super::schedule::{ALL, Action, SERVERS, servers};
 use super::traces::{OURS, THEIRS, Traces};
 use std::cmp::Ordering;
 
-/// `docs/development/raft-comparison.md` explains each cause.
+/// `docs/reference/systems/raft.md` explains each cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Cause {
     ConfigurationInForce,

@@ -1,4 +1,4 @@
-//! The same schedules on Netsplit's Raft core and on crate `raft`. See `docs/development/raft-comparison.md`.
+//! The same schedules on Netsplit's Raft core and on crate `raft`. See `docs/reference/systems/raft.md`.
 
 mod changes;
 mod cluster;

@@ -179,7 +179,7 @@ test("slides: one that goes pauses, one that comes plays if the address says so"
 });
 
 test("the manual's script works as it stands there, and its table names what embeds send", async (t) => {
-  const manual = await readFile(new URL("../../../../docs/reference/embedding.md", import.meta.url), "utf8");
+  const manual = await readFile(new URL("../../../../docs/embedding.md", import.meta.url), "utf8");
   const script = /```js\n(const frame = document\.querySelector\("iframe"\);[\s\S]*?)```/.exec(manual)?.[1] ?? "";
   assert.match(script, /type: "open", address: "raft\/split-vote\?seed=11"/);
   const { page } = await course(
