@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
+import { runInNewContext } from "node:vm";
 import { parse } from "acorn";
 import { DIST, laboratory } from "../support/harness.mjs";
 
@@ -16,8 +17,25 @@ test("each page has the sentence in a script with only the syntax of 2017", asyn
   }
 });
 
+test("the last versions before the supported ones are too old, and the first supported ones are not", async () => {
+  const source = await readFile(new URL("../../../www/base/too-old.ts", import.meta.url), "utf8");
+  const isTooOld = ({ userAgent = "", prototype = { union() {} }, supports = true }) =>
+    runInNewContext(`${source.replace("export ", "")} isTooOld()`, {
+      navigator: { userAgent },
+      Set: { prototype },
+      CSS: { supports: () => supports },
+    });
+  const safari = (version) => `Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) Version/${version} Safari/605.1.15`;
+  const chromeOnIos = (version) => `Mozilla/5.0 (iPhone; CPU iPhone OS ${version} like Mac OS X) CriOS/126.0.6417.54`;
+  for (const userAgent of [safari("17.5"), chromeOnIos("17_5_1")]) assert.equal(isTooOld({ userAgent }), true, userAgent);
+  for (const userAgent of [safari("17.6"), safari("18.5"), chromeOnIos("17_6")])
+    assert.equal(isTooOld({ userAgent }), false, userAgent);
+  assert.equal(isTooOld({ prototype: {} }), true, "Firefox 126");
+  assert.equal(isTooOld({ supports: false }), true, "Chrome 124");
+});
+
 test("the lab, an embed and the one file say that the browser is too old, and start nothing", async (t) => {
-  const prepare = (page) => page.addInitScript(() => delete HTMLElement.prototype.showPopover && delete Object.hasOwn);
+  const prepare = (page) => page.addInitScript(() => delete Set.prototype.union && delete Object.hasOwn);
   const visit = await lab.visit(t, { path: "docs/index.html", started: false, prepare });
   visit.expectComplaint(/script-src 'none'|: csp$/);
   for (const [path, sentence] of [

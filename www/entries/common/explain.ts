@@ -15,5 +15,4 @@ export function explain(...sentence: (Node | string)[]) {
   document.body.append(h("main", { class: "blocked", lang }, h("h1", null, "Netsplit"), h("p", null, sentence)));
 }
 
-export const sayTooOld = () =>
-  explain(t("This browser is too old for the lab, which needs Safari 17.6, Chrome 125, Firefox 127 or later."));
+export const sayTooOld = () => explain(t("This browser is too old. The lab needs Safari 17.6, Chrome 125 or Firefox 127."));
