@@ -35,6 +35,8 @@ pub(crate) struct Effects {
     pub(crate) notes: Vec<String>,
     /// The index of the first changed entry of the shown log, and the entries from there on.
     pub(crate) entries: Option<(u64, Vec<String>)>,
+    /// The last index of a shown snapshot, and its state.
+    pub(crate) snapshot: Option<(u64, String)>,
 }
 
 /// # Knowing
@@ -145,20 +147,38 @@ impl<N: Node> Context<N> {
 
 /// # Showing
 impl<N: Node> Context<N> {
-    /// Replaces the shown log from the index `from` on, which counts from 1. The log is empty after each start.
+    /// Replaces the shown log from the index `from` on, which counts from 1. The log is empty after each start. If `from` lies beyond
+    /// its end, the log now begins there.
     ///
-    /// Each entry is a struct with a `term` from 1. Include the client's request, so that the picture can show its value. Only the
-    /// workload [`kv`](crate::kv) has pictures of logs.
+    /// If [`Node::show`] has a field `commit`, the check `logs-agree` demands that all servers show the same entry at each index up
+    /// to it. Only an entry's fields `term`, `ballot` and `view` may differ. Show `None` for a hole, or for an entry below `commit` whose
+    /// chosen value this server does not know. Include the client's request, so that the picture can show its value.
     #[track_caller]
     pub fn show_log<E: Serialize>(&mut self, from: u64, entries: impl IntoIterator<Item = E>) {
         assert!(from > 0, "The first entry of a shown log has the index 1");
-        let (first, mut list) = self.effects.entries.take().filter(|(first, _)| *first < from).unwrap_or((from, Vec::new()));
-        assert!(from - first <= list.len() as u64, "`show_log` leaves a gap before the index {from}");
+        let (mut first, mut list) = self.effects.entries.take().filter(|(first, _)| *first < from).unwrap_or((from, Vec::new()));
+        if from - first > list.len() as u64 {
+            // An answer has only one change of entries. A snapshot hides what the earlier change would have replaced.
+            if self.effects.snapshot.as_ref().is_none_or(|(index, _)| *index < from - 1) {
+                self.show_snapshot(from - 1, &());
+            }
+            first = from;
+        }
         list.truncate((from - first) as usize);
         for entry in entries {
             list.push(json(&entry, "An entry"));
         }
         self.effects.entries = Some((first, list));
+    }
+
+    /// Lets a snapshot replace the shown log up to `index`, and keeps the later entries. Call it when the server takes, installs or
+    /// loads a snapshot.
+    ///
+    /// `state` is the state after that entry, a digest of it, or `&()`. The check `logs-agree` demands that states at the same index
+    /// are equal, so it finds most if all servers take their snapshots at the same indexes. Of several calls for one input, the last counts.
+    #[track_caller]
+    pub fn show_snapshot(&mut self, index: u64, state: &impl Serialize) {
+        self.effects.snapshot = Some((index, json(state, "The state of a snapshot")));
     }
 
     /// Explains a decision. The page lists these lines with their time and server.

@@ -38,7 +38,7 @@ pub trait Node: Sized + 'static {
     const SERVERS: u16 = 3;
 
     /// True adds Raft's checks, for the workloads [`kv`] and [`election`]. They read the fields `role`, `term`, `vote` and `commit`
-    /// of [`show`](Node::show), and the entries of [`Context::show_log`].
+    /// of [`show`](Node::show), the entries of [`Context::show_log`], which need a `term` from 1, and [`Context::show_snapshot`].
     const IS_RAFT: bool = false;
 
     /// Starts the server, for the first time or after a crash. `disk` has its intact records, oldest first.
@@ -50,7 +50,7 @@ pub trait Node: Sized + 'static {
     /// The fields that the picture, a failure's report and a test's invariants read after each input: a struct or a map.
     ///
     /// The picture understands a `role` of `"leader"`, `"candidate"` or `"follower"`, and a `term`. Keep the fields small, because
-    /// each change is recorded. A log belongs in [`Context::show_log`].
+    /// each change is recorded. A log belongs in [`Context::show_log`], and a field `commit` lets the lab check it.
     fn show(&self) -> impl Serialize {}
 
     /// Whether a record replaces all records before it, as a snapshot does. A crash leaves either the old records or the new one.

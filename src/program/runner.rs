@@ -122,6 +122,9 @@ impl<N: Node> Runner<N> {
             push_list(&mut answer, list);
             answer.push_str("},");
         }
+        if let Some((index, state)) = effects.snapshot {
+            _ = write!(answer, r#""snapshot":{{"index":{index},"state":{state}}},"#);
+        }
         let shown = json(&node.show(), "The result of `show`");
         if shown != self.shown {
             assert!(shown.starts_with('{'), "`show` must return a struct or a map, and not {shown}");

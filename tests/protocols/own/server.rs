@@ -214,7 +214,8 @@ fn a_malformed_answer_is_named_by_its_key_or_its_position() {
         (r#"{"wake_us":-1}"#, "`wake_us` must be a whole number from 0, but is -1."),
         (r#"{"send":{}}"#, "`send` must be a list, but is {}."),
         (r#"{"persist":[{"record":1,"supersedes":1}]}"#, "`supersedes` must be true or false, but is 1."),
-        (r#"{"entries":{"from":0,"list":[]}}"#, "`from` must be a whole number from 1, but is 0."),
+        (r#"{"entries":{"from":0,"list":[]}}"#, "`from` must be a whole number from 1 to 2^53, but is 0."),
+        (r#"{"snapshot":{"state":7}}"#, "`index` must be a whole number from 0 to 2^53, but is missing."),
         (r#"{"log":[{}]}"#, "`text` must be a string, but is missing."),
     ] {
         text_engine(move || move |_| answer.to_owned());

@@ -1,5 +1,6 @@
 //! A user's `Node` under `simulate`. `tests/page/` runs such nodes as wasm files.
 
+mod agreement;
 mod effects;
 mod example;
 mod logs;

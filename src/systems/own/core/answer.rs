@@ -17,8 +17,11 @@ const QUOTED_MAX: usize = 60;
 /// The greatest length of an answer, bytes.
 pub(super) const LENGTH_MAX: usize = 32 << 20;
 
+/// The highest index of a shown log. JavaScript has no exact numbers beyond it.
+const INDEX_MAX: u64 = 1 << 53;
+
 /// Only the engine for JavaScript writes `save` and `line`.
-const ANSWER_KEYS: [&str; 9] = ["send", "wake_us", "show", "persist", "entries", "log", "error", "save", "line"];
+const ANSWER_KEYS: [&str; 10] = ["send", "wake_us", "show", "persist", "entries", "snapshot", "log", "error", "save", "line"];
 
 /// The names under which a server may show its vote.
 pub const VOTE_FIELDS: [&str; 2] = ["vote", "votedFor"];
@@ -33,6 +36,8 @@ pub struct StepResult {
     pub shown: Option<Shown>,
     /// The change of the shown log.
     pub entries: Option<Entries>,
+    /// The new start of the shown log. It applies after `entries`.
+    pub snapshot: Option<Snapshot>,
     /// The time of the next wake on the program's monotonic clock.
     pub wake_us: Option<u64>,
     /// With a failure, only the log and the shown fields count.
@@ -49,6 +54,14 @@ pub struct Entries {
     pub from: u64,
     /// A JSON list.
     pub list: String,
+}
+
+/// A snapshot that replaces the entries of a shown log up to an index.
+#[derive(Debug)]
+pub struct Snapshot {
+    pub index: u64,
+    /// The state after that entry or a digest of it, as JSON.
+    pub state: Option<String>,
 }
 
 /// A text that the code printed, with the line that did so.
@@ -115,6 +128,11 @@ impl StepResult {
         answer
     }
 
+    /// Whether it changes the shown log.
+    pub fn shows_log(&self) -> bool {
+        self.entries.is_some() || self.snapshot.is_some()
+    }
+
     fn fill(&mut self, json: &str, design: &Design) -> Result<(), Failure> {
         if json.len() > LENGTH_MAX {
             return Err(Failure::new(&notes::SIZE, None));
@@ -133,6 +151,10 @@ impl StepResult {
         if let Some(json) = members.get("entries") {
             let entries = self.object(json, "`entries`", &["from", "list"])?;
             self.entries = Some(read_entries(&entries)?);
+        }
+        if let Some(json) = members.get("snapshot") {
+            let snapshot = self.object(json, "`snapshot`", &["index", "state"])?;
+            self.snapshot = Some(read_snapshot(&snapshot)?);
         }
         if let Some(json) = members.get("error") {
             return Err(read_error(json)?);
@@ -205,13 +227,20 @@ fn read_shown(json: &str, line: Option<u32>, design: &Design) -> Result<Shown, F
 }
 
 fn read_entries(members: &Members<'_>) -> Result<Entries, Failure> {
-    let Some(from @ 1..) = members.number("from") else {
-        return Err(wrong_member(members, "from", "a whole number from 1"));
+    let Some(from @ 1..=INDEX_MAX) = members.number("from") else {
+        return Err(wrong_member(members, "from", "a whole number from 1 to 2^53"));
     };
     match members.get("list") {
         Some(list) if list.starts_with('[') => Ok(Entries { from, list: list.to_owned() }),
         _ => Err(wrong_member(members, "list", "a list")),
     }
+}
+
+fn read_snapshot(members: &Members<'_>) -> Result<Snapshot, Failure> {
+    let Some(index @ ..=INDEX_MAX) = members.number("index") else {
+        return Err(wrong_member(members, "index", "a whole number from 0 to 2^53"));
+    };
+    Ok(Snapshot { index, state: members.get("state").map(str::to_owned) })
 }
 
 fn read_write(members: &Members<'_>) -> Result<Record, Failure> {

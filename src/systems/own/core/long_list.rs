@@ -36,10 +36,6 @@ impl<T: Clone> LongList<T> {
         self.get(self.count().checked_sub(1)?)
     }
 
-    pub fn iter(&self) -> impl Iterator<Item = &T> {
-        self.full.iter().chain([&self.rest]).flat_map(|block| block.iter())
-    }
-
     pub fn push(&mut self, item: T) {
         Rc::make_mut(&mut self.rest).push(item);
         if self.rest.len() == BLOCK {
@@ -75,9 +71,8 @@ mod tests {
             (500..540).for_each(|item| list.push(item));
 
             let expected = Vec::from_iter((0..100).take(kept).chain(500..540));
-            assert_eq!(Vec::from_iter(list.iter().copied()), expected);
             assert_eq!(Vec::from_iter((0..).map_while(|index| list.get(index).copied())), expected);
-            assert!(clone.iter().copied().eq(0..100));
+            assert!((0..).map_while(|index| clone.get(index).copied()).eq(0..100));
         }
     }
 }

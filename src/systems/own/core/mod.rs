@@ -17,6 +17,7 @@ pub mod raw;
 pub mod server;
 pub mod server_notes;
 pub mod service;
+pub mod shown_log;
 pub mod step;
 pub mod table;
 pub mod tape;

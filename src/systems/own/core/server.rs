@@ -95,7 +95,7 @@ impl Server {
             starts,
             skipped_us,
             usage,
-            raft: RaftState { keeps_log: self.raft.keeps_log, ..RaftState::default() },
+            raft: self.raft.restarted(),
             ..Server::new(self.id, self.design.clone(), self.steps.clone(), self.playhead.clone())
         }
     }
@@ -153,13 +153,13 @@ impl Server {
         let now_us = now.monotonic_us.saturating_add(self.skipped_us);
         let input = format!(r#"{{"now_us":{now_us},"wall_us":{},{member}}}"#, now.wall_us);
         let step = Rc::new(steps.next(self.id, self.last.as_deref(), input));
-        if let Some(entries) = &step.answer.entries {
-            self.raft.change_log(entries);
-        }
         if let Some(shown) = &step.answer.shown {
             self.show(shown, out);
         }
-        if step.answer.entries.is_some() || step.answer.shown.is_some() {
+        if step.answer.shows_log() {
+            self.raft.change_log(&step.answer, self.shown.as_ref(), self.design.is_raft);
+        }
+        if step.answer.shows_log() || step.answer.shown.is_some() {
             self.follow_raft_state(out);
         }
         if let Some(record) = step.answer.saves.last() {
@@ -243,11 +243,13 @@ impl Server {
     fn follow_raft_state(&mut self, out: &mut Effects<Node>) {
         let Some(shown) = &self.shown else { return };
         let commit = self.raft.commit;
-        if self.design.is_raft || self.design.workload == Workload::LinKv {
-            self.raft.read_shown(shown, self.design.workload == Workload::LinKv);
+        let is_store = self.design.workload == Workload::LinKv;
+        if self.design.is_raft || is_store || self.raft.last_change.is_some() {
+            self.raft.read_shown(shown, is_store);
         }
         if let Some(index) = self.raft.commit.filter(|index| *index > commit.unwrap_or(0))
             && self.design.is_raft
+            && is_store
             && shown.role == Role::Leader
         {
             out.note(Note::new(&notes::COMMITS, [index]));

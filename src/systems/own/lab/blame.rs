@@ -38,11 +38,11 @@ pub(super) fn blame(world: &World<Own>, observer: &Observer, verdict: &Verdict) 
     Blame { line, ..Blame::default() }
 }
 
-/// The story of a violation by a Raft.
+/// The story of a violation by a Raft, or of logs that disagree.
 pub(super) fn failure_of(world: &World<Own>, observer: &Observer, verdict: &Verdict) -> Option<Rc<Failure>> {
     let raft = &observer.checks.raft;
     let event = verdict.evidence.as_ref()?.event?;
-    match raft.failure() {
+    match observer.checks.failure() {
         Some(failure) if failure.event == event => Some(failure.clone()),
         _ if world.deployment().design.is_raft && verdict.property == Model::Linearizable.name() => {
             raft.explain_history(world, verdict)

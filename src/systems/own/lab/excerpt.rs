@@ -18,6 +18,27 @@ const NEIGHBORS: usize = 2;
 const NESTED_MAX: usize = 4;
 /// The most characters of a transaction or a poll in a sentence.
 const STEPS_MAX: usize = 400;
+/// The most characters of a value that is quoted beside another, and those of them that precede the first difference.
+const CONTRAST_MAX: usize = 160;
+const CONTRAST_LEAD: usize = 60;
+
+/// A JSON value, or the part of a long one in which it first differs from another. It has spaces at which a line can break.
+pub(super) fn contrast(json: &str, other: &str) -> String {
+    let length = json.chars().count();
+    let shared = json.chars().zip(other.chars()).take_while(|(one, other)| one == other).count();
+    let start = if length > CONTRAST_MAX { shared.saturating_sub(CONTRAST_LEAD) } else { 0 };
+    let mut text = String::from(if start > 0 { "…" } else { "" });
+    for each in json.chars().skip(start).take(CONTRAST_MAX) {
+        text.push(if each.is_control() { ' ' } else { each });
+        if matches!(each, ',' | ':') {
+            text.push(' ');
+        }
+    }
+    if length > start + CONTRAST_MAX {
+        text.push('…');
+    }
+    text
+}
 
 /// A field whose last items stay visible.
 pub(super) fn field(name: &str, json: &str) -> ShownField {

@@ -346,7 +346,13 @@ fn draw_entry(
     };
     // A change of the members is never routine.
     let own = EntryBox::among(entry, if configuration.is_some() { 0 } else { settled });
-    let cell = EntryBox { command: &command, note, is_shaded: extras.shaded.contains(&entry.epoch), ..own };
+    let cell = EntryBox {
+        command: &command,
+        note,
+        is_shaded: extras.shaded.contains(&entry.epoch),
+        names_epoch: entry.epoch > 0,
+        ..own
+    };
     let actors = Actors { names: input.names, now_us: 0.0, options: input.options };
     let area = Area { left: corner.x, top: corner.y, width, height };
     let mut shapes = cell.shapes(area, corner_radius).into_iter();

@@ -2,6 +2,7 @@
 //!
 //! A check on progress is unknown until the progress has happened, and fails only after a [quiet time](quiet).
 
+mod agreement;
 pub(super) mod calls;
 mod clues;
 mod convergence;
@@ -75,6 +76,7 @@ properties! {
     RaftRules, "raft-rules", RAFT_RULES_HOLDS, RAFT_RULES_UNKNOWN;
     RefusalsHold, "refusals-hold", REFUSALS_HOLD_HOLDS, REFUSALS_HOLD_UNKNOWN;
     Invariants, "invariants", INVARIANTS_HOLDS, INVARIANTS_UNKNOWN;
+    LogsAgree, "logs-agree", LOGS_AGREE_HOLDS, LOGS_AGREE_UNKNOWN;
 }
 
 /// The properties that a test can add to those of its workload.
@@ -102,7 +104,11 @@ pub(super) fn optional() -> [&'static str; OPTIONAL.len()] {
 
 /// Whether an optional check reads the state of Raft.
 pub(super) fn needs_raft(id: &str) -> bool {
-    [PropertyId::RaftRules, PropertyId::RefusalsHold].iter().any(|property| PROPERTIES[*property as usize] == id)
+    OPTIONAL.into_iter().any(|property| reads_raft(property) && PROPERTIES[property as usize] == id)
+}
+
+fn reads_raft(optional: PropertyId) -> bool {
+    matches!(optional, PropertyId::RaftRules | PropertyId::RefusalsHold)
 }
 
 /// Whether a run is judged by the numbered rules of Raft's four stages.
@@ -138,6 +144,7 @@ fn properties_of(world: &World<Own>) -> impl Iterator<Item = PropertyId> {
         .chain(OPTIONAL.into_iter().filter(move |it| is_listed(it) && !own.contains(it)))
         .chain(availability)
         .chain(demands)
+        .chain(agreement::applies(world).then_some(LogsAgree))
         .chain(has_invariants.then_some(Invariants))
 }
 
@@ -222,6 +229,7 @@ pub(crate) struct Checks {
     election: election::Election,
     lock: lock::Lock,
     pub(super) raft: raft::RaftChecks,
+    agreement: agreement::Agreement,
     history: history::HistoryCheck,
     steady: steady::Steady,
     /// Empty outside a test.
@@ -234,6 +242,11 @@ impl Checks {
     /// The acknowledged value whose absence from final reads is the violation.
     pub(crate) fn missing(&self) -> Option<Missing> {
         self.convergence.missing.clone().filter(|_| self.excused == 0)
+    }
+
+    /// The failure that the pictures tell: the earlier of Raft's and that of the logs' agreement.
+    pub(crate) fn failure(&self) -> Option<&Rc<raft::failure::Failure>> {
+        [self.raft.failure(), self.agreement.failure.as_ref()].into_iter().flatten().min_by_key(|failure| failure.at_us)
     }
 
     /// Whether the check of a set or a counter has failed.
@@ -293,10 +306,9 @@ impl Checks {
         match property {
             PropertyId::ValuesSpread | PropertyId::CounterTotal => self.convergence.open(world),
             PropertyId::LeaderElected => self.election.open(),
-            PropertyId::LogProgress | PropertyId::LeaderCompleteness => self.raft.open(property),
             PropertyId::RequestsSucceed => self.replies.open().or_else(|| unseen::open(world)),
             PropertyId::EnoughSucceed => history::availability_open(world),
-            _ => None,
+            _ => self.raft.open(property),
         }
     }
 }
@@ -353,6 +365,7 @@ impl Checker<Own> for Checks {
             self.raft.step(step, &self.quiet, self.returns);
             self.raft.explain_stall(step, &self.election.majority, self.election.since_us);
         }
+        self.agreement.step(step);
         self.returns = history.returns().len();
         match world.deployment().design.workload {
             Workload::Election => self.election.step(step, &self.quiet),
@@ -401,6 +414,7 @@ impl Checker<Own> for Checks {
             to.put(&calls::response(operation).filter(|_| world.deployment().design.workload.has_keys()));
         }
         to.put(&self.replies);
+        self.agreement.encode_state(to);
         if let Some(terms) = world.deployment().test.as_deref() {
             self.exchanges.encode_state(to);
             to.put(&terms.messages_limit.map(|_| self.server_messages));

@@ -298,4 +298,14 @@ netsplit_base::note_kinds! {
     INVARIANTS_HOLDS = "own.invariants.holds", [];
     /// One of them is false.
     INVARIANTS_VIOLATED = "own.invariants.violated", ["node": Node];
+    /// Raft's checks cannot follow a snapshot.
+    RAFT_STATE_UNSEEN = "own.raft-state.unseen", ["node": Node, "index": Int];
+    /// No committed entry and no snapshot has contradicted another.
+    LOGS_AGREE_HOLDS = "own.logs-agree.holds", [];
+    /// Two servers have committed different entries at an index.
+    LOGS_AGREE_ENTRIES = "own.logs-agree.entries", ["node": Node, "index": Int, "other": Node, "earlier": TimeUs];
+    /// A server has replaced an entry that it was the first to commit.
+    LOGS_AGREE_CHANGED = "own.logs-agree.changed", ["node": Node, "index": Int, "other": Node, "earlier": TimeUs];
+    /// Two snapshots at an index have different states.
+    LOGS_AGREE_STATES = "own.logs-agree.states", ["node": Node, "index": Int, "other": Node, "earlier": TimeUs];
 }

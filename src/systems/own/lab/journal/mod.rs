@@ -7,6 +7,7 @@ use super::Own;
 use super::checks::Checks;
 use super::core::message::{Message, Timer};
 use super::core::node::Node;
+use super::core::raft_state::RaftState;
 use super::excerpt;
 use super::listing::FinalReads;
 use litemap::LiteMap;
@@ -29,6 +30,7 @@ pub(crate) struct Journal {
     links: Vec<(Place, SentList)>,
     losses: Chunked<Lost>,
     pub(super) log: Chunked<Printed>,
+    has_named_missing_commit: bool,
     /// The unknown keys that the log has named.
     unknown_keys: Vec<Rc<str>>,
     pub(crate) halts: Vec<Rc<Halt>>,
@@ -105,6 +107,7 @@ impl Journal {
             if let Some(key) = server.last_step().and_then(|step| step.answer.unknown_key.as_ref()) {
                 self.name_unknown_key(at_us, node, key);
             }
+            self.name_missing_commit(at_us, node, server.raft());
             if let Some(failure) = server.failure() {
                 let (kind, key) = (failure.kind(), failure.reason.key);
                 self.halts.push(Rc::new(Halt { at_us, node, kind, key, message: failure.message.clone(), line: failure.line }));
@@ -136,6 +139,17 @@ impl Journal {
         }
         self.unknown_keys.push(key.clone());
         let text = format!("The lab ignores the unknown key {key} in this server's answer.").into();
+        self.log.push(Printed { at_us, node, text, line: None });
+    }
+
+    /// Says once that a shown log is not checked.
+    fn name_missing_commit(&mut self, at_us: u64, node: NodeId, state: &RaftState) {
+        if self.has_named_missing_commit || state.is_comparable || state.last_change.is_none() || state.log.last_index() == 0 {
+            return;
+        }
+        self.has_named_missing_commit = true;
+        let text =
+            "This server shows a log, but no number in the field `commit`. The lab compares only committed entries.".into();
         self.log.push(Printed { at_us, node, text, line: None });
     }
 

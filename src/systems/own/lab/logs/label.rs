@@ -1,6 +1,6 @@
 //! The short label of an entry. Entries have any shape, but most hold a client's request somewhere.
 
-use crate::core::raft_state::ShownEntry;
+use crate::core::shown_log::ShownEntry;
 use netsplit_contract::keys;
 use netsplit_drawing::text::abridged;
 use netsplit_json::Value;
@@ -14,7 +14,9 @@ const SHOWN_MAX: usize = 7;
 /// value.
 pub(super) fn of(entry: &ShownEntry) -> String {
     let mut json: Value = netsplit_json::parse(&entry.json).unwrap_or_default();
-    json.as_object_mut().into_iter().for_each(|members| members.retain(|name, _| !["term", "index"].contains(&name.as_str())));
+    json.as_object_mut()
+        .into_iter()
+        .for_each(|members| members.retain(|name, _| !["term", "ballot", "view", "index"].contains(&name.as_str())));
     match &requests(&json)[..] {
         [] => first_value(&json).filter(|text| !is_no_op(text)).unwrap_or_else(|| NO_OP.to_owned()),
         [only] => only.clone(),

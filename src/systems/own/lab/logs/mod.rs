@@ -7,7 +7,8 @@ pub(super) mod story;
 
 use super::Own;
 use super::core::design::Workload;
-use super::core::raft_state::{RaftState, ShownEntry};
+use super::core::raft_state::RaftState;
+use super::core::shown_log::{ShownEntry, ShownLog};
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{EntryState, EntryView, LogSummary};
 use netsplit_contract::run::Run;
@@ -35,7 +36,13 @@ fn draw(input: &ViewInput<'_>) -> Scene {
     if follows_newest && let Some(failure) = rows::draw(input) {
         return failure;
     }
-    let extras = |_, _| Extras { hides_applied: true, placeholder: Some("own.log.empty"), ..Extras::default() };
+    let world = CheckedWorld::<Own>::of(input.run).map(CheckedWorld::world);
+    let extras = |node, _| Extras {
+        snapshot: world.and_then(|world| state_of(world, node)).and_then(snapshot_index),
+        hides_applied: true,
+        placeholder: Some("own.log.empty"),
+        ..Extras::default()
+    };
     log_grid::draw_with(input, &extras)
 }
 
@@ -52,8 +59,11 @@ fn draw_placeholder(input: &ViewInput<'_>) -> Scene {
 
 /// Whether a run accepts the Log view. Only the plan decides, because a link can name the view before the code has run.
 pub(super) fn are_possible(own: &Own) -> bool {
+    if own.design.workload != Workload::LinKv {
+        return own.design.policy.has_file && !own.design.is_raft;
+    }
     // A recording has only the messages of its programs, and none of their state.
-    own.design.workload == Workload::LinKv && (own.design.is_raft || !own.is_recorded())
+    own.design.is_raft || !own.is_recorded()
 }
 
 /// Whether there are logs to draw: Raft's checks demand them, or a server has shown or saved one up to the cursor.
@@ -84,37 +94,55 @@ fn committed(state: &RaftState) -> u64 {
     state.commit.unwrap_or(0).min(state.log.last_index())
 }
 
+/// The last index of a server's snapshot. A log that begins after the commit index has none, and only lacks entries.
+fn snapshot_index(state: &RaftState) -> Option<u64> {
+    let index = state.log.snapshot_index();
+    (index > 0 && state.commit.is_none_or(|commit| index <= commit)).then_some(index)
+}
+
+/// Whether two entries at one index count as the same. Outside Raft, a compiled node may show a command with any term.
+fn are_same(world: &World<Own>, one: &ShownEntry, other: &ShownEntry) -> bool {
+    let design = &world.deployment().design;
+    one.command_hash == other.command_hash && (one.term == other.term || (design.policy.has_file && !design.is_raft))
+}
+
+/// Whether a log has this entry at this index.
+fn holds(world: &World<Own>, log: &ShownLog, index: u64, entry: &ShownEntry) -> bool {
+    log.get(index).is_some_and(|own| are_same(world, own, entry))
+}
+
 /// Whether any server shows an entry as committed. Its holder may not know that yet.
 fn is_committed(world: &World<Own>, index: u64, entry: &ShownEntry) -> bool {
-    states(world).any(|(_, state)| index <= committed(state) && state.log.has(index, entry))
+    states(world).any(|(_, state)| index <= committed(state) && holds(world, &state.log, index, entry))
 }
 
 pub(super) fn summary(world: &World<Own>, node: NodeId) -> Option<LogSummary> {
     let state = state_of(world, node)?;
-    Some(LogSummary { first: 1, last: state.log.last_index(), committed: committed(state), ..LogSummary::default() })
+    let first = state.log.snapshot_index() + 1;
+    Some(LogSummary { first, last: state.log.last_index(), committed: committed(state), ..LogSummary::default() })
 }
 
 /// A server's entries from `first` to `last`, as far as its log reaches.
 pub(super) fn entries(world: &World<Own>, node: NodeId, first: u64, last: u64) -> Vec<EntryView> {
     let Some(state) = state_of(world, node) else { return Vec::new() };
     let mut entries = Vec::new();
-    for index in first.max(1)..=last {
-        let Some(entry) = state.log.get(index) else { break };
+    for index in first.max(state.log.snapshot_index() + 1)..=last.min(state.log.last_index()) {
+        let Some(entry) = state.log.get(index) else { continue };
         entries.push(EntryView {
             index,
             epoch: entry.term,
             label: label::of(entry),
             state: if index <= committed(state) { EntryState::Committed } else { EntryState::Appended },
-            conflict: has_conflict(world, index, entry.term),
+            conflict: has_conflict(world, index, entry),
         });
     }
     entries
 }
 
-/// Whether a running server has an entry of another term at this index.
-fn has_conflict(world: &World<Own>, index: u64, term: u64) -> bool {
+/// Whether a running server has another entry at this index.
+fn has_conflict(world: &World<Own>, index: u64, entry: &ShownEntry) -> bool {
     let mut running = states(world).filter(|(node, _)| world.process(*node) == Process::Running);
-    running.any(|(_, state)| state.log.get(index).is_some_and(|entry| entry.term != term))
+    running.any(|(_, state)| state.log.get(index).is_some_and(|other| !are_same(world, other, entry)))
 }
 
 /// The strips of log entries for the `shown` servers in the cluster view. All strips cover the last indexes of the longest log,
@@ -141,6 +169,7 @@ pub(super) fn ends(run: &dyn Run, shown: &[NodeId]) -> Vec<LogEnd> {
 fn end_cell(world: &World<Own>, state: &RaftState, index: u64, newest_commit: u64) -> EndCell {
     let entry = state.log.get(index);
     let look = match entry {
+        None if Some(index) <= snapshot_index(state) => ValueState::Context,
         None => ValueState::Missing,
         Some(entry) if !is_committed(world, index, entry) => ValueState::Uncommitted,
         Some(_) if index == newest_commit => ValueState::Followed,

@@ -4,9 +4,9 @@
 
 use super::callout::{Form, StoryCallout};
 use super::story::{self, Story};
-use super::{is_committed, label, state_of, states};
+use super::{are_same, holds, is_committed, label, snapshot_index, state_of, states};
 use crate::Own;
-use crate::core::raft_state::ShownEntry;
+use crate::core::shown_log::ShownEntry;
 use crate::roles::LEADER;
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::{self, NodeStatus, NodeView};
@@ -136,6 +136,10 @@ impl<'a> Frame<'a> {
         state_of(self.world, row.node.id)?.log.get(index)
     }
 
+    fn is_compacted(&self, row: &Row, index: u64) -> bool {
+        Some(index) <= state_of(self.world, row.node.id).and_then(snapshot_index)
+    }
+
     /// The story's entry, with its index and its column.
     fn focus(&self) -> Option<(u64, &ShownEntry, Area)> {
         let (index, entry) = self.story.entry.as_ref()?;
@@ -143,19 +147,20 @@ impl<'a> Frame<'a> {
     }
 
     fn has_focus(&self, row: &Row) -> bool {
-        self.focus()
-            .is_some_and(|(index, entry, _)| self.entry(row, index).is_some_and(|own| own.prefix_hash == entry.prefix_hash))
+        self.focus().is_some_and(|(index, entry, _)| self.entry(row, index).is_some_and(|own| are_same(self.world, own, entry)))
     }
 
     fn has_lost(&self, row: &Row) -> bool {
-        let had =
-            |(index, entry, _)| state_of(self.world, row.node.id).is_some_and(|state| state.before_deletion.has(index, entry));
+        let had = |(index, entry, _)| {
+            state_of(self.world, row.node.id).is_some_and(|state| holds(self.world, &state.before_deletion, index, entry))
+        };
         self.story.loser == Some(row.node.id) || (self.story.loser.is_some() && self.focus().is_some_and(had))
     }
 
     /// Whether a server's lack of the story's entry is what went wrong.
     fn is_faulty(&self, row: &Row) -> bool {
-        !self.has_focus(row) && (self.story.node == row.node.id || self.has_lost(row))
+        let is_compacted = self.focus().is_some_and(|(index, ..)| self.is_compacted(row, index));
+        !self.has_focus(row) && !is_compacted && (self.story.node == row.node.id || self.has_lost(row))
     }
 }
 
@@ -313,6 +318,12 @@ impl Frame<'_> {
         if let Some(lacked) = focus.filter(|_| self.is_faulty(row)) {
             self.draw_gap(sheet, row, lacked, own);
         }
+        if self.is_compacted(row, index) {
+            let area = cell(row, column);
+            let label = Label::new(words::word(self.lang(), "log.snapshot.short"), 12.0, Role::Muted);
+            sheet.panel(area, Fill::Hollow(Role::Line));
+            sheet.write(&label.within(area.width - 2.0), area.middle(), Anchor::Middle);
+        }
         let Some(entry) = self.entry(row, index) else { return };
         let (area, look) = match (focus.map(|_| self.has_focus(row)), is_committed(self.world, index, entry)) {
             (Some(true), _) if self.story.is_committed => (own, ValueState::Followed),
@@ -331,9 +342,14 @@ impl Frame<'_> {
             );
         }
         // Only the first of equal entries names their term.
-        let is_same = |above: &Row| self.entry(above, index).is_some_and(|it| it.prefix_hash == entry.prefix_hash);
+        let is_same =
+            |above: &Row| self.entry(above, index).is_some_and(|it| it.term == entry.term && are_same(self.world, it, entry));
         let is_first = !self.rows.iter().take_while(|above| above.node.id != row.node.id).any(is_same);
-        let term = if is_first { words::epoch(self.lang(), self.input.names.system, entry.term) } else { String::new() };
+        let term = if is_first && entry.term > 0 {
+            words::epoch(self.lang(), self.input.names.system, entry.term)
+        } else {
+            String::new()
+        };
         self.draw_entry(sheet, entry, &term, look, if focus.is_some() { 22.0 } else { 15.0 }, area);
         let spoken = || {
             self.input

@@ -3,9 +3,9 @@
 use super::{label, states};
 use crate::checks::calls;
 use crate::checks::raft::failure::{Failure, Moment, Phrase};
-use crate::core::raft_state::ShownEntry;
+use crate::core::shown_log::{ShownEntry, ShownLog};
 use crate::core::workload::Op;
-use crate::{Own, blame};
+use crate::{Own, blame, excerpt};
 use netsplit_base::NodeId;
 use netsplit_contract::keys;
 use netsplit_contract::run::Run;
@@ -36,27 +36,29 @@ impl Story {
     }
 }
 
-/// The failure of a Raft that the pictures tell.
+/// The failure that the pictures tell.
 pub(crate) fn told(run: &CheckedWorld<Own>) -> Option<Rc<Failure>> {
-    if let Some(failure) = run.checks().checks.raft.failure() {
+    if let Some(failure) = run.checks().checks.failure() {
         return Some(failure.clone());
     }
     run.verdicts().iter().find_map(|verdict| blame::failure_of(run.world(), run.checks(), verdict))
 }
 
-/// The story of a failed check of Raft.
+/// The story of a failed check of Raft, or of logs that disagree.
 pub(crate) fn of_failure(run: &CheckedWorld<Own>, lang: Lang, names: &Names) -> Option<Story> {
     let (failure, journal) = (told(run)?, &run.checks().journal);
     let name = |node: NodeId| words::node_name(lang, node, names.nodes);
     let entry = failure.entry.as_ref().map(|(index, entry)| entry_name(lang, *index, entry)).unwrap_or_default();
-    let say = |key: String, node: NodeId, Phrase { other, n, .. }: Phrase| {
-        words::format(lang, &key, &[("node", &name(node)), ("other", &name(other)), ("n", &n.to_string()), ("entry", &entry)])
+    let say = |key: String, node: NodeId, Phrase { other, n, .. }: Phrase, value: &str| {
+        let (node, other, n) = (name(node), name(other), n.to_string());
+        words::format(lang, &key, &[("node", &node), ("other", &other), ("n", &n), ("entry", &entry), ("value", value)])
     };
     let sending = |moment: &Moment| {
         let (sender, sent) = moment.handled.and_then(|(sender, id)| Some((sender, journal.sent(id)?)))?;
         Some((sender, sent.name(), CodePlace::new(lang, sent.at_us, sent.cause, sent.message.line())))
     };
-    let step = |&(phrase, moment): &(Phrase, Moment)| {
+    let step = |(n, &(phrase, moment)): (usize, &(Phrase, Moment))| {
+        let value = failure.values.as_ref().map(|values| excerpt::contrast(&values[n], &values[1 - n])).unwrap_or_default();
         let own = CodePlace::new(lang, moment.at_us, moment.event, moment.line);
         // A client runs no code, so its step stands for the server's reply.
         let (node, place, sent) = match sending(&moment) {
@@ -66,14 +68,14 @@ pub(crate) fn of_failure(run: &CheckedWorld<Own>, lang: Lang, names: &Names) -> 
         let sent = sent.map(|(sender, message, place)| {
             (words::format(lang, "own.step.sent", &[("node", &name(sender)), ("message", &message)]), place)
         });
-        let label = say(format!("own.step.{}.label", phrase.key.split('.').next().unwrap_or_default()), node, phrase);
-        StoryStep { text: say(format!("own.step.{}", phrase.key), node, phrase), label, place, sent }
+        let label = say(format!("own.step.{}.label", phrase.key.split('.').next().unwrap_or_default()), node, phrase, "");
+        StoryStep { text: say(format!("own.step.{}", phrase.key), node, phrase, &value), label, place, sent }
     };
     let find =
         |starts: &[&str]| failure.steps.iter().find(|(phrase, _)| starts.iter().any(|start| phrase.key.starts_with(start)));
-    let title = failure.title.map(|title| say(format!("own.failure.{}", title.key), failure.node, title));
+    let title = failure.title.map(|title| say(format!("own.failure.{}", title.key), failure.node, title, ""));
     let mut title = title.or_else(|| Some(words::sentence(lang, failure.note.as_ref()?, Some(failure.node), names)))?;
-    let mut steps: Vec<StoryStep> = failure.steps.iter().map(step).collect();
+    let mut steps: Vec<StoryStep> = failure.steps.iter().enumerate().map(step).collect();
     if let Some(rule) = blame::rule_of(run.world(), &failure) {
         // Only the Log view shows the title.
         let text = match steps.last_mut() {
@@ -88,7 +90,8 @@ pub(crate) fn of_failure(run: &CheckedWorld<Own>, lang: Lang, names: &Names) -> 
         steps,
         node: failure.node,
         entry: failure.entry.clone(),
-        is_committed: failure.entry.as_ref().is_some_and(|(index, entry)| run.checks().checks.raft.is_committed(*index, entry)),
+        is_committed: failure.values.is_some()
+            || failure.entry.as_ref().is_some_and(|(index, entry)| run.checks().checks.raft.is_committed(*index, entry)),
         loser: find(&["deleted", "restarted.entry"]).map(|(_, moment)| moment.node),
         has_election: failure.title.and(find(&["voted", "elected"])).is_some(),
     })
@@ -103,9 +106,11 @@ pub(super) fn of_lost_write(run: &CheckedWorld<Own>, lang: Lang, names: &Names) 
         let write = format!("{}={value}", keys::name(key));
         let is_it = |entry: &ShownEntry| entry.contains(value) && [write.clone(), value.to_string()].contains(&label::of(entry));
         states(run.world()).find_map(|(node, state)| {
-            let [before, now] =
-                [&state.before_deletion, &state.log].map(|log| (1..=log.last_index()).find(|n| log.get(*n).is_some_and(is_it)));
-            let index = before.filter(|_| now.is_none())?;
+            let find = |log: &ShownLog| (log.snapshot_index() + 1..=log.last_index()).find(|n| log.get(*n).is_some_and(is_it));
+            let index = find(&state.before_deletion).filter(|index| *index > state.log.snapshot_index())?;
+            if find(&state.log).is_some() {
+                return None;
+            }
             let args = [("node", &*words::node_name(lang, node, names.nodes)), ("write", &spaced(&write))];
             let (title, entry) =
                 (words::format(lang, "own.failure.write-lost", &args), state.before_deletion.get(index)?.clone());

@@ -6,7 +6,7 @@ use super::failure::{Failure, Moment, Phrase};
 use super::observed::{Change, Observed};
 use super::rule::{self, Rule};
 use super::{Inspection, PropertyId, notes};
-use crate::core::raft_state::{ShownEntry, ShownLog};
+use crate::core::shown_log::{ShownEntry, ShownLog};
 use crate::core::workload::{Op, Response};
 use netsplit_base::{Chunked, NodeId, Note, encode_fields};
 use netsplit_raft::checks::server_change::first_difference;
@@ -16,9 +16,11 @@ use std::rc::Rc;
 pub(super) struct Commits {
     /// The commits by index, from 1.
     all: Chunked<Commit, 16>,
+    /// The number of entries in the snapshot with which the cluster was founded. No server shows them.
+    pub(super) initial: u64,
 }
 
-encode_fields!(Commits { all });
+encode_fields!(Commits { all; skip initial });
 
 /// The first commit of an entry.
 #[derive(Clone)]
@@ -52,11 +54,22 @@ impl Commits {
         self.all.len() as u64
     }
 
+    /// Lets equal placeholders stand for the entries of the snapshot with which the cluster is founded.
+    pub(super) fn begin_after(&mut self, index: u64, moment: Moment) {
+        let mut log = ShownLog::default();
+        for index in 1..=index {
+            log.push(ShownEntry::new("{}"));
+            let Some(entry) = log.get(index) else { break };
+            self.all.push(Commit { entry: entry.clone(), updates: Rc::default(), term: 0, moment });
+        }
+        self.initial = index;
+    }
+
     /// The index of the first committed entry that a log lacks.
     fn first_missing(&self, log: &ShownLog) -> Option<u64> {
         let has = |index| self.get(index).is_none_or(|commit| log.has(index, &commit.entry));
         // An entry's hash covers all earlier entries, so a log with the last one has them all.
-        if has(self.last_index()) {
+        if has(self.last_index()) || self.last_index() == self.initial {
             return None;
         }
         Some(first_difference(self.last_index(), has))

@@ -1,10 +1,11 @@
 //! The decisive steps of a violation, for the Log view and the editor. No verdict depends on them.
 
 use super::rule::Rule;
-use crate::core::raft_state::ShownEntry;
 use crate::core::server::Server;
+use crate::core::shown_log::ShownEntry;
 use netsplit_base::{EventId, NodeId, Note, sorted};
 use netsplit_sim::trace::{Event, EventKind};
+use std::rc::Rc;
 
 /// A step of a node.
 #[derive(Clone, Copy)]
@@ -49,7 +50,7 @@ pub(crate) struct Phrase {
 }
 
 impl Phrase {
-    pub(super) fn new(key: &'static str) -> Phrase {
+    pub(crate) fn new(key: &'static str) -> Phrase {
         Phrase { key, other: NodeId(0), n: 0 }
     }
 
@@ -57,7 +58,7 @@ impl Phrase {
         Phrase { other, ..self }
     }
 
-    pub(super) fn n(self, n: u64) -> Phrase {
+    pub(crate) fn n(self, n: u64) -> Phrase {
         Phrase { n, ..self }
     }
 }
@@ -79,10 +80,12 @@ pub(crate) struct Failure {
     pub(crate) entry: Option<(u64, ShownEntry)>,
     /// The decisive steps, in order of time.
     pub(crate) steps: Vec<(Phrase, Moment)>,
+    /// Two JSON values that should be equal. The story then has two steps, which quote one each.
+    pub(crate) values: Option<[Rc<str>; 2]>,
 }
 
 impl Failure {
-    pub(super) fn of(node: NodeId) -> Failure {
+    pub(crate) fn of(node: NodeId) -> Failure {
         Failure {
             property: "",
             note: None,
@@ -94,6 +97,7 @@ impl Failure {
             title: None,
             entry: None,
             steps: Vec::new(),
+            values: None,
         }
     }
 
@@ -109,17 +113,17 @@ impl Failure {
         Failure { rule: rule.into(), ..self }
     }
 
-    pub(super) fn about(self, index: u64, entry: Option<&ShownEntry>) -> Failure {
+    pub(crate) fn about(self, index: u64, entry: Option<&ShownEntry>) -> Failure {
         Failure { entry: entry.map(|entry| (index, entry.clone())), ..self }
     }
 
     /// Adds a step, if it is known.
-    pub(super) fn step(mut self, phrase: Phrase, moment: impl Into<Option<Moment>>) -> Failure {
+    pub(crate) fn step(mut self, phrase: Phrase, moment: impl Into<Option<Moment>>) -> Failure {
         self.steps.extend(moment.into().map(|moment| (phrase, moment)));
         self
     }
 
-    pub(super) fn at(mut self, property: &'static str, note: Note, at_us: u64, event: EventId) -> Failure {
+    pub(crate) fn at(mut self, property: &'static str, note: Note, at_us: u64, event: EventId) -> Failure {
         sorted::sort_by_key(&mut self.steps, |(_, moment)| moment.at_us);
         Failure { property, note: self.cause.or(Some(note)), at_us, event, ..self }
     }

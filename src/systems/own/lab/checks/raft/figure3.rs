@@ -4,7 +4,7 @@ use super::commits::{Commits, deletion, rule_of_commit};
 use super::failure::{Failure, Phrase};
 use super::observed::{Change, Observed, shared_prefix};
 use super::{Inspection, PropertyId, rule};
-use crate::core::raft_state::ShownLog;
+use crate::core::shown_log::ShownLog;
 use netsplit_base::{Encode, Encoder, Note};
 use netsplit_contract::verdict::ViolationEvidence;
 use netsplit_contract::violation::FirstViolation;
@@ -53,6 +53,11 @@ impl CheckedLog for ChangedLog {
 
     fn first_changed(&self) -> Option<u64> {
         Some(self.kept + 1)
+    }
+
+    /// The kept entries were checked before, so a restart from a snapshot costs no more than the entries after it.
+    fn first_index(&self) -> u64 {
+        self.kept + 1
     }
 }
 

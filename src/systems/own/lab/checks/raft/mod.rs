@@ -18,6 +18,7 @@ mod rule;
 mod stalls;
 mod store;
 mod votes;
+mod whole_log;
 
 use self::commits::{Commits, rule_of_commit};
 use self::copies::Copies;
@@ -33,8 +34,9 @@ use super::quiet::Quiet;
 use super::{Operation, Own, Step, notes};
 use crate::core::answer::Role;
 use crate::core::design::Workload;
-use crate::core::raft_state::{Malformed, ShownEntry};
+use crate::core::raft_state::Malformed;
 use crate::core::server::Server;
+use crate::core::shown_log::ShownEntry;
 use netsplit_base::{Encoder, NodeId, Note};
 use netsplit_contract::verdict::Verdict;
 use netsplit_sim::World;
@@ -70,6 +72,8 @@ pub(crate) struct RaftChecks {
     replies: Replies,
     copies: Copies,
     failure: Option<Rc<Failure>>,
+    /// The reason why the checks have stopped: a snapshot covers entries that they have never seen.
+    stopped: Option<Note>,
 }
 
 /// An event under inspection, with the failure that the pictures tell.
@@ -108,6 +112,7 @@ impl RaftChecks {
         let ran = event.node().filter(|_| event.kind.is_step() && event.kind != EventKind::Acted);
         if let Some((node, server)) = ran.and_then(|node| Some((node, world.core(node).server()?)))
             && server.failure().is_none()
+            && self.stopped.is_none()
         {
             let moment = Moment::of(event, node, server);
             if event.kind == EventKind::Started {
@@ -117,7 +122,11 @@ impl RaftChecks {
             let mut commit_rule = (is_beyond && server.role() != Role::Leader).then_some(rule::FOLLOWER_COMMITS);
             // A commit index beyond the log is often the result of a deletion, which the other checks explain better.
             if server.shown().is_some() && matches!(server.raft().malformed, None | Some(Malformed::CommitBeyondLog)) {
-                if let Some(change) = self.servers[node.index()].follow(event, server, moment) {
+                let Some(log) = whole_log::of(&server.raft().log, &self.servers, &mut self.commits, moment) else {
+                    self.stopped = Some(stop(inspection, &self.servers[node.index()], server, node));
+                    return self.copies.step(event, world);
+                };
+                if let Some(change) = self.servers[node.index()].follow(event, server, &log, moment) {
                     votes::check(inspection, &mut self.servers, &change, server);
                     self.commits.check_kept(inspection, &self.servers, &change);
                     self.commits.follow(&self.servers, &change);
@@ -141,6 +150,10 @@ impl RaftChecks {
             let history = world.history();
             let refusals = self.copies.refusals;
             self.copies.step(event, world);
+            // The judge of histories still needs the copies.
+            if self.stopped.is_some() {
+                return;
+            }
             self.progress.step(inspection, &self.servers, quiet);
             for operation in history.returns().iter_from(returns).map(|place| &history.operations()[*place as usize]) {
                 self.commits.check_reply(inspection, operation);
@@ -165,7 +178,7 @@ impl RaftChecks {
         let stall = Stall { world: step.world, servers: &self.servers, majority, since_us };
         for property in [LeaderElected, LogProgress, LeaderStays, RequestsResume] {
             let Some((note, evidence)) = step.violations.of(property).get() else { continue };
-            if self.failure.is_some() || evidence.event != Some(step.event.id) {
+            if self.failure.is_some() || self.stopped.is_some() || evidence.event != Some(step.event.id) {
                 continue;
             }
             let failure = match property {
@@ -180,7 +193,7 @@ impl RaftChecks {
 
     /// The story of a violation of linearizability.
     pub(crate) fn explain_history(&self, world: &World<Own>, verdict: &Verdict) -> Option<Rc<Failure>> {
-        let evidence = verdict.evidence.as_ref()?;
+        let evidence = verdict.evidence.as_ref().filter(|_| self.stopped.is_none())?;
         let event = evidence.event?;
         let store = Store { world, commits: &self.commits, replies: &self.replies, copies: &self.copies };
         let failure = store
@@ -208,7 +221,13 @@ impl RaftChecks {
 
     /// The reason why a property that is not violated does not pass yet.
     pub(super) fn open(&self, property: PropertyId) -> Option<Note> {
-        if property == LogProgress { self.progress.open() } else { self.figure3.open() }
+        match property {
+            CodeRuns | ReplyShape | LeaderElected | RequestsSucceed => None,
+            _ if self.stopped.is_some() => self.stopped.filter(|_| OF_LOG.contains(&property) || super::reads_raft(property)),
+            LogProgress => self.progress.open(),
+            LeaderCompleteness => self.figure3.open(),
+            _ => None,
+        }
     }
 
     pub(super) fn encode_state(&self, to: &mut Encoder) {
@@ -216,6 +235,15 @@ impl RaftChecks {
         self.copies.encode_state(to);
         to.put(&(&self.servers, &self.commits, &self.progress));
     }
+}
+
+/// The reason why a log cannot be followed. A running server that has named no snapshot has left a gap, which is a violation.
+fn stop(inspection: &mut Inspection<'_, '_>, before: &Observed, server: &Server, node: NodeId) -> Note {
+    if before.state.is_some() && server.last_step().is_some_and(|step| step.answer.snapshot.is_none()) {
+        let gap = Note::new(&notes::RAFT_STATE_GAP, [node.0.into(), before.log.last_index()]);
+        inspection.fail(RaftState, gap, &[node], Failure::of(node));
+    }
+    Note::new(&notes::RAFT_STATE_UNSEEN, [node.0.into(), server.raft().log.snapshot_index()])
 }
 
 fn check_refusals(inspection: &mut Inspection<'_, '_>, store: &Store<'_>) {

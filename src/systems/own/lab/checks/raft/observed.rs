@@ -5,8 +5,8 @@ use super::receipt::Receipt;
 use super::votes::Votes;
 use crate::core::answer::Role;
 use crate::core::long_list::LongList;
-use crate::core::raft_state::ShownLog;
 use crate::core::server::Server;
+use crate::core::shown_log::ShownLog;
 use netsplit_base::{Chunked, NodeId, encode_fields};
 use netsplit_raft::checks::server_change::{Digest, first_difference};
 use netsplit_sim::trace::{Event, EventKind};
@@ -15,6 +15,7 @@ use netsplit_sim::trace::{Event, EventKind};
 pub(super) struct Observed {
     /// `None` from a start until the first shown state.
     pub(super) state: Option<Digest>,
+    /// Its [whole log](super::whole_log).
     pub(super) log: ShownLog,
     /// The step that added each entry.
     appended: LongList<Moment>,
@@ -68,10 +69,10 @@ impl Observed {
         self.receipt.is_given &= !has_lost_disk;
     }
 
-    /// Takes a server's state. `None` if it is the same as before.
-    pub(super) fn follow(&mut self, event: &Event, server: &Server, moment: Moment) -> Option<Change> {
-        let (before, log) = (self.state, &server.raft().log);
-        let commit = server.raft().commit.unwrap_or(0).min(log.last_index());
+    /// Takes a server's state and its whole log. `None` if it is the same as before.
+    pub(super) fn follow(&mut self, event: &Event, server: &Server, log: &ShownLog, moment: Moment) -> Option<Change> {
+        let before = self.state;
+        let commit = server.raft().commit.unwrap_or(0).clamp(server.raft().log.snapshot_index(), log.last_index());
         let kept = shared_prefix(&self.log, log);
         let after = Digest {
             term: server.term()?,
