@@ -18,6 +18,7 @@ pub trait Node: Sized {
     fn start(disk: Vec<Self::Record>, cx: &mut Context<Self>) -> Self;
     fn handle(&mut self, input: Input<Self>, cx: &mut Context<Self>);
     fn show(&self) -> impl Serialize;
+    fn supersedes(record: &Self::Record) -> bool;
 }
 
 pub enum Input<N: Node> {
@@ -103,6 +104,10 @@ impl<N: Node> Context<N> {
     }
 
     pub fn show_log<E>(&mut self, _: u64, _: impl IntoIterator<Item = E>) {}
+
+    pub fn show_snapshot(&mut self, _: u64, _: &impl Serialize) {}
+
+    pub fn note(&mut self, _: impl std::fmt::Display) {}
 
     fn answer(&mut self, op: Op, packet: &Packet<()>) {
         self.outgoing.push(Outgoing { host: SERVERS + op.client - 1, bytes: encode(packet), after: None });

@@ -1,17 +1,59 @@
-//! The messages and entries of `raft` as plain data, so that the picture and a failure's report can show their content.
+//! The messages, entries and snapshots of `raft` as plain data, so that the picture and a failure's report can show their content.
 
 use netsplit_program::{NodeId, Op, kv};
 use raft::eraftpb::{self, MessageType};
 use serde::{Deserialize, Serialize};
 
+/// The variants name the messages in the picture.
 #[derive(Serialize, Deserialize)]
 pub enum Message {
-    Vote { term: u64, index: u64, log_term: u64 },
-    VoteReply { term: u64, reject: bool },
-    Append { term: u64, entries: Vec<Entry>, index: u64, log_term: u64, commit: u64 },
-    AppendReply { term: u64, index: u64, reject: bool, hint: (u64, u64) },
-    Heartbeat { term: u64, commit: u64 },
-    HeartbeatReply { term: u64 },
+    Vote(Fields),
+    VoteReply(Fields),
+    Append(Fields),
+    AppendReply(Fields),
+    Heartbeat(Fields),
+    HeartbeatReply(Fields),
+    Snapshot(Fields),
+}
+
+/// All fields of a message but its type and its two ends. Those with their default value stay out of the picture.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Fields {
+    term: u64,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    entries: Vec<Entry>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    snapshot: Option<Snapshot>,
+    #[serde(skip_serializing_if = "is_default")]
+    index: u64,
+    #[serde(skip_serializing_if = "is_default")]
+    log_term: u64,
+    #[serde(skip_serializing_if = "is_default")]
+    commit: u64,
+    #[serde(skip_serializing_if = "is_default")]
+    commit_term: u64,
+    #[serde(skip_serializing_if = "is_default")]
+    reject: bool,
+    #[serde(skip_serializing_if = "is_default")]
+    reject_hint: u64,
+    #[serde(skip_serializing_if = "is_default")]
+    request_snapshot: u64,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    context: Vec<u8>,
+    #[serde(skip_serializing_if = "is_default")]
+    priority: i64,
+    #[serde(skip_serializing_if = "is_default")]
+    deprecated_priority: u64,
+}
+
+/// The store and the members after an entry.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub struct Snapshot {
+    pub index: u64,
+    pub term: u64,
+    pub store: kv::Store,
+    pub voters: Vec<u64>,
 }
 
 /// A new leader's first entry has no command.
@@ -37,37 +79,87 @@ pub fn node_id(id: u64) -> NodeId {
     NodeId(id as u16 - 1)
 }
 
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
+}
+
 impl Message {
     pub fn of_raft(message: &eraftpb::Message) -> Message {
-        let eraftpb::Message { term, index, log_term, commit, reject, reject_hint, .. } = *message;
-        let entries = message.entries.iter().map(Entry::of_raft).collect();
-        match message.msg_type {
-            MessageType::MsgRequestVote => Message::Vote { term, index, log_term },
-            MessageType::MsgRequestVoteResponse => Message::VoteReply { term, reject },
-            MessageType::MsgAppend => Message::Append { term, entries, index, log_term, commit },
-            MessageType::MsgAppendResponse => Message::AppendReply { term, index, reject, hint: (reject_hint, log_term) },
-            MessageType::MsgHeartbeat => Message::Heartbeat { term, commit },
-            MessageType::MsgHeartbeatResponse => Message::HeartbeatReply { term },
+        let variant = match message.msg_type {
+            MessageType::MsgRequestVote => Message::Vote,
+            MessageType::MsgRequestVoteResponse => Message::VoteReply,
+            MessageType::MsgAppend => Message::Append,
+            MessageType::MsgAppendResponse => Message::AppendReply,
+            MessageType::MsgHeartbeat => Message::Heartbeat,
+            MessageType::MsgHeartbeatResponse => Message::HeartbeatReply,
+            MessageType::MsgSnapshot => Message::Snapshot,
             other => panic!("This configuration sends no {other:?}."),
-        }
+        };
+        variant(Fields {
+            term: message.term,
+            entries: message.entries.iter().map(Entry::of_raft).collect(),
+            snapshot: message.snapshot.as_ref().map(Snapshot::of_raft),
+            index: message.index,
+            log_term: message.log_term,
+            commit: message.commit,
+            commit_term: message.commit_term,
+            reject: message.reject,
+            reject_hint: message.reject_hint,
+            request_snapshot: message.request_snapshot,
+            context: message.context.to_vec(),
+            priority: message.priority,
+            deprecated_priority: message.deprecated_priority,
+        })
     }
 
-    pub fn to_raft(&self, from: NodeId, to: NodeId) -> eraftpb::Message {
-        use eraftpb::Message as Raft;
-        let new = |msg_type, term| Raft { msg_type, term, from: raft_id(from), to: raft_id(to), ..Raft::default() };
-        match *self {
-            Message::Vote { term, index, log_term } => Raft { index, log_term, ..new(MessageType::MsgRequestVote, term) },
-            Message::VoteReply { term, reject } => Raft { reject, ..new(MessageType::MsgRequestVoteResponse, term) },
-            Message::Append { term, ref entries, index, log_term, commit } => {
-                let entries = entries.iter().map(Entry::to_raft).collect();
-                Raft { entries, index, log_term, commit, ..new(MessageType::MsgAppend, term) }
-            }
-            Message::AppendReply { term, index, reject, hint: (reject_hint, log_term) } => {
-                Raft { index, reject, reject_hint, log_term, ..new(MessageType::MsgAppendResponse, term) }
-            }
-            Message::Heartbeat { term, commit } => Raft { commit, ..new(MessageType::MsgHeartbeat, term) },
-            Message::HeartbeatReply { term } => new(MessageType::MsgHeartbeatResponse, term),
+    pub fn into_raft(self, from: NodeId, to: NodeId) -> eraftpb::Message {
+        let (msg_type, fields) = match self {
+            Message::Vote(fields) => (MessageType::MsgRequestVote, fields),
+            Message::VoteReply(fields) => (MessageType::MsgRequestVoteResponse, fields),
+            Message::Append(fields) => (MessageType::MsgAppend, fields),
+            Message::AppendReply(fields) => (MessageType::MsgAppendResponse, fields),
+            Message::Heartbeat(fields) => (MessageType::MsgHeartbeat, fields),
+            Message::HeartbeatReply(fields) => (MessageType::MsgHeartbeatResponse, fields),
+            Message::Snapshot(fields) => (MessageType::MsgSnapshot, fields),
+        };
+        // This names every field, so it stops compiling if `raft` gets another.
+        eraftpb::Message {
+            msg_type,
+            from: raft_id(from),
+            to: raft_id(to),
+            term: fields.term,
+            entries: fields.entries.iter().map(Entry::to_raft).collect(),
+            snapshot: fields.snapshot.as_ref().map(Snapshot::to_raft).into(),
+            index: fields.index,
+            log_term: fields.log_term,
+            commit: fields.commit,
+            commit_term: fields.commit_term,
+            reject: fields.reject,
+            reject_hint: fields.reject_hint,
+            request_snapshot: fields.request_snapshot,
+            context: fields.context.into(),
+            priority: fields.priority,
+            deprecated_priority: fields.deprecated_priority,
+            unknown_fields: Default::default(),
+            cached_size: Default::default(),
         }
+    }
+}
+
+impl Snapshot {
+    pub fn of_raft(snapshot: &eraftpb::Snapshot) -> Snapshot {
+        let metadata = snapshot.get_metadata();
+        let store = serde_json::from_slice(&snapshot.data).unwrap();
+        Snapshot { index: metadata.index, term: metadata.term, store, voters: metadata.get_conf_state().voters.clone() }
+    }
+
+    pub fn to_raft(&self) -> eraftpb::Snapshot {
+        let mut snapshot = eraftpb::Snapshot { data: bytes_of(&self.store).into(), ..eraftpb::Snapshot::default() };
+        let metadata = snapshot.mut_metadata();
+        metadata.index = self.index;
+        metadata.term = self.term;
+        metadata.mut_conf_state().voters = self.voters.clone();
+        snapshot
     }
 }
 
@@ -84,6 +176,6 @@ impl Entry {
 }
 
 /// The log keeps these bytes, so they have no spare capacity.
-pub fn bytes_of(command: &Command) -> Vec<u8> {
-    serde_json::to_vec(command).unwrap().as_slice().into()
+pub fn bytes_of(value: &impl Serialize) -> Vec<u8> {
+    serde_json::to_vec(value).unwrap().as_slice().into()
 }
