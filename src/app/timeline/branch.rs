@@ -329,11 +329,11 @@ impl Tree {
     // ---- executing
 
     /// Executes the next step of a branch with `player`. At the branch's furthest moment everything is recorded.
-    pub(super) fn step(&mut self, id: BranchId, player: &mut Player, mut extra: Option<&mut Watch>) -> Stepped {
+    pub(super) fn step(&mut self, id: BranchId, player: &mut Player, extra: Option<&mut dyn Sink>) -> Stepped {
         if player.position() != self.end(id) {
             let script = &self.branches[id.0 as usize].script;
-            return match &mut extra {
-                Some(watch) => player.step(script, &mut WatchSink { watch }),
+            return match extra {
+                Some(sink) => player.step(script, sink),
                 None => player.step(script, &mut NoTrace),
             };
         }
@@ -794,9 +794,9 @@ impl Tree {
     }
 }
 
-/// Tells a watch what a replay executes.
-struct WatchSink<'a> {
-    watch: &'a mut Watch,
+/// Tells a watch what is executed.
+pub(super) struct WatchSink<'a> {
+    pub(super) watch: &'a mut Watch,
 }
 
 impl Sink for WatchSink<'_> {
@@ -810,23 +810,30 @@ impl Sink for WatchSink<'_> {
 }
 
 /// Records new events and notifies the watches.
-struct RecordingSink<'a> {
+struct RecordingSink<'a, 'e> {
     record: Recorder<'a>,
     watches: &'a mut [Watch],
-    extra: Option<&'a mut Watch>,
+    extra: Option<&'e mut dyn Sink>,
 }
 
-impl Sink for RecordingSink<'_> {
+impl Sink for RecordingSink<'_, '_> {
     fn event(&mut self, event: &Event) {
         self.record.event(event);
-        if !self.watches.is_empty() || self.extra.is_some() {
-            let key = event.class().key;
-            self.watches.iter_mut().chain(self.extra.as_deref_mut()).for_each(|watch| watch.event(event, key));
+        for watch in self.watches.iter_mut() {
+            watch.event(event, event.class().key);
+        }
+        if let Some(extra) = &mut self.extra {
+            extra.event(event);
         }
     }
 
     fn note(&mut self, note: &Note) {
         self.record.note(note);
-        self.watches.iter_mut().chain(self.extra.as_deref_mut()).for_each(|watch| watch.note(note));
+        for watch in self.watches.iter_mut() {
+            watch.note(note);
+        }
+        if let Some(extra) = &mut self.extra {
+            extra.note(note);
+        }
     }
 }

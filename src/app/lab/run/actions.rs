@@ -37,8 +37,15 @@ impl NodesBefore {
 }
 
 impl OpenRun {
-    /// Takes an action at the cursor, and keeps what its sentence needs.
+    /// Takes an action at the cursor, after the events that must precede it.
     pub(crate) fn act(&mut self, action: Action) -> Result<Acted, netsplit_timeline::Error> {
+        let action = aimed(action, self.focus());
+        self.session.edit().lead_up_to(&action)?;
+        self.act_at_once(action)
+    }
+
+    /// Takes an action at the cursor, and keeps what its sentence needs.
+    pub(crate) fn act_at_once(&mut self, action: Action) -> Result<Acted, netsplit_timeline::Error> {
         if let Some(end_us) = FamousFailures::of(self).end_ahead_us() {
             // With the rest of the famous failure behind it, the action forks a branch without the remaining steps.
             let here = self.session.cursor();
@@ -46,8 +53,6 @@ impl OpenRun {
             self.session.seek_moment_begin(here.moment);
             self.session.finish();
         }
-        let action = aimed(action, self.focus());
-        self.session.edit().lead_up_to(&action)?;
         // The sentence of a betrayal does not depend on the earlier state.
         let target = if matches!(action, Action::Traitor { .. }) { None } else { action.node() };
         let mut before = target.and_then(|node| self.session.part(RunSide::First).node_before(node));

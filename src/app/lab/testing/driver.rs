@@ -313,7 +313,7 @@ impl Driver<'_> {
         Ok(acted.position)
     }
 
-    pub(super) fn apply_unchecked(&mut self, action: Action) -> Tested<Acted> {
+    fn apply_unchecked(&mut self, action: Action) -> Tested<Acted> {
         match self.playback.act(action.clone()) {
             Ok(acted) => Ok(acted),
             Err(error) => {
@@ -396,7 +396,7 @@ impl Driver<'_> {
         self.playback.run.session_mut().seek_time(at_us);
     }
 
-    pub(super) fn seek_moment(&mut self, moment: Moment) {
+    fn seek_moment(&mut self, moment: Moment) {
         self.playback.halt();
         self.playback.run.session_mut().seek_moment_begin(moment);
         self.playback.run.session_mut().finish();

@@ -4,7 +4,9 @@ use super::subjects::Subject;
 use super::{Driver, Failure, Tested};
 use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::exercise::Test;
-use netsplit_search::random_faults::{self, Kind};
+use netsplit_search::random_faults::{self, Kind, TestRun};
+use netsplit_sim::plan::Action;
+use netsplit_timeline::Session;
 use serde::Serialize;
 
 /// The number of faults of each kind that took effect. A partition, a loss or a traitor counts only if it has met a message.
@@ -33,6 +35,38 @@ pub struct Faults {
     pub traitor: u32,
 }
 
+/// A test's run while random faults strike it.
+struct StruckRun<'a, 'd> {
+    driver: &'a mut Driver<'d>,
+    /// The number of violations so far, if the test allows them all. Reading the verdicts costs more than an event.
+    allowed_violations: u32,
+}
+
+impl TestRun for StruckRun<'_, '_> {
+    fn session(&self) -> &Session {
+        self.driver.playback.run.session()
+    }
+
+    fn session_mut(&mut self) -> &mut Session {
+        self.driver.playback.run.session_mut()
+    }
+
+    fn act(&mut self, action: Action) -> bool {
+        let Ok(acted) = self.driver.playback.run.act_at_once(action) else { return false };
+        self.driver.record_random_action(acted.n);
+        true
+    }
+
+    fn has_failed(&mut self) -> bool {
+        let violations = self.session().whole().violation_count();
+        if violations != self.allowed_violations && self.driver.first_violation().is_some() {
+            return true;
+        }
+        self.allowed_violations = violations;
+        false
+    }
+}
+
 impl Driver<'_> {
     /// Lets time pass under random faults of the named kinds, or of all that the system tolerates. Then it repairs everything.
     pub fn nemesis(&mut self, us: u64, names: Option<&[&str]>) -> Tested<Faults> {
@@ -42,15 +76,9 @@ impl Driver<'_> {
         let until_us = self.time_after(us)?;
         let kinds = self.kinds(names)?;
         self.playback.halt();
-        let session = self.playback.run.session();
-        let faults = random_faults::draw(session.player(), &session.plan(), &kinds, until_us);
-        for planned in faults.actions {
-            self.seek_moment(planned.at);
-            self.check_properties()?;
-            let acted = self.apply_unchecked(planned.action)?;
-            self.record_random_action(acted.n);
-            self.check_properties()?;
-        }
+        let plan = self.playback.run.session().plan();
+        let faults = random_faults::play(&mut StruckRun { driver: self, allowed_violations: 0 }, &plan, &kinds, until_us);
+        self.check_properties()?;
         self.seek(until_us);
         self.check_properties()?;
         self.repair()?;

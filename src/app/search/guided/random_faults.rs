@@ -1,5 +1,4 @@
-//! The random faults of a headless test. A copy of the test's run is played under them, so that they can follow its events. The
-//! test then repeats their actions.
+//! The random faults of a headless test. They are drawn while the test's run is played, so that they can follow its events.
 //!
 //! The time is divided into rounds. Each has its own tactics and a few faults, so that a report stays readable.
 
@@ -15,10 +14,10 @@ use netsplit_contract::pair::part;
 use netsplit_contract::run::Run;
 use netsplit_contract::tolerance::{FailureMode, Tolerance};
 use netsplit_sim::fault_counts::FaultKind;
-use netsplit_sim::plan::{Action, Intervention, Plan};
-use netsplit_sim::trace::NoTrace;
+use netsplit_sim::plan::{Action, Plan};
 use netsplit_sim::traitor::TraitorAct;
-use netsplit_timeline::player::{Player, Stepped};
+use netsplit_timeline::Session;
+use netsplit_timeline::player::Stepped;
 
 const ROUNDS_MAX: u64 = 6;
 /// The greatest number of events that a round answers with a fault.
@@ -81,10 +80,21 @@ impl Kind {
     }
 }
 
+/// The run of a test, which the faults strike.
+pub trait TestRun {
+    fn session(&self) -> &Session;
+
+    fn session_mut(&mut self) -> &mut Session;
+
+    /// Returns false if the run refuses the action, as it does a second crash of one node.
+    fn act(&mut self, action: Action) -> bool;
+
+    /// Whether the test has failed. That ends the faults at once.
+    fn has_failed(&mut self) -> bool;
+}
+
 /// The faults of one stretch of time.
 pub struct RandomFaults {
-    /// The actions in order. Their numbers follow those of the plan.
-    pub actions: Vec<Intervention>,
     /// The number of faults that took effect, in the order of [`Kind::ALL`].
     pub counts: [u32; Kind::ALL.len()],
 }
@@ -97,11 +107,11 @@ pub fn tolerated_kinds(run: &dyn Run, plan: &Plan) -> Vec<Kind> {
     kinds
 }
 
-/// Draws faults of these kinds, from the player's moment up to a time. They depend only on the run so far, and so on its seed.
+/// Plays a run under faults of these kinds, from its cursor up to a time. They depend only on the run so far, and so on its seed.
 /// Each ends by that time, except for wrong clocks and traitors.
-pub fn draw(player: &Player, plan: &Plan, kinds: &[Kind], until_us: u64) -> RandomFaults {
-    let mut planner = FaultPlanner::new(player, plan, kinds, until_us);
-    let from_us = player.moment().at_us;
+pub fn play(test: &mut dyn TestRun, plan: &Plan, kinds: &[Kind], until_us: u64) -> RandomFaults {
+    let mut planner = FaultPlanner::new(test, plan, kinds, until_us);
+    let from_us = planner.now_us();
     if from_us < until_us && !kinds.is_empty() {
         let rounds = planner.draws.range(ROUNDS_MAX / 2, ROUNDS_MAX);
         for round in 1..=rounds {
@@ -170,10 +180,10 @@ struct Unproven {
     until_us: u64,
 }
 
-/// The copy of the run, and the faults that are still to come.
+/// The run, and the faults that are still to come.
 struct FaultPlanner<'a> {
     plan: &'a Plan,
-    player: Player,
+    test: &'a mut dyn TestRun,
     until_us: u64,
     allowed: Vec<Fault>,
     limits: Limits,
@@ -185,20 +195,19 @@ struct FaultPlanner<'a> {
     /// With their times, the earliest last.
     agenda: Vec<(u64, Due)>,
     unproven: Vec<Unproven>,
-    next_number: u32,
     faults: RandomFaults,
 }
 
 impl<'a> FaultPlanner<'a> {
-    fn new(player: &Player, plan: &'a Plan, kinds: &[Kind], until_us: u64) -> FaultPlanner<'a> {
+    fn new(test: &'a mut dyn TestRun, plan: &'a Plan, kinds: &[Kind], until_us: u64) -> FaultPlanner<'a> {
+        let player = test.session().player();
         let run = player.run();
         let mut draws = Sequence::new(plan.seed, Purpose::Nemesis, player.position() ^ until_us);
         let limits = Limits::of(run, plan);
         let pace_us = nemesis::pace_us(run, plan, &mut draws).max((until_us - player.moment().at_us) / PACES_MAX);
         let faults = FAULTS.into_iter().chain([Fault::CrashMany]).chain(BACKGROUND);
-        let mut planner = FaultPlanner {
+        FaultPlanner {
             plan,
-            player: player.clone(),
             until_us,
             allowed: faults.filter(|fault| kinds.contains(&Kind::of(*fault))).collect(),
             nemesis: Nemesis::new(plan, limits.traitors_max(), pace_us, &mut draws),
@@ -208,11 +217,9 @@ impl<'a> FaultPlanner<'a> {
             story_signs: Vec::new(),
             agenda: Vec::new(),
             unproven: Vec::new(),
-            next_number: plan.interventions.iter().map(|done| done.n.saturating_add(1)).max().unwrap_or(0),
-            faults: RandomFaults { actions: Vec::new(), counts: Default::default() },
-        };
-        planner.player.set_checking(false);
-        planner
+            faults: RandomFaults { counts: Default::default() },
+            test,
+        }
     }
 
     /// A round begins with a bad network or slow disks. Besides its tactics, it waits for one key event with an outage. It also has
@@ -229,9 +236,12 @@ impl<'a> FaultPlanner<'a> {
         let tactics = tactics::draw(&self.allowed, &self.coverage.known_signs, true, &mut self.draws);
         let mut ambush = self.draws.pick(&self.story_signs).copied().zip(self.pick_allowed(&OUTAGES));
         let mut strikes_left = self.draws.range(2, REACTIONS_MAX);
-        while let Some(at_us) = self.next_us().filter(|at_us| *at_us <= end_us) {
+        while !self.test.has_failed() {
+            let Some(at_us) = self.next_us().filter(|at_us| *at_us <= end_us) else {
+                return self.test.session_mut().let_time_pass(end_us);
+            };
             if let Some((_, due)) = self.agenda.pop_if(|(due_us, _)| *due_us <= at_us) {
-                self.player.advance_to(at_us, &[]);
+                self.test.session_mut().let_time_pass(at_us);
                 self.carry_out(due);
             } else if let Some(node) = self.step() {
                 if let Some((_, fault)) = ambush.take_if(|(sign, _)| self.coverage.latest.signs.contains(sign)) {
@@ -241,7 +251,6 @@ impl<'a> FaultPlanner<'a> {
             }
             self.count_proven();
         }
-        self.player.advance_to(end_us, &[]);
     }
 
     fn pick_allowed(&mut self, faults: &[Fault]) -> Option<Fault> {
@@ -250,17 +259,17 @@ impl<'a> FaultPlanner<'a> {
     }
 
     fn now_us(&self) -> u64 {
-        self.player.moment().at_us
+        self.test.session().point().at_us
     }
 
     fn next_us(&self) -> Option<u64> {
         let planned_us = self.agenda.last().map(|(at_us, _)| *at_us);
-        planned_us.into_iter().chain(self.player.next_us(&[])).min()
+        planned_us.into_iter().chain(self.test.session().next_us()).min()
     }
 
     /// Executes the next event, and returns its node.
     fn step(&mut self) -> Option<NodeId> {
-        let Stepped::Event(event) = self.player.step(&[], &mut self.coverage.latest) else { return None };
+        let Stepped::Event(event) = self.test.session_mut().step_into(&mut self.coverage.latest) else { return None };
         let latest = &self.coverage.latest;
         if let Some(sign) = latest.signs.last().filter(|sign| latest.is_story && !self.story_signs.contains(sign)) {
             self.story_signs.push(*sign);
@@ -287,21 +296,21 @@ impl<'a> FaultPlanner<'a> {
     fn carry_out(&mut self, due: Due) {
         match due {
             Due::Strike(fault, node) => self.strike(fault, node),
-            Due::Action(action) => _ = self.act(action),
+            Due::Action(action) => _ = self.test.act(action),
         }
     }
 
     /// Begins a fault and plans its end, unless it is beyond the limits.
     fn strike(&mut self, fault: Fault, node: NodeId) {
         let now_us = self.now_us();
-        if now_us >= self.until_us {
+        if now_us >= self.until_us || self.test.has_failed() {
             return;
         }
         // The simulator does not count the messages that a slow link meets, so this fault waits for traffic.
-        if fault == Fault::Lag && self.player.run().brief_messages().is_empty() {
+        if fault == Fault::Lag && self.test.session().whole().brief_messages().is_empty() {
             return;
         }
-        let actions = self.nemesis.strike(fault, self.player.run(), node, self.until_us - now_us, &mut self.draws);
+        let actions = self.nemesis.strike(fault, self.test.session().whole(), node, self.until_us - now_us, &mut self.draws);
         for (_, action) in &actions {
             // A traitor who writes each message would stop the run until it is told what to write.
             let would_wait = matches!(action, Action::Traitor { act: TraitorAct::Write, .. });
@@ -312,7 +321,7 @@ impl<'a> FaultPlanner<'a> {
         let (beginning, ending): (Vec<_>, Vec<_>) = actions.into_iter().partition(|(after_us, _)| *after_us == 0);
         let mut has_begun = false;
         for (_, action) in beginning {
-            has_begun |= self.act(action);
+            has_begun |= self.test.act(action);
         }
         if !has_begun {
             return;
@@ -321,7 +330,7 @@ impl<'a> FaultPlanner<'a> {
         for (after_us, action) in ending {
             self.plan_end(after_us, action);
         }
-        match messages_met(fault, self.player.run()) {
+        match messages_met(fault, self.test.session().whole()) {
             Some(met_before) => self.unproven.push(Unproven { fault, met_before, until_us: now_us.saturating_add(lasts_us) }),
             None => self.faults.counts[Kind::of(fault) as usize] += 1,
         }
@@ -343,24 +352,13 @@ impl<'a> FaultPlanner<'a> {
         self.agenda.insert(self.agenda.partition_point(|(other_us, _)| *other_us > at_us), (at_us, due));
     }
 
-    /// Returns false if the run refuses the action, as it does a second crash of one node.
-    fn act(&mut self, action: Action) -> bool {
-        let intervention = Intervention::new(self.player.moment(), self.next_number, action);
-        if self.player.act(&intervention, &mut NoTrace).is_err() {
-            return false;
-        }
-        self.next_number = self.next_number.saturating_add(1);
-        self.faults.actions.push(intervention);
-        true
-    }
-
     fn count_proven(&mut self) {
         let now_us = self.now_us();
         for unproven in std::mem::take(&mut self.unproven) {
             if now_us > unproven.until_us {
                 continue;
             }
-            if messages_met(unproven.fault, self.player.run()) == Some(unproven.met_before) {
+            if messages_met(unproven.fault, self.test.session().whole()) == Some(unproven.met_before) {
                 self.unproven.push(unproven);
             } else {
                 self.faults.counts[Kind::of(unproven.fault) as usize] += 1;

@@ -1,11 +1,12 @@
 //! A session's jobs, executed in slices: seeking, playing and running until a predicate holds.
 
 use super::{Job, Progress, RECENT, RECENT_GAP, Session, Stop, Target};
+use crate::branch::WatchSink;
 use crate::player::{Player, Stepped};
 use crate::watch::Watch;
 use netsplit_base::{Level, NodeId};
 use netsplit_sim::plan::Action;
-use netsplit_sim::trace::NoTrace;
+use netsplit_sim::trace::{NoTrace, Sink};
 use netsplit_sim::traitor::TraitorAct;
 
 impl Session {
@@ -111,7 +112,7 @@ impl Session {
                 self.let_time_pass(self.here.player.moment().at_us);
                 return Progress { events, stop: Some(Stop::Goal(index)) };
             }
-            let next_us = self.here.player.next_us(&self.tree.branch(self.here.branch).script);
+            let next_us = self.next_us();
             if next_us.is_none_or(|next_us| next_us > until_us) {
                 // An idle run is not over while time alone may end a step. Event-by-event playback has no time to reach.
                 let quiet = next_us.is_none() && self.tree.alarm_us(self.here.branch, &self.here.player).is_none();
@@ -143,8 +144,7 @@ impl Session {
             if events == budget {
                 return Progress { events, stop: None };
             }
-            let script = &self.tree.branch(self.here.branch).script;
-            let next_us = self.here.player.next_us(script);
+            let next_us = self.next_us();
             // The predicate may become true by time alone, between two events.
             let quiet_until_us = limit_us.min(next_us.map_or(u64::MAX, |next_us| next_us.saturating_sub(1)));
             if let Some(at_us) = watch.next_change_us(self.here.player.run(), now_us).filter(|at_us| *at_us <= quiet_until_us) {
@@ -156,7 +156,7 @@ impl Session {
                 let stop = if next_us.is_none() { Stop::Quiet } else { Stop::Limit };
                 return Progress { events, stop: Some(stop) };
             }
-            match self.tree.step(self.here.branch, &mut self.here.player, Some(watch)) {
+            match self.tree.step(self.here.branch, &mut self.here.player, Some(&mut WatchSink { watch })) {
                 Stepped::Event(_) | Stepped::Acted(_) => events += 1,
                 Stepped::Missed { .. } => {}
                 Stepped::Quiet => return Progress { events, stop: Some(Stop::Quiet) },
@@ -170,7 +170,7 @@ impl Session {
             if events > 0 && self.lesson().is_held() || self.wait_until_due(limit_us) {
                 return Progress { events, stop: Some(Stop::Reached) };
             }
-            match self.here.player.next_us(&self.tree.branch(self.here.branch).script) {
+            match self.next_us() {
                 None => return Progress { events, stop: Some(Stop::Quiet) },
                 Some(next_us) if next_us > limit_us => return Progress { events, stop: Some(Stop::Limit) },
                 Some(_) if events == budget => return Progress { events, stop: None },
@@ -190,7 +190,18 @@ impl Session {
         }
     }
 
-    pub(super) fn let_time_pass(&mut self, until_us: u64) {
+    /// The time of the next event or scripted action, microseconds.
+    pub fn next_us(&self) -> Option<u64> {
+        self.here.player.next_us(&self.tree.branch(self.here.branch).script)
+    }
+
+    /// Executes the next event or scripted action, and also tells it to `sink`. It keeps no copy for stepping back.
+    pub fn step_into(&mut self, sink: &mut dyn Sink) -> Stepped {
+        self.tree.step(self.here.branch, &mut self.here.player, Some(sink))
+    }
+
+    /// Moves the cursor to a later time, but not beyond [`next_us`](Self::next_us).
+    pub fn let_time_pass(&mut self, until_us: u64) {
         self.tree.let_time_pass(self.here.branch, &mut self.here.player, until_us);
     }
 
