@@ -6,7 +6,8 @@ import type { Lab, OperationRow, Service, WrittenAction } from "./netsplit.js";
  *
  * It rejects if an option is invalid, if a call of the cluster fails, if a property is violated or stays undecided, if the test
  * could not have failed, or if it throws. The message gives the seed, the time, the service's status, the actions, the last
- * events and messages, the nodes' fields and a link to that moment. A violation under random faults is shrunk first.
+ * events and messages, the nodes' fields and a link to that moment. A violation or a failed wait under random faults is
+ * shrunk first.
  */
 export function simulate(scenario: string, options: Options, test: (cluster: Cluster) => unknown): Promise<void>;
 export function simulate(scenario: string, test: (cluster: Cluster) => unknown): Promise<void>;
@@ -33,11 +34,22 @@ export interface Options {
   code?: string;
   /** The name of a file from `loadProgram`, which the servers of `own/play` then run. */
   file?: string;
+  /** Any value that has a JSON form. Each server of the `file` gets it at its start, and links have it too. */
+  config?: unknown;
+  /** Conditions on the fields that the servers of `file` or `code` show, by name. Each must be true after every step. */
+  invariants?: Record<string, Invariant>;
   /** The ids of properties that may be violated or undecided without failing the test. */
   allow?: readonly string[];
   /** The address of the lab that links open. The default is `http://127.0.0.1:8080/`. */
   base?: string;
 }
+
+/**
+ * It gets the shown fields of each running or paused server, with the server's name as `id`. It returns true, or else false or its
+ * reason. The test fails if it reads a field that no server ever shows.
+ */
+// biome-ignore lint/suspicious/noExplicitAny: Only the test knows the fields.
+export type Invariant = (servers: any[]) => boolean | string;
 
 /** The result of a request, as its client sees it. */
 export interface Reply extends OperationRow {
@@ -74,6 +86,11 @@ export interface Cluster {
    * asks, unless `client` names another. `of` is the server that is asked first.
    */
   ask(request: string, options?: { client?: string; of?: string }): Promise<Reply>;
+  /**
+   * Gives a server of the `file` a command, which is any value that has a JSON form, and waits up to a minute for the answer. It
+   * follows redirects, and fails at a refusal.
+   */
+  command<Answer = unknown>(server: string, command: unknown): Promise<Answer>;
   /**
    * Lets this much time pass under random faults that the system claims to survive, or only under the named kinds. Then it repairs
    * everything, and gives the number of faults of each kind that took effect. The seed decides the faults.

@@ -1,5 +1,6 @@
 // The entry `netsplit/testing`, which testing.d.ts documents. The logic is in src/app/lab/testing/. This file checks the types of
 // arguments, and turns failures into exceptions.
+import { Invariants } from "./invariants.js";
 import init, { loadEngine, Simulation } from "./netsplit.js";
 
 /** Each member's arguments, as examples. Only their number and their types count. */
@@ -34,13 +35,16 @@ export async function simulate(scenario, ...rest) {
   // An import that went wrong would otherwise test the exercise's starting code.
   if (Object.hasOwn(options ?? {}, "code") && typeof options.code !== "string")
     throw new TypeError(`The option \`code\` must be the text of a program, but its type is ${typeof options.code}.`);
+  const invariants = options?.invariants === undefined ? undefined : new Invariants(options.invariants);
   await init();
   if (options?.code !== undefined) await loadEngine();
-  const simulation = valueOrThrow(Simulation.prepare(scenario, options, globalThis.process?.env));
+  const simulation = valueOrThrow(
+    Simulation.prepare(scenario, invariants ? { ...options, invariants } : options, globalThis.process?.env),
+  );
   try {
     for (;;) {
       const lab = valueOrThrow(simulation.nextLab());
-      if (!lab) return;
+      if (!lab) return invariants?.conclude();
       await new Run(simulation, lab).perform(test);
     }
   } finally {
@@ -88,6 +92,7 @@ class Run {
       lab: this.#lab,
       seed: Number(this.#lab.seed()),
       nemesis: (...args) => this.#promise(() => this.#nemesis(args)),
+      command: (...args) => this.#promise(() => this.#command(args)),
       act: (...args) => void this.#member("act", args, [typeof args[0] === "string" ? "reset-channels" : { crash: "S1" }]),
       partition: (...nodes) => this.#partition(nodes),
     };
@@ -109,6 +114,15 @@ class Run {
     if (typeof time !== "string" || !areNames || args.length > 2)
       throw this.#wrong(misuse("nemesis", args, ["10 s", ["crash", "partition"]]));
     return this.#call({ nemesis: [time, kinds ?? null] });
+  }
+
+  /** @param {unknown[]} args a server, and any value that has a JSON form */
+  #command(args) {
+    const [server, command] = args;
+    const json = JSON.stringify(command);
+    if (typeof server !== "string" || json === undefined || args.length !== 2 || hasPromise(args))
+      throw this.#wrong(misuse("command", args, ["n0", { Add: "n3" }]));
+    return JSON.parse(this.#call({ command: [server, json] })).answer;
   }
 
   /** @param {unknown[]} args names, or one list of names as in Rust */

@@ -20,7 +20,15 @@ await writeModule("dist", join(folder, "netsplit.js"), 9);
 await writePage(process.cwd(), "dist", join(folder, "page"));
 for (const name of ["animation", "grade", "slides", "verify"]) await writeCommand(name, join(folder, `${name}.js`));
 await writeFonts(folder);
-for (const file of ["page.js", "served-program.js", "some-systems.js", "written.js", "testing.js", "testing.d.ts"])
+for (const file of [
+  "page.js",
+  "served-program.js",
+  "some-systems.js",
+  "written.js",
+  "invariants.js",
+  "testing.js",
+  "testing.d.ts",
+])
   cpSync(join("npm", file), join(folder, file));
 
 const manifest = readFileSync("Cargo.toml", "utf8");
@@ -46,6 +54,7 @@ const about = {
     "animation.js",
     "fonts",
     "grade.js",
+    "invariants.js",
     "page.js",
     "slides.js",
     "verify.js",

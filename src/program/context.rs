@@ -1,7 +1,8 @@
 //! What a node knows and does while it handles an input.
 
-use crate::{Node, NodeId, Op, Workload, WriteId, body};
+use crate::{Node, NodeId, Op, Workload, WriteId, body, from_test};
 use serde::Serialize;
+use serde::de::DeserializeOwned;
 use std::fmt::Display;
 use std::ops::RangeInclusive;
 use std::time::Duration;
@@ -14,6 +15,8 @@ pub struct Context<N: Node> {
     id: NodeId,
     servers: u16,
     neighbors: Vec<NodeId>,
+    /// The test's configuration, as JSON.
+    pub(crate) config: Option<String>,
     pub(crate) now_us: u64,
     pub(crate) wall_us: i64,
     random_state: u64,
@@ -61,6 +64,14 @@ impl<N: Node> Context<N> {
         self.neighbors.clone()
     }
 
+    /// The value of the test's option `config`, which is the same on all servers. It panics if that is no `T`.
+    ///
+    /// A run without one gives `None`, as does a file that is dropped on the page. So write `cx.config().unwrap_or_default()`.
+    #[track_caller]
+    pub fn config<T: DeserializeOwned>(&self) -> Option<T> {
+        Some(from_test::read(self.config.as_ref()?, "The configuration"))
+    }
+
     /// The server's monotonic clock. It can drift, and means nothing to another server or after a crash.
     pub fn now(&self) -> Duration {
         Duration::from_micros(self.now_us)
@@ -100,7 +111,8 @@ impl<N: Node> Context<N> {
         let Some(body) = body::of_variant(&json(message, "A message")) else {
             panic!("`Node::Message` must be an enum without `#[serde(tag)]` or `#[serde(untagged)]`");
         };
-        self.post(format!(r#"{{"dest":"{to}","body":{body}}}"#), write.into());
+        let label = N::label(message).map(|label| format!(r#","label":{}"#, json(&label, "A label"))).unwrap_or_default();
+        self.post(format!(r#"{{"dest":"{to}","body":{body}{label}}}"#), write.into());
     }
 
     /// Appends a record to the disk. That takes time, and a crash before [`Input::Persisted`](crate::Input::Persisted) may lose it.
@@ -131,17 +143,29 @@ impl<N: Node> Context<N> {
 
     /// Replies when a write is on disk, like [`send_after`](Self::send_after).
     pub fn reply_after(&mut self, op: Op, response: &<N::Request as Workload>::Response, write: impl Into<Option<WriteId>>) {
-        self.answer(op, &N::Request::body(response), write.into());
+        self.post_reply(op, &N::Request::body(response), write.into());
+    }
+
+    /// Gives the test the result of its [command](Node::command).
+    #[track_caller]
+    pub fn answer(&mut self, op: Op, answer: &impl Serialize) {
+        self.answer_after(op, answer, None);
+    }
+
+    /// Answers when a write is on disk, like [`send_after`](Self::send_after).
+    #[track_caller]
+    pub fn answer_after(&mut self, op: Op, answer: &impl Serialize, write: impl Into<Option<WriteId>>) {
+        self.post_reply(op, &format!(r#"{{"type":"command_ok","answer":{}}}"#, json(answer, "An answer")), write.into());
     }
 
     /// Promises a client that its operation had no effect, and never will. If you cannot know that, do not reply at all.
     pub fn refuse(&mut self, op: Op) {
-        self.answer(op, REFUSAL, None);
+        self.post_reply(op, REFUSAL, None);
     }
 
     /// Refuses an operation here, and lets the client ask another server. It asks none twice.
     pub fn redirect(&mut self, op: Op, to: NodeId) {
-        self.answer(op, &format!(r#"{{"type":"redirect","to":"{to}"}}"#), None);
+        self.post_reply(op, &format!(r#"{{"type":"redirect","to":"{to}"}}"#), None);
     }
 }
 
@@ -193,6 +217,7 @@ impl<N: Node> Context<N> {
             id,
             servers,
             neighbors,
+            config: None,
             now_us: 0,
             wall_us: 0,
             random_state: seed,
@@ -230,7 +255,7 @@ impl<N: Node> Context<N> {
         write
     }
 
-    fn answer(&mut self, op: Op, body: &str, write: Option<WriteId>) {
+    fn post_reply(&mut self, op: Op, body: &str, write: Option<WriteId>) {
         let members = body.strip_suffix('}').expect("a reply is an object");
         let Op { client, number } = op;
         self.post(format!(r#"{{"dest":"c{client}","body":{members},"in_reply_to":{number}}}}}"#), write);

@@ -11,7 +11,7 @@ pub struct NodeId(pub u16);
 /// A client's operation. Pictures and JSON write the fifth operation of client 2 as `c2-5`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Op {
-    /// The client, from 1.
+    /// The client, from 1. A command of the test has 0.
     pub client: u16,
     /// It rises with each request of that client.
     pub number: u64,

@@ -5,12 +5,14 @@ mod body;
 mod context;
 #[doc(hidden)]
 pub mod exports;
+mod from_test;
 mod ids;
 #[doc(hidden)]
 pub mod runner;
 mod workloads;
 
 pub use context::Context;
+pub use from_test::Command;
 pub use ids::{NodeId, Op, WriteId};
 pub use workloads::{
     Key, Workload, broadcast, echo, election, g_counter, g_set, kafka, kv, lock, pn_counter, txn_list_append, txn_rw_register,
@@ -31,7 +33,7 @@ pub trait Node: Sized + 'static {
     type Record: Serialize + DeserializeOwned;
     /// The name of a timer, such as a small enum.
     type Timer: PartialEq;
-    /// The clients' request, such as [`kv::Request`]. It chooses the workload and its checks.
+    /// The clients' request, such as [`kv::Request`]. It chooses the workload and its checks. With `()`, there are no clients.
     type Request: Workload;
 
     /// The number of servers, unless a test or the playground sets another. It is from 1 to 9.
@@ -52,6 +54,19 @@ pub trait Node: Sized + 'static {
     /// The picture understands a `role` of `"leader"`, `"candidate"` or `"follower"`, and a `term`. Keep the fields small, because
     /// each change is recorded. A log belongs in [`Context::show_log`], and a field `commit` lets the lab check it.
     fn show(&self) -> impl Serialize {}
+
+    /// A line that describes a message in reports and in the page, such as `AcceptSync round 3, 12 entries`. Its first word is the
+    /// message's name in pictures. `None` shows the variant and its fields. A label does not change the run.
+    fn label(_: &Self::Message) -> Option<String> {
+        None
+    }
+
+    /// Handles a command of the test, which waits until some server calls [`Context::answer`], [`Context::redirect`] or
+    /// [`Context::refuse`] with `op`. Commands and their answers bypass the network, and no workload's check sees them.
+    fn command(&mut self, op: Op, command: Command, cx: &mut Context<Self>) {
+        _ = (op, cx);
+        panic!("The node has got {command:?}, but does not implement `Node::command`");
+    }
 
     /// Whether a record replaces all records before it, as a snapshot does. A crash leaves either the old records or the new one.
     fn supersedes(_: &Self::Record) -> bool {

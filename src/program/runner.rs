@@ -3,13 +3,16 @@
 //! So a user's node has one run in a test and in the page. A test's invariants only judge, and change no event and no link.
 
 use crate::context::{Context, json};
-use crate::{Input, Node, NodeId, Op, Workload, body};
+use crate::from_test::{config_in, read};
+use crate::{Command, Input, Node, NodeId, Op, Workload, body};
 use serde::Deserialize;
-use serde::de::DeserializeOwned;
+use serde::de::IgnoredAny;
 use std::fmt::Write as _;
 
 /// The version of the inputs and answers.
 const VERSION: u32 = 1;
+/// The sender of a test's commands.
+const TEST: &str = "c0";
 /// Room for the usual members that follow a list in an answer.
 const OTHER_BYTES: usize = 256;
 
@@ -45,6 +48,7 @@ struct Start<Record> {
     ids: Vec<NodeId>,
     neighbors: Vec<NodeId>,
     seed: u64,
+    config: Option<IgnoredAny>,
     disk: Vec<Record>,
 }
 
@@ -74,7 +78,7 @@ impl<N: Node> Answers for Runner<N> {
             return description::<N>();
         }
         match given.start.take() {
-            Some(start) => self.start(start, &given),
+            Some(start) => self.start(start, &given, input),
             None => self.handle(&given, input),
         }
         self.effects()
@@ -82,8 +86,9 @@ impl<N: Node> Answers for Runner<N> {
 }
 
 impl<N: Node> Runner<N> {
-    fn start(&mut self, start: Start<N::Record>, given: &Given<'_, N::Record>) {
+    fn start(&mut self, start: Start<N::Record>, given: &Given<'_, N::Record>, text: &str) {
         let mut cx = Context::new(start.id, start.ids.len() as u16, start.neighbors, start.seed);
+        cx.config = start.config.and_then(|_| config_in(text));
         (cx.now_us, cx.wall_us) = (given.now_us, given.wall_us);
         if N::IS_RAFT {
             cx.show_log(1, [(); 0]);
@@ -95,7 +100,11 @@ impl<N: Node> Runner<N> {
         let (node, cx) = self.started.as_mut().expect("the first input is a start");
         (cx.now_us, cx.wall_us) = (given.now_us, given.wall_us);
         let input = match (&given.message, given.persisted) {
-            (Some(envelope), _) => Some(message(envelope.src, text)),
+            (Some(envelope), _) if envelope.src == TEST => {
+                let body = body_in(text);
+                return node.command(op_of(0, body), Command::in_body(body), cx);
+            }
+            (Some(envelope), _) => Some(message(envelope.src, body_in(text))),
             (None, Some(true)) => Some(Input::Persisted(cx.end_write(true))),
             (None, Some(false)) => Some(Input::WriteFailed(cx.end_write(false))),
             (None, None) => cx.take_timer().map(Input::Timer),
@@ -156,20 +165,22 @@ fn description<N: Node>() -> String {
     format!(r#"{{"version":{VERSION},"workload":"{}","servers":{},"raft":{}}}"#, N::Request::NAME, N::SERVERS, N::IS_RAFT)
 }
 
-/// The input for a message of a server or a client. The body is the last member of the lab's text.
-fn message<N: Node>(src: &str, text: &str) -> Input<N> {
+/// The body of a message is the last member of the lab's text.
+fn body_in(text: &str) -> &str {
     let (_, rest) = text.split_once(r#","body":"#).expect("a message has a body");
-    let body = rest.strip_suffix("}}").expect("the body ends the input");
-    if let Some(from) = NodeId::parse(src) {
-        return Input::Message { from, message: read(&body::to_variant(body).expect("a node has made this body")) };
-    }
-    let client = src.strip_prefix('c').and_then(|number| number.parse().ok()).expect("only servers and clients send to a node");
-    Input::Request { op: Op { client, number: read::<Numbered>(body).msg_id }, request: read(body) }
+    rest.strip_suffix("}}").expect("the body ends the input")
 }
 
-fn read<T: DeserializeOwned>(json: &str) -> T {
-    match serde_json::from_str(json) {
-        Ok(value) => value,
-        Err(why) => panic!("The message {json} cannot be read as `{}`: {why}", std::any::type_name::<T>()),
+/// The input for a message of a server or a client.
+fn message<N: Node>(src: &str, body: &str) -> Input<N> {
+    if let Some(from) = NodeId::parse(src) {
+        let variant = body::to_variant(body).expect("a node has made this body");
+        return Input::Message { from, message: read(&variant, "The message") };
     }
+    let client = src.strip_prefix('c').and_then(|number| number.parse().ok()).expect("only servers and clients send to a node");
+    Input::Request { op: op_of(client, body), request: read(body, "The message") }
+}
+
+fn op_of(client: u16, body: &str) -> Op {
+    Op { client, number: read::<Numbered>(body, "The message").msg_id }
 }

@@ -10,6 +10,7 @@ use netsplit_timeline::{Config, Session};
 use netsplit_toolkit as toolkit;
 use netsplit_words::Lang;
 use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
 use std::cell::{Cell, OnceCell, Ref, RefCell};
 use std::time::Duration;
 
@@ -17,7 +18,7 @@ use std::time::Duration;
 const CACHE_BYTES: usize = 8 << 20;
 
 /// One run of a test. Time passes only in [`run`](Self::run), [`within`](Self::within), [`throughout`](Self::throughout),
-/// [`one`](Self::one), [`ask`](Self::ask) and [`nemesis`](Self::nemesis).
+/// [`one`](Self::one), [`ask`](Self::ask), [`command`](Self::command) and [`nemesis`](Self::nemesis).
 ///
 /// A node is given by its name, such as `S1`, `client 2` or `Virginia`, or by a role. A role always means a running node.
 ///
@@ -167,6 +168,23 @@ impl Cluster<'_> {
             outcome: operation.outcome,
             response: operation.response.unwrap_or_default(),
             latency: Duration::from_micros(latency_us),
+        }
+    }
+
+    /// Gives a server of your own node a command, which `Node::command` handles, and waits up to a minute for the answer. It follows
+    /// redirects, and panics at a refusal. Name the answer's type, as in `let added: bool = cluster.command("leader", &Add(n3))`.
+    #[track_caller]
+    pub fn command<Answer: DeserializeOwned>(&self, server: &str, command: &impl Serialize) -> Answer {
+        #[derive(Deserialize)]
+        struct Body<Answer> {
+            answer: Answer,
+        }
+        let json = serde_json::to_string(command);
+        let json = self.expect(json.map_err(|why| Failure::mistake("The command cannot be written as JSON", &why.to_string())));
+        let body = self.drive(|driver| driver.command(server, &json));
+        match serde_json::from_str::<Body<Answer>>(&body) {
+            Ok(body) => body.answer,
+            Err(why) => self.fail(&format!("The answer to {json} is not a `{}`: {why}.", std::any::type_name::<Answer>())),
         }
     }
 

@@ -25,7 +25,7 @@ pub use cluster::{Cluster, Reply, Service, Time};
 pub use netsplit_drawing::layout::ViewOptions;
 pub use netsplit_drawing::scene::{Scene, Target};
 pub use netsplit_lab::playback::Playback;
-pub use netsplit_lab::testing::{Faults, Options, Request};
+pub use netsplit_lab::testing::{Faults, InvariantResult, Options, Request};
 
 use netsplit_lab::testing::{Case, Environment, Failure};
 use netsplit_registry as _;
@@ -39,7 +39,7 @@ use replayed_panics::catch_panics_of_nodes;
 ///
 /// It panics if an option is invalid, if a call of the [`Cluster`] fails, if a property is violated or stays undecided, if the
 /// test could not have failed, or if `test` panics. The message gives the seed, the time, the service's status, the actions, the
-/// last events and messages, the nodes' fields and a link to that moment. A violation under random faults is shrunk first.
+/// last events and messages, the nodes' fields and a link to that moment. A violation or a failed wait under random faults is shrunk first.
 #[track_caller]
 pub fn simulate(scenario: &str, options: Options, mut test: impl FnMut(&Cluster<'_>)) {
     catch_panics_of_nodes();

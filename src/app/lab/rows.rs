@@ -20,6 +20,7 @@ pub use crate::playground::famous_failures::FamousFailurePhase;
 pub use crate::playground::{FamousFailureRow, PlaygroundRow, SetupControlRow};
 pub use crate::pointing::{NamesRow, PointedRow};
 pub use crate::program::ProgramRow;
+pub use crate::program::changes::{FieldChangeRow, FieldChanges};
 pub use crate::program::output::{
     FailedLine, ProgramError, ProgramFailure, ProgramField, ProgramLog, ProgramLogLine, ProgramMessage, ProgramNode, ProgramSend,
     ProgramStep,

@@ -29,6 +29,7 @@ pub mod player;
 pub mod predicate;
 pub mod replay;
 pub mod session;
+pub mod shown;
 pub mod shrink;
 pub mod spans;
 pub mod steps;

@@ -2,6 +2,7 @@
 //! have changed.
 
 use super::predicate::Test;
+use super::shown;
 use super::watch::passes;
 use netsplit_base::NodeId;
 use netsplit_contract::byzantine;
@@ -33,7 +34,7 @@ struct TestedNode {
 
 impl Passing {
     pub(super) fn new(run: &dyn Run, of: &[NodeId], tests: &[Test]) -> Passing {
-        let (unprompted, prompted) = tests.iter().cloned().partition(|test| is_unprompted(run, &test.field));
+        let (unprompted, prompted) = tests.iter().cloned().partition(|test| is_unprompted(run, test));
         let nodes = of.iter().map(|&id| TestedNode { id, passes_prompted: false, passes_all: false }).collect();
         let mut passing = Passing { prompted, unprompted, nodes };
         passing.update(run, &Scope::All);
@@ -65,6 +66,6 @@ impl Scope {
     }
 }
 
-fn is_unprompted(run: &dyn Run, field: &str) -> bool {
-    byzantine::is_unprompted(field) || run.info().is_unprompted(field)
+fn is_unprompted(run: &dyn Run, test: &Test) -> bool {
+    byzantine::is_unprompted(&test.field) || run.info().is_unprompted(&test.field) || shown::is_of_agreement(test)
 }

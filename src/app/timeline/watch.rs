@@ -2,6 +2,7 @@
 
 use super::passing::{Passing, Scope};
 use super::predicate::{Compare, Count, MISSING, Operand, Predicate, SERVICE, Test};
+use super::shown;
 use super::text_values::{self, Part};
 use super::unprompted::Unprompted;
 use netsplit_base::encode::digest;
@@ -333,6 +334,9 @@ pub fn passes(run: &dyn Run, id: NodeId, tests: &[Test]) -> bool {
 
 /// A field that the node does not have passes only the test `= missing`, and not even "is not".
 pub(super) fn compares(run: &dyn Run, node: &NodeView, test: &Test) -> bool {
+    if let Some(path) = shown::path_in(&test.field) {
+        return shown::passes(run, node.id, path, test);
+    }
     if test.is_of_presence() {
         let is_missing = match stored::key_in(&test.field) {
             Some(key) => run.stored(node.id).values_of(key).next().is_none(),

@@ -56,6 +56,6 @@ fn member(object: &JsValue, name: &str) -> JsValue {
 }
 
 /// The result of a method; `undefined` if the method is missing or throws.
-fn call(object: &JsValue, method: &str, argument: &str) -> JsValue {
+pub(super) fn call(object: &JsValue, method: &str, argument: &str) -> JsValue {
     member(object, method).unchecked_ref::<Function>().call1(object, &argument.into()).unwrap_or_default()
 }

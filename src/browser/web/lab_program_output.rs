@@ -2,7 +2,7 @@
 
 use super::answers::row;
 use super::lab::{Lab, empty_list};
-use netsplit_lab::rows::ProgramLog;
+use netsplit_lab::rows::{FieldChanges, ProgramLog};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -41,6 +41,20 @@ impl Lab {
     #[wasm_bindgen(js_name = programLog, unchecked_return_type = "ProgramLog")]
     pub fn program_log(&self, #[wasm_bindgen(unchecked_optional_param_type = "string")] node: JsValue) -> JsValue {
         self.get(row(&ProgramLog::default()), |opened| opened.playback.run().user_program().log(node.as_string().as_deref()))
+    }
+
+    /// Ten changes of a field that a server shows: those around the one with this index, or else around the cursor.
+    #[cfg(feature = "code")]
+    #[wasm_bindgen(js_name = fieldChanges, unchecked_return_type = "FieldChanges")]
+    pub fn field_changes(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "string")] node: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "string")] field: JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "number")] index: JsValue,
+    ) -> JsValue {
+        let [node, field] = [node, field].map(|text| text.as_string().unwrap_or_default());
+        let index = index.as_f64().map(|index| index as usize);
+        self.get(row(&FieldChanges::default()), |opened| opened.playback.run().user_program().field_changes(&node, &field, index))
     }
 
     /// The shown fields, disk and error of a server, such as `n0` or `node:0`; null if the node runs no code.

@@ -29,6 +29,8 @@ mod headroom;
 pub mod history_file;
 #[cfg(feature = "tools")]
 pub mod interview;
+#[cfg(feature = "tools")]
+mod invariants;
 pub mod lab;
 pub mod lab_algorithm;
 mod lab_board;

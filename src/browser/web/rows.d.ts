@@ -3288,3 +3288,5 @@ export interface Walkthrough {
 
 /** One of the two runs of a plan. A plan's only run is the first. */
 export type Which = "first" | "second";
+export interface FieldChanges { changes: FieldChangeRow[]; earlier: number; total: number; passed: number }
+export interface FieldChangeRow { at_us: number; event_n: number | null; value: string }

@@ -2,10 +2,12 @@
 
 use super::answers::{Fallible, answer, row};
 use super::arguments::{Arguments, is_absent};
+use super::invariants::JsInvariants;
 use super::lab::{Lab, OpenLab};
 use super::lab_files::OwnLesson;
 use super::lab_source::read_overrides;
 use netsplit_base::NodeId;
+use netsplit_contract::invariants::{Invariants, Supply};
 use netsplit_contract::program_file;
 use netsplit_json::Value;
 use netsplit_lab::testing::{Case, Conditions, Driver, Environment, Failure, Options, Request, Tested, duration_us, reading};
@@ -23,14 +25,31 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 const READ: Arguments = Arguments { lang: Lang::En };
-const OPTIONS: [&str; 13] =
-    ["seeds", "seed", "size", "servers", "clients", "traffic", "settings", "broken", "fixed", "allow", "code", "file", "base"];
+const OPTIONS: [&str; 15] = [
+    "seeds",
+    "seed",
+    "size",
+    "servers",
+    "clients",
+    "traffic",
+    "settings",
+    "broken",
+    "fixed",
+    "allow",
+    "code",
+    "file",
+    "base",
+    "config",
+    "invariants",
+];
 
 /// One call of `simulate`. Only `netsplit/testing` uses it, so it has no declared type.
 #[wasm_bindgen(skip_typescript)]
 pub struct Simulation {
     case: Case,
     own: Option<Rc<OwnLesson>>,
+    /// They are supplied only during a call, because other tests and labs open their runs in between.
+    invariants: Option<Rc<dyn Invariants>>,
     seeds_left: RangeInclusive<u64>,
     /// Those of the current seed.
     conditions: RefCell<Conditions>,
@@ -46,6 +65,8 @@ enum Call {
     Throughout(String, String),
     One(String),
     Ask(String, Asker),
+    /// It takes a server and JSON.
+    Command(String, String),
     Nemesis(String, Option<Vec<String>>),
     Crash(String),
     Restart(String),
@@ -94,13 +115,16 @@ impl Simulation {
         }
         let case = Case::new(&source, read_options(options)?, &environment).map_err(problem)?;
         let own = case.own_text().map(|text| OwnLesson::read(text, "scenario")).transpose()?;
-        Ok(Simulation { seeds_left: case.seeds(), case, own, conditions: RefCell::default() })
+        let script = READ.property(options, "invariants", "options")?;
+        let invariants = script.is_object().then(|| Rc::new(JsInvariants(script)) as _);
+        Ok(Simulation { seeds_left: case.seeds(), case, own, invariants, conditions: RefCell::default() })
     }
 
     /// Opens the lab of the next seed. The value is null after the last one.
     #[wasm_bindgen(js_name = nextLab, skip_typescript)]
     pub fn next_lab(&mut self) -> JsValue {
         let Some(seed) = self.seeds_left.next() else { return answer(Ok(JsValue::NULL)) };
+        let _supply = Supply::of(self.invariants.clone());
         let plan = self.case.plan(seed);
         let scenario = self.case.scenario();
         let origin = self.case.origin(&plan);
@@ -111,6 +135,7 @@ impl Simulation {
     /// Performs one call of a test on a lab.
     #[wasm_bindgen(skip_typescript)]
     pub fn call(&self, lab: &Lab, call: JsValue) -> JsValue {
+        let _supply = Supply::of(self.invariants.clone());
         answer(lab.with(|opened, _| {
             let json = READ.untyped(&call, "cluster")?;
             let call = match json.get("act") {
@@ -150,6 +175,11 @@ fn read_options(options: &JsValue) -> Fallible<Options> {
     read.overrides.fixed = READ.optional(options, "fixed", "options")?.unwrap_or_default();
     read.allow = READ.optional(options, "allow", "options")?.unwrap_or_default();
     read.code = READ.optional(options, "code", "options")?;
+    read.has_script_invariants = READ.property(options, "invariants", "options")?.is_object();
+    let config = READ.property(options, "config", "options")?;
+    if !is_absent(&config) {
+        read.config = Some(Ok(READ.json(&config, "options.config")?.into()));
+    }
     read.base = READ.optional(options, "base", "options")?;
     Ok(read)
 }
@@ -167,6 +197,7 @@ fn perform(mut driver: Driver<'_>, call: Call) -> Tested<JsValue> {
             let operation = driver.ask(Request { text: &text, client: client.as_deref(), of: of.as_deref() })?;
             row(&driver.playback.run().row_context().operation(&operation))
         }
+        Call::Command(server, json) => row(&driver.command(&server, &json)?),
         Call::Nemesis(time, kinds) => {
             let kinds = kinds.as_ref().map(|kinds| Vec::from_iter(kinds.iter().map(String::as_str)));
             row(&driver.nemesis(duration_us(&time)?, kinds.as_deref())?)

@@ -11,6 +11,7 @@ pub mod design;
 pub mod fields;
 pub mod holds;
 pub mod inspect;
+pub mod invariants;
 pub mod keys;
 pub mod members;
 pub mod mixed;

@@ -1,7 +1,6 @@
 //! Compiled programs. A plan only names its file, and the thread that opens the plan supplies it.
 
 use super::program::{Program, design_of};
-use netsplit_base::NodeId;
 use netsplit_json::Value;
 use netsplit_sim::plan::Plan;
 use std::cell::RefCell;
@@ -9,23 +8,15 @@ use std::rc::Rc;
 
 /// The key of the file's name in a design.
 pub const FILE: &str = "file";
-/// The property that a test's own invariants make up.
-pub const INVARIANTS: &str = "invariants";
+/// The key of the servers' configuration in a design. It is a JSON text in a string, so that TOML can hold any value.
+pub const CONFIG: &str = "config";
+/// The verb of the action that gives a server a test's command. Its one argument numbers it, and its text is JSON.
+pub const COMMAND: &str = "command";
 
 /// A wasm file, or the same node linked into a test.
 pub trait ProgramFile {
     /// A new instance, before its first input. `docs/reference/program-files.md` has the inputs and answers.
     fn start(&self) -> Box<dyn Program>;
-
-    /// Whether a test has added invariants of its own.
-    fn has_invariants(&self) -> bool {
-        false
-    }
-
-    /// Judges the shown fields of all running servers, each as a JSON object. The error says which invariant is false.
-    fn check_invariants(&self, _shown: &[(NodeId, &str)]) -> Result<(), String> {
-        Ok(())
-    }
 }
 
 /// What a system declares about the design of a plan whose servers run a file.

@@ -40,6 +40,8 @@ pub struct ViolationEvidence {
     pub indexes: Vec<u64>,
     /// The client operations involved.
     pub operations: Vec<netsplit_base::OpId>,
+    /// The user's own words about it, which follow the verdict's sentence. Only a test's invariant has any.
+    pub remark: String,
 }
 
 /// A property and the result of its check.

@@ -44,7 +44,7 @@ impl FirstViolation {
             events,
             nodes: nodes.to_vec(),
             indexes: indexes.to_vec(),
-            operations: Vec::new(),
+            ..ViolationEvidence::default()
         };
         self.0 = Some(Arc::new((note, evidence)));
     }

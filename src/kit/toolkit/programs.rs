@@ -1,6 +1,8 @@
 //! The facts that the shared views and rows show about a run with a program. The registry's `program_facts` finds them.
 
-use netsplit_base::{EventId, NodeId, Note, NoteKind};
+use netsplit_base::{Chunked, EventId, NodeId, Note, NoteKind};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::invariants::BrokenInvariant;
 use netsplit_contract::verdict::Verdict;
 use netsplit_judge::Outcome;
 use netsplit_sim::trace::Event;
@@ -35,8 +37,11 @@ pub trait ProgramFacts {
     /// The errors that have halted servers, oldest first.
     fn halts(&self) -> &[Rc<Halt>];
 
-    /// The sentence about the first of a test's own invariants that was false.
-    fn broken_invariant(&self) -> Option<&str>;
+    /// The first of a test's own invariants that was false.
+    fn broken_invariant(&self) -> Option<&BrokenInvariant>;
+
+    /// The bodies of the replies to a test's commands in each server's last step.
+    fn command_replies(&self) -> Vec<&str>;
 
     /// The log lines up to the present.
     fn log(&self) -> Box<dyn Iterator<Item = &Printed> + '_>;
@@ -49,6 +54,21 @@ pub trait ProgramFacts {
 
     /// The names and JSON texts of a server's shown fields; `None` for any other node.
     fn shown(&self, node: NodeId) -> Option<Vec<(&str, &str)>>;
+
+    /// The JSON text of a shown field. A path such as `config.size` leads into an object.
+    fn shown_json(&self, node: NodeId, path: &str) -> Option<&str>;
+
+    /// A shown field as a condition reads it; `None` also for `null`.
+    fn shown_value(&self, node: NodeId, path: &str) -> Option<FieldValue>;
+
+    /// The same for a comparison with a number, in which a list or an object stands for its length.
+    fn shown_number(&self, node: NodeId, path: &str) -> Option<FieldValue>;
+
+    /// Whether two servers have a value in a shown field, and the same one.
+    fn show_the_same(&self, node: NodeId, other: NodeId, path: &str) -> bool;
+
+    /// The values that a server has shown in a field, oldest first and across restarts.
+    fn field_changes(&self, node: NodeId, name: &str) -> Option<&Chunked<FieldChange>>;
 
     /// The JSON text that a server would find on its disk. For a program file, it is a list of the latest records.
     fn saved(&self, node: NodeId) -> Option<String>;
@@ -124,6 +144,15 @@ pub struct Printed {
     pub text: Rc<str>,
     /// The line of the code that printed it.
     pub line: Option<u32>,
+}
+
+/// A new value of a shown field.
+#[derive(Clone)]
+pub struct FieldChange {
+    pub at_us: u64,
+    pub event: EventId,
+    /// The JSON, abridged. It is empty if the server no longer shows the field.
+    pub value: Rc<str>,
 }
 
 /// An error that halted a server.

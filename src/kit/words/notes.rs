@@ -112,7 +112,11 @@ pub fn verdict_sentence(lang: Lang, verdict: &Verdict, names: &Names) -> String 
         let events = verdict.note.args[0].to_string();
         return format(lang, "verdict.unchecked", &[("property", property_name(lang, verdict.property)), ("events", &events)]);
     }
-    with_property(lang, &sentence(lang, &verdict.note, subject(verdict), names), verdict)
+    let sentence = with_property(lang, &sentence(lang, &verdict.note, subject(verdict), names), verdict);
+    match &verdict.evidence {
+        Some(evidence) if !evidence.remark.is_empty() => sentence + " " + &evidence.remark,
+        _ => sentence,
+    }
 }
 
 /// Like [`verdict_sentence`], for a run that has ended. It leaves out the words that are marked like `{~ so far}`.

@@ -24,6 +24,12 @@ pub trait Workload: DeserializeOwned {
     }
 }
 
+/// No workload: the run has no clients, and the test judges the node by its shown fields and its answers to commands.
+impl Workload for () {
+    const NAME: &str = "none";
+    type Response = ();
+}
+
 /// Declares a workload's `Request` and `Response`.
 macro_rules! workload {
     ($name:literal, Request { $($requests:tt)* } Response { $($responses:tt)* }) => {

@@ -3,9 +3,11 @@
 mod agreement;
 mod effects;
 mod example;
+mod gossip;
 mod logs;
 mod mistakes;
 mod on_both_targets;
+mod own_terms;
 mod workloads;
 
 use netsplit_testing::{Cluster, Options, simulate};

@@ -1,7 +1,7 @@
 //! `browser_lab.rs` runs these tests in wasm too, where nothing unwinds.
 
 use netsplit_program::echo::Request;
-use netsplit_program::{Context, Input, Node};
+use netsplit_program::{Command, Context, Input, Node, Op};
 use netsplit_testing::{Options, simulate};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
@@ -47,4 +47,39 @@ impl Node for Fragile {
 #[should_panic(expected = "The check `code-runs` failed")]
 fn a_panic_halts_its_node() {
     simulate("own/play", Options::new().program::<Fragile>(), |_| {});
+}
+
+/// It has no workload. A command adds the configured step to its sum, which a crash loses.
+struct Adder(u64);
+
+impl Node for Adder {
+    type Message = ();
+    type Record = ();
+    type Timer = ();
+    type Request = ();
+
+    fn start(_: Vec<()>, _: &mut Context<Self>) -> Self {
+        Adder(0)
+    }
+
+    fn handle(&mut self, _: Input<Self>, _: &mut Context<Self>) {}
+
+    fn command(&mut self, op: Op, command: Command, cx: &mut Context<Self>) {
+        self.0 += command.read::<u64>() * cx.config().unwrap_or(1);
+        cx.answer(op, &self.0);
+    }
+
+    fn show(&self) -> impl serde::Serialize {
+        std::collections::BTreeMap::from([("sum", self.0)])
+    }
+}
+
+#[test]
+#[should_panic(expected = "actions to 3.")]
+fn a_wait_for_a_shown_field_is_shrunk_to_a_command_a_crash_and_a_restart() {
+    simulate("own/play", Options::new().program::<Adder>().config(3).seeds(10), |cluster| {
+        assert_eq!(cluster.command::<u64>("n0", &2), 6);
+        cluster.nemesis_with("10 s", &["crash", "pause"]);
+        cluster.within("1 s", "n0.sum = 6");
+    });
 }

@@ -111,6 +111,7 @@ fn declarations() -> String {
         lab::rows { BoardRow, BranchRow, ChangeRow, Deck, DifferenceRow, FailedLine, FaultBoard }
         lab::rows { FaultRow, GivenAnswer, GivenRow, KindRow, LogPartRow, MadeLesson, MarkRow }
         lab::rows { NodeCounts, OutageRow, PlaygroundRow, ProgramError, ProgramFailure, ProgramLog, ProgramMessage }
+        lab::rows { FieldChanges }
         lab::rows { ProgramNode, ProgramRow, ProvenanceRow, QuickAction, RequestForm, RouteRow, ServiceRow }
         lab::rows { NamesRow, PointedRow, SetupControlRow, StoryRow, TimeBarRow, WalkthroughRow }
         scenario::famous_failure { FamousFailureRun }

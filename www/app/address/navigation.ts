@@ -317,6 +317,7 @@ export class Navigation {
     if (told) this.caption.say(told);
     // The link of a failed test names its branch after the failure (src/app/lab/testing/report.rs).
     const name = currentBranchOf(lab)?.name ?? "";
-    if (/^Test failed: /.test(name)) this.address.report([{ name: "", value: name }]);
+    const isShownAsCheck = lab.verdicts().some(({ property, status }) => property === "invariants" && status === "violated");
+    if (/^Test failed: /.test(name) && !isShownAsCheck) this.address.report([{ name: "", value: name }]);
   }
 }

@@ -7,8 +7,8 @@ import { t } from "../../base/language.ts";
 import { save } from "../../base/run-file.ts";
 import { copyable } from "../../ui/fields.ts";
 
-/** The check of an election reads `node.show`, which a program's messages do not have. */
-export const runsStandalone = (workload: string) => workload !== "election";
+/** Without requests, the lab can only read `node.show`, which a program's messages do not have. */
+export const runsStandalone = (workload: string) => workload !== "election" && workload !== "none";
 
 export function downloadStandalone(code: string, workload: string) {
   const name = `${workload}.mjs`;

@@ -6,8 +6,9 @@ import { t } from "../../base/language.ts";
 import { time } from "../../base/words.ts";
 import type { ProgramLog, ProgramLogLine } from "../../netsplit.js";
 import { button, fieldList } from "../../ui/templates.ts";
+import { fieldChanges } from "./field-changes.ts";
 
-type App = Parts<"run" | "look" | "code">;
+type App = Parts<"run" | "look" | "code" | "time">;
 
 /** The number of characters shown of one value. */
 const LENGTH_MAX = 4000;
@@ -30,8 +31,8 @@ const recordedLog = ({ lines, earlier }: ProgramLog) => [
   earlier > 0 ? html`<p class="muted">${t("Rewind to see earlier lines.")}</p>` : null,
 ];
 
-/** A server's error, shown fields, disk and log; null for a node without code. */
-export function programNode(app: App, id: string) {
+/** A server's error, shown fields with their changes, disk and log; null for a node without code. */
+export function programNode(app: App, id: string, redraw: () => void) {
   const lab = app.run.need();
   const node = lab.programNode(id);
   if (!node) return null;
@@ -42,6 +43,14 @@ export function programNode(app: App, id: string) {
     error && html`<p>${error.text}</p>`,
     error?.line ? toCode(app, t("Show line {n}", { n: error.line })) : null,
     section(t("Shown fields"), shown.length > 0 && fieldList(shown.map((field) => [value(field.name), value(field.value)]))),
+    shown.length > 0
+      ? fieldChanges(
+          app,
+          id,
+          shown.map(({ name }) => name),
+          redraw,
+        )
+      : null,
     section(t("On disk"), disk !== null && value(disk)),
     earlier_records > 0
       ? html`<p class="muted">${t("The disk also has {n} earlier {n|record|records}.", { n: earlier_records })}</p>`

@@ -143,7 +143,7 @@ class Inspect extends TabPart<
     render(
       [
         this.#table([...fields, ...timers]),
-        programNode(this.app, `node:${node.id}`),
+        programNode(this.app, `node:${node.id}`, () => this.#draw()),
         this.#log(node),
         this.#peers(node, name),
         traitor && secondFace(traitor),

@@ -1,5 +1,6 @@
 //! The code of a run, and the version of the engine that links and saved runs name. `output` has what the code produces.
 
+pub mod changes;
 pub mod output;
 
 use crate::run::OpenRun;

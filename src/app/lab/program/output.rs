@@ -354,7 +354,7 @@ impl<'a> UserProgram<'a> {
         ProgramError { at_us: halt.at_us, nodes, kind: halt.kind, text, line: halt.line }
     }
 
-    fn node_called(&self, name: &str) -> Option<NodeId> {
+    pub(super) fn node_called(&self, name: &str) -> Option<NodeId> {
         match Selectable::parse(name) {
             Some(Selectable::Node(node)) => Some(node),
             _ => self.run.row_context().names.nodes.node(name),

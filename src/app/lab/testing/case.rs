@@ -1,12 +1,14 @@
 //! The plan and the seeds that a test's options make of its source.
 
+use super::invariants::{self, LinkedInvariants};
 use super::program::LinkedFile;
 use super::shrinking::Shrinking;
 use super::source::Source;
 use super::subjects::Subjects;
 use super::{Failure, Options, Tested};
-use netsplit_contract::program::with_code;
-use netsplit_contract::program_file::{name_in, set_file};
+use netsplit_contract::invariants::Supply;
+use netsplit_contract::program::{design_of, with_code};
+use netsplit_contract::program_file::{CONFIG, name_in, set_file};
 use netsplit_contract::validate::MAX_NODES;
 use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::overrides::Overrides;
@@ -40,6 +42,9 @@ pub struct Case {
     pub(super) subjects: RefCell<Subjects>,
     /// The test's own node.
     supplied: Option<Supplied>,
+    pub(super) invariants: Option<Rc<LinkedInvariants>>,
+    /// Gives those to the runs that this thread opens.
+    _supply: Supply,
     /// That of the current seed.
     pub(super) shrinking: RefCell<Shrinking>,
 }
@@ -64,7 +69,11 @@ impl Case {
             add(texts).map_err(|id| Failure::mistake(&format!("Another system has the id `{id}`"), "Give yours its own"))?;
         }
         let mut source = Source::read(source)?;
+        invariants::forget_failure(&mut source.plan, &options)?;
         let supplied = link_program(&mut source, &options)?;
+        let invariants = supplied.as_ref().filter(|_| !options.invariants.is_empty());
+        let invariants = invariants.map(|own| Rc::new(LinkedInvariants::new(&options.invariants, own.file.mistake.clone())));
+        let _supply = Supply::of(invariants.clone().map(|linked| linked as _));
         let seeds = seeds_of(&source, &options, environment)?;
         let plan = changed_plan(&source, &options)?;
         if let Err(error) = toolkit::open(&plan) {
@@ -75,7 +84,17 @@ impl Case {
         }
         check_effect(&plan, &options.overrides)?;
         check_properties(&plan, &options.allow)?;
-        Ok(Case { source, plan, seeds, options, subjects: RefCell::default(), shrinking: RefCell::default(), supplied })
+        Ok(Case {
+            source,
+            plan,
+            seeds,
+            options,
+            subjects: RefCell::default(),
+            shrinking: RefCell::default(),
+            supplied,
+            invariants,
+            _supply,
+        })
     }
 
     /// Fails if the test's node is not deterministic, or if an invariant cannot read its fields.
@@ -98,10 +117,11 @@ impl Case {
         self.options.allow.iter().any(|allowed| allowed == property)
     }
 
-    /// The plan with all options but `fixed` and `code`.
+    /// The plan with all options but `fixed`, `code` and `config`.
     pub(super) fn plan_without_repairs(&self) -> Tested<Plan> {
         let mut options = self.options.clone();
         options.code = None;
+        options.config = None;
         options.overrides.fixed.clear();
         changed_plan(&self.source, &options)
     }
@@ -134,12 +154,15 @@ impl Case {
 /// Puts the test's node on the servers of the source's plan, and supplies it as that plan's file.
 fn link_program(source: &mut Source, options: &Options) -> Tested<Option<Supplied>> {
     let Some(node) = &options.program else {
-        if options.invariants.is_empty() {
+        if !options.has_invariants() || options.has_script_invariants && toolkit::runs_programs(&source.plan.system) {
             return Ok(None);
         }
-        return Err(Failure::mistake("An invariant reads the fields of your own node", "Name that node in the option `program`"));
+        return Err(Failure::mistake(
+            "An invariant reads the fields of your own node",
+            "Name that node in the option `program` or `file`",
+        ));
     };
-    let file = Rc::new(LinkedFile::new(node, &options.invariants));
+    let file = Rc::new(LinkedFile::new(node));
     let name = name_in(&source.plan).filter(|name| !name.is_empty()).unwrap_or_else(|| node.file_name.clone());
     source.plan = with_file(&source.plan, &name, &*file)?;
     set_file(&name, Some(file.clone()));
@@ -199,7 +222,23 @@ fn changed_plan(source: &Source, options: &Options) -> Tested<Plan> {
             plan = scenario.with_exercise_checks(plan);
         }
     }
+    if let Some(config) = &options.config {
+        plan = with_config(plan, config)?;
+    }
     Ok(options.overrides.apply(plan)?)
+}
+
+fn with_config(plan: Plan, config: &Result<String, String>) -> Tested<Plan> {
+    if name_in(&plan).is_none() {
+        return Err(Failure::mistake(
+            "Only your own node reads the option `config`",
+            "Name it in the option `program` or `file`",
+        ));
+    }
+    let json = config.as_ref().map_err(|why| Failure::mistake("The option `config` cannot be written as JSON", why))?;
+    let mut design = design_of(&plan).unwrap_or_default();
+    design[CONFIG] = json.as_str().into();
+    Ok(Plan { design: Some(design.to_string()), ..plan })
 }
 
 /// The plan with a control of the playground's setup at this value.

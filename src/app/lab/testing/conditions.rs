@@ -1,5 +1,6 @@
 //! Reads the condition of a test. It refuses one that would be true or false whatever the run does.
 
+use super::shown::{self, SeenFields};
 use super::{Failure, Tested, decided};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::{FieldValue, NodeStatus, NodeView};
@@ -13,6 +14,7 @@ use netsplit_scenario::predicate::{Meaning, OUTCOMES, Selection, parse_for_test,
 use netsplit_sim::plan::Plan;
 use netsplit_timeline::Session;
 use netsplit_timeline::predicate::{Compare, Count, Operand, Predicate, Test};
+use netsplit_timeline::shown::{is_of_agreement, path_in};
 use netsplit_timeline::watch::field_of;
 
 /// What the conditions of one seed's test need to know besides the run at the cursor.
@@ -24,6 +26,7 @@ pub struct Conditions {
     start_position: u64,
     /// The stored keys that the test has read and no node had then, each with its condition or field.
     unseen_keys: Vec<(String, String)>,
+    pub(super) seen_fields: SeenFields,
 }
 
 #[derive(Debug)]
@@ -142,16 +145,30 @@ struct Reader<'a> {
 impl Meaning for Reader<'_> {
     fn nodes(&mut self, which: RunSide, mut selection: Selection) -> Result<Predicate, Diagnostic> {
         let run = self.session.part(which);
+        let asks_for_agreement = selection.tests.iter().any(is_of_agreement);
+        if asks_for_agreement && run.program().is_none() {
+            return Err(refusal("`agree on` reads the fields that your own node shows".to_owned(), "compare with a value"));
+        }
+        for test in selection.tests.iter_mut().filter(|test| path_in(&test.field).is_some()) {
+            shown::read_value(run, test)?;
+        }
         if let Some(facts) = self.conditions.runs.get(which.index()) {
             selection.nodes = facts.able_nodes(run, &selection)?;
-            for test in &selection.tests {
+            for test in selection.tests.iter().filter(|test| path_in(&test.field).is_none()) {
                 check_value(run, &selection.nodes, test)?;
             }
+        }
+        if asks_for_agreement {
+            return shown::agreement(selection);
         }
         for test in &selection.tests {
             self.conditions.remember_key(&test.field, self.text, run);
         }
         Ok(with_statuses(selection))
+    }
+
+    fn is_shown(&self, which: RunSide, field: &str, value: &str) -> bool {
+        shown::is_meant(self.session.part(which), field, value)
     }
 
     fn counted(&mut self, which: RunSide, mut atom: Predicate, is_new: bool) -> Result<Predicate, Diagnostic> {
@@ -232,6 +249,7 @@ impl RunFacts {
         match (role_in(test), test.field.as_str()) {
             (Some(role), _) => first_role.eq_ignore_ascii_case(role) || info.can_become(first_role, role, &self.plan),
             (None, "status") => true,
+            (None, field) if path_in(field).is_some() => run.program().is_some_and(|program| id.0 < program.servers),
             (None, field) if byzantine::is_field(field) => run.lies().is_some(),
             (None, field) => field_of(first, field).is_some() || info.can_gain(first_role, field, &self.plan),
         }
@@ -295,25 +313,29 @@ fn check_value(run: &dyn Run, nodes: &[NodeId], test: &Test) -> Result<(), Diagn
 }
 
 /// Adds the tests of the status that a role or the word `running` implies.
-fn with_statuses(Selection { nodes, mut count, mut tests, only_running, .. }: Selection) -> Predicate {
-    let running = |compare| Test { field: "status".to_owned(), compare, with: Operand::Name(NodeStatus::Running.name().into()) };
+pub(super) fn with_statuses(Selection { nodes, mut count, mut tests, only_running, .. }: Selection) -> Predicate {
     if only_running && count == Count::All {
         let at = |node: &NodeId, tests| Predicate::Nodes { of: vec![*node], count, tests };
-        let stopped_or_passes = |node| Predicate::Or(vec![at(node, vec![running(Compare::NotEqual)]), at(node, tests.clone())]);
+        let stopped_or_passes =
+            |node| Predicate::Or(vec![at(node, vec![running_test(Compare::NotEqual)]), at(node, tests.clone())]);
         let mut parts: Vec<Predicate> = nodes.iter().map(stopped_or_passes).collect();
-        parts.push(Predicate::Nodes { of: nodes, count: Count::AtLeast(1), tests: vec![running(Compare::Equal)] });
+        parts.push(Predicate::Nodes { of: nodes, count: Count::AtLeast(1), tests: vec![running_test(Compare::Equal)] });
         return Predicate::And(parts);
     }
     let is_tested = |field: &str| tests.iter().any(|test| test.field == field);
-    if only_running || is_tested("role") && !is_tested("status") {
+    if only_running || (is_tested("role") || is_tested("shown.role")) && !is_tested("status") {
         // A stopped node is not the leader, so `all: role != leader` means that no running node is.
         if let (Count::All, [only @ Test { compare: Compare::NotEqual, .. }]) = (count, &mut tests[..]) {
             only.compare = Compare::Equal;
             count = Count::Exactly(0);
         }
-        tests.push(running(Compare::Equal));
+        tests.push(running_test(Compare::Equal));
     }
     Predicate::Nodes { of: nodes, count, tests }
+}
+
+pub(super) fn running_test(compare: Compare) -> Test {
+    Test { field: "status".to_owned(), compare, with: Operand::Name(NodeStatus::Running.name().into()) }
 }
 
 /// The role that a test names, without the prefix of its key.
@@ -330,6 +352,6 @@ fn met_before() -> Diagnostic {
     refusal("this count was met before the test began".to_owned(), hint)
 }
 
-fn refusal(message: String, hint: &str) -> Diagnostic {
+pub(super) fn refusal(message: String, hint: &str) -> Diagnostic {
     Diagnostic::at("", message, hint)
 }

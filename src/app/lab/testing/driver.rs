@@ -1,14 +1,14 @@
 //! The calls of a test that act or let time pass. Each ends by checking the run's properties.
 
-use super::conditions::Condition;
 use super::replay::{end_replay, quietly};
-use super::{Case, Conditions, Failure, Tested, reading, report};
+use super::shrinking::Waited;
+use super::{Case, Conditions, Failure, Tested, invariants, reading};
 use crate::playback::{self, Playback};
 use crate::rows::ServiceState;
 use netsplit_base::time::SECOND;
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::inspect::{OperationView, Status};
-use netsplit_contract::program_file::INVARIANTS;
+use netsplit_contract::invariants::INVARIANTS;
 use netsplit_json::Value;
 use netsplit_scenario::schema::{self, Time};
 use netsplit_scenario::{Diagnostic, written_action};
@@ -108,11 +108,15 @@ impl Driver<'_> {
         }
         end_replay();
         self.case.shrinking.take();
+        self.go_to_start();
+        self.case.check_link()?;
+        self.check_properties()
+    }
+
+    pub(super) fn go_to_start(&mut self) {
         *self.conditions = Conditions::open(self.playback.run.session());
         self.seek_moment(self.case.source.start());
         self.conditions.start(self.playback.run.session());
-        self.case.check_link()?;
-        self.check_properties()
     }
 
     pub fn run(&mut self, us: u64) -> Tested<()> {
@@ -120,54 +124,22 @@ impl Driver<'_> {
         self.check_properties()
     }
 
-    /// Runs until a condition is true, and returns the microseconds that this took.
-    pub fn within(&mut self, us: u64, text: &str) -> Tested<u64> {
-        let Condition { predicate: condition, is_all_new } = self.condition(text)?;
-        if is_all_new && self.playback.run.session().holds(&condition) {
-            return Err(Failure::mistake(&format!("`{text}` is true at the start of every wait"), "Use `throughout`"));
-        }
-        let from_us = self.now_us();
-        if !self.reaches(&condition, us)? {
-            return Err(self.unmet(&format!("Not within {}: {text}", Time { us }), &condition));
-        }
-        Ok(self.now_us() - from_us)
-    }
-
-    pub fn throughout(&mut self, us: u64, text: &str) -> Tested<()> {
-        if us == 0 {
-            return Err(Failure::mistake("`throughout` needs a time above 0", "To check one moment, use `within` with 0 s"));
-        }
-        let opposite = Predicate::Not(Box::new(self.condition(text)?.predicate));
-        let from_us = self.now_us();
-        if self.reaches(&opposite, us)? {
-            let lasted = Time { us: self.now_us() - from_us };
-            return Err(self.unmet(&format!("Not true after {lasted} of {}: {text}", Time { us }), &opposite));
-        }
-        Ok(())
-    }
-
-    /// Waits for a running node with this role. Of several, it returns the one that the role names in an action.
-    pub fn one(&mut self, role: &str) -> Tested<NodeId> {
-        reading::all(self.playback, role)?;
-        let condition = self.condition(&format!("1 node with role = {role}"))?.predicate.in_run(self.playback.run().focus());
-        self.reaches(&condition, PATIENCE.us)?;
-        match reading::all(self.playback, role)?.first() {
-            Some(node) => Ok(*node),
-            None => Err(self.unmet(&format!("No running node had the role `{role}` within {PATIENCE}."), &condition)),
-        }
-    }
-
     /// Sends a request, and runs until its client has a result.
     pub fn ask(&mut self, request: Request<'_>) -> Tested<OperationView> {
         let client = self.client(request.client)?;
         let earlier = self.playback.run.session().run().operation_count();
-        let limit_us = self.time_after(PATIENCE.us)?;
         let name = self.playback.run.session().run().naming().name(client);
         self.perform(&schema::Action::Request { client: name, ask: request.text.to_owned(), of: request.of.map(str::to_owned) })?;
 
-        let result = self.await_result(client, earlier, limit_us);
-        self.check_properties()?;
-        result.ok_or_else(|| Failure::unmet(format!("No result within {PATIENCE}: {}", request.text)))
+        let added = self.playback.run.session().run().operation_count() - earlier;
+        let message = format!("No result within {PATIENCE}: {}", request.text);
+        self.wait(move |driver| {
+            let earlier = driver.playback.run.session().run().operation_count().saturating_sub(added);
+            let result = driver.await_result(client, earlier, driver.time_after(PATIENCE.us)?);
+            driver.check_properties()?;
+            let essence = result.as_ref().map_or("", |operation| operation.outcome).to_owned();
+            Ok(Waited { result: result.ok_or_else(|| message.clone()), essence })
+        })
     }
 
     fn client(&self, name: Option<&str>) -> Tested<NodeId> {
@@ -279,7 +251,7 @@ impl Driver<'_> {
                 };
                 let sentence = words::verdict_sentence(context.lang, &verdict, &context.names);
                 let message = match program_facts(session.part(which)).and_then(ProgramFacts::broken_invariant) {
-                    Some(own) if property == INVARIANTS => own.to_owned(),
+                    Some(broken) if property == INVARIANTS => invariants::message(broken),
                     _ => format!("The check `{property}` failed. {}", self.playback.run.labels().with_run_name(which, sentence)),
                 };
                 violations.push(Violation { which, property, position, message });
@@ -330,13 +302,10 @@ impl Driver<'_> {
         Ok(self.playback.run.session().run().naming().name(reading::node(self.playback, name_or_role)?))
     }
 
-    fn condition(&mut self, text: &str) -> Tested<Condition> {
-        self.conditions.read(text, self.playback.run.session())
-    }
-
     /// Runs until the condition is true, or for `us` microseconds. Returns whether it is true then.
-    fn reaches(&mut self, condition: &Predicate, us: u64) -> Tested<bool> {
+    pub(super) fn reaches(&mut self, condition: &Predicate, us: u64) -> Tested<bool> {
         let limit_us = self.time_after(us)?;
+        self.conditions.seen_fields.look(condition, self.playback.run.session())?;
         self.playback.halt();
         let is_true = if self.playback.run.run_kind().has_status_card() && is_only_about_service(condition) {
             self.reaches_service(condition, limit_us)
@@ -348,6 +317,7 @@ impl Driver<'_> {
             self.seek(limit_us);
         }
         self.check_properties()?;
+        self.conditions.seen_fields.demand(condition, self.playback.run.session())?;
         self.record_subjects_of(condition);
         Ok(is_true)
     }
@@ -382,13 +352,9 @@ impl Driver<'_> {
     }
 
     /// Executes the next event, unless there is none by this time.
-    fn step_up_to(&mut self, limit_us: u64) -> bool {
+    pub(super) fn step_up_to(&mut self, limit_us: u64) -> bool {
         let is_due = self.playback.run.session().whole().next_due_us().is_some_and(|due_us| due_us <= limit_us);
         is_due && self.playback.run.session_mut().step() == Stop::Reached
-    }
-
-    fn unmet(&self, headline: &str, condition: &Predicate) -> Failure {
-        Failure::unmet(format!("{headline}{}", report::findings(self.playback.run.session(), condition)))
     }
 
     pub(super) fn seek(&mut self, at_us: u64) {

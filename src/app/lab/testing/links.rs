@@ -52,7 +52,7 @@ impl Case {
         }
         Err(Failure::mistake(
             "These options change the run of the link, so the test has not played it",
-            "With a link, change only `fixed` or `code`",
+            "With a link, change only `fixed`, `code` or `config`",
         ))
     }
 }

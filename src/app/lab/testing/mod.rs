@@ -2,17 +2,19 @@
 //!
 //! A [`Case`] is a scenario or a link with a test's options. For each of its seeds, a [`Driver`] acts on a playback and waits, [`reading`]
 //! answers questions about it, and [`Case::report`] describes the moment of a failure. All messages are in English.
-//! After a violation under random faults, `shrinking` first replaces the playback with a run that needs fewer of them.
+//! After a violation or a failed wait under random faults, `shrinking` first finds a run that needs fewer of them.
 //!
 //! A test must be able to fail. `conditions` refuses a wait that cannot, `links` a changed run, and `subjects` a run in which the tested
 //! thing never happened. `files` holds a scenario file to the same rules.
 
 mod case;
+mod commands;
 mod conditions;
 mod decided;
 mod driver;
 mod ending;
 pub(crate) mod files;
+mod invariants;
 mod links;
 mod nemesis;
 mod options;
@@ -20,15 +22,18 @@ mod program;
 pub mod reading;
 mod replay;
 mod report;
+mod shown;
 mod shrinking;
 mod source;
 mod subjects;
 mod twins;
+mod waits;
 
 pub use case::{Case, Environment};
 pub use conditions::Conditions;
 pub use driver::Request;
 pub use driver::{Driver, duration_us};
+pub use invariants::InvariantResult;
 pub use nemesis::Faults;
 pub use options::Options;
 pub use replay::is_replaying;

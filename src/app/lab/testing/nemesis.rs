@@ -97,6 +97,7 @@ impl Driver<'_> {
                 self.record_random_action(acted.n);
             }
         }
+        self.remember_repair();
         self.check_properties()
     }
 

@@ -1,10 +1,12 @@
 //! A test's options.
 
-use super::program::{Invariant, LinkedNode};
+use super::invariants::{Invariant, InvariantResult};
+use super::program::LinkedNode;
 use netsplit_contract::system::System;
 use netsplit_program::Node;
 use netsplit_scenario::overrides::Overrides;
 use netsplit_toolkit::guest;
+use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::fmt::Display;
 use std::panic::RefUnwindSafe;
@@ -38,6 +40,12 @@ pub struct Options {
     /// The code of the servers, which only JavaScript can run.
     #[doc(hidden)]
     pub code: Option<String>,
+    /// The servers' configuration as JSON, or the reason why it has none.
+    #[doc(hidden)]
+    pub config: Option<Result<String, String>>,
+    /// Whether JavaScript supplies invariants.
+    #[doc(hidden)]
+    pub has_script_invariants: bool,
     pub(super) guest: Option<(AddSystem, Texts)>,
     pub(super) program: Option<LinkedNode>,
     pub(super) invariants: Vec<Invariant>,
@@ -106,17 +114,29 @@ impl Options {
         Options { program: Some(LinkedNode::of::<N>()), ..self }
     }
 
+    /// Gives your node a value, which it reads with `Context::config`. Links and saved runs have it too. With a link, it replaces
+    /// the link's value.
+    pub fn config(self, value: impl Serialize) -> Options {
+        Options { config: Some(serde_json::to_string(&value).map_err(|why| why.to_string())), ..self }
+    }
+
     /// Adds a condition on the fields that the servers of [`program`](Options::program) show. It must be true after every step.
     ///
     /// It gets the fields of each server that is running or paused, in the order of their ids. `Fields` is a struct with those that
-    /// it needs.
-    pub fn invariant<Fields: DeserializeOwned>(
+    /// it needs, and may add `id: NodeId` for the server's name. The test fails if no server ever shows one of the others.
+    ///
+    /// It returns a `bool`, or a `Result<(), String>` with its reason. The page marks the servers that a reason names.
+    pub fn invariant<Fields: DeserializeOwned, Outcome: InvariantResult>(
         mut self,
         name: &str,
-        is_true: impl Fn(&[Fields]) -> bool + Send + Sync + RefUnwindSafe + 'static,
+        judge: impl Fn(&[Fields]) -> Outcome + Send + Sync + RefUnwindSafe + 'static,
     ) -> Options {
-        self.invariants.push(Invariant::new(name, is_true));
+        self.invariants.push(Invariant::new(name, judge));
         self
+    }
+
+    pub(super) fn has_invariants(&self) -> bool {
+        self.has_script_invariants || !self.invariants.is_empty()
     }
 
     /// Lets a scenario file or a link name a system of your own crate. `texts` has its sentences by key, and may be empty.

@@ -1,19 +1,13 @@
 //! A user's [`Node`] that is linked into a test. It takes the place of the wasm file that the page runs.
 
 use super::twins::Twins;
-use netsplit_base::NodeId;
 use netsplit_contract::program::Program;
 use netsplit_contract::program_file::ProgramFile;
 use netsplit_program::Node;
 use netsplit_program::runner::{Answers, Runner};
-use netsplit_sim::panics;
-use serde::de::DeserializeOwned;
 use std::cell::{Cell, OnceCell};
-use std::fmt;
-use std::panic::RefUnwindSafe;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
-use std::sync::Arc;
 
 const WASM: &str = "wasm32-unknown-unknown";
 
@@ -27,21 +21,10 @@ pub(super) struct LinkedNode {
     start: fn() -> Box<dyn Answers>,
 }
 
-/// The error says why the fields could not be read.
-type Check = dyn Fn(&[(NodeId, &str)]) -> Result<bool, String> + Send + Sync + RefUnwindSafe;
-
-/// A condition on the shown fields of all running servers.
-#[derive(Clone)]
-pub(super) struct Invariant {
-    name: String,
-    check: Arc<Check>,
-}
-
-/// The node and the invariants of a test.
+/// The node of a test.
 #[derive(Debug)]
 pub(super) struct LinkedFile {
     start: fn() -> Box<dyn Answers>,
-    invariants: Vec<Invariant>,
     /// Whether each server that starts from now on runs as [`Twins`].
     pub(super) runs_twice: Cell<bool>,
     /// The first fault of the test itself that was noticed: a node that is not deterministic, or fields that cannot be read.
@@ -85,43 +68,9 @@ fn folders_of_test() -> Option<(PathBuf, String)> {
     Some((Path::to_owned(target.strip_prefix(here).unwrap_or(target)), profile.file_name()?.to_str()?.to_owned()))
 }
 
-impl Invariant {
-    pub(super) fn new<Fields: DeserializeOwned>(
-        name: &str,
-        is_true: impl Fn(&[Fields]) -> bool + Send + Sync + RefUnwindSafe + 'static,
-    ) -> Invariant {
-        Invariant { name: name.to_owned(), check: Arc::new(move |shown| Ok(is_true(&read_fields(shown)?))) }
-    }
-}
-
-fn read_fields<Fields: DeserializeOwned>(shown: &[(NodeId, &str)]) -> Result<Vec<Fields>, String> {
-    let mut all = Vec::new();
-    for (node, json) in shown {
-        match serde_json::from_str(json) {
-            Ok(fields) => all.push(fields),
-            Err(why) => return Err(format!("cannot read the fields of n{}: {why}. They are {json}", node.0)),
-        }
-    }
-    Ok(all)
-}
-
 impl LinkedFile {
-    pub(super) fn new(node: &LinkedNode, invariants: &[Invariant]) -> LinkedFile {
-        LinkedFile { start: node.start, invariants: invariants.to_vec(), runs_twice: Cell::new(false), mistake: Rc::default() }
-    }
-
-    /// An invariant that panics, as with `assert!`, is false.
-    fn check(&self, Invariant { name, check }: &Invariant, shown: &[(NodeId, &str)]) -> Result<(), String> {
-        let mut result = Ok(true);
-        if let Err(message) = panics::catch(&mut || result = check(shown)) {
-            return Err(format!("The invariant \"{name}\" has panicked: {message}"));
-        }
-        match result {
-            Ok(true) => {}
-            Ok(false) => return Err(format!("The invariant \"{name}\" is false.")),
-            Err(why) => _ = self.mistake.set(format!("The invariant \"{name}\" {why}")),
-        }
-        Ok(())
+    pub(super) fn new(node: &LinkedNode) -> LinkedFile {
+        LinkedFile { start: node.start, runs_twice: Cell::new(false), mistake: Rc::default() }
     }
 }
 
@@ -132,24 +81,10 @@ impl ProgramFile for LinkedFile {
         }
         Box::new(Instance((self.start)()))
     }
-
-    fn has_invariants(&self) -> bool {
-        !self.invariants.is_empty()
-    }
-
-    fn check_invariants(&self, shown: &[(NodeId, &str)]) -> Result<(), String> {
-        self.invariants.iter().try_for_each(|invariant| self.check(invariant, shown))
-    }
 }
 
 impl Program for Instance {
     fn answer(&mut self, input: &str) -> String {
         self.0.answer(input)
-    }
-}
-
-impl fmt::Debug for Invariant {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.name.fmt(f)
     }
 }

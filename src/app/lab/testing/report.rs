@@ -6,7 +6,7 @@ mod nodes;
 mod text;
 
 use super::replay::quietly;
-use super::{Case, Failure, Tested};
+use super::{Case, Failure, Tested, invariants};
 use crate::inspect::availability::Availability;
 use crate::playback::{Playback, stated_origin};
 use netsplit_base::{Level, RunSide};
@@ -22,6 +22,8 @@ use netsplit_words::{self as words, Lang};
 
 /// Where `make run` and `netsplit-page serve` offer the lab.
 const LOCAL_LAB: &str = "http://127.0.0.1:8080/";
+/// The greatest number of characters in a line about a condition's values.
+const FINDING_MAX: usize = 400;
 /// The number of recent events in a report.
 const SENTENCES: usize = 5;
 /// The greatest number of actions in a report. Its link has all of them.
@@ -32,6 +34,8 @@ const FAILED: &str = "Test failed:";
 impl Case {
     /// Describes the moment at the cursor. It follows the message of a failure.
     pub fn report(&self, playback: &Playback, message: &str) -> String {
+        let shrunk = self.shrunk_wait(message);
+        let playback = shrunk.as_deref().unwrap_or(playback);
         let plan = playback.run.session().plan();
         let time = words::time(Lang::En, playback.cursor().at_us);
         let mut lines = vec![format!("Seed {} of {}, at {time}.", plan.seed, self.source.name())];
@@ -41,7 +45,7 @@ impl Case {
         for service in plan.runs().iter().filter_map(|which| Availability::of(playback.run()).service(*which)) {
             lines.push(format!("Status: {}", service.text()));
         }
-        lines.extend(self.shrinking.borrow().sentence());
+        lines.extend(self.shrinking.borrow().sentence(message));
         lines.extend(action_lines(playback));
         lines.push("Last events:".to_owned());
         for event in playback.run().event_log().recent(Level::Story, SENTENCES) {
@@ -102,7 +106,9 @@ impl Case {
     }
 
     fn link_to(&self, playback: &Playback) -> Link {
-        playback.run.link_without_marks(self.source.id())
+        let mut link = playback.run.link_without_marks(self.source.id());
+        invariants::record_failure(&mut link.plan, playback.run.session().run());
+        link
     }
 
     fn address(&self, playback: &Playback, link: &Link) -> Tested<String> {
@@ -161,6 +167,7 @@ fn branch_name(message: &str) -> String {
 pub(super) fn findings(session: &Session, condition: &Predicate) -> String {
     let mut found = actual_values(condition, session.whole(), session.cursor().moment.at_us);
     found.extend(event_counts(session, condition));
+    let found = Vec::from_iter(found.iter().map(|line| text::abridged(line, FINDING_MAX)));
     let mut text = if found.is_empty() { String::new() } else { format!("\nFound:\n  {}", found.join("\n  ")) };
     if let Some(hint) = role_hint(condition, session.whole()) {
         text += &format!("\n{hint}");

@@ -4,13 +4,14 @@
 //! correct rule, and the two runs are compared.
 
 use super::replay::replay;
-use super::{Driver, Failure, Tested};
+use super::{Driver, Failure, Tested, shown};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::consistency;
 use netsplit_contract::inspect::Status;
 use netsplit_contract::run::Run;
 use netsplit_contract::violation::Judged;
 use netsplit_judge::{Call, Outcome};
+use netsplit_sim::trace::NoTrace;
 use netsplit_timeline::Session;
 use netsplit_timeline::predicate::{Predicate, SERVICE};
 use netsplit_toolkit as toolkit;
@@ -27,6 +28,8 @@ pub(super) enum Subject {
     Request(RunSide),
     /// A random fault takes effect.
     RandomFault,
+    /// A server shows a field that an invariant reads.
+    ShownField { invariant: String, field: &'static str },
 }
 
 /// The subjects of a test over all its seeds, each with whether it has occurred.
@@ -74,6 +77,10 @@ impl Driver<'_> {
                 }
             }
         }
+        for read in self.case.invariants.iter().flat_map(|invariants| &invariants.fields) {
+            let subject = Subject::ShownField { invariant: read.invariant.clone(), field: read.name };
+            self.case.subjects.borrow_mut().record(subject, read.was_shown.get());
+        }
         let has_random_faults = self.case.subjects.borrow().state(&Subject::RandomFault).is_some();
         if has_random_faults {
             self.look_for(Subject::AnyCheck);
@@ -102,7 +109,7 @@ impl Subject {
             Subject::Check(which, property) => has_judged(session, *which, property),
             Subject::AnyCheck => session.plan().runs().iter().any(|which| has_any_judged(session, *which)),
             Subject::Request(which) => session.part(*which).operation_count() > 0,
-            Subject::RandomFault => false,
+            Subject::RandomFault | Subject::ShownField { .. } => false,
         }
     }
 
@@ -125,9 +132,19 @@ impl Subject {
             Subject::RandomFault => {
                 ("no random fault took effect".to_owned(), "Give `nemesis` more time, more kinds or some traffic".to_owned())
             }
+            Subject::ShownField { invariant, field } => (
+                format!("the invariant \"{invariant}\" reads the field `{field}`, which no server has shown"),
+                shown::known_fields(&*after_first_starts(session.run()), field),
+            ),
         };
         Failure::mistake(&format!("This {noun} could not have failed: {cause}"), &hint)
     }
+}
+
+fn after_first_starts(run: &dyn Run) -> Box<dyn Run> {
+    let mut started = run.boxed_clone();
+    while started.next_due_us() == Some(0) && started.step(&mut NoTrace).is_some() {}
+    started
 }
 
 /// Plays the same actions again with the correct rule.

@@ -8,6 +8,7 @@ use netsplit_contract::run::Run;
 use netsplit_contract::{consistency, pair, stored};
 use netsplit_sim::naming::NodeNames;
 use netsplit_timeline::predicate::{Operand, Predicate, SERVICE, Test};
+use netsplit_timeline::shown;
 use netsplit_timeline::watch::{Watch, field_of, passes};
 use netsplit_toolkit as toolkit;
 
@@ -78,6 +79,9 @@ pub fn field_values(run: &dyn Run, id: NodeId, field: &str) -> Vec<FieldValue> {
     if let Some(key) = stored::key_in(field) {
         return run.stored(id).values_of(key).collect();
     }
+    if let Some(path) = shown::path_in(field) {
+        return Vec::from_iter(toolkit::program_facts(run).and_then(|facts| facts.shown_value(id, path)));
+    }
     let Some(node) = run.node(id) else { return Vec::new() };
     if field == "status" {
         return vec![FieldValue::Word(node.status.name())];
@@ -129,6 +133,7 @@ pub fn field_as_text(test: &Test, run: &dyn Run) -> Option<String> {
 
 fn field_text(run: &dyn Run, node: NodeId, field: &str) -> String {
     let values: Vec<String> = field_values(run, node, field).iter().map(|value| value_text(value, &run.naming())).collect();
+    let field = shown::path_in(field).unwrap_or(field);
     if values.is_empty() { format!("no {field}") } else { format!("{field} = {}", values.join(" and ")) }
 }
 

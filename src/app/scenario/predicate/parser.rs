@@ -14,6 +14,7 @@ use netsplit_contract::pair::systems_of;
 use netsplit_contract::run::Run;
 use netsplit_sim::naming::NodeNames;
 use netsplit_timeline::predicate::{Compare, Count, Operand, Predicate, SERVICE, Test};
+use netsplit_timeline::shown;
 use netsplit_toolkit::service::ServiceState;
 
 /// Deeper than any person nests; keeps the stack from running out.
@@ -38,7 +39,8 @@ pub fn parse_for_test(text: &str, run: &dyn Run, meaning: &mut dyn Meaning) -> R
 enum Dialect {
     /// The word `node` means a server, and a bare time is in microseconds.
     Scenario,
-    /// `node` includes clients, a time needs its unit, and a count of at least 0 is refused. It has the words `new` and `running`.
+    /// `node` includes clients, a time needs its unit, and a count of at least 0 is refused. It has the words `new`, `running`
+    /// and `agree`.
     Test,
 }
 
@@ -48,6 +50,10 @@ pub trait Meaning {
     fn nodes(&mut self, which: RunSide, selection: Selection) -> Parsed<Predicate>;
     /// The condition for a count of events or operations, from now on if it has the word `new`.
     fn counted(&mut self, which: RunSide, atom: Predicate, is_new: bool) -> Parsed<Predicate>;
+    /// Whether a test means a field that the user's program shows. `value` is the first word that the field is compared with.
+    fn is_shown(&self, _: RunSide, _field: &str, _value: &str) -> bool {
+        false
+    }
 }
 
 /// The meaning in scenario files, which is the same at every moment.
@@ -268,6 +274,12 @@ impl Parser<'_> {
             self.node_list()?
         };
         let is_named = !of.is_empty() && !says_client;
+        if count == Count::All && self.dialect == Dialect::Test && self.take("agree") {
+            self.expect("on", "`on`, then a field")?;
+            let field = self.word("the name of a field", "for example `all servers agree on store`")?;
+            let tests = vec![Test { field: shown_name(&field), compare: Compare::Equal, with: Operand::Node(NodeId(0)) }];
+            return self.meaning.nodes(self.which, Selection { nodes: of, is_named, only_running, count, tests });
+        }
         if count == Count::All {
             self.expect(":", "a colon, then the condition that all must meet")?
         } else {
@@ -336,7 +348,10 @@ impl Parser<'_> {
 
     /// The rest of a test whose field stands at this column.
     fn comparison(&mut self, field: String, column: u32) -> Parsed<Test> {
-        let exists = self.known(column, |info| names::tested_field(&field, info));
+        let value_at = self.at + if self.text_at(self.at + 1) == "=" { 2 } else { 1 };
+        let is_shown = self.meaning.is_shown(self.which, &field, self.text_at(value_at));
+        let field = if is_shown { shown_name(&field) } else { field };
+        let exists = is_shown || self.known(column, |info| names::tested_field(&field, info));
         let compare = COMPARISONS.iter().find(|(_, sign)| self.take(sign)).map(|(compare, _)| *compare);
         let Some(compare) = compare else {
             return Err(self.unexpected("=, !=, <, <=, > or >=", "compare the field with a value"));
@@ -358,7 +373,7 @@ impl Parser<'_> {
             let has_unit = self.tokens[start..self.at].iter().any(|token| matches!(token.kind, Kind::Word(_)));
             self.known(column, |info| names::unit(&test, has_unit, info));
         }
-        if exists {
+        if exists && !is_shown {
             let cluster = self.cluster;
             self.known(column, |info| names::value(&test, &cluster, info));
         }
@@ -511,6 +526,10 @@ impl Parser<'_> {
     fn no_such_node(&self, name: &str, column: u32) -> Diagnostic {
         Diagnostic::at("", format!("no node is named `{name}`"), names_of(&self.cluster)).at_column(column)
     }
+}
+
+fn shown_name(field: &str) -> String {
+    [shown::PREFIX, shown::path_in(field).unwrap_or(field)].concat()
 }
 
 fn time(number: &str, unit: &str, column: u32) -> Parsed<u64> {

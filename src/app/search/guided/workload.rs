@@ -36,7 +36,8 @@ impl Workload {
         let every_us = draws.magnitude(pace_us / 8, 8 * pace_us);
         let mut workload = Workload {
             verbs: Vec::new(),
-            action_verbs: run.action_verbs().to_vec(),
+            // Only its test knows the commands of a program.
+            action_verbs: if run.program().is_some() { Vec::new() } else { run.action_verbs().to_vec() },
             keys: draws.one_of([1, 1, 1, 2, 3, 3]),
             target_ppm: draws.one_of([0, 500_000, 1_000_000]),
             optional_ppm: draws.one_of([0, 0, 400_000]),

@@ -8,6 +8,7 @@ use super::{Context, routine_events};
 use netsplit_base::ids::PlaceKind;
 use netsplit_base::{EventId, NodeId, RunSide};
 use netsplit_contract::inspect::{Fill, NodeBefore, NodeStatus, NodeView, RequestWay};
+use netsplit_drawing::text::abridged;
 use netsplit_node::Class;
 use netsplit_sim::plan::{Action, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Operation, Refusal};
 use netsplit_sim::trace::{Boot, CrashCause, Event, EventKind};
@@ -18,6 +19,8 @@ use netsplit_words::{self as words, Lang, Names, text};
 
 /// The greatest number of phrases in the sentence on a reader's extra actions.
 const EXTRA_NAMED_MAX: usize = 3;
+/// The greatest number of characters that a sentence quotes of an action's text.
+const TEXT_MAX: usize = 80;
 
 type Args = Vec<(&'static str, Arg)>;
 
@@ -171,8 +174,9 @@ fn action_words(lang: Lang, action: &Action, before: Option<&NodeView>, names: &
         Action::Choose(item) => choose_words(lang, item.in_run(RunSide::First), names),
         Action::StopDrawing => ("world.drawing-stopped", Vec::new()),
         Action::Redraw(number) => ("world.redrawn", vec![("n", Arg::Number(u64::from(*number)))]),
-        Action::System { verb, node, args: numbers, .. } => {
+        Action::System { verb, node, args: numbers, text } => {
             let mut args = of(node);
+            args.push(("text", abridged(text, TEXT_MAX).into()));
             args.push(("action", numbers.iter().fold(verb.clone(), |words, n| format!("{words} {n}")).into()));
             args.extend(numbered(numbers));
             args.extend(numbered_servers(lang, numbers, names));

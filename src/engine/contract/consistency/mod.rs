@@ -201,7 +201,7 @@ impl Consistency {
                 nodes.push(op.client);
             }
         }
-        ViolationEvidence { at_us: event.at_us, event: Some(event.id), events, nodes, indexes: Vec::new(), operations }
+        ViolationEvidence { at_us: event.at_us, event: Some(event.id), events, nodes, operations, ..ViolationEvidence::default() }
     }
 
     /// The verdicts on the promised models.

@@ -1,5 +1,6 @@
 //! Reads a program's answer to one input. A malformed answer is a failure like any other.
 
+use super::command::TEST;
 use super::design::Design;
 use super::message::{Message, Record};
 use super::raw::Members;
@@ -30,6 +31,8 @@ pub const VOTE_FIELDS: [&str; 2] = ["vote", "votedFor"];
 #[derive(Debug, Default)]
 pub struct StepResult {
     pub sends: Vec<(NodeId, Message)>,
+    /// The replies to a test's commands.
+    pub replies: Vec<Message>,
     pub saves: Vec<Record>,
     pub log: Vec<LogLine>,
     /// The shown fields, if they have changed.
@@ -161,8 +164,13 @@ impl StepResult {
         }
         for send in list(&members, "send")? {
             // A Maelstrom message also has `src`, which the lab knows anyway.
-            let send = self.object(send, "An item of `send`", &["dest", "body", "line", "src"])?;
-            self.sends.push(read_send(&send, design)?);
+            let send = self.object(send, "An item of `send`", &["dest", "body", "line", "label", "src"])?;
+            let (dest, message) = (send.text("dest").unwrap_or_default(), read_message(&send)?);
+            if dest == TEST && design.policy.has_file {
+                self.replies.push(message);
+            } else {
+                self.sends.push((receiver(&dest, &message, design)?, message));
+            }
         }
         self.saves = list(&members, "save")?.into_iter().map(Record::saved).collect();
         for write in list(&members, "persist")? {
@@ -261,9 +269,17 @@ fn read_error(json: &str) -> Result<Failure, Failure> {
     Ok(Failure::new(reason, line_of(&members)).saying(&members.text("message").unwrap_or_default()))
 }
 
-fn read_send(members: &Members<'_>, design: &Design) -> Result<(NodeId, Message), Failure> {
-    let (dest, line) = (members.text("dest").unwrap_or_default(), line_of(members));
-    let to = design.node(&dest).ok_or_else(|| Failure::new(&notes::DESTINATION, line).saying(&format!("dest: \"{dest}\"")))?;
-    let message = Message::from_json(members.get("body").unwrap_or("null"), line);
-    if message.type_name().is_empty() { Err(Failure::new(&notes::BODY, line)) } else { Ok((to, message)) }
+fn read_message(members: &Members<'_>) -> Result<Message, Failure> {
+    let label = members.text("label");
+    if label.is_none() && members.get("label").is_some() {
+        return Err(wrong_member(members, "label", "a string"));
+    }
+    Ok(Message::labeled(members.get("body").unwrap_or("null"), line_of(members), label))
+}
+
+/// The node at an address, if the message can be sent there.
+fn receiver(dest: &str, message: &Message, design: &Design) -> Result<NodeId, Failure> {
+    let line = message.line();
+    let to = design.node(dest).ok_or_else(|| Failure::new(&notes::DESTINATION, line).saying(&format!("dest: \"{dest}\"")))?;
+    if message.type_name().is_empty() { Err(Failure::new(&notes::BODY, line)) } else { Ok(to) }
 }

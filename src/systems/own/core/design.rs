@@ -23,7 +23,7 @@ named! {
     Workload {
         Echo = "echo", UniqueIds = "unique-ids", Broadcast = "broadcast", GSet = "g-set", GCounter = "g-counter",
         PnCounter = "pn-counter", LinKv = "lin-kv", Kafka = "kafka", TxnListAppend = "txn-list-append",
-        TxnRwRegister = "txn-rw-register", Lock = "lock", Election = "election",
+        TxnRwRegister = "txn-rw-register", Lock = "lock", Election = "election", Nothing = "none",
     }
 }
 
@@ -84,6 +84,8 @@ pub struct Design {
     pub seed: u64,
     /// True if the servers show the state of Raft, which its checks judge.
     pub is_raft: bool,
+    /// The JSON text that each server gets at its start.
+    pub config: Option<String>,
     pub options: Options,
     pub policy: Policy,
 }

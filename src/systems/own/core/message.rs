@@ -14,6 +14,7 @@ pub struct Message(Rc<Content>);
 struct Content {
     text: Box<str>,
     type_name: String,
+    label: Option<String>,
     class: Class,
     line: Option<u32>,
     src: Option<NodeId>,
@@ -27,15 +28,20 @@ impl Message {
 
     /// A message with exactly this text, which is valid JSON.
     pub fn from_json(text: &str, line: Option<u32>) -> Message {
-        Message::read(text, line, None)
+        Message::labeled(text, line, None)
+    }
+
+    /// The same with the program's own description.
+    pub fn labeled(text: &str, line: Option<u32>, label: Option<String>) -> Message {
+        Message::read(text, line, label, None)
     }
 
     /// A message of an external program, which names a sender itself.
     pub fn written(text: &str, src: NodeId) -> Message {
-        Message::read(text, None, Some(src))
+        Message::read(text, None, None, Some(src))
     }
 
-    fn read(text: &str, line: Option<u32>, src: Option<NodeId>) -> Message {
+    fn read(text: &str, line: Option<u32>, label: Option<String>, src: Option<NodeId>) -> Message {
         let body = Members::of(text);
         let class = match &body {
             Some(body) if body.get("in_reply_to").is_some() => Class::Reply,
@@ -43,7 +49,7 @@ impl Message {
             _ => Class::OneWay,
         };
         let type_name = body.and_then(|body| body.text("type")).unwrap_or_default();
-        Message(Rc::new(Content { text: text.into(), type_name, class, line, src }))
+        Message(Rc::new(Content { text: text.into(), type_name, label, class, line, src }))
     }
 
     /// The body as JSON.
@@ -61,6 +67,11 @@ impl Message {
         &self.0.type_name
     }
 
+    /// The line with which the program describes it.
+    pub fn label(&self) -> Option<&str> {
+        self.0.label.as_deref()
+    }
+
     /// The sender that an external program named.
     pub fn src(&self) -> Option<NodeId> {
         self.0.src
@@ -72,7 +83,7 @@ impl Message {
     }
 }
 
-/// The line is left out, so that a new comment changes no fingerprint.
+/// The line and the label are left out, so that a new comment or label changes no fingerprint.
 impl Encode for Message {
     fn encode(&self, to: &mut Encoder) {
         to.text(self.text());

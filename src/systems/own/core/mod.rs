@@ -2,6 +2,7 @@
 
 pub mod answer;
 pub mod client;
+pub mod command;
 pub mod design;
 pub mod final_polls;
 pub mod kafka;

@@ -2,6 +2,7 @@
 //! checkpoint copies no program.
 
 use super::answer::{Failure, LogLine, Role, Shown, StepResult};
+use super::command::TEST;
 use super::design::{Design, Workload};
 use super::limits::Usage;
 use super::message::{Message, Record, Timer};
@@ -11,6 +12,7 @@ use super::raw::Members;
 use super::server_notes as notes;
 use super::step::{Step, Steps};
 use super::tape::Playhead;
+use super::workload::{Op, Request};
 use netsplit_base::random::{Purpose, mix};
 use netsplit_base::{LocalTime, NodeId, Note, encode_fields};
 use netsplit_json::Value;
@@ -183,8 +185,11 @@ impl Server {
                 let member = if self.design.policy.has_file { read_records(&disk, out) } else { self.read_saved(&disk, out) };
                 Some(self.start_member(&member))
             }
-            Input::Message { from, message } => Some(self.message_member(from, &message)),
-            Input::Timer(Timer::Loopback) => self.loopback.pop_front().map(|message| self.message_member(self.id, &message)),
+            Input::Message { from, message } => Some(self.message_member(&self.design.address(from), message.text())),
+            Input::Timer(Timer::Loopback) => {
+                let message = self.loopback.pop_front()?;
+                Some(self.message_member(&self.design.address(self.id), message.text()))
+            }
             Input::Timer(_) => {
                 self.skipped_us = self.skipped_us.max(self.wake_us.take()?.saturating_sub(now.monotonic_us));
                 self.usage.count_wake();
@@ -192,6 +197,9 @@ impl Server {
             }
             Input::Persisted(_) => Some(r#""persisted":true"#.to_owned()),
             Input::WriteFailed(_) => Some(r#""persisted":false"#.to_owned()),
+            Input::Request { request: Request { op: Op::Command(command), .. }, .. } => {
+                Some(self.message_member(TEST, command.body()))
+            }
             Input::Request { .. } => None,
         }
     }
@@ -213,12 +221,13 @@ impl Server {
         let list = |nodes: Vec<NodeId>| nodes.into_iter().map(|node| design.address(node)).collect::<Value>();
         let (ids, neighbors) = (list((0..design.servers).map(NodeId).collect()), list(design.neighbors(self.id)));
         let (id, seed) = (design.address(self.id), mix(design.seed, Purpose::Backoff, self.id.0.into(), self.starts) as u32);
-        format!(r#""start":{{"id":"{id}","ids":{ids},"neighbors":{neighbors},"seed":{seed}{disk}}}"#)
+        let config = design.config.as_ref().map(|json| format!(r#","config":{json}"#)).unwrap_or_default();
+        format!(r#""start":{{"id":"{id}","ids":{ids},"neighbors":{neighbors},"seed":{seed}{config}{disk}}}"#)
     }
 
-    fn message_member(&self, from: NodeId, message: &Message) -> String {
-        let (src, dest) = (self.design.address(from), self.design.address(self.id));
-        format!(r#""message":{{"src":"{src}","dest":"{dest}","body":{}}}"#, message.text())
+    fn message_member(&self, src: &str, body: &str) -> String {
+        let dest = self.design.address(self.id);
+        format!(r#""message":{{"src":"{src}","dest":"{dest}","body":{body}}}"#)
     }
 
     fn show(&mut self, shown: &Shown, out: &mut Effects<Node>) {

@@ -1,5 +1,6 @@
 //! The clients' requests and the replies that they expect, in Maelstrom's format.
 
+use super::command::Command;
 use super::kafka::{self, Batches, Offsets};
 use super::message::Message;
 use super::raw::Members;
@@ -33,24 +34,41 @@ pub(crate) enum Op {
     ReadSet,
     Add(i64),
     ReadCounter,
-    Read { key: u32 },
-    Write { key: u32, value: i64 },
-    Cas { key: u32, from: i64, to: i64 },
+    Read {
+        key: u32,
+    },
+    Write {
+        key: u32,
+        value: i64,
+    },
+    Cas {
+        key: u32,
+        from: i64,
+        to: i64,
+    },
     Acquire,
     Release,
     EchoText(i64),
-    Send { key: u32, message: i64 },
-    Poll { from: Offsets, is_final: bool },
+    Send {
+        key: u32,
+        message: i64,
+    },
+    Poll {
+        from: Offsets,
+        is_final: bool,
+    },
     Commit(Offsets),
     ListCommitted(Arc<[u32]>),
     Txn(Arc<[TxnStep]>),
+    /// It goes straight to a server, and is in no history.
+    Command(Command),
 }
 
 encode_fields!(enum Op {
     0 => Echo(value), 1 => Generate, 2 => Broadcast(value), 3 => ReadMessages, 4 => Insert(value), 5 => ReadSet, 6 => Add(delta),
     7 => ReadCounter, 8 => Read { key }, 9 => Write { key, value }, 10 => Cas { key, from, to }, 11 => Acquire, 12 => Release,
     13 => EchoText(value), 14 => Send { key, message }, 15 => Poll { from, is_final }, 16 => Commit(offsets), 17 => ListCommitted(keys),
-    18 => Txn(steps),
+    18 => Txn(steps), 19 => Command(command),
 });
 
 /// An operation and the server to ask.
@@ -134,6 +152,7 @@ impl Op {
             Op::Commit(_) => "commit_offsets",
             Op::ListCommitted(_) => "list_committed_offsets",
             Op::Txn(_) => "txn",
+            Op::Command(_) => "command",
         }
     }
 

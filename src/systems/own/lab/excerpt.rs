@@ -5,11 +5,16 @@ use super::core::raw::parts;
 use netsplit_base::sorted;
 use netsplit_drawing::text::abridged;
 use netsplit_toolkit::programs::ShownField;
+use std::rc::Rc;
 
 /// The members of a body that are no part of its content.
 const ENVELOPE: [&str; 3] = ["type", "msg_id", "in_reply_to"];
 /// The most characters of a name or a single value.
 const WORD_MAX: usize = 28;
+/// The most characters of a message's label.
+const LABEL_MAX: usize = 80;
+/// The most bytes of either end of a value in a list of changes.
+const END_MAX: usize = 32;
 /// The most items of a shown list that can be visible.
 const ITEMS_MAX: usize = 16;
 /// The items on either side of a missing value.
@@ -64,6 +69,15 @@ pub(super) fn field_around(name: &str, json: &str, value: i64) -> Option<ShownFi
     Some(ShownField { name: word(name), items, omitted: (from, numbers.len() - to), focus: place - from, length: numbers.len() })
 }
 
+/// A value, or its start and its end if it is long.
+pub(super) fn ends(json: &str) -> Rc<str> {
+    if json.len() <= 2 * END_MAX {
+        return json.into();
+    }
+    let boundary_from = |at: usize| (at..json.len()).find(|at| json.is_char_boundary(*at)).unwrap_or(json.len());
+    [&json[..boundary_from(END_MAX)], "…", &json[boundary_from(json.len() - END_MAX)..]].concat().into()
+}
+
 fn numbers(json: &str) -> Option<Vec<u64>> {
     json.strip_prefix('[')?;
     parts(json).into_iter().map(|item| item.parse().ok()).collect()
@@ -89,19 +103,29 @@ pub(super) fn holds(message: &Message, value: i64) -> bool {
     content(message).any(|(_, json)| json.split(['[', ']', '{', '}', ',', ':', '"', ' ']).any(|token| token == value))
 }
 
+/// The first word of a message's label, or else its type.
 pub(super) fn type_name(message: &Message) -> String {
-    word(message.type_name())
+    let mut words = message.label().unwrap_or_default().split([' ', '\n', '(', '{', '[', ':', ',']);
+    word(words.find(|word| !word.is_empty()).unwrap_or(message.type_name()))
 }
 
-/// A message's type with its content: `gossip {value: 7}`.
+fn label(message: &Message) -> Option<String> {
+    message.label().filter(|label| !label.trim_ascii().is_empty()).map(|label| abridged(label, LABEL_MAX))
+}
+
+/// A message's label, or else its type with its content: `gossip {value: 7}`.
 pub(super) fn summary(message: &Message) -> String {
+    if let Some(label) = label(message) {
+        return label;
+    }
     let content = listed(&mut content(message).map(|(name, json)| format!("{}: {}", word(name), brief(json, 2))));
     if content.is_empty() { type_name(message) } else { format!("{} {{{}}}", type_name(message), abridged(&content, 44)) }
 }
 
 /// A summary that keeps all steps of a transaction and all messages of a poll, because any of them may be the evidence.
 pub(super) fn quotation(message: &Message) -> String {
-    let Some((_, json)) = content(message).find(|(name, _)| matches!(*name, "txn" | "msgs")) else { return summary(message) };
+    let steps = content(message).find(|(name, _)| matches!(*name, "txn" | "msgs"));
+    let Some((_, json)) = steps.filter(|_| message.label().is_none()) else { return summary(message) };
     format!("{} {}", type_name(message), abridged(&json.replace(['"', ' '], "").replace(',', " ").replace(':', ": "), STEPS_MAX))
 }
 

@@ -5,15 +5,17 @@ use super::core::server::{Server, records, saved};
 use super::excerpt::{self, lists, members};
 use super::journal::Journal;
 use super::recording::causes;
-use super::{Own, blame, listing, logs, show};
-use netsplit_base::{EventId, NodeId, NoteKind};
+use super::{Own, blame, listing, logs, show, shown};
+use netsplit_base::{Chunked, EventId, NodeId, NoteKind};
+use netsplit_contract::inspect::FieldValue;
+use netsplit_contract::invariants::BrokenInvariant;
 use netsplit_contract::run::Run;
 use netsplit_contract::system::CheckedWorld;
 use netsplit_contract::verdict::Verdict;
 use netsplit_sim::World;
 use netsplit_sim::trace::Event;
 use netsplit_toolkit::programs::{
-    Blame, Cause, FailureStory, Halt, Listed, Lost, Printed, ProgramFacts, SentMessage, ShownField,
+    Blame, Cause, FailureStory, FieldChange, Halt, Listed, Lost, Printed, ProgramFacts, SentMessage, ShownField,
 };
 use netsplit_words::{Lang, Names};
 use ref_cast::RefCast;
@@ -73,8 +75,19 @@ impl ProgramFacts for Facts {
         &self.journal().halts
     }
 
-    fn broken_invariant(&self) -> Option<&str> {
+    fn broken_invariant(&self) -> Option<&BrokenInvariant> {
         self.0.checks().checks.broken_invariant.as_deref()
+    }
+
+    fn command_replies(&self) -> Vec<&str> {
+        let mut bodies = Vec::new();
+        for host in self.world().hosts() {
+            let Some(step) = host.core.server().filter(|server| server.failure().is_none()).and_then(Server::last_step) else {
+                continue;
+            };
+            bodies.extend(step.answer.replies.iter().map(|reply| reply.text()));
+        }
+        bodies
     }
 
     fn log(&self) -> Box<dyn Iterator<Item = &Printed> + '_> {
@@ -93,6 +106,26 @@ impl ProgramFacts for Facts {
 
     fn shown(&self, node: NodeId) -> Option<Vec<(&str, &str)>> {
         Some(server(self.world(), node)?.shown().map(|json| members(json)).unwrap_or_default())
+    }
+
+    fn shown_json(&self, node: NodeId, path: &str) -> Option<&str> {
+        shown::json_at(server(self.world(), node)?, path)
+    }
+
+    fn shown_value(&self, node: NodeId, path: &str) -> Option<FieldValue> {
+        shown::value(self.shown_json(node, path)?)
+    }
+
+    fn shown_number(&self, node: NodeId, path: &str) -> Option<FieldValue> {
+        shown::number(self.shown_json(node, path)?)
+    }
+
+    fn show_the_same(&self, node: NodeId, other: NodeId, path: &str) -> bool {
+        self.shown_json(node, path).zip(self.shown_json(other, path)).is_some_and(|(json, other)| shown::are_same(json, other))
+    }
+
+    fn field_changes(&self, node: NodeId, name: &str) -> Option<&Chunked<FieldChange>> {
+        self.journal().fields.changes(node, name)
     }
 
     fn saved(&self, node: NodeId) -> Option<String> {

@@ -38,11 +38,12 @@ pub(crate) mod roles;
 pub(crate) mod service;
 pub(crate) mod setup;
 pub(crate) mod show;
+pub(crate) mod shown;
 pub(crate) mod tolerance;
 pub(crate) mod tree;
 pub(crate) mod words;
 
-use self::checks::Checks;
+use self::checks::{Checks, KnownInvariants};
 use self::clients::{final_turns, operations::Operations, turns};
 use self::core::client::{Client, Timing, final_read};
 use self::core::design::{Design, Workload};
@@ -132,6 +133,7 @@ pub struct Own {
     /// The name of the program file that runs instead of code.
     file_name: Option<Rc<str>>,
     file: Option<File>,
+    invariants: Option<KnownInvariants>,
     /// `None` if no engine accepted the code, or if the file is missing.
     steps: Option<Rc<dyn Steps>>,
     /// Replaces the code if the servers are external programs.
@@ -162,6 +164,7 @@ impl Own {
             code,
             file_name: program_file::name_in(plan).map(Rc::from),
             file: None,
+            invariants: None,
             steps: None,
             recording: None,
         })
@@ -203,6 +206,8 @@ impl Deployment for Own {
     const LISTS_SENDS: bool = true;
 
     const SENDS_TO_ITSELF: bool = true;
+
+    const ACTIONS: &'static [&'static str] = &[program_file::COMMAND];
 
     fn boot(&self, node: NodeId) -> Node {
         match self.design.service(node) {
@@ -258,6 +263,10 @@ impl Deployment for Own {
     fn parse(&self, operation: &Operation) -> Result<Request, String> {
         requests::parse(&self.design, operation)
     }
+
+    fn action_with_text(&self, _: &str, node: NodeId, args: &[u64], text: &str) -> Result<(NodeId, Request), String> {
+        Ok((node, requests::command(&self.design, node, args, text)?))
+    }
 }
 
 impl System for Own {
@@ -282,6 +291,7 @@ impl System for Own {
             return Ok(own);
         }
         own.file = own.file_name.as_deref().and_then(program_file::file).map(File);
+        own.invariants = setup::invariants(plan)?;
         if let Some(start) = own.starter() {
             own.steps = Some(Rc::new(Tree::new(start, own.design.clone())));
         }

@@ -3,7 +3,8 @@
 use super::core::design::Workload;
 use super::{requests, setup};
 use netsplit_base::time::SECOND;
-use netsplit_sim::plan::Plan;
+use netsplit_sim::plan::{Cluster, Plan};
+use netsplit_sim::resize::resized;
 use netsplit_toolkit::playground::{Control, Setup, TRAFFIC, Target};
 
 /// The end of the requests that cannot go on forever. Final reads follow a quiet time later, and at 30 s at the latest.
@@ -16,9 +17,12 @@ pub(super) static SETUP: Setup = Setup {
     adjust: fit_traffic,
 };
 
-/// Each workload has requests of its own, and an election has none.
+/// Each workload has requests of its own, and an election has none. Without a workload, there are no clients either.
 fn fit_traffic(plan: &mut Plan) {
     let Ok((design, ..)) = setup::read(plan) else { return };
+    if design.workload == Workload::Nothing {
+        *plan = resized(plan, Cluster { clients: 0, ..plan.cluster });
+    }
     let verbs = requests::verbs(design.workload);
     if verbs.is_empty() {
         plan.workload.generator = None;

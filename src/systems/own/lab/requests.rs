@@ -1,6 +1,7 @@
 //! The clients' operations as plans, the request form and the judge see them.
 
 use super::core::client::Timing;
+use super::core::command::Command;
 use super::core::design::{Design, Workload};
 use super::core::kafka;
 use super::core::txn::{self, TxnStep};
@@ -75,17 +76,17 @@ pub(super) fn verbs(workload: Workload) -> &'static [&'static str] {
         Workload::LinKv => &["write", "read", "cas"],
         Workload::Kafka => &["send", "poll"],
         Workload::TxnListAppend | Workload::TxnRwRegister => &["txn"],
-        Workload::Election => &[],
+        Workload::Election | Workload::Nothing => &[],
         Workload::Lock => &["acquire", "release"],
     }
 }
 
-/// An election has no requests and so no History view. Only a run that can have logs has all views.
+/// A run without requests has no History view. Only a run that can have logs has all views.
 pub(super) fn mode(run: &dyn Run) -> Option<&'static Mode> {
-    static ELECTION: Mode = Mode { id: "own", views: &[CLUSTER, SPACE_TIME], client_keys: &[] };
+    static WITHOUT_REQUESTS: Mode = Mode { id: "own", views: &[CLUSTER, SPACE_TIME], client_keys: &[] };
     static WITHOUT_LOGS: Mode = Mode { id: "own", views: &[CLUSTER, SPACE_TIME, HISTORY], client_keys: &[] };
     match CheckedWorld::<Own>::of(run)?.world().deployment() {
-        own if own.design.workload == Workload::Election => Some(&ELECTION),
+        own if verbs(own.design.workload).is_empty() => Some(&WITHOUT_REQUESTS),
         own => (!logs::are_possible(own)).then_some(&WITHOUT_LOGS),
     }
 }
@@ -143,6 +144,15 @@ pub(super) fn parse(design: &Design, operation: &Operation) -> Result<Request, S
     }
     let [from, value] = [args.first(), args.last()].map(|number| number.map_or(0, |number| *number as i64));
     Ok(Request { op: op(design.workload, verb, keys::number(key, "key")?, from, value), target: *target })
+}
+
+/// The request for the action that gives a server a test's command.
+pub(super) fn command(design: &Design, server: NodeId, args: &[u64], text: &str) -> Result<Request, String> {
+    if !design.policy.has_file || server.0 >= design.servers {
+        return Err("a command must go to a server that runs a program file".to_owned());
+    }
+    let command = if let [number] = args { Command::new(*number, text) } else { None };
+    Ok(Request { op: Op::Command(command.ok_or("a command takes one number, and JSON as its text")?), target: None })
 }
 
 /// A client's `n`-th request, for a random server. Values are small, so that pictures can show them.

@@ -1,11 +1,14 @@
 //! Reads and validates a plan's design.
 
+use super::checks::KnownInvariants;
+use super::core::command::is_json;
 use super::core::design::{Design, ServiceKind, Topology, Workload};
 use super::core::policy::Policy;
 use super::recording::overload;
 use super::{checks, driver, info, options};
+use netsplit_contract::invariants::{BROKEN, BrokenInvariant, supplied};
 use netsplit_contract::program::{RECORDING, TEST, TestTerms, design_of, is_recording};
-use netsplit_contract::program_file::{FILE, FileDesign};
+use netsplit_contract::program_file::{CONFIG, FILE, FileDesign};
 use netsplit_contract::validate::OpenError;
 use netsplit_json::Value;
 use netsplit_judge::Isolation;
@@ -19,6 +22,7 @@ const KEYS: &[&str] = &[
     "workload",
     "code",
     FILE,
+    CONFIG,
     "raft",
     "services",
     "topology",
@@ -30,6 +34,7 @@ const KEYS: &[&str] = &[
     "max_txn_length",
     "max_writes_per_key",
     TEST,
+    BROKEN,
 ];
 
 pub(super) static FILE_DESIGN: FileDesign =
@@ -57,7 +62,18 @@ pub(super) fn read(plan: &Plan) -> Result<(Design, Isolation, String), OpenError
         options::read(&json).map_err(|(key, takes)| error(key, "invalid value", &format!("write {takes}")))?;
     let (servers, policy) = (servers(plan, services.len() as u16)?, policy(&json, plan)?);
     let (clients, seed, is_raft) = (plan.cluster.clients, plan.seed, is_raft(&json, workload)?);
-    Ok((Design { workload, services, topology, servers, clients, seed, is_raft, options, policy }, levels, code.to_owned()))
+    let config = config(&json, policy)?;
+    let design = Design { workload, services, topology, servers, clients, seed, is_raft, config, options, policy };
+    Ok((design, levels, code.to_owned()))
+}
+
+fn config(design: &Value, policy: Policy) -> Result<Option<String>, OpenError> {
+    match design.get(CONFIG).map(Value::as_str) {
+        None => Ok(None),
+        _ if !policy.has_file => Err(error(CONFIG, "only a program file reads a configuration", "remove it")),
+        Some(Some(json)) if is_json(json) => Ok(Some(json.to_owned())),
+        _ => Err(error(CONFIG, "invalid value", "write JSON in a string")),
+    }
 }
 
 /// Turns on Raft's checks if a program file's description asks for them.
@@ -104,6 +120,17 @@ pub(super) fn test(plan: &Plan) -> Result<Option<TestTerms>, OpenError> {
         }
     }
     Ok(Some(terms))
+}
+
+/// The invariants of the test that opens a plan, or else the failure that the plan has recorded.
+pub(super) fn invariants(plan: &Plan) -> Result<Option<KnownInvariants>, OpenError> {
+    if let Some(invariants) = supplied() {
+        return Ok(Some(KnownInvariants::All(invariants)));
+    }
+    let design = design_of(plan).unwrap_or_default();
+    let Some(json) = design.get(BROKEN) else { return Ok(None) };
+    let broken = BrokenInvariant::read(json).ok_or_else(|| error(BROKEN, "invalid value", "remove it; a failed test sets it"))?;
+    Ok(Some(KnownInvariants::OneFailure(broken.into())))
 }
 
 /// Whether version 1 had other requests or answers in this plan.

@@ -1,6 +1,8 @@
-//! Replaces a run that has violated a property under random faults with one that needs fewer of them.
+//! Replaces a run that has violated a property under random faults with one that needs fewer of them, and finds such a run for
+//! the report of a failed wait.
 //!
-//! `faults` knows which actions go together, `search` tries the run without some of them, and `trial` plays one such attempt.
+//! `faults` knows which actions go together, and `search` tries the run without some of them. `trial` plays one such attempt up to a
+//! violation, and `waits` up to a failed wait.
 //! The shrinkers of the timeline and the explorer do not fit a test: they remove any action, and play past other violations.
 //!
 //! Its budget counts events and never time, so a seed always gives the same report.
@@ -8,6 +10,9 @@
 mod faults;
 mod search;
 mod trial;
+mod waits;
+
+pub(super) use waits::Waited;
 
 use super::Driver;
 use super::driver::Violation;
@@ -16,6 +21,7 @@ use netsplit_sim::plan::{Intervention, Plan};
 use netsplit_timeline::{Config, Session};
 use netsplit_toolkit as toolkit;
 use trial::Symptom;
+use waits::{ShrunkWait, Step};
 
 /// The random faults of one seed, and what shrinking has made of them.
 #[derive(Debug, Default)]
@@ -23,6 +29,10 @@ pub(super) struct Shrinking {
     /// The faults and repairs that the test did not choose itself. Shrinking takes them, so it happens once.
     random: Vec<Intervention>,
     outcome: Option<Outcome>,
+    /// The test's waits since its first random fault.
+    steps: Vec<Step>,
+    /// The last of them that has failed.
+    failed_wait: Option<ShrunkWait>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -38,9 +48,10 @@ impl Shrinking {
         !self.random.is_empty()
     }
 
-    /// What a report says about the shrinking, if there was any.
-    pub(super) fn sentence(&self) -> Option<String> {
-        let Outcome::Searched { before, after, is_complete } = self.outcome? else {
+    /// What a report says about the shrinking, if the failure with this message had any.
+    pub(super) fn sentence(&self, message: &str) -> Option<String> {
+        let outcome = self.wait_with(message).map(|wait| wait.outcome).or(self.outcome)?;
+        let Outcome::Searched { before, after, is_complete } = outcome else {
             return Some("This run was not shrunk, because its replay differs. Your code may not be deterministic.".to_owned());
         };
         let noun = if before == 1 { "action" } else { "actions" };

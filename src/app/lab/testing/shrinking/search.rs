@@ -3,6 +3,7 @@
 use super::faults::Script;
 use super::trial::{Limit, Symptom, Trial};
 use crate::testing::Case;
+use netsplit_contract::run::Run;
 use netsplit_sim::plan::{Intervention, Plan};
 use netsplit_timeline::halving::Halving;
 use netsplit_timeline::player::Player;
@@ -29,6 +30,7 @@ pub(super) struct Found {
 
 /// Shrinks the run of a plan, in which `end` is just after the violation. `None` if the plan does not give that run again.
 pub(super) fn shrink(case: &Case, plan: &Plan, random: &[Intervention], symptom: Symptom, end: &Player) -> Option<Found> {
+    // It follows from the original run, so that slack cannot add up.
     let limit = limit_after(end);
     let mut original = Trial::new(plan)?;
     let repeated = original.play(case, limit)?;
@@ -36,22 +38,46 @@ pub(super) fn shrink(case: &Case, plan: &Plan, random: &[Intervention], symptom:
         return None;
     }
     let script = Script::new(plan, random);
-    let events_left = if end.run().program().is_some() { PROGRAM_EVENTS_MAX } else { EVENTS_MAX };
-    let mut search =
-        Search { case, symptom, limit, faults: script.faults(), script, best: original, failed: Vec::new(), events_left };
-    let is_complete = search.remove_faults();
-    Some(Found { script: search.best.performed(), position: search.best.player().position(), is_complete })
+    let mut best = original;
+    let is_complete = remove_faults(&script, budget_for(end.run()), &mut |actions| {
+        let mut trial = best.fork(actions);
+        let start = trial.player().position();
+        let has_symptom = trial.play(case, limit).as_ref() == Some(&symptom);
+        let events = trial.player().position() - start + 1;
+        if !has_symptom || trial.refused().iter().any(|n| script.is_own(*n)) {
+            return Attempt { events, performed: None };
+        }
+        best = trial;
+        Attempt { events, performed: Some(best.performed()) }
+    });
+    Some(Found { script: best.performed(), position: best.player().position(), is_complete })
+}
+
+/// The number of events after which no further trial of a run begins.
+pub(super) fn budget_for(run: &dyn Run) -> u64 {
+    if run.program().is_some() { PROGRAM_EVENTS_MAX } else { EVENTS_MAX }
+}
+
+/// A replay with fewer actions.
+pub(super) struct Attempt {
+    /// The number of events that it has cost.
+    pub(super) events: u64,
+    /// Its actions up to the failure, if it has failed in the same way.
+    pub(super) performed: Option<Vec<Intervention>>,
+}
+
+type Play<'a> = &'a mut dyn FnMut(Vec<Intervention>) -> Attempt;
+
+/// Plays the script with ever fewer faults. The last attempt that fails in the same way is the shortest. Returns false if the events
+/// ran out while there was more to try.
+pub(super) fn remove_faults(script: &Script<'_>, events: u64, play: Play<'_>) -> bool {
+    Search { script, play, faults: script.faults(), failed: Vec::new(), events_left: events }.remove_faults()
 }
 
 struct Search<'a> {
-    case: &'a Case,
-    symptom: Symptom,
-    /// It follows from the original run, so that slack cannot add up.
-    limit: Limit,
-    script: Script<'a>,
-    /// The shortest trial with the symptom, just after its violation.
-    best: Trial,
-    /// The numbers of its faults.
+    script: &'a Script<'a>,
+    play: Play<'a>,
+    /// The numbers of the faults in the shortest failing run.
     faults: Vec<u32>,
     /// The lists of faults that were not enough.
     failed: Vec<Vec<u32>>,
@@ -59,7 +85,6 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
-    /// Returns false if the events ran out while there was more to try.
     fn remove_faults(&mut self) -> bool {
         while self.remove_by_halving() {
             if self.faults.len() <= FEW_FAULTS || !self.remove_any_range() {
@@ -102,21 +127,15 @@ impl Search<'_> {
         if self.failed.contains(&faults) {
             return false;
         }
-        let mut trial = self.best.fork(self.script.with_only(&faults));
-        let start = trial.player().position();
-        let symptom = trial.play(self.case, self.limit);
-        self.events_left = self.events_left.saturating_sub(trial.player().position() - start + 1);
-
-        let has_lost_own_action = trial.refused().iter().any(|n| self.script.is_own(*n));
-        if symptom.as_ref() != Some(&self.symptom) || has_lost_own_action {
+        let Attempt { events, performed } = (self.play)(self.script.with_only(&faults));
+        self.events_left = self.events_left.saturating_sub(events);
+        let Some(performed) = performed else {
             self.failed.push(faults);
             return false;
-        }
+        };
         // The violation may now come before some of the faults.
-        let performed = trial.performed();
         faults.retain(|n| performed.iter().any(|done| done.n == *n));
         self.faults = faults;
-        self.best = trial;
         true
     }
 }

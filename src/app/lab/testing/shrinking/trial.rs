@@ -3,6 +3,7 @@
 use crate::testing::Case;
 use netsplit_base::RunSide;
 use netsplit_contract::inspect::Status;
+use netsplit_contract::invariants::INVARIANTS;
 use netsplit_contract::pair::part;
 use netsplit_contract::run::Run;
 use netsplit_sim::plan::{Intervention, Plan};
@@ -20,7 +21,7 @@ const CHECKPOINT_GAP_MIN: u64 = 32;
 pub(super) struct Symptom {
     which: RunSide,
     property: &'static str,
-    /// The message of a panic or an error in the user's code, without its digits. All of them violate one property.
+    /// The message of a panic or an error in the user's code, or the name of an invariant, without digits. Many share one property.
     error: String,
 }
 
@@ -28,7 +29,8 @@ impl Symptom {
     pub(super) fn of(whole: &dyn Run, which: RunSide, property: &'static str) -> Symptom {
         let run = part(whole, which);
         let halt = program_facts(run).and_then(|facts| facts.halts().first());
-        let message = run.panic_message().or(halt.map(|halt| halt.message.as_str()));
+        let invariant = program_facts(run).and_then(|facts| facts.broken_invariant()).filter(|_| property == INVARIANTS);
+        let message = run.panic_message().or(halt.map(|halt| halt.message.as_str())).or(invariant.map(|broken| &*broken.name));
         Symptom { which, property, error: message.unwrap_or_default().replace(char::is_numeric, "") }
     }
 

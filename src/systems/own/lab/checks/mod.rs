@@ -21,6 +21,7 @@ mod steady;
 mod unseen;
 
 pub(crate) use final_reads::Missing;
+pub(crate) use invariants::KnownInvariants;
 
 use super::Own;
 use super::core::client::Client;
@@ -33,6 +34,7 @@ use netsplit_base::note::NodesArg;
 use netsplit_base::{Encoder, EventId, NodeId, Note};
 use netsplit_contract::checker::{Checker, EventsSeen};
 use netsplit_contract::inspect::Verdict;
+use netsplit_contract::invariants::BrokenInvariant;
 use netsplit_contract::program::TestTerms;
 use netsplit_contract::verdict::Status;
 use netsplit_contract::violation::{Judged, properties};
@@ -132,13 +134,14 @@ fn properties_of(world: &World<Own>) -> impl Iterator<Item = PropertyId> {
         Workload::Kafka => &[CodeRuns, ReplyShape, KafkaLogs, RequestsSucceed],
         Workload::TxnListAppend | Workload::TxnRwRegister => &[CodeRuns, ReplyShape, TxnIsolation, RequestsSucceed],
         Workload::Election => &[CodeRuns, OneLeader, LeaderElected],
+        Workload::Nothing => &[CodeRuns],
         Workload::Lock => &[CodeRuns, ReplyShape, OneHolder, RisingTokens, RequestsSucceed],
     };
     let test = world.deployment().test.as_deref();
     let is_listed = move |it: &PropertyId| test.is_some_and(|terms| terms.checks.iter().any(|id| id == PROPERTIES[*it as usize]));
     let availability = design.options.availability_ppm.map(|_| EnoughSucceed);
     let demands = test.into_iter().flat_map(demands::properties).filter(move |it| Some(*it) != availability);
-    let has_invariants = world.deployment().file.as_ref().is_some_and(|file| file.0.has_invariants());
+    let has_invariants = world.deployment().invariants.is_some();
     own.iter()
         .copied()
         .chain(OPTIONAL.into_iter().filter(move |it| is_listed(it) && !own.contains(it)))
@@ -220,8 +223,8 @@ pub(crate) struct Checks {
     pub(super) messages: u64,
     /// The first message that a client could not read.
     pub(super) malformed: Option<Message>,
-    /// The sentence about the first of a test's own invariants that was false.
-    pub(super) broken_invariant: Option<Rc<str>>,
+    /// The first of a test's own invariants that was false.
+    pub(super) broken_invariant: Option<Rc<BrokenInvariant>>,
     pub(super) clues: clues::Clues,
     quiet: quiet::Quiet,
     replies: replies::Replies,
@@ -308,6 +311,7 @@ impl Checks {
             PropertyId::LeaderElected => self.election.open(),
             PropertyId::RequestsSucceed => self.replies.open().or_else(|| unseen::open(world)),
             PropertyId::EnoughSucceed => history::availability_open(world),
+            PropertyId::Invariants => world.deployment().invariants.as_ref()?.open(),
             _ => self.raft.open(property),
         }
     }
@@ -383,7 +387,12 @@ impl Checker<Own> for Checks {
 
     fn verdicts(&self, world: &World<Own>) -> Vec<Verdict> {
         let verdict = |property: PropertyId| {
-            let verdict = TABLE[property as usize].verdict(self.violations.of(property), self.events_seen.unchecked(world));
+            let mut verdict = TABLE[property as usize].verdict(self.violations.of(property), self.events_seen.unchecked(world));
+            if let (PropertyId::Invariants, Some(evidence), Some(broken)) =
+                (property, &mut verdict.evidence, &self.broken_invariant)
+            {
+                evidence.remark = broken.quotation();
+            }
             if let Some(note) = self.excuse(property, world) {
                 return Verdict { status: Status::Unknown, note, evidence: None, ..verdict };
             }

@@ -308,4 +308,6 @@ netsplit_base::note_kinds! {
     LOGS_AGREE_CHANGED = "own.logs-agree.changed", ["node": Node, "index": Int, "other": Node, "earlier": TimeUs];
     /// Two snapshots at an index have different states.
     LOGS_AGREE_STATES = "own.logs-agree.states", ["node": Node, "index": Int, "other": Node, "earlier": TimeUs];
+    /// A link has only the fields for which one of them was false.
+    INVARIANTS_ABSENT = "own.invariants.absent", [];
 }

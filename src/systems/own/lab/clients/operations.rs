@@ -70,7 +70,7 @@ impl Operations {
             Workload::LinKv => self.register_op(design, reads, draws),
             Workload::Kafka => self.log_op(design, reads, draws),
             Workload::TxnListAppend | Workload::TxnRwRegister => self.transaction(design, draws),
-            Workload::Election | Workload::Lock => Op::Acquire,
+            Workload::Election | Workload::Nothing | Workload::Lock => Op::Acquire,
         }
     }
 

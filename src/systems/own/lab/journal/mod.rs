@@ -1,7 +1,9 @@
 //! The messages, log lines and errors of a run, which its trace cannot hold. No verdict or fingerprint depends on them.
 
+mod fields;
 mod sent_list;
 
+use self::fields::FieldHistory;
 use self::sent_list::SentList;
 use super::Own;
 use super::checks::Checks;
@@ -31,6 +33,7 @@ pub(crate) struct Journal {
     losses: Chunked<Lost>,
     pub(super) log: Chunked<Printed>,
     has_named_missing_commit: bool,
+    pub(super) fields: FieldHistory,
     /// The unknown keys that the log has named.
     unknown_keys: Vec<Rc<str>>,
     pub(crate) halts: Vec<Rc<Halt>>,
@@ -104,6 +107,9 @@ impl Journal {
                 text: output.text.clone(),
                 line: output.line,
             }));
+            if let Some(shown) = server.shown() {
+                self.fields.record(event, node, shown);
+            }
             if let Some(key) = server.last_step().and_then(|step| step.answer.unknown_key.as_ref()) {
                 self.name_unknown_key(at_us, node, key);
             }

@@ -20,8 +20,8 @@ const LEVEL: u8 = 1;
 /// The memory of a typical message with its text.
 const MESSAGE_BYTES: usize = 240;
 
-/// The time, the cause, the line and the text of a message.
-type Row<'a> = (u64, u64, Option<u32>, &'a str);
+/// The time, the cause, the line, the text and the label of a message.
+type Row<'a> = (u64, u64, Option<u32>, &'a str, Option<&'a str>);
 
 #[derive(Clone, Default)]
 pub(super) struct SentList {
@@ -95,8 +95,9 @@ impl SentList {
 
 impl Block {
     fn packed<'a>(messages: impl Iterator<Item = &'a Sent>) -> Block {
-        let rows: Vec<Row<'_>> =
-            messages.map(|sent| (sent.at_us, sent.cause.0, sent.message.line(), sent.message.text())).collect();
+        let rows: Vec<Row<'_>> = messages
+            .map(|sent| (sent.at_us, sent.cause.0, sent.message.line(), sent.message.text(), sent.message.label()))
+            .collect();
         let bytes = postcard::to_allocvec(&rows).expect("numbers and texts");
         Block { packed: compress_to_vec(&bytes, LEVEL).as_slice().into(), plain: OnceCell::new() }
     }
@@ -109,8 +110,9 @@ impl Block {
         let bytes = decompress_to_vec(&self.packed).expect("the block has compressed these bytes");
         let rows: Vec<Row<'_>> = postcard::from_bytes(&bytes).expect("they were rows");
         let mut messages = Vec::new();
-        for (at_us, cause, line, text) in rows {
-            messages.push(Sent { at_us, message: Message::from_json(text, line), cause: EventId(cause), delivery: None });
+        for (at_us, cause, line, text, label) in rows {
+            let message = Message::labeled(text, line, label.map(str::to_owned));
+            messages.push(Sent { at_us, message, cause: EventId(cause), delivery: None });
         }
         messages
     }
@@ -126,7 +128,7 @@ mod tests {
         let count = (PLAIN_BLOCKS + 10) * BLOCK + 7;
         let mut list = SentList::default();
         for n in 0..count {
-            let message = Message::from_json(&text(n), None);
+            let message = Message::labeled(&text(n), None, Some(n.to_string()));
             list.push(Sent { at_us: 10 * n as u64, message, cause: EventId(n as u64), delivery: None });
             list.pack();
         }
@@ -134,6 +136,7 @@ mod tests {
         for n in 0..count {
             let sent = list.get(n).expect("a message");
             assert_eq!((sent.at_us, sent.cause.0, sent.message.text()), (10 * n as u64, n as u64, &*text(n)));
+            assert_eq!(sent.message.label(), Some(&*n.to_string()));
         }
         assert!(list.get(count).is_none());
         assert_eq!(list.count_while(|sent| sent.at_us < 22_000), 2_200);
