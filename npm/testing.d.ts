@@ -13,10 +13,18 @@ export function simulate(scenario: string, options: Options, test: (cluster: Clu
 export function simulate(scenario: string, test: (cluster: Cluster) => unknown): Promise<void>;
 
 export interface Options {
-  /** Runs the test with each seed from 1 to this number. The default is seed 1, or the own seed of a link or a file. */
+  /** Runs the test with this many seeds, from 1 or from `firstSeed` onward. The default is seed 1, or the own seed of a link or a file. */
   seeds?: number;
   /** Runs only this seed, whatever `seeds` says. `NETSPLIT_SEED` and `NETSPLIT_SEEDS` override both. */
   seed?: number | bigint | string;
+  /** The seed to start with. `"fresh"` takes a random one, and prints it. `NETSPLIT_FIRST_SEED` overrides it. */
+  firstSeed?: number | bigint | "fresh" | (string & {});
+  /** Starts further seeds for this much real time, such as `"10 min"`, or until all `seeds` have run. `NETSPLIT_TIME_BUDGET` overrides both. */
+  timeBudget?: string;
+  /** The states that the nodes of `file` must mark as reached, each in at least one seed. */
+  mustReach?: readonly string[];
+  /** The folder that gets a failure as an HTML file, with its report, pictures and link. `NETSPLIT_FAILURE_FOLDER` overrides it. */
+  failureFolder?: string;
   /** A playground's size as its Setup counts it, such as the number of Raft servers, lock nodes or regions. */
   size?: number;
   /** The number of all nodes that are not clients. */

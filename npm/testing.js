@@ -27,6 +27,9 @@ const EXAMPLES = {
 // biome-ignore lint/suspicious/noControlCharactersInRegex: Test runners color their messages with escape sequences.
 const TERMINAL_COLORS = /\x1b\[[\d;]*m/g;
 
+/** A test's fake timers must not stop the time budget. */
+const nowMs = performance.now.bind(performance);
+
 /** @type {typeof import("./testing.js").simulate} */
 export async function simulate(scenario, ...rest) {
   const [options, test] = rest.length === 1 ? [{}, rest[0]] : rest;
@@ -38,18 +41,28 @@ export async function simulate(scenario, ...rest) {
   const invariants = options?.invariants === undefined ? undefined : new Invariants(options.invariants);
   await init();
   if (options?.code !== undefined) await loadEngine();
+  const random = Math.floor(Math.random() * Number.MAX_SAFE_INTEGER);
   const simulation = valueOrThrow(
-    Simulation.prepare(scenario, invariants ? { ...options, invariants } : options, globalThis.process?.env),
+    Simulation.prepare(scenario, invariants ? { ...options, invariants } : options, globalThis.process?.env, random),
   );
+  const beganMs = nowMs();
   try {
+    print(simulation.announcement());
     for (;;) {
-      const lab = valueOrThrow(simulation.nextLab());
-      if (!lab) return invariants?.conclude();
+      const lab = valueOrThrow(simulation.nextLab(nowMs() - beganMs));
+      if (!lab) break;
       await new Run(simulation, lab).perform(test);
     }
+    invariants?.conclude();
+    print(valueOrThrow(simulation.conclude(nowMs() - beganMs)));
   } finally {
     simulation.free();
   }
+}
+
+/** @param {string | undefined} text */
+function print(text) {
+  if (text) console.info(text);
 }
 
 /** The test of one seed. */
@@ -79,7 +92,9 @@ class Run {
       if (ignored) throw ignored;
       this.#call("finish");
     } catch (thrown) {
-      throw this.#withReport(this.#ignoredError() ?? thrown);
+      const error = this.#withReport(this.#ignoredError() ?? thrown);
+      await this.#writeFile(error);
+      throw error;
     } finally {
       this.#hasEnded = true;
       this.#lab.free();
@@ -207,6 +222,25 @@ class Run {
     this.#reported.add(error);
     return error;
   }
+
+  /**
+   * Writes the failure as a page if the test has a folder for it, and names that file in the error.
+   * @param {Error} error
+   */
+  async #writeFile(error) {
+    const file = this.#simulation.call(this.#lab, { page: error.message.replace(TERMINAL_COLORS, "") });
+    const [folder, name, page] = file.ok ? file.value : [];
+    if (!page) return;
+    try {
+      const { mkdir, realpath, writeFile } = await importFromNode("fs/promises");
+      await mkdir(folder, { recursive: true });
+      const path = `${await realpath(folder)}/${name}`;
+      await writeFile(path, page);
+      append(error, `\nThis report and its pictures are in ${path}\n`);
+    } catch (why) {
+      append(error, `\nThis report cannot be written to ${folder}: ${why.message}\n`);
+    }
+  }
 }
 
 /** A promise that notices whether anything awaits it. */
@@ -243,6 +277,15 @@ function append(error, text) {
   const changed = { message, stack: hasCopy ? stack.replace(error.message, () => message) : `${message}\n${stack}` };
   for (const [key, value] of Object.entries(changed))
     Object.defineProperty(error, key, { value, writable: true, configurable: true });
+}
+
+/**
+ * A bundler for browsers must not look for the module.
+ * @param {string} name
+ */
+async function importFromNode(name) {
+  if (!globalThis.process?.versions?.node) throw new Error("a browser has no files");
+  return import(/* @vite-ignore */ /* webpackIgnore: true */ `node:${name}`);
 }
 
 const missingAwait = () => new TypeError("This result is still a promise. Is an await missing?");

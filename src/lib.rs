@@ -48,12 +48,12 @@ use netsplit_registry as _;
 use netsplit_web as _;
 
 #[doc(inline)]
-pub use testing::{Cluster, Options, simulate};
+pub use testing::{Cluster, Options, simulate, sweep};
 
 /// Headless tests of simulated clusters.
 pub mod testing {
     pub use netsplit_testing::{
-        Cluster, Faults, Options, Playback, Reply, Request, Scene, Service, Target, Time, ViewOptions, simulate,
+        Cluster, Faults, Options, Playback, Reply, Request, Scene, Service, Target, Time, ViewOptions, simulate, sweep,
     };
 }
 

@@ -36,6 +36,7 @@ pub(crate) struct Effects {
     pub(crate) sends: Vec<String>,
     pub(crate) writes: Vec<String>,
     pub(crate) notes: Vec<String>,
+    pub(crate) reached: Vec<String>,
     /// The index of the first changed entry of the shown log, and the entries from there on.
     pub(crate) entries: Option<(u64, Vec<String>)>,
     /// The last index of a shown snapshot, and its state.
@@ -208,6 +209,12 @@ impl<N: Node> Context<N> {
     /// Explains a decision. The page lists these lines with their time and server.
     pub fn note(&mut self, text: impl Display) {
         self.effects.notes.push(format!(r#"{{"text":{}}}"#, json(&text.to_string(), "A note")));
+    }
+
+    /// Marks a state as reached, such as `"view change with an open write"`. A test prints how often its seeds reached each state,
+    /// and can require one with the option `must_reach`. A mark changes no run.
+    pub fn reached(&mut self, name: &str) {
+        self.effects.reached.push(json(&name, "A name"));
     }
 }
 

@@ -119,7 +119,9 @@ impl<N: Node> Runner<N> {
         let (node, cx) = self.started.as_mut().expect("the first input is a start");
         let effects = std::mem::take(&mut cx.effects);
         let mut answer = String::from("{");
-        for (key, list) in [("send", effects.sends), ("persist", effects.writes), ("log", effects.notes)] {
+        for (key, list) in
+            [("send", effects.sends), ("persist", effects.writes), ("log", effects.notes), ("reached", effects.reached)]
+        {
             if !list.is_empty() {
                 _ = write!(answer, r#""{key}":"#);
                 push_list(&mut answer, list);

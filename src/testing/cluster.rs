@@ -1,5 +1,6 @@
 //! The cluster that a Rust test gets. It converts arguments and results, and turns failures into panics.
 
+use crate::failure_file::FailureFile;
 use netsplit_base::NodeId;
 use netsplit_json::{Value, json};
 use netsplit_lab::playback::Playback;
@@ -36,6 +37,7 @@ pub struct Cluster<'a> {
     /// The first wrong call.
     mistake: OnceCell<String>,
     has_reported: Cell<bool>,
+    pub(super) failure_file: FailureFile<'a>,
 }
 
 /// The result of a request, as its client sees it.
@@ -345,7 +347,7 @@ impl Cluster<'_> {
 
 impl<'a> Cluster<'a> {
     #[track_caller]
-    pub(super) fn open(case: &'a Case, seed: u64) -> Cluster<'a> {
+    pub(super) fn open(case: &'a Case, seed: u64, test: &'a str) -> Cluster<'a> {
         let plan = case.plan(seed);
         let config = Config { checkpoint_bytes: CACHE_BYTES, trace_bytes: CACHE_BYTES, ..Config::default() };
         let session = Session::open(plan, config, toolkit::open).expect("the case has opened this plan");
@@ -359,6 +361,7 @@ impl<'a> Cluster<'a> {
             conditions: RefCell::default(),
             mistake: OnceCell::new(),
             has_reported: Cell::new(false),
+            failure_file: FailureFile::new(case, test),
         };
         cluster.drive(|driver| driver.start());
         cluster
@@ -381,12 +384,20 @@ impl<'a> Cluster<'a> {
     #[track_caller]
     pub(super) fn fail(&self, message: &str) -> ! {
         self.has_reported.set(true);
-        let report = match self.playback.try_borrow() {
-            Ok(playback) => self.case.report(&playback, message),
+        let Ok(report) = self.playback.try_borrow().map(|playback| self.case.report(&playback, message)) else {
             // In wasm, a panic outside the nodes and checkers, as in `System::portray`, leaves the playback borrowed.
-            Err(_) => format!("Seed {}.", self.seed),
+            panic!("{message}\n\nSeed {}.\n", self.seed);
         };
-        panic!("{message}\n\n{report}\n");
+        let text = format!("{message}\n\n{report}\n");
+        let file_line = self.failure_file.prepare(self.seed, &text);
+        self.write_failure_file();
+        panic!("{text}{file_line}");
+    }
+
+    pub(super) fn write_failure_file(&self) {
+        if let Ok(playback) = self.playback.try_borrow() {
+            self.failure_file.write(&playback);
+        }
     }
 
     #[track_caller]

@@ -1,6 +1,6 @@
 //! Headless tests of a simulated cluster, under `#[test]` or `#[wasm_bindgen_test]`.
 //!
-//! [`simulate`] opens a scenario and hands your test a [`Cluster`], once for each seed.
+//! [`simulate`] opens a scenario and hands your test a [`Cluster`], once for each seed. [`sweep`] does that on all cores.
 //!
 //! ```
 //! use netsplit_testing::{Options, simulate};
@@ -16,10 +16,17 @@
 //! and `docs/reference/test-names.md` has the names of roles, fields and settings.
 
 mod cluster;
+mod failure_file;
 #[cfg_attr(target_arch = "wasm32", path = "wasm.rs")]
 #[cfg_attr(not(target_arch = "wasm32"), path = "native.rs")]
 mod platform;
 mod replayed_panics;
+mod runner;
+mod steps;
+#[cfg(not(target_arch = "wasm32"))]
+mod threads;
+#[cfg(not(target_arch = "wasm32"))]
+mod watchdog;
 
 pub use cluster::{Cluster, Reply, Service, Time};
 pub use netsplit_drawing::layout::ViewOptions;
@@ -27,10 +34,8 @@ pub use netsplit_drawing::scene::{Scene, Target};
 pub use netsplit_lab::playback::Playback;
 pub use netsplit_lab::testing::{Faults, InvariantResult, Options, Request};
 
-use netsplit_lab::testing::{Case, Environment, Failure};
 use netsplit_registry as _;
-use platform::{catch, message_of, resume, seed_variables};
-use replayed_panics::catch_panics_of_nodes;
+use runner::Runner;
 
 /// Runs a test once for each seed. `scenario` is the id of a built-in scenario such as `raft/play`, the text of a scenario file, or
 /// a link. The test takes over at the moment at which the page would open that.
@@ -40,23 +45,41 @@ use replayed_panics::catch_panics_of_nodes;
 /// It panics if an option is invalid, if a call of the [`Cluster`] fails, if a property is violated or stays undecided, if the
 /// test could not have failed, or if `test` panics. The message gives the seed, the time, the service's status, the actions, the
 /// last events and messages, the nodes' fields and a link to that moment. A violation or a failed wait under random faults is shrunk first.
+///
+/// An endless loop in your node ends the whole test program, with the seed, the server and its input.
 #[track_caller]
 pub fn simulate(scenario: &str, options: Options, mut test: impl FnMut(&Cluster<'_>)) {
-    catch_panics_of_nodes();
-    let [seed, seeds] = seed_variables();
-    let case = match Case::new(scenario, options, &Environment { seed, seeds }) {
-        Ok(case) => case,
-        Err(Failure { message, .. }) => panic!("{message}"),
-    };
-    for seed in case.seeds() {
-        let cluster = Cluster::open(&case, seed);
-        let Err(caught) = catch(&mut || test(&cluster)) else {
-            cluster.finish();
-            continue;
-        };
-        if cluster.has_reported() {
-            resume(caught);
-        }
-        cluster.fail(message_of(&caught).as_deref().unwrap_or("The test panicked with the message above."));
-    }
+    assert!(options.sweep.threads.is_none(), "`simulate` runs on one thread. For the option `threads`, call `sweep` instead.");
+    let runner = Runner::new(scenario, options, platform::random());
+    runner.announce();
+    runner.run_in_turn(&mut test);
+    runner.conclude();
+}
+
+/// Like [`simulate`], but runs the seeds on all cores. In wasm, it runs them in turn.
+///
+/// ```
+/// use netsplit_testing::{Options, sweep};
+///
+/// sweep("raft/play", Options::new().seeds(4), |cluster| {
+///     cluster.nemesis("2 s");
+/// });
+/// ```
+///
+/// `test` runs on other threads, so it owns what it captures, and does not see this thread's thread-locals.
+///
+/// # Panics
+///
+/// It panics like [`simulate`], for the lowest seed that fails. That seed runs a second time, on this thread. With more than one
+/// seed, an endless loop in your node fails only this test.
+#[track_caller]
+pub fn sweep(scenario: &str, options: Options, test: impl Fn(&Cluster<'_>) + Send + Sync + 'static) {
+    let random = platform::random();
+    let runner = Runner::new(scenario, options.clone(), random);
+    runner.announce();
+    #[cfg(not(target_arch = "wasm32"))]
+    threads::run(&runner, threads::Job { scenario: scenario.to_owned(), options, random, test: Box::new(test) });
+    #[cfg(target_arch = "wasm32")]
+    runner.run_in_turn(&mut |cluster| test(cluster));
+    runner.conclude();
 }

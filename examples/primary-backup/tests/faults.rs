@@ -1,9 +1,9 @@
-use netsplit_testing::{Options, simulate};
+use netsplit_testing::{Options, sweep};
 use primary_backup::Server;
 
 #[test]
 fn the_store_survives_random_faults() {
-    simulate("own/play", Options::new().program::<Server>().seeds(100), |cluster| {
+    sweep("own/play", Options::new().program::<Server>().seeds(100), |cluster| {
         cluster.nemesis("10 s");
         cluster.within("5 s", "3 new operations ok");
     });

@@ -1,9 +1,9 @@
-use netsplit_testing::{Options, simulate};
+use netsplit_testing::{Options, sweep};
 use raft_rs::Server;
 
 #[test]
 fn raft_survives_random_faults() {
-    simulate("own/play", Options::new().program::<Server>().seeds(1000), |cluster| {
+    sweep("own/play", Options::new().program::<Server>().seeds(1000), |cluster| {
         cluster.nemesis("10 s");
         cluster.within("5 s", "3 new operations ok");
     });

@@ -10,7 +10,9 @@ use netsplit_base::NodeId;
 use netsplit_contract::invariants::{Invariants, Supply};
 use netsplit_contract::program_file;
 use netsplit_json::Value;
-use netsplit_lab::testing::{Case, Conditions, Driver, Environment, Failure, Options, Request, Tested, duration_us, reading};
+use netsplit_lab::testing::{
+    Case, Conditions, Driver, Environment, FRESH, Failure, Options, Request, Tested, duration_us, reading,
+};
 use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::program_file::with_file;
 use netsplit_scenario::schema::Action;
@@ -19,13 +21,12 @@ use netsplit_shared_views::problem::Problem;
 use netsplit_words::Lang;
 use serde::Deserialize;
 use std::cell::RefCell;
-use std::ops::RangeInclusive;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 const READ: Arguments = Arguments { lang: Lang::En };
-const OPTIONS: [&str; 15] = [
+const OPTIONS: [&str; 19] = [
     "seeds",
     "seed",
     "size",
@@ -41,6 +42,10 @@ const OPTIONS: [&str; 15] = [
     "base",
     "config",
     "invariants",
+    "firstSeed",
+    "timeBudget",
+    "mustReach",
+    "failureFolder",
 ];
 
 /// One call of `simulate`. Only `netsplit/testing` uses it, so it has no declared type.
@@ -50,7 +55,8 @@ pub struct Simulation {
     own: Option<Rc<OwnLesson>>,
     /// They are supplied only during a call, because other tests and labs open their runs in between.
     invariants: Option<Rc<dyn Invariants>>,
-    seeds_left: RangeInclusive<u64>,
+    /// The number of seeds that have started.
+    started: u64,
     /// Those of the current seed.
     conditions: RefCell<Conditions>,
 }
@@ -84,6 +90,8 @@ enum Call {
     Finish,
     /// It takes the failure's message.
     Report(String),
+    /// It takes the failure's message with its report.
+    Page(String),
     /// The action is read later, against the run.
     #[serde(skip)]
     Act(Value),
@@ -98,17 +106,14 @@ struct Asker {
 
 #[wasm_bindgen]
 impl Simulation {
-    /// Checks the scenario and the options. `variables` has those of the process, if there is one.
+    /// Checks the scenario and the options. `variables` has those of the process, if there is one. `random` is a whole number.
     #[wasm_bindgen(skip_typescript)]
-    pub fn prepare(scenario: JsValue, options: JsValue, variables: JsValue) -> JsValue {
-        answer(Simulation::new(&scenario, &options, &variables).map(JsValue::from))
+    pub fn prepare(scenario: JsValue, options: JsValue, variables: JsValue, random: f64) -> JsValue {
+        answer(Simulation::new(&scenario, &options, &variables, random as u64).map(JsValue::from))
     }
 
-    fn new(scenario: &JsValue, options: &JsValue, variables: &JsValue) -> Fallible<Simulation> {
-        let environment = Environment {
-            seed: READ.optional(variables, "NETSPLIT_SEED", "variables")?,
-            seeds: READ.optional(variables, "NETSPLIT_SEEDS", "variables")?,
-        };
+    fn new(scenario: &JsValue, options: &JsValue, variables: &JsValue, random: u64) -> Fallible<Simulation> {
+        let environment = Environment { variable: &|name| READ.property(variables, name, "").ok()?.as_string(), random };
         let mut source: String = READ.data(scenario, "scenario")?;
         if let Some(name) = READ.optional::<String>(options, "file", "options")? {
             source = scenario_with_file(&source, &name).map_err(problem)?;
@@ -117,19 +122,34 @@ impl Simulation {
         let own = case.own_text().map(|text| OwnLesson::read(text, "scenario")).transpose()?;
         let script = READ.property(options, "invariants", "options")?;
         let invariants = script.is_object().then(|| Rc::new(JsInvariants(script)) as _);
-        Ok(Simulation { seeds_left: case.seeds(), case, own, invariants, conditions: RefCell::default() })
+        Ok(Simulation { started: 0, case, own, invariants, conditions: RefCell::default() })
     }
 
     /// Opens the lab of the next seed. The value is null after the last one.
     #[wasm_bindgen(js_name = nextLab, skip_typescript)]
-    pub fn next_lab(&mut self) -> JsValue {
-        let Some(seed) = self.seeds_left.next() else { return answer(Ok(JsValue::NULL)) };
+    pub fn next_lab(&mut self, elapsed_ms: f64) -> JsValue {
+        let Some(seed) = self.case.sweep.seed_after(self.started, (elapsed_ms * 1e3) as u64) else {
+            return answer(Ok(JsValue::NULL));
+        };
+        self.started += 1;
         let _supply = Supply::of(self.invariants.clone());
         let plan = self.case.plan(seed);
         let scenario = self.case.scenario();
         let origin = self.case.origin(&plan);
         let opened = OpenLab::open_at(Lang::En, plan, scenario, self.own.clone(), origin, 0);
         answer(opened.map(|opened| Lab::from(opened).into()))
+    }
+
+    /// The text to print before the first seed, if there is one.
+    #[wasm_bindgen(skip_typescript)]
+    pub fn announcement(&self) -> Option<String> {
+        self.case.announcement()
+    }
+
+    /// Judges all seeds together. The value is the text to print, if there is one.
+    #[wasm_bindgen(skip_typescript)]
+    pub fn conclude(&self, elapsed_ms: f64) -> JsValue {
+        answer(self.case.conclude().map(|()| self.case.summary((elapsed_ms * 1e3) as u64).into()).map_err(problem))
     }
 
     /// Performs one call of a test on a lab.
@@ -169,6 +189,15 @@ fn read_options(options: &JsValue) -> Fallible<Options> {
     let mut read = Options::new();
     read.seeds = READ.optional(options, "seeds", "options")?;
     read.seed = if is_absent(&seed) { None } else { Some(READ.seed(&seed, "options.seed")?) };
+    let first_seed = READ.property(options, "firstSeed", "options")?;
+    read.sweep.first_seed = match first_seed.as_string() {
+        _ if is_absent(&first_seed) => None,
+        Some(text) if text == FRESH => Some(text),
+        _ => Some(READ.seed(&first_seed, "options.firstSeed")?.to_string()),
+    };
+    read.sweep.time_budget = READ.optional(options, "timeBudget", "options")?;
+    read.sweep.required_marks = READ.optional(options, "mustReach", "options")?.unwrap_or_default();
+    read.sweep.failure_folder = READ.optional(options, "failureFolder", "options")?;
     read.size = READ.optional(options, "size", "options")?;
     read.traffic = READ.optional(options, "traffic", "options")?;
     read.overrides = read_overrides(READ, options, "options", "broken")?;
@@ -220,7 +249,15 @@ fn perform(mut driver: Driver<'_>, call: Call) -> Tested<JsValue> {
         Call::Link => row(&driver.case.link(driver.playback)?),
         Call::Finish => row(&driver.finish()?),
         Call::Report(message) => row(&driver.case.report(driver.playback, &message)),
+        Call::Page(text) => row(&failure_file(&driver, &text)),
     })
+}
+
+/// The folder, the name and the content of a failure's file. The list is empty if the test has no folder.
+fn failure_file(Driver { case, playback, .. }: &Driver<'_>, text: &str) -> Vec<String> {
+    let Some(folder) = case.sweep.failure_folder.clone() else { return Vec::new() };
+    let seed = playback.run().session().plan().seed;
+    vec![folder, case.failure_file_name(None, seed, text), case.failure_page(playback, text)]
 }
 
 fn seconds(us: u64) -> Value {

@@ -48,6 +48,18 @@ pub fn to_inline_svg(scene: &Scene) -> String {
     write(scene, Paints::Classes, Viewer::Browser)
 }
 
+/// The rules that color the pictures of [`to_inline_svg`] in a page without `picture.css`. Each color is also a variable, such as
+/// `--ink`.
+pub fn style_sheet(palette: &Palette) -> String {
+    use Role::{Epoch, Ink, Line, Muted, OnEpoch, Paper, Raised, Violated};
+    let mut rules = String::from(".f-none{fill:none}");
+    for role in [Paper, Raised, Ink, Muted, Line, Violated, Epoch(0), Epoch(1), Epoch(2), Epoch(3), OnEpoch] {
+        let (name, color) = (class(role), palette.color(role));
+        let _ = write!(rules, ":root{{--{name}:{color}}}.f-{name}{{fill:{color}}}.s-{name}{{stroke:{color}}}");
+    }
+    rules
+}
+
 fn write(scene: &Scene, paints: Paints<'_>, viewer: Viewer) -> String {
     let mut svg = String::with_capacity(64 * scene.shapes.len() + 512);
     let (width, height) = (Fixed(scene.width), Fixed(scene.height));
@@ -256,7 +268,7 @@ impl std::fmt::Display for Pair {
 }
 
 /// A text as XML allows it, in elements and in attributes.
-struct Escaped<'a>(&'a str);
+pub struct Escaped<'a>(pub &'a str);
 
 impl std::fmt::Display for Escaped<'_> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {

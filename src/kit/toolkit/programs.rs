@@ -43,6 +43,9 @@ pub trait ProgramFacts {
     /// The bodies of the replies to a test's commands in each server's last step.
     fn command_replies(&self) -> Vec<&str>;
 
+    /// The states that a server's code has marked as reached, each with its number of times.
+    fn marks(&self, node: NodeId) -> &[(Rc<str>, u64)];
+
     /// The log lines up to the present.
     fn log(&self) -> Box<dyn Iterator<Item = &Printed> + '_>;
 
@@ -166,6 +169,8 @@ pub struct Halt {
     /// The engine's text, or the unknown address; may be empty.
     pub message: String,
     pub line: Option<u32>,
+    /// The input that the code was handling, as JSON.
+    pub input: String,
 }
 
 impl Halt {

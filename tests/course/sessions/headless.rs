@@ -497,7 +497,12 @@ fn fields_have_their_types() {
 #[test]
 fn the_environment_overrides_the_seeds_of_all_but_a_link() {
     let seeds = |source: &str, options: Options, seed: &str, seeds: &str| {
-        let environment = Environment { seed: Some(seed.to_owned()), seeds: Some(seeds.to_owned()) };
+        let variable = |name: &str| match name {
+            "NETSPLIT_SEED" => Some(seed.to_owned()),
+            "NETSPLIT_SEEDS" => Some(seeds.to_owned()),
+            _ => None,
+        };
+        let environment = Environment { variable: &variable, random: 0 };
         Case::new(source, options, &environment).map(|case| case.seeds()).map_err(|failure| failure.message)
     };
     let new = Options::new;

@@ -8,6 +8,7 @@ mod logs;
 mod mistakes;
 mod on_both_targets;
 mod own_terms;
+mod sweeps;
 mod workloads;
 
 use netsplit_testing::{Cluster, Options, simulate};

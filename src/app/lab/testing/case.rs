@@ -5,7 +5,8 @@ use super::program::LinkedFile;
 use super::shrinking::Shrinking;
 use super::source::Source;
 use super::subjects::Subjects;
-use super::{Failure, Options, Tested};
+use super::tally::Passed;
+use super::{Environment, Failure, Options, Sweep, Tested};
 use netsplit_contract::invariants::Supply;
 use netsplit_contract::program::{design_of, with_code};
 use netsplit_contract::program_file::{CONFIG, name_in, set_file};
@@ -23,23 +24,17 @@ use std::cell::RefCell;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-/// What a test gets from the program that runs it.
-#[derive(Debug)]
-pub struct Environment {
-    /// The value of `NETSPLIT_SEED`.
-    pub seed: Option<String>,
-    /// The value of `NETSPLIT_SEEDS`.
-    pub seeds: Option<String>,
-}
-
 /// A source with a test's options, all of which are valid.
 #[derive(Debug)]
 pub struct Case {
     pub(super) source: Source,
     plan: Plan,
-    seeds: RangeInclusive<u64>,
+    pub sweep: Sweep,
     pub(super) options: Options,
     pub(super) subjects: RefCell<Subjects>,
+    pub(super) passed: RefCell<Passed>,
+    /// Whether a failure is shrunk.
+    pub(super) shrinks: bool,
     /// The test's own node.
     supplied: Option<Supplied>,
     pub(super) invariants: Option<Rc<LinkedInvariants>>,
@@ -64,7 +59,7 @@ impl Drop for Supplied {
 
 impl Case {
     /// `source` is a scenario's id, the text of a scenario file, or a link.
-    pub fn new(source: &str, options: Options, environment: &Environment) -> Tested<Case> {
+    pub fn new(source: &str, options: Options, environment: &Environment<'_>) -> Tested<Case> {
         if let Some((add, texts)) = options.guest {
             add(texts).map_err(|id| Failure::mistake(&format!("Another system has the id `{id}`"), "Give yours its own"))?;
         }
@@ -74,7 +69,7 @@ impl Case {
         let invariants = supplied.as_ref().filter(|_| !options.invariants.is_empty());
         let invariants = invariants.map(|own| Rc::new(LinkedInvariants::new(&options.invariants, own.file.mistake.clone())));
         let _supply = Supply::of(invariants.clone().map(|linked| linked as _));
-        let seeds = seeds_of(&source, &options, environment)?;
+        let sweep = Sweep::new(&source, &options, environment)?;
         let plan = changed_plan(&source, &options)?;
         if let Err(error) = toolkit::open(&plan) {
             let Problem { place, message, hint, .. } = Problem::of_plan(Lang::En, error);
@@ -87,14 +82,27 @@ impl Case {
         Ok(Case {
             source,
             plan,
-            seeds,
+            sweep,
             options,
             subjects: RefCell::default(),
+            passed: RefCell::default(),
+            shrinks: true,
             shrinking: RefCell::default(),
             supplied,
             invariants,
             _supply,
         })
+    }
+
+    /// From now on, a failure is not shrunk and gets no file. This is for a thread whose failed seed will run again.
+    pub fn skip_explanations(&mut self) {
+        self.shrinks = false;
+        self.sweep.failure_folder = None;
+    }
+
+    /// The name of the scenario in messages.
+    pub fn name(&self) -> String {
+        self.source.name()
     }
 
     /// Fails if the test's node is not deterministic, or if an invariant cannot read its fields.
@@ -108,7 +116,7 @@ impl Case {
     /// Lets the servers of the first seed run twice.
     pub(super) fn begin_seed(&self, seed: u64) {
         if let Some(Supplied { file, .. }) = &self.supplied {
-            file.runs_twice.set(seed == *self.seeds.start());
+            file.runs_twice.set(seed == *self.seeds().start());
         }
     }
 
@@ -127,7 +135,7 @@ impl Case {
     }
 
     pub fn seeds(&self) -> RangeInclusive<u64> {
-        self.seeds.clone()
+        self.sweep.seeds.clone()
     }
 
     pub fn plan(&self, seed: u64) -> Plan {
@@ -167,36 +175,6 @@ fn link_program(source: &mut Source, options: &Options) -> Tested<Option<Supplie
     source.plan = with_file(&source.plan, &name, &*file)?;
     set_file(&name, Some(file.clone()));
     Ok(Some(Supplied { name, file }))
-}
-
-fn seeds_of(source: &Source, options: &Options, environment: &Environment) -> Tested<RangeInclusive<u64>> {
-    let own = source.plan.seed;
-    if source.link.is_some() {
-        if options.seed.is_some() || options.seeds.is_some() {
-            return Err(Failure::mistake("A link is one run with its own seed", "Leave out `seed` and `seeds`"));
-        }
-        return Ok(own..=own);
-    }
-    let variables = (number_in("NETSPLIT_SEED", &environment.seed)?, number_in("NETSPLIT_SEEDS", &environment.seeds)?);
-    let (seed, seeds) = if variables == (None, None) { (options.seed, options.seeds) } else { variables };
-    match (seed, seeds) {
-        (_, Some(0)) => Err(Failure::mistake("With 0 seeds, the test would not run", "Ask for 1 or more")),
-        (Some(seed), _) => Ok(seed..=seed),
-        (None, Some(count)) => Ok(1..=count),
-        (None, None) => Ok(own..=own),
-    }
-}
-
-/// The number in an environment variable. An empty one counts as unset.
-fn number_in(variable: &str, value: &Option<String>) -> Tested<Option<u64>> {
-    let text = value.as_deref().unwrap_or_default().trim();
-    if text.is_empty() {
-        return Ok(None);
-    }
-    match text.parse() {
-        Ok(number) => Ok(Some(number)),
-        Err(_) => Err(Failure::mistake(&format!("{variable} cannot be `{text}`"), "Set it to a whole number")),
-    }
 }
 
 fn changed_plan(source: &Source, options: &Options) -> Tested<Plan> {

@@ -32,7 +32,9 @@ impl Driver<'_> {
         self.check_expectations()?;
         self.play_rest_of_code()?;
         self.decide_checks()?;
-        self.check_subjects()
+        self.record_subjects();
+        self.count_seed();
+        Ok(())
     }
 
     /// The project's own tests verify the expectations of the built-in scenarios.

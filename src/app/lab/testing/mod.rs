@@ -3,6 +3,7 @@
 //! A [`Case`] is a scenario or a link with a test's options. For each of its seeds, a [`Driver`] acts on a playback and waits, [`reading`]
 //! answers questions about it, and [`Case::report`] describes the moment of a failure. All messages are in English.
 //! After a violation or a failed wait under random faults, `shrinking` first finds a run that needs fewer of them.
+//! `sweep` chooses the seeds, and `tally` adds them up and judges them together.
 //!
 //! A test must be able to fail. `conditions` refuses a wait that cannot, `links` a changed run, and `subjects` a run in which the tested
 //! thing never happened. `files` holds a scenario file to the same rules.
@@ -13,6 +14,7 @@ mod conditions;
 mod decided;
 mod driver;
 mod ending;
+mod failure_page;
 pub(crate) mod files;
 mod invariants;
 mod links;
@@ -26,10 +28,13 @@ mod shown;
 mod shrinking;
 mod source;
 mod subjects;
+mod sweep;
+mod tally;
 mod twins;
 mod waits;
+mod watched;
 
-pub use case::{Case, Environment};
+pub use case::Case;
 pub use conditions::Conditions;
 pub use driver::Request;
 pub use driver::{Driver, duration_us};
@@ -37,6 +42,9 @@ pub use invariants::InvariantResult;
 pub use nemesis::Faults;
 pub use options::Options;
 pub use replay::is_replaying;
+pub use sweep::{Environment, FRESH, Sweep};
+pub use tally::Tally;
+pub use watched::watch_inputs;
 
 use netsplit_scenario::Diagnostic;
 use netsplit_shared_views::problem::Problem;

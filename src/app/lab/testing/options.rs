@@ -2,6 +2,7 @@
 
 use super::invariants::{Invariant, InvariantResult};
 use super::program::LinkedNode;
+use super::sweep::{FRESH, SweepOptions};
 use netsplit_contract::system::System;
 use netsplit_program::Node;
 use netsplit_scenario::overrides::Overrides;
@@ -10,6 +11,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::fmt::Display;
 use std::panic::RefUnwindSafe;
+use std::path::Path;
 
 type Texts = &'static [(&'static str, &'static str)];
 type AddSystem = fn(Texts) -> Result<(), &'static str>;
@@ -29,6 +31,8 @@ pub struct Options {
     pub seed: Option<u64>,
     #[doc(hidden)]
     pub size: Option<u16>,
+    #[doc(hidden)]
+    pub sweep: SweepOptions,
     #[doc(hidden)]
     pub traffic: Option<bool>,
     #[doc(hidden)]
@@ -57,7 +61,7 @@ impl Options {
         Options::default()
     }
 
-    /// Runs the test with each seed from 1 to `count`.
+    /// Runs the test with this many seeds, from 1 or from the [first seed](Options::first_seed) onward.
     pub fn seeds(self, count: u64) -> Options {
         Options { seeds: Some(count), ..self }
     }
@@ -153,5 +157,54 @@ impl Options {
     /// Sets the address of the lab that links open. The default is `http://127.0.0.1:8080/`.
     pub fn base(self, address: &str) -> Options {
         Options { base: Some(address.to_owned()), ..self }
+    }
+}
+
+/// # Long searches
+///
+/// An environment variable overrides each of these but `must_reach`, so that a nightly job can run unchanged tests.
+impl Options {
+    /// Starts with this seed. `NETSPLIT_FIRST_SEED` overrides it.
+    pub fn first_seed(mut self, seed: u64) -> Options {
+        self.sweep.first_seed = Some(seed.to_string());
+        self
+    }
+
+    /// Starts with a random seed, and prints it. So does `NETSPLIT_FIRST_SEED=fresh`.
+    pub fn fresh_seeds(mut self) -> Options {
+        self.sweep.first_seed = Some(FRESH.to_owned());
+        self
+    }
+
+    /// Starts further seeds for this much real time, such as `"10 min"`, or until all [`seeds`](Options::seeds) have run.
+    /// `NETSPLIT_TIME_BUDGET` overrides both.
+    pub fn time_budget(mut self, time: &str) -> Options {
+        self.sweep.time_budget = Some(time.to_owned());
+        self
+    }
+
+    /// Lets `sweep` use this many threads instead of all cores. `NETSPLIT_THREADS` overrides it.
+    pub fn threads(mut self, count: usize) -> Options {
+        self.sweep.threads = Some(count as u64);
+        self
+    }
+
+    /// Fails the test unless a node calls `cx.reached` with this name in at least one seed.
+    pub fn must_reach(mut self, name: &str) -> Options {
+        self.sweep.required_marks.push(name.to_owned());
+        self
+    }
+
+    /// Writes a failure into this folder, as an HTML file with its report, pictures and link. `NETSPLIT_FAILURE_FOLDER` overrides it.
+    pub fn failure_folder(mut self, folder: impl AsRef<Path>) -> Options {
+        self.sweep.failure_folder = Some(folder.as_ref().to_string_lossy().into_owned());
+        self
+    }
+
+    /// Sets the real time after which one step of your code counts as an endless loop. The default is `"10 s"`, and
+    /// `NETSPLIT_STEP_TIMEOUT` overrides it. Time that the machine gives to other programs does not count.
+    pub fn step_timeout(mut self, time: &str) -> Options {
+        self.sweep.step_timeout = Some(time.to_owned());
+        self
     }
 }

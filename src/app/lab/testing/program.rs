@@ -1,6 +1,7 @@
 //! A user's [`Node`] that is linked into a test. It takes the place of the wasm file that the page runs.
 
 use super::twins::Twins;
+use super::watched::Watched;
 use netsplit_contract::program::Program;
 use netsplit_contract::program_file::ProgramFile;
 use netsplit_program::Node;
@@ -37,7 +38,7 @@ impl LinkedNode {
     pub(super) fn of<N: Node>() -> LinkedNode {
         let crate_name = std::any::type_name::<N>().split("::").next().unwrap_or_default();
         let file_name = format!("{crate_name}.wasm");
-        LinkedNode { commands: commands(&file_name), file_name, start: || Box::new(Runner::<N>::default()) }
+        LinkedNode { commands: commands(&file_name), file_name, start: || Box::new(Watched::<Runner<N>>::default()) }
     }
 }
 

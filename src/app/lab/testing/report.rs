@@ -28,6 +28,8 @@ const FINDING_MAX: usize = 400;
 const SENTENCES: usize = 5;
 /// The greatest number of actions in a report. Its link has all of them.
 const ACTIONS_MAX: usize = 20;
+/// The greatest number of characters for the input at which a server halted.
+const INPUT_MAX: usize = 400;
 /// A failure's link names its branch after the message. `www/app/address/navigation.ts` shows a name that begins like this.
 const FAILED: &str = "Test failed:";
 
@@ -125,12 +127,13 @@ impl Case {
 /// The messages of the panics and errors in the user's code. A verdict's sentence cannot hold such a text.
 fn error_lines(run: &dyn Run) -> Vec<String> {
     let mut lines = Vec::from_iter(run.panic_message().map(|message| format!("Panic: {message}")));
-    if let Some(halt) = program_facts(run).and_then(|facts| facts.halts().first())
-        && !halt.message.is_empty()
-    {
+    let Some(halt) = program_facts(run).and_then(|facts| facts.halts().first()) else { return lines };
+    let server = run.naming().name(halt.node);
+    if !halt.message.is_empty() {
         let place = halt.line.map(|line| format!(", line {line}")).unwrap_or_default();
-        lines.push(format!("Error in {}{place}: {}", run.naming().name(halt.node), halt.message));
+        lines.push(format!("Error in {server}{place}: {}", halt.message));
     }
+    lines.push(format!("Input of {server}: {}", text::abridged(&halt.input, INPUT_MAX)));
     lines
 }
 

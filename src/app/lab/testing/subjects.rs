@@ -4,7 +4,7 @@
 //! correct rule, and the two runs are compared.
 
 use super::replay::replay;
-use super::{Driver, Failure, Tested, shown};
+use super::{Case, Driver, Failure, Tested, shown};
 use netsplit_base::{NodeId, RunSide};
 use netsplit_contract::consistency;
 use netsplit_contract::inspect::Status;
@@ -34,18 +34,45 @@ pub(super) enum Subject {
 
 /// The subjects of a test over all its seeds, each with whether it has occurred.
 #[derive(Debug, Default)]
-pub(super) struct Subjects(Vec<(Subject, bool)>);
+pub(super) struct Subjects {
+    all: Vec<(Subject, bool)>,
+    /// Whether the current seed has asked for random faults.
+    has_random_faults: bool,
+}
 
 impl Subjects {
     pub(super) fn record(&mut self, subject: Subject, has_occurred: bool) {
-        match self.0.iter_mut().find(|(known, _)| *known == subject) {
+        self.has_random_faults |= subject == Subject::RandomFault;
+        self.insert(subject, has_occurred);
+    }
+
+    /// Adds those of another thread's seeds.
+    pub(super) fn add(&mut self, other: Subjects) {
+        for (subject, has_occurred) in other.all {
+            self.insert(subject, has_occurred);
+        }
+    }
+
+    fn insert(&mut self, subject: Subject, has_occurred: bool) {
+        match self.all.iter_mut().find(|(known, _)| *known == subject) {
             Some((_, known)) => *known |= has_occurred,
-            None => self.0.push((subject, has_occurred)),
+            None => self.all.push((subject, has_occurred)),
         }
     }
 
     fn state(&self, subject: &Subject) -> Option<bool> {
-        self.0.iter().find(|(known, _)| known == subject).map(|(_, has_occurred)| *has_occurred)
+        self.all.iter().find(|(known, _)| known == subject).map(|(_, has_occurred)| *has_occurred)
+    }
+}
+
+impl Case {
+    /// Fails for a subject that has occurred with no seed.
+    pub(super) fn check_subjects(&self) -> Tested<()> {
+        let subjects = self.subjects.borrow();
+        let Some((subject, _)) = subjects.all.iter().find(|(_, has_occurred)| !has_occurred) else { return Ok(()) };
+        let plan = self.plan(*self.seeds().start());
+        let session = Session::open(plan, Default::default(), toolkit::open).expect("the case has opened this plan");
+        Err(subject.missing("test", &session))
     }
 }
 
@@ -61,8 +88,8 @@ impl Driver<'_> {
         }
     }
 
-    /// Records the subjects of the whole run. After the last seed, it fails for one that has never occurred.
-    pub(super) fn check_subjects(&self) -> Tested<()> {
+    /// Records the subjects of the whole run.
+    pub(super) fn record_subjects(&self) {
         let session = self.playback.run.session();
         let plan = session.plan();
         for &which in plan.runs() {
@@ -81,14 +108,9 @@ impl Driver<'_> {
             let subject = Subject::ShownField { invariant: read.invariant.clone(), field: read.name };
             self.case.subjects.borrow_mut().record(subject, read.was_shown.get());
         }
-        let has_random_faults = self.case.subjects.borrow().state(&Subject::RandomFault).is_some();
+        let has_random_faults = std::mem::take(&mut self.case.subjects.borrow_mut().has_random_faults);
         if has_random_faults {
             self.look_for(Subject::AnyCheck);
-        }
-        let subjects = self.case.subjects.borrow();
-        match subjects.0.iter().find(|(_, has_occurred)| !has_occurred) {
-            Some((subject, _)) if plan.seed == *self.case.seeds().end() => Err(subject.missing("test", session)),
-            _ => Ok(()),
         }
     }
 

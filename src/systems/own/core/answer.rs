@@ -22,7 +22,8 @@ pub(super) const LENGTH_MAX: usize = 32 << 20;
 const INDEX_MAX: u64 = 1 << 53;
 
 /// Only the engine for JavaScript writes `save` and `line`.
-const ANSWER_KEYS: [&str; 10] = ["send", "wake_us", "show", "persist", "entries", "snapshot", "log", "error", "save", "line"];
+const ANSWER_KEYS: [&str; 11] =
+    ["send", "wake_us", "show", "persist", "entries", "snapshot", "log", "reached", "error", "save", "line"];
 
 /// The names under which a server may show its vote.
 pub const VOTE_FIELDS: [&str; 2] = ["vote", "votedFor"];
@@ -35,6 +36,8 @@ pub struct StepResult {
     pub replies: Vec<Message>,
     pub saves: Vec<Record>,
     pub log: Vec<LogLine>,
+    /// The names of the states that the code marks as reached.
+    pub reached: Vec<String>,
     /// The shown fields, if they have changed.
     pub shown: Option<Shown>,
     /// The change of the shown log.
@@ -176,6 +179,9 @@ impl StepResult {
         for write in list(&members, "persist")? {
             let write = self.object(write, "An item of `persist`", &["record", "supersedes"])?;
             self.saves.push(read_write(&write)?);
+        }
+        for name in list(&members, "reached")? {
+            self.reached.push(serde_json::from_str(name).map_err(|_| wrong_value("An item of `reached`", "a string", name))?);
         }
         if members.get("wake_us").is_some() {
             let wake_us = members.number("wake_us");

@@ -8,6 +8,7 @@ pub mod final_polls;
 pub mod kafka;
 pub mod limits;
 pub mod long_list;
+mod marks;
 pub mod message;
 pub mod node;
 pub mod notes;

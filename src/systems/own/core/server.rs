@@ -5,6 +5,7 @@ use super::answer::{Failure, LogLine, Role, Shown, StepResult};
 use super::command::TEST;
 use super::design::{Design, Workload};
 use super::limits::Usage;
+use super::marks::Marks;
 use super::message::{Message, Record, Timer};
 use super::node::Node;
 use super::raft_state::RaftState;
@@ -41,11 +42,12 @@ pub struct Server {
     raft: RaftState,
     failure: Option<Failure>,
     usage: Usage,
+    marks: Marks,
 }
 
 encode_fields!(Server {
     last => last.as_ref().map(|step| step.id.0), starts, loopback, skipped_us;
-    skip id, design, steps, playhead, wake_us, shown, raft, failure, usage
+    skip id, design, steps, playhead, wake_us, shown, raft, failure, usage, marks
 });
 
 /// The value that a starting server reads. A torn write leaves the value before it, and a corrupt one leaves none.
@@ -87,6 +89,7 @@ impl Server {
             raft: RaftState::default(),
             failure: None,
             usage,
+            marks: Marks::default(),
         }
     }
 
@@ -97,6 +100,7 @@ impl Server {
             starts,
             skipped_us,
             usage,
+            marks: self.marks.clone(),
             raft: self.raft.restarted(),
             ..Server::new(self.id, self.design.clone(), self.steps.clone(), self.playhead.clone())
         }
@@ -140,6 +144,10 @@ impl Server {
     /// The lines that the code printed at its last input.
     pub fn log(&self) -> &[LogLine] {
         self.last.as_ref().map_or(&[], |step| &step.answer.log)
+    }
+
+    pub fn marks(&self) -> &[(Rc<str>, u64)] {
+        &self.marks.0
     }
 
     pub fn failure(&self) -> Option<&Failure> {
@@ -273,6 +281,9 @@ impl Server {
     }
 
     fn carry_out(&mut self, now_us: u64, answer: &StepResult, out: &mut Effects<Node>) {
+        for name in &answer.reached {
+            self.marks.count(name);
+        }
         for record in &answer.saves {
             out.persist(record.clone());
         }

@@ -90,6 +90,10 @@ impl ProgramFacts for Facts {
         bodies
     }
 
+    fn marks(&self, node: NodeId) -> &[(Rc<str>, u64)] {
+        server(self.world(), node).map_or(&[], Server::marks)
+    }
+
     fn log(&self) -> Box<dyn Iterator<Item = &Printed> + '_> {
         let (recording, now_us) = (&self.world().deployment().recording, self.world().kernel().now_us());
         Box::new(self.journal().log.iter().chain(recording.iter().flat_map(move |recording| recording.log_until(now_us))))

@@ -81,7 +81,7 @@ impl Driver<'_> {
         let has_random_faults = plan.interventions.iter().any(|done| random.contains(done));
         // A replay notices only a violation that an event causes.
         let has_event = session.log().violating_event(violation.which, violation.property).is_some();
-        if !has_random_faults || !has_event {
+        if !self.case.shrinks || !has_random_faults || !has_event {
             return violation;
         }
 

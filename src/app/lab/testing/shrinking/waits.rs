@@ -119,7 +119,7 @@ impl Driver<'_> {
         let session = self.playback.run.session();
         let mut plan = session.plan();
         plan.interventions.truncate(steps.last()?.start.actions);
-        if !plan.interventions.iter().any(|done| random.contains(done)) {
+        if !self.case.shrinks || !plan.interventions.iter().any(|done| random.contains(done)) {
             return None;
         }
         let script = Script::new(&plan, random);

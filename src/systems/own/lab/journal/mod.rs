@@ -116,7 +116,16 @@ impl Journal {
             self.name_missing_commit(at_us, node, server.raft());
             if let Some(failure) = server.failure() {
                 let (kind, key) = (failure.kind(), failure.reason.key);
-                self.halts.push(Rc::new(Halt { at_us, node, kind, key, message: failure.message.clone(), line: failure.line }));
+                let input = server.last_step().map(|step| step.input.clone()).unwrap_or_default();
+                self.halts.push(Rc::new(Halt {
+                    at_us,
+                    node,
+                    kind,
+                    key,
+                    message: failure.message.clone(),
+                    line: failure.line,
+                    input,
+                }));
             }
         }
         if event.kind == EventKind::Delivered

@@ -1,0 +1,132 @@
+//! What the passed seeds of a test add up to, and the judgment after the last one.
+//!
+//! Marks are read once, from the servers at the end of a seed. So replays, shrinking and twins count nothing.
+
+use super::subjects::Subjects;
+use super::{Case, Driver, Failure, Tested};
+use netsplit_base::NodeId;
+use netsplit_toolkit::program_facts;
+use netsplit_words::{Lang, render};
+
+/// The result of one thread's seeds, which another thread can add to its own.
+#[derive(Debug)]
+pub struct Tally {
+    passed: Passed,
+    subjects: Subjects,
+}
+
+/// The seeds that have passed.
+#[derive(Debug, Default)]
+pub(super) struct Passed {
+    seeds: u64,
+    /// Sorted by name.
+    marks: Vec<Mark>,
+}
+
+/// A state that a node has marked as reached.
+#[derive(Debug)]
+struct Mark {
+    name: String,
+    seeds: u64,
+    times: u64,
+}
+
+impl Passed {
+    fn mark(&mut self, name: &str) -> &mut Mark {
+        let at = self.marks.iter().take_while(|mark| mark.name.as_str() < name).count();
+        if self.marks.get(at).is_none_or(|mark| mark.name != name) {
+            self.marks.insert(at, Mark { name: name.to_owned(), seeds: 0, times: 0 });
+        }
+        &mut self.marks[at]
+    }
+
+    fn add(&mut self, other: Passed) {
+        self.seeds += other.seeds;
+        for Mark { name, seeds, times } in other.marks {
+            let sum = self.mark(&name);
+            sum.seeds += seeds;
+            sum.times += times;
+        }
+    }
+}
+
+impl Driver<'_> {
+    /// Counts this seed as passed, with its marks.
+    pub(super) fn count_seed(&self) {
+        let mut passed = Passed { seeds: 1, marks: Vec::new() };
+        for &which in self.runs() {
+            let run = self.playback.run.session().part(which);
+            let Some(facts) = program_facts(run) else { continue };
+            for server in 0..run.cluster().servers {
+                for (name, times) in facts.marks(NodeId(server)) {
+                    let mark = passed.mark(name);
+                    mark.seeds = 1;
+                    mark.times += times;
+                }
+            }
+        }
+        self.case.passed.borrow_mut().add(passed);
+    }
+}
+
+impl Case {
+    pub fn into_tally(self) -> Tally {
+        Tally { passed: self.passed.take(), subjects: self.subjects.take() }
+    }
+
+    /// Adds the seeds that another thread has run.
+    pub fn add_tally(&self, tally: Tally) {
+        self.passed.borrow_mut().add(tally.passed);
+        self.subjects.borrow_mut().add(tally.subjects);
+    }
+
+    /// The line to print before the first seed, so that even a job that is killed can be repeated.
+    pub fn announcement(&self) -> Option<String> {
+        let first = self.seeds().into_inner().0;
+        self.sweep.is_fresh.then(|| format!("Fresh seeds of {} begin at {first}.", self.source.name()))
+    }
+
+    /// The lines to print after the last seed. A test that has chosen its seeds and has no marks prints nothing.
+    pub fn summary(&self, elapsed_us: u64) -> Option<String> {
+        let Passed { seeds, marks } = &*self.passed.borrow();
+        let has_own_seeds = !self.sweep.is_fresh && self.sweep.budget_us.is_none();
+        if has_own_seeds && (marks.is_empty() || *seeds == 1) {
+            return None;
+        }
+        let time = render::duration(Lang::En, elapsed_us).replace(['\u{a0}', '\u{202f}'], " ");
+        let mut text = format!("{} of {} passed in {time}.", counted(*seeds, "seed"), self.source.name());
+        if !has_own_seeds {
+            text += &format!(" To repeat that, set NETSPLIT_FIRST_SEED={} NETSPLIT_SEEDS={seeds}.", self.seeds().start());
+        }
+        for Mark { name, seeds, times } in marks {
+            text += &format!("\n  Reached `{name}` in {}, {}.", counted(*seeds, "seed"), counted(*times, "time"));
+        }
+        Some(text)
+    }
+
+    /// Fails for what no seed has done, although one had to.
+    pub fn conclude(&self) -> Tested<()> {
+        self.check_subjects()?;
+        // A repeated seed need not reach all that its sweep does.
+        if self.sweep.is_repeat {
+            return Ok(());
+        }
+        let Passed { seeds, marks } = &*self.passed.borrow();
+        for required in &self.options.sweep.required_marks {
+            if marks.iter().any(|mark| mark.name == *required) {
+                continue;
+            }
+            let known = Vec::from_iter(marks.iter().map(|mark| mark.name.as_str())).join("`, `");
+            let hint = match marks.is_empty() {
+                true => "No node has marked any state. A node does that with `cx.reached`".to_owned(),
+                false => format!("The nodes reached only `{known}`"),
+            };
+            return Err(Failure::mistake(&format!("No node reached `{required}` in {}", counted(*seeds, "seed")), &hint));
+        }
+        Ok(())
+    }
+}
+
+fn counted(count: u64, noun: &str) -> String {
+    format!("{} {noun}{}", render::count(Lang::En, count), if count == 1 { "" } else { "s" })
+}

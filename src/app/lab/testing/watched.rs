@@ -1,0 +1,38 @@
+//! Tells a test's watchdog which server is about to handle which input. A linked node has no fuel that could end its loop.
+
+use netsplit_program::runner::Answers;
+use std::cell::Cell;
+
+/// Gets the name of a server and its next input.
+type Watcher = fn(&str, &str);
+
+thread_local! {
+    static WATCHER: Cell<Watcher> = const { Cell::new(|_, _| {}) };
+}
+
+/// Sets the function that this thread calls before each input of a linked node.
+pub fn watch_inputs(watcher: Watcher) {
+    WATCHER.set(watcher);
+}
+
+/// A node whose inputs the watcher sees.
+#[derive(Default)]
+pub(super) struct Watched<A> {
+    node: A,
+    /// From its first input.
+    name: Option<String>,
+}
+
+impl<A: Answers> Answers for Watched<A> {
+    fn answer(&mut self, input: &str) -> String {
+        let name = self.name.get_or_insert_with(|| server_of(input).to_owned());
+        WATCHER.get()(name, input);
+        self.node.answer(input)
+    }
+}
+
+/// A start has the server's id before its disk, which can be large.
+fn server_of(start: &str) -> &str {
+    let (_, rest) = start.split_once(r#""id":""#).unwrap_or_default();
+    rest.split('"').next().unwrap_or_default()
+}
