@@ -204,6 +204,20 @@ fn a_failure_without_a_violation_keeps_its_run() {
 }
 
 #[test]
+fn a_failed_wait_keeps_only_the_actions_of_the_test_if_it_needs_no_fault() {
+    let report = failure("raft/play", Options::new().size(3), |cluster| {
+        cluster.nemesis("3 s");
+        cluster.within("5 s", "service = up");
+        cluster.crash("S1");
+        cluster.crash("S2");
+        cluster.run("1 s");
+        cluster.within("1 s", "1 new operations ok");
+    });
+    assert!(report.starts_with("Not within 1 s: 1 new operations ok"), "{report}");
+    assert_eq!(linked_actions(&report).len(), 2, "{report}");
+}
+
+#[test]
 fn a_run_that_does_not_repeat_is_reported_as_it_was() {
     let report = failure_of_counters(Flaw::ForgetsOnlyAtFirst, under_faults);
     assert!(report.starts_with("The check `distinct-ids` failed."), "{report}");
