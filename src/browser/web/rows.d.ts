@@ -1008,6 +1008,28 @@ export interface Field {
   value: string;
 }
 
+/** A new value of a shown field. */
+export interface FieldChangeRow {
+  /** Virtual time, microseconds. */
+  at_us: Microseconds;
+  /** The index of the event; null in a part of a very long run whose trace was dropped. */
+  event_n: number | null;
+  /** The JSON, abridged if it is long. It is empty if the server no longer shows the field. */
+  value: string;
+}
+
+/** A page of the changes of one shown field, up to the furthest moment that was played. */
+export interface FieldChanges {
+  /** At most 10 changes, oldest first. The field's first value counts as one. */
+  changes: Array<FieldChangeRow>;
+  /** The number of changes before them. */
+  earlier: number;
+  /** The number of all changes. */
+  total: number;
+  /** The number of changes up to the cursor. */
+  passed: number;
+}
+
 /** The names that a page can use for a figure's sliders and outputs. */
 export interface FigureNames {
   /** The settings and broken rules, with their values in this run. */
@@ -3288,5 +3310,3 @@ export interface Walkthrough {
 
 /** One of the two runs of a plan. A plan's only run is the first. */
 export type Which = "first" | "second";
-export interface FieldChanges { changes: FieldChangeRow[]; earlier: number; total: number; passed: number }
-export interface FieldChangeRow { at_us: number; event_n: number | null; value: string }

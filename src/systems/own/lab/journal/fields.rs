@@ -1,6 +1,6 @@
 //! The changes of each field that a server shows. They are told apart as they happen, so that a list of them costs the same in any run.
 
-use crate::lab::excerpt::{self, members};
+use super::excerpt::{self, members};
 use netsplit_base::{Chunked, NodeId};
 use netsplit_sim::trace::Event;
 use netsplit_toolkit::programs::FieldChange;
