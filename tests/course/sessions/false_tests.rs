@@ -117,7 +117,7 @@ fn a_broken_rule_that_makes_no_difference_fails() {
         let message = failure(scenario, options.seeds(2).broken(rule), |cluster| _ = cluster.nemesis("3 s"));
         assert_has(&message, &format!("the broken rule `{}`", rule.trim_start_matches("second.")));
         assert_has(&message, "made no difference");
-        assert_has(&message, "Seed 2 ");
+        assert_has(&message, &format!("The test ran 2 seeds of {scenario}, from 1 onward."));
     }
     // One seed with a read is enough.
     simulate("raft/play", Options::new().seeds(3).broken("local_leader_read"), |cluster| {

@@ -51,7 +51,7 @@ test("a program file's marks are counted, and can be required", async (t) => {
   const options = { file: "marks.wasm", seeds: 2, allow: ["leader-elected", "one-leader"] };
   const { printed } = await passed(t, "own/play", { ...options, mustReach: ["a step"] });
   assert.match(printed, /Reached `a step` in 2 seeds, 6 times\./);
-  await assert.rejects(passed(t, "own/play", { ...options, mustReach: ["a stop"] }), /No node reached `a stop` in 2 .*`a step`/);
+  await assert.rejects(passed(t, "own/play", { ...options, mustReach: ["a stop"] }), /No node reached `a stop`.*`a step`/);
 
   await loadProgram("marks.wasm", program({ answer: { reached: [7] } }));
   await assert.rejects(passed(t, "own/play", { file: "marks.wasm" }), /An item of `reached` must be a string, but is 7/);

@@ -201,7 +201,7 @@ fn a_required_mark_that_no_seed_reaches_fails_with_the_known_names() {
     let options = echo().must_reach("restart");
     simulate(PLAY, options.clone().seeds(4), restart_sometimes);
     let report = failure_of_sweep(PLAY, options.seeds(2), restart_sometimes);
-    assert_eq!(report, "No node reached `restart` in 2 seeds. The nodes reached only `first start`.");
+    assert_has(&report, "No node reached `restart`. The nodes reached only `first start`.\n\nThe test ran 2 seeds");
 }
 
 #[test]

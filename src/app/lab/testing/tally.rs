@@ -82,7 +82,7 @@ impl Case {
 
     /// The line to print before the first seed, so that even a job that is killed can be repeated.
     pub fn announcement(&self) -> Option<String> {
-        let first = self.seeds().into_inner().0;
+        let first = *self.seeds().start();
         self.sweep.is_fresh.then(|| format!("Fresh seeds of {} begin at {first}.", self.source.name()))
     }
 
@@ -106,12 +106,18 @@ impl Case {
 
     /// Fails for what no seed has done, although one had to.
     pub fn conclude(&self) -> Tested<()> {
-        self.check_subjects()?;
+        let Err(mut failure) = self.check_subjects().and_then(|()| self.check_marks()) else { return Ok(()) };
+        let seeds = counted(self.passed.borrow().seeds, "seed");
+        failure.message += &format!("\n\nThe test ran {seeds} of {}, from {} onward.", self.source.name(), self.seeds().start());
+        Err(failure)
+    }
+
+    fn check_marks(&self) -> Tested<()> {
         // A repeated seed need not reach all that its sweep does.
         if self.sweep.is_repeat {
             return Ok(());
         }
-        let Passed { seeds, marks } = &*self.passed.borrow();
+        let marks = &self.passed.borrow().marks;
         for required in &self.options.sweep.required_marks {
             if marks.iter().any(|mark| mark.name == *required) {
                 continue;
@@ -121,7 +127,7 @@ impl Case {
                 true => "No node has marked any state. A node does that with `cx.reached`".to_owned(),
                 false => format!("The nodes reached only `{known}`"),
             };
-            return Err(Failure::mistake(&format!("No node reached `{required}` in {}", counted(*seeds, "seed")), &hint));
+            return Err(Failure::mistake(&format!("No node reached `{required}`"), &hint));
         }
         Ok(())
     }

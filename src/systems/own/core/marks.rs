@@ -8,10 +8,10 @@ const FURTHER_NAMES: &str = "(further names)";
 
 /// Each name with its number of times, across restarts.
 #[derive(Clone, Debug, Default)]
-pub struct Marks(pub Vec<(Rc<str>, u64)>);
+pub(super) struct Marks(pub(super) Vec<(Rc<str>, u64)>);
 
 impl Marks {
-    pub fn count(&mut self, name: &str) {
+    pub(super) fn count(&mut self, name: &str) {
         for (known, times) in &mut self.0 {
             if **known == *name || **known == *FURTHER_NAMES {
                 *times += 1;
