@@ -3,8 +3,8 @@
 use netsplit_scenario::Diagnostic;
 use netsplit_share::{Origin, SavedRun};
 use netsplit_shared_views::rows::EventRow;
-use netsplit_shared_views::trace_diff::DifferenceRow;
-use netsplit_shared_views::trace_report::FindingRow;
+#[cfg(feature = "files")]
+use netsplit_shared_views::{trace_diff::DifferenceRow, trace_report::FindingRow};
 use netsplit_sim::plan::Action;
 use serde::Serialize;
 
@@ -100,6 +100,7 @@ pub struct Grafted {
 }
 
 /// The result of reading a history file.
+#[cfg(feature = "files")]
 #[derive(Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct HistoryContents {
@@ -111,6 +112,7 @@ pub struct HistoryContents {
 }
 
 /// A stretch of a host in which two executions differ.
+#[cfg(feature = "files")]
 #[derive(Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct TraceDifference {

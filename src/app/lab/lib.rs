@@ -44,6 +44,7 @@ pub mod playground;
 pub mod pointing;
 pub mod press;
 pub mod program;
+#[cfg(feature = "files")]
 pub mod recorder;
 pub mod request_results;
 pub mod requests;

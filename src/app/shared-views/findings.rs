@@ -1,10 +1,9 @@
 //! Texts for imported traces: problems in a file, hints, and differences between two executions. The table is separate because
 //! only code that opens files needs it.
 
+use crate::foreign_text::with_foreign_names;
 use netsplit_import::traces::Finding;
-use netsplit_words::render::{Arg, fill_counts};
 use netsplit_words::{self as words, Lang, lang};
-use std::borrow::Cow;
 
 /// `trace.<code>` is a finding's message and `trace.<code>.hint` its hint. `diff.` keys compare two executions.
 pub static TEXTS: &[(&str, &str)] = &[
@@ -491,17 +490,6 @@ pub fn finding(language: Lang, finding: &Finding) -> (String, String) {
     (text(&format!("trace.{}", finding.code)), text(&format!("trace.{}.hint", finding.code)))
 }
 
-/// Wraps a text with right-to-left letters in a Unicode isolate, so that it cannot reorder the words and numbers around it.
-pub fn isolated(text: &str) -> Cow<'_, str> {
-    let right_to_left = [0x590..=0x8ff, 0xfb1d..=0xfdff, 0xfe70..=0xfefc, 0x10800..=0x10fff, 0x1e800..=0x1efff];
-    if !text.chars().any(|letter| right_to_left.iter().any(|block| block.contains(&u32::from(letter)))) {
-        return text.into();
-    }
-    // Shortening may have cut off the end of an inner isolate.
-    let open = text.matches('\u{2068}').count().saturating_sub(text.matches('\u{2069}').count());
-    format!("\u{2068}{text}{}", "\u{2069}".repeat(open + 1)).into()
-}
-
 /// Fills a template from this table or the catalog. Returns an empty string for an unknown key.
 ///
 /// This function and [`Finding::args`] take all arguments as text. Only `n` is read as a count, because a host may be named 1.
@@ -518,18 +506,4 @@ pub(super) fn counted(language: Lang, key: &str, count: u64, args: &[(&str, &str
 fn template(language: Lang, key: &str) -> &'static str {
     let english = || TEXTS.iter().find(|(known, _)| *known == key).map(|(_, text)| *text);
     lang::text(language, key).or_else(english).or_else(|| words::text(language, key)).unwrap_or_default()
-}
-
-/// Fills a template with the count `{n}` and with texts from an imported trace. Right-to-left texts are isolated, so that they
-/// cannot reorder the sentence around them.
-pub(crate) fn with_foreign_names(language: Lang, template: &str, count: Option<u64>, texts: &[(&str, &str)]) -> String {
-    let mut args = Vec::new();
-    // The count comes first, so it takes precedence over a text of the same name.
-    if let Some(count) = count {
-        args.push(("n", Arg::Number(count)));
-    }
-    for &(name, text) in texts {
-        args.push((name, Arg::from(&*isolated(text))));
-    }
-    fill_counts(language, template, &args)
 }

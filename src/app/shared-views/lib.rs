@@ -10,20 +10,27 @@
 
 // The unit tests need crates that are only built natively.
 #![cfg(not(all(test, target_arch = "wasm32")))]
+#![cfg_attr(not(feature = "files"), allow(dead_code, reason = "only the views of files use some parts of the others"))]
 
 pub mod cluster;
+#[cfg(feature = "files")]
 pub mod findings;
+pub mod foreign_text;
 pub mod help;
 pub mod history;
 pub mod notices;
+#[cfg(feature = "files")]
 pub mod pattern_match;
 pub mod problem;
 pub mod rows;
 pub mod sentences;
 pub mod skipped;
 pub mod space_time;
+#[cfg(feature = "files")]
 pub mod trace_checks;
+#[cfg(feature = "files")]
 pub mod trace_diff;
+#[cfg(feature = "files")]
 pub mod trace_report;
 
 pub use cluster::{Chip, ClusterInput, cluster_scene};

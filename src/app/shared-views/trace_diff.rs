@@ -1,15 +1,13 @@
 //! Rows and sentences that compare two imported executions, for the page, screen readers and the command line.
 
 use super::findings;
+use super::foreign_text::{isolated, shortened};
 use netsplit_import::traces::Trace;
 use netsplit_import::traces::compare::{
     Comparison, Difference, FieldDifference, Mark, Side, differing_field, heard, may_differ_unread,
 };
 use netsplit_words::Lang;
 use serde::Serialize;
-
-/// Longest text of an event in a sentence, characters.
-const TEXT_MAX: usize = 40;
 
 /// The names of two executions, and the output language.
 #[derive(Clone, Copy, Debug)]
@@ -182,7 +180,7 @@ impl Sentences<'_> {
 
     /// A field with its value, or that an event lacks it.
     fn field(&self, name: &str, value: Option<&str>) -> String {
-        let shown = |text| findings::isolated(&shortened(text)).into_owned();
+        let shown = |text| isolated(&shortened(text)).into_owned();
         match value {
             Some(value) => format!("{} = {}", shown(name), shown(value)),
             None => self.say("diff.no-field", &[("name", &shown(name))]),
@@ -193,7 +191,7 @@ impl Sentences<'_> {
     fn heard(&self, trace: &Trace, event: u32) -> String {
         let Some(event) = trace.events.get(event as usize) else { return String::new() };
         let of: Vec<String> =
-            heard(trace, event).take(3).map(|(host, n)| format!("{} {n}", findings::isolated(&shortened(host)))).collect();
+            heard(trace, event).take(3).map(|(host, n)| format!("{} {n}", isolated(&shortened(host)))).collect();
         let more = trace.parents(event).len() - of.len();
         match of.is_empty() {
             true => self.say("diff.nobody", &[]),
@@ -211,13 +209,4 @@ fn field_between(traces: [&Trace; 2], [a, b]: [u32; 2]) -> Option<FieldDifferenc
 fn host<'a>(traces: [&'a Trace; 2], difference: &Difference) -> &'a str {
     let name = |side: Side| Some(traces[side as usize].hosts.get(difference.hosts[side as usize]? as usize)?.name.as_str());
     Side::BOTH.into_iter().find_map(name).unwrap_or_default()
-}
-
-/// A text shortened to fit into a sentence.
-pub(super) fn shortened(text: &str) -> String {
-    let mut short: String = text.chars().take(TEXT_MAX).map(|letter| if letter.is_control() { ' ' } else { letter }).collect();
-    if text.chars().nth(TEXT_MAX).is_some() {
-        short.push('\u{2026}');
-    }
-    short
 }

@@ -8,7 +8,7 @@ use netsplit_drawing::svg::to_svg;
 use netsplit_import::traces::compare::{Comparison, Side, may_differ_unread};
 use netsplit_import::traces::{Imported, Trace};
 use netsplit_scenario::Diagnostic;
-use netsplit_shared_views::findings::isolated;
+use netsplit_shared_views::foreign_text::isolated;
 use netsplit_shared_views::space_time::beside::picture;
 use netsplit_shared_views::trace_diff::{DifferenceRow, Sentences, TraceDiffRow};
 use netsplit_words::exact_time;

@@ -11,6 +11,29 @@ mod lab;
 #[cfg(feature = "lab")]
 pub use lab::*;
 
+/// The checkers that can also judge another implementation of Raft.
+#[cfg(all(feature = "checks", not(feature = "lab")))]
+#[path = "lab/checks"]
+pub mod checks {
+    pub mod election_safety;
+    pub mod leader_append_only;
+    pub mod leader_completeness;
+    pub mod log_matching;
+    pub mod monotonic_term;
+    pub mod notes;
+    pub mod server_change;
+    pub mod state_machine_safety;
+}
+
+/// The texts of those checkers, as a row of the linked table.
+#[cfg(all(feature = "checks", not(feature = "lab")))]
+#[path = "lab"]
+pub mod rows {
+    mod words;
+
+    pub static ENGLISH: netsplit_words::index::Texts = netsplit_words::index::Texts(words::TEXTS);
+}
+
 pub use netsplit_node::prelude;
 // The crates whose types the core takes and returns.
 pub use netsplit_base as base;

@@ -32,6 +32,7 @@ macro_rules! register {
             #[cfg(feature = "translations")] netsplit_words::lang::TRANSLATIONS,
             #[cfg(feature = "raft")] raft::given::QUESTION,
             #[cfg(feature = "raft")] raft::given::ENGLISH,
+            #[cfg(all(feature = "own", not(feature = "raft")))] netsplit_raft::rows::ENGLISH,
             #[cfg(feature = "bus")] netsplit_event_patterns::sentences::ENGLISH,
         ];
     };

@@ -1,5 +1,6 @@
 //! Likely causes of a violation that lie in the test or its record, and not in the system.
 
+use super::explain::{attempted, stored};
 use netsplit_import::traces::Finding;
 use netsplit_judge::{Call, Evidence, History, Labels, Operation, Outcome, Value};
 use rustc_hash::{FxHashMap, FxHashSet};
@@ -8,22 +9,6 @@ use rustc_hash::{FxHashMap, FxHashSet};
 const COMPARED: usize = 8;
 /// A faulty counter may apply each addition this many times. A first count beyond that was probably there at the start.
 const REPEATS_MAX: i128 = 10;
-
-/// The values that an operation may have put into its key.
-pub(super) fn stored(operation: &Operation) -> &[Value] {
-    if operation.outcome == Outcome::Fail { &[] } else { attempted(&operation.call) }
-}
-
-/// The values that a call tries to put into its key.
-fn attempted(call: &Call) -> &[Value] {
-    match call {
-        Call::Write(value) | Call::Enqueue(value) | Call::Insert(value) | Call::Cas { new: value, .. } => {
-            std::slice::from_ref(value)
-        }
-        Call::WriteList(values) | Call::Append(values) => values,
-        _ => &[],
-    }
-}
 
 /// The values that an operation found in its key, if its answer tells.
 fn found(operation: &Operation) -> Option<&[Value]> {

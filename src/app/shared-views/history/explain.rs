@@ -2,7 +2,6 @@
 //! gets a general sentence.
 
 use super::HistoryView;
-use super::causes::stored;
 use netsplit_base::sorted::{distinct, set_of};
 use netsplit_judge::{Call, Evidence, Model, Operation, Outcome, Value};
 use netsplit_words::{self as words, render};
@@ -363,5 +362,21 @@ impl Case<'_> {
         let quoted = self.all.iter().map(|each| self.view.quoted(each));
         let operations = if self.all.len() > NAMED { self.listed(quoted.rev()) } else { self.listed(quoted) };
         self.view.say("together", &[("operations", &operations)])
+    }
+}
+
+/// The values that an operation may have put into its key.
+pub(super) fn stored(operation: &Operation) -> &[Value] {
+    if operation.outcome == Outcome::Fail { &[] } else { attempted(&operation.call) }
+}
+
+/// The values that a call tries to put into its key.
+pub(super) fn attempted(call: &Call) -> &[Value] {
+    match call {
+        Call::Write(value) | Call::Enqueue(value) | Call::Insert(value) | Call::Cas { new: value, .. } => {
+            std::slice::from_ref(value)
+        }
+        Call::WriteList(values) | Call::Append(values) => values,
+        _ => &[],
     }
 }

@@ -4,6 +4,7 @@ use super::causes::Violation;
 use super::faults::{FaultLane, Faults};
 use super::guesses::{Trial, Verdict, indefinite_error};
 use super::layout::Layout;
+use super::ranks::Ranks;
 use super::{FaultRow, Finding, HistoryView, Position, Report, Source, explain, transactions};
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::{Scene, Shape};
@@ -87,24 +88,6 @@ impl Clock {
             1_000..1_000_000 => format!("{} µs", ns / 1_000),
             _ => words::time(lang, ns / 1_000),
         }
-    }
-}
-
-/// By operation, its place in an order, from 1; 0 if it has none.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Ranks(Vec<u32>);
-
-impl Ranks {
-    pub(super) fn new(order: &[u32]) -> Ranks {
-        let mut ranks = vec![0; order.iter().max().map_or(0, |last| *last as usize + 1)];
-        for (&index, rank) in order.iter().zip(1..) {
-            ranks[index as usize] = rank;
-        }
-        Ranks(ranks)
-    }
-
-    pub(super) fn get(&self, index: u32) -> Option<u32> {
-        self.0.get(index as usize).copied().filter(|rank| *rank > 0)
     }
 }
 

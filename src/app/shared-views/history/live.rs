@@ -1,6 +1,6 @@
 //! The history of a run up to its cursor.
 
-use super::file::Ranks;
+use super::ranks::Ranks;
 use super::workload::WorkloadSource;
 use super::{Finding, HistoryView, Position, Source, StandingRow, workload_check};
 use netsplit_contract::consistency::Consistency;

@@ -3,21 +3,26 @@
 //! The axis is the order of calls and answers, not time, so every label has room. A picture shows some of the operations, each
 //! from call to answer: no bar is ever cut off.
 
+#[cfg(feature = "files")]
 mod causes;
 mod draw;
 mod explain;
 mod faults;
+#[cfg(feature = "files")]
 mod file;
+#[cfg(feature = "files")]
 mod guesses;
 mod layout;
 mod live;
 mod question;
+mod ranks;
 mod report;
 mod transactions;
 mod window;
 mod wording;
 mod workload;
 
+#[cfg(feature = "files")]
 pub use file::{Check, Judged};
 pub use layout::Position;
 pub use live::standings;
@@ -29,7 +34,6 @@ use faults::FaultLane;
 use layout::Layout;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::scene::Shape;
-use netsplit_import::traces;
 use netsplit_judge::{Assessment, Convergence, Evidence, Model, Operation, Reason, Value};
 use netsplit_toolkit::given::Answers;
 use netsplit_words::{self as words, Lang};
@@ -111,7 +115,8 @@ trait Source {
     }
 
     /// Notices about the likely causes of a violation.
-    fn causes(&self) -> &[traces::Finding] {
+    #[cfg(feature = "files")]
+    fn causes(&self) -> &[netsplit_import::traces::Finding] {
         &[]
     }
 

@@ -1,6 +1,7 @@
 //! A judgment in words and rows, for the page and the command line.
 
 use super::{Finding, HistoryView, Position};
+#[cfg(feature = "files")]
 use crate::trace_report::FindingRow;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_judge::{Call, Model, Operation, Outcome, Reason, Statement};
@@ -75,6 +76,7 @@ pub struct Report {
     /// The search reached its limit, so a larger budget may decide.
     pub exhausted: bool,
     /// Likely causes of a violation that lie in the test or its record.
+    #[cfg(feature = "files")]
     pub causes: Vec<FindingRow>,
     /// The faults of a file that overlap the evidence and its sources; at most the last 20.
     pub faults: Vec<FaultRow>,
@@ -240,9 +242,22 @@ impl HistoryView<'_> {
         sentence.extend(self.unlisted_sum(&lists.map(|list| &list[..excess(list)]).concat()));
         let (operations, unlisted) = (self.source.count(), lists.into_iter().map(excess).sum());
         let exhausted = matches!(self.finding, Finding::Unknown(Reason::TooManyOrders { .. }));
-        let causes = self.source.causes().iter().map(|cause| FindingRow::new(self.lang, cause)).collect();
         let faults = self.source.fault_rows(self, None);
-        Report { model, status, verdict, sentence, operations, evidence, sources, unlisted, minimal, exhausted, causes, faults }
+        Report {
+            model,
+            status,
+            verdict,
+            sentence,
+            operations,
+            evidence,
+            sources,
+            unlisted,
+            minimal,
+            exhausted,
+            #[cfg(feature = "files")]
+            causes: self.source.causes().iter().map(|cause| FindingRow::new(self.lang, cause)).collect(),
+            faults,
+        }
     }
 
     /// A sentence that lets the reader check a counter's total, although these operations are not listed.

@@ -5,20 +5,13 @@
 //! one execution to the other: past and future of an event are those of its own.
 
 use super::foreign::NoGraph;
-use super::{Beside, Texts};
+use super::{Beside, ONLY, OTHERWISE, SAME, Texts};
 use crate::trace_diff::Sentences;
 use netsplit_import::traces::Trace;
 use netsplit_import::traces::compare::{Comparison, Difference, Mark, Order, Side};
 use netsplit_timeline::causal_graph::{Building, Built, CausalGraph, Foreign, NONE};
 use netsplit_words as words;
 use std::ops::Range;
-
-/// Event labels, which say how an event relates to the other execution.
-pub(super) const SAME: u16 = 0;
-/// It is in one only.
-pub(super) const ONLY: u16 = 1;
-/// The event is in both executions but has other fields or causes.
-pub(super) const OTHERWISE: u16 = 2;
 
 /// The graph of two executions. It is built in slices: see [`work`](BesideGraph::work).
 #[derive(Debug)]

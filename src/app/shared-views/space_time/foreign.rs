@@ -1,7 +1,7 @@
 //! The causal graph of an imported trace, and pictures of its whole space-time diagram.
 
 use super::{Diagram, DiagramOptions, Texts};
-use crate::findings::isolated;
+use crate::foreign_text::isolated;
 use netsplit_base::Fill;
 use netsplit_drawing::scene::Scene;
 use netsplit_import::traces::{Event, Host, Trace, raft_log};

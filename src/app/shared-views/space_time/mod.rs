@@ -8,8 +8,10 @@
 //! - *density*: for each column and lane a bar as high as there are events; of the messages a sample.
 
 mod axis;
+#[cfg(feature = "files")]
 pub mod beside;
 mod draw;
+#[cfg(feature = "files")]
 pub mod foreign;
 mod hiding;
 mod order;
@@ -34,6 +36,13 @@ use netsplit_timeline::causal_graph::diff::Differences;
 use netsplit_timeline::causal_graph::{Axis, CausalGraph};
 use netsplit_toolkit::past::Past;
 use netsplit_words::{Lang, Names};
+
+/// Event labels, which say how an event relates to the other execution.
+const SAME: u16 = 0;
+/// It is in one only.
+const ONLY: u16 = 1;
+/// The event is in both executions but has other fields or causes.
+const OTHERWISE: u16 = 2;
 
 /// How the viewer looks at the diagram.
 #[derive(Clone, Debug, PartialEq)]

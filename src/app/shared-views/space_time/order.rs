@@ -1,8 +1,7 @@
 //! Before, after or concurrent: the order of two events in words.
 
 use super::{Diagram, Texts};
-use crate::findings::with_foreign_names;
-use crate::trace_diff::shortened;
+use crate::foreign_text::{shortened, with_foreign_names};
 use netsplit_timeline::causal_graph::CausalGraph;
 use netsplit_timeline::causal_graph::cone::{Cones, Relation};
 use netsplit_words::{self as words, Lang};

@@ -4,7 +4,7 @@
 //! A diamond with a not-equal sign is in both but has other fields or causes.
 
 use super::super::Detail;
-use super::super::beside::{ONLY, OTHERWISE};
+use super::super::{ONLY, OTHERWISE};
 use super::Drawing;
 use netsplit_drawing::geometry::Point;
 use netsplit_drawing::scene::{Anchor, Role, Shape};
