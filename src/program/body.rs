@@ -8,33 +8,37 @@
 //!
 //! The lab passes a body on byte for byte, so both directions only cut and join texts.
 
+use crate::given::until;
 use serde::de::IgnoredAny;
 
+/// The beginning of a body.
+const TYPE: &str = r#"{"type":""#;
 /// The member that holds a content without named fields.
 const UNNAMED: &str = r#""0":"#;
 
 /// `None` if the JSON is no variant of an enum in serde's default form.
 pub(crate) fn of_variant(json: &str) -> Option<String> {
     if json.starts_with('"') {
-        return Some(format!(r#"{{"type":{json}}}"#));
+        return Some([r#"{"type":"#, json, "}"].concat());
     }
-    let (name, content) = json.strip_prefix(r#"{""#)?.strip_suffix('}')?.split_once(r#"":"#)?;
+    let (name, content) = until(b'"', json.strip_prefix(r#"{""#)?.strip_suffix('}')?)?;
+    let content = content.strip_prefix(':')?;
     if name == "type" || serde_json::from_str::<IgnoredAny>(content).is_err() {
         return None;
     }
     match content.strip_prefix('{') {
-        Some(fields) if fields != "}" && !fields.starts_with(UNNAMED) => Some(format!(r#"{{"type":"{name}",{fields}"#)),
-        _ => Some(format!(r#"{{"type":"{name}",{UNNAMED}{content}}}"#)),
+        Some(fields) if fields != "}" && !fields.starts_with(UNNAMED) => Some([TYPE, name, "\",", fields].concat()),
+        _ => Some([TYPE, name, "\",", UNNAMED, content, "}"].concat()),
     }
 }
 
 /// The JSON from which [`of_variant`] has made this body.
 pub(crate) fn to_variant(body: &str) -> Option<String> {
-    let (name, rest) = body.strip_prefix(r#"{"type":""#)?.split_once('"')?;
-    let Some(fields) = rest.strip_prefix(',') else { return Some(format!(r#""{name}""#)) };
+    let (name, rest) = until(b'"', body.strip_prefix(TYPE)?)?;
+    let Some(fields) = rest.strip_prefix(',') else { return Some(["\"", name, "\""].concat()) };
     match fields.strip_prefix(UNNAMED) {
-        Some(content) => Some(format!(r#"{{"{name}":{content}"#)),
-        None => Some(format!(r#"{{"{name}":{{{fields}}}"#)),
+        Some(content) => Some(["{\"", name, "\":", content].concat()),
+        None => Some(["{\"", name, "\":{", fields, "}"].concat()),
     }
 }
 

@@ -1,5 +1,6 @@
 //! What a node knows and does while it handles an input.
 
+use crate::answer::{Answer, Receiver, Sent, Written};
 use crate::{Node, NodeId, Op, Workload, WriteId, body, from_test};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -25,22 +26,9 @@ pub struct Context<N: Node> {
     writes_begun: u64,
     writes_ended: u64,
     failed_writes: Vec<WriteId>,
-    /// The messages that wait for a write, as JSON.
-    held: Vec<(WriteId, String)>,
-    pub(crate) effects: Effects,
-}
-
-/// The effects of one input, each as JSON.
-#[derive(Default)]
-pub(crate) struct Effects {
-    pub(crate) sends: Vec<String>,
-    pub(crate) writes: Vec<String>,
-    pub(crate) notes: Vec<String>,
-    pub(crate) reached: Vec<String>,
-    /// The index of the first changed entry of the shown log, and the entries from there on.
-    pub(crate) entries: Option<(u64, Vec<String>)>,
-    /// The last index of a shown snapshot, and its state.
-    pub(crate) snapshot: Option<(u64, String)>,
+    /// The messages that wait for a write.
+    held: Vec<(WriteId, Sent)>,
+    pub(crate) effects: Answer,
 }
 
 /// # Knowing
@@ -112,15 +100,13 @@ impl<N: Node> Context<N> {
         let Some(body) = body::of_variant(&json(message, "A message")) else {
             panic!("`Node::Message` must be an enum without `#[serde(tag)]` or `#[serde(untagged)]`");
         };
-        let label = N::label(message).map(|label| format!(r#","label":{}"#, json(&label, "A label"))).unwrap_or_default();
-        self.post(format!(r#"{{"dest":"{to}","body":{body}{label}}}"#), write.into());
+        self.post(Sent { to: Receiver::Server(to.0), body, label: N::label(message) }, write.into());
     }
 
     /// Appends a record to the disk. That takes time, and a crash before [`Input::Persisted`](crate::Input::Persisted) may lose it.
     #[track_caller]
     pub fn persist(&mut self, record: &N::Record) -> WriteId {
-        let supersedes = if N::supersedes(record) { r#","supersedes":true"# } else { "" };
-        self.effects.writes.push(format!(r#"{{"record":{}{supersedes}}}"#, json(record, "A record")));
+        self.effects.writes.push(Written { supersedes: N::supersedes(record), record: json(record, "A record") });
         self.writes_begun += 1;
         WriteId(self.writes_begun - 1)
     }
@@ -208,13 +194,13 @@ impl<N: Node> Context<N> {
 
     /// Explains a decision. The page lists these lines with their time and server.
     pub fn note(&mut self, text: impl Display) {
-        self.effects.notes.push(format!(r#"{{"text":{}}}"#, json(&text.to_string(), "A note")));
+        self.effects.notes.push(text.to_string());
     }
 
     /// Marks a state as reached, such as `"view change with an open write"`. A test prints how often its seeds reached each state,
     /// and can require one with the option `must_reach`. A mark changes no run.
     pub fn reached(&mut self, name: &str) {
-        self.effects.reached.push(json(&name, "A name"));
+        self.effects.reached.push(name.to_owned());
     }
 }
 
@@ -233,7 +219,7 @@ impl<N: Node> Context<N> {
             writes_ended: 0,
             failed_writes: Vec::new(),
             held: Vec::new(),
-            effects: Effects::default(),
+            effects: Answer::default(),
         }
     }
 
@@ -264,11 +250,11 @@ impl<N: Node> Context<N> {
 
     fn post_reply(&mut self, op: Op, body: &str, write: Option<WriteId>) {
         let members = body.strip_suffix('}').expect("a reply is an object");
-        let Op { client, number } = op;
-        self.post(format!(r#"{{"dest":"c{client}","body":{members},"in_reply_to":{number}}}}}"#), write);
+        let body = [members, r#","in_reply_to":"#, &op.number.to_string(), "}"].concat();
+        self.post(Sent { to: Receiver::Client(op.client), body, label: None }, write);
     }
 
-    fn post(&mut self, send: String, write: Option<WriteId>) {
+    fn post(&mut self, send: Sent, write: Option<WriteId>) {
         match write {
             Some(write) if write.0 >= self.writes_ended => self.held.push((write, send)),
             Some(write) if self.failed_writes.binary_search(&write).is_ok() => {}

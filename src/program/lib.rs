@@ -1,11 +1,14 @@
 #![doc = include_str!("README.md")]
 #![warn(missing_docs)]
 
+#[doc(hidden)]
+pub mod answer;
 mod body;
 mod context;
 #[doc(hidden)]
 pub mod exports;
 mod from_test;
+mod given;
 mod ids;
 #[doc(hidden)]
 pub mod runner;

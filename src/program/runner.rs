@@ -2,24 +2,33 @@
 //!
 //! So a user's node has one run in a test and in the page. A test's invariants only judge, and change no event and no link.
 
+use crate::answer::Answer;
 use crate::context::{Context, json};
 use crate::from_test::{config_in, read};
+use crate::given::Given;
 use crate::{Command, Input, Node, NodeId, Op, Workload, body};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
-use std::fmt::Write as _;
 
 /// The version of the inputs and answers.
 const VERSION: u32 = 1;
 /// The sender of a test's commands.
 const TEST: &str = "c0";
-/// Room for the usual members that follow a list in an answer.
-const OTHER_BYTES: usize = 256;
+/// The beginning of the input that asks for a description.
+const DESCRIBE: &str = r#"{"describe""#;
 
 /// A [`Runner`] of any node.
 pub trait Answers {
-    /// Handles one input. Both texts are JSON.
-    fn answer(&mut self, input: &str) -> String;
+    /// Handles one input of a run, which is JSON.
+    fn step(&mut self, input: &str) -> Answer;
+
+    /// The answer to the input `describe`.
+    fn description(&self) -> String;
+
+    /// Handles any input. Both texts are JSON.
+    fn answer(&mut self, input: &str) -> String {
+        if input.starts_with(DESCRIBE) { self.description() } else { self.step(input).json() }
+    }
 }
 
 /// One server, from a start to a crash.
@@ -30,16 +39,8 @@ pub struct Runner<N: Node> {
 }
 
 #[derive(Deserialize)]
-struct Given<'a, Record> {
-    #[serde(default)]
-    now_us: u64,
-    #[serde(default)]
-    wall_us: i64,
-    describe: Option<bool>,
-    start: Option<Start<Record>>,
-    #[serde(borrow)]
-    message: Option<Envelope<'a>>,
-    persisted: Option<bool>,
+struct First<Record> {
+    start: Start<Record>,
 }
 
 #[derive(Deserialize)]
@@ -50,11 +51,6 @@ struct Start<Record> {
     seed: u64,
     config: Option<IgnoredAny>,
     disk: Vec<Record>,
-}
-
-#[derive(Deserialize)]
-struct Envelope<'a> {
-    src: &'a str,
 }
 
 #[derive(Deserialize)]
@@ -69,24 +65,27 @@ impl<N: Node> Default for Runner<N> {
 }
 
 impl<N: Node> Answers for Runner<N> {
-    fn answer(&mut self, input: &str) -> String {
-        let mut given: Given<'_, N::Record> = match serde_json::from_str(input) {
-            Ok(given) => given,
-            Err(why) => panic!("A record cannot be read back from its JSON: {why}"),
-        };
-        if given.describe.is_some() {
-            return description::<N>();
-        }
-        match given.start.take() {
-            Some(start) => self.start(start, &given, input),
-            None => self.handle(&given, input),
+    fn step(&mut self, input: &str) -> Answer {
+        let given = Given::read(input).expect("an input begins with the clocks");
+        if self.started.is_none() {
+            self.start(&given, input)
+        } else {
+            self.handle(&given)
         }
         self.effects()
+    }
+
+    fn description(&self) -> String {
+        format!(r#"{{"version":{VERSION},"workload":"{}","servers":{},"raft":{}}}"#, N::Request::NAME, N::SERVERS, N::IS_RAFT)
     }
 }
 
 impl<N: Node> Runner<N> {
-    fn start(&mut self, start: Start<N::Record>, given: &Given<'_, N::Record>, text: &str) {
+    fn start(&mut self, given: &Given<'_>, text: &str) {
+        let start = match serde_json::from_str::<First<N::Record>>(text) {
+            Ok(first) => first.start,
+            Err(why) => panic!("A record cannot be read back from its JSON: {why}"),
+        };
         let mut cx = Context::new(start.id, start.ids.len() as u16, start.neighbors, start.seed);
         cx.config = start.config.and_then(|_| config_in(text));
         (cx.now_us, cx.wall_us) = (given.now_us, given.wall_us);
@@ -96,18 +95,20 @@ impl<N: Node> Runner<N> {
         self.started = Some((N::start(start.disk, &mut cx), cx));
     }
 
-    fn handle(&mut self, given: &Given<'_, N::Record>, text: &str) {
+    fn handle(&mut self, given: &Given<'_>) {
         let (node, cx) = self.started.as_mut().expect("the first input is a start");
         (cx.now_us, cx.wall_us) = (given.now_us, given.wall_us);
-        let input = match (&given.message, given.persisted) {
-            (Some(envelope), _) if envelope.src == TEST => {
-                let body = body_in(text);
-                return node.command(op_of(0, body), Command::in_body(body), cx);
+        let input = match given.member {
+            r#""wake":true"# => cx.take_timer().map(Input::Timer),
+            r#""persisted":true"# => Some(Input::Persisted(cx.end_write(true))),
+            r#""persisted":false"# => Some(Input::WriteFailed(cx.end_write(false))),
+            _ => {
+                let (src, body) = given.message().expect("any other input is a message");
+                if src == TEST {
+                    return node.command(op_of(0, body), Command::in_body(body), cx);
+                }
+                Some(message(src, body))
             }
-            (Some(envelope), _) => Some(message(envelope.src, body_in(text))),
-            (None, Some(true)) => Some(Input::Persisted(cx.end_write(true))),
-            (None, Some(false)) => Some(Input::WriteFailed(cx.end_write(false))),
-            (None, None) => cx.take_timer().map(Input::Timer),
         };
         if let Some(input) = input {
             node.handle(input, cx);
@@ -115,62 +116,19 @@ impl<N: Node> Runner<N> {
     }
 
     /// The answer to the input that was just handled.
-    fn effects(&mut self) -> String {
+    fn effects(&mut self) -> Answer {
         let (node, cx) = self.started.as_mut().expect("the first input is a start");
-        let effects = std::mem::take(&mut cx.effects);
-        let mut answer = String::from("{");
-        for (key, list) in
-            [("send", effects.sends), ("persist", effects.writes), ("log", effects.notes), ("reached", effects.reached)]
-        {
-            if !list.is_empty() {
-                _ = write!(answer, r#""{key}":"#);
-                push_list(&mut answer, list);
-                answer.push(',');
-            }
-        }
-        if let Some((from, list)) = effects.entries {
-            _ = write!(answer, r#""entries":{{"from":{from},"list":"#);
-            push_list(&mut answer, list);
-            answer.push_str("},");
-        }
-        if let Some((index, state)) = effects.snapshot {
-            _ = write!(answer, r#""snapshot":{{"index":{index},"state":{state}}},"#);
-        }
+        let mut answer = std::mem::take(&mut cx.effects);
         let shown = json(&node.show(), "The result of `show`");
         if shown != self.shown {
             assert!(shown.starts_with('{'), "`show` must return a struct or a map, and not {shown}");
-            _ = write!(answer, r#""show":{shown},"#);
-            self.shown = shown;
+            self.shown.clone_from(&shown);
+            answer.shown = Some(shown);
         }
-        if let Some(wake_us) = cx.wake_us() {
-            _ = write!(answer, r#""wake_us":{wake_us},"#);
-        }
-        answer.truncate(answer.trim_end_matches(',').len());
-        answer + "}"
+        answer.wake_us = cx.wake_us();
+        answer.measure();
+        answer
     }
-}
-
-/// A restart shows a whole log, so this makes room once and copies each item once.
-fn push_list(answer: &mut String, items: Vec<String>) {
-    answer.reserve(items.iter().map(|item| item.len() + 1).sum::<usize>() + OTHER_BYTES);
-    answer.push('[');
-    for (n, item) in items.into_iter().enumerate() {
-        if n > 0 {
-            answer.push(',');
-        }
-        answer.push_str(&item);
-    }
-    answer.push(']');
-}
-
-fn description<N: Node>() -> String {
-    format!(r#"{{"version":{VERSION},"workload":"{}","servers":{},"raft":{}}}"#, N::Request::NAME, N::SERVERS, N::IS_RAFT)
-}
-
-/// The body of a message is the last member of the lab's text.
-fn body_in(text: &str) -> &str {
-    let (_, rest) = text.split_once(r#","body":"#).expect("a message has a body");
-    rest.strip_suffix("}}").expect("the body ends the input")
 }
 
 /// The input for a message of a server or a client.

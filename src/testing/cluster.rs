@@ -5,18 +5,12 @@ use netsplit_base::NodeId;
 use netsplit_json::{Value, json};
 use netsplit_lab::playback::Playback;
 use netsplit_lab::rows::ServiceState;
-use netsplit_lab::testing::{Case, Conditions, Driver, Failure, Faults, Request, Tested, duration_us, reading};
+use netsplit_lab::testing::{Case, Conditions, Driver, Failure, Faults, Request, Tested, duration_us, is_lean, reading};
 use netsplit_scenario::schema::Action;
-use netsplit_timeline::{Config, Session};
-use netsplit_toolkit as toolkit;
-use netsplit_words::Lang;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::cell::{Cell, OnceCell, Ref, RefCell};
 use std::time::Duration;
-
-/// The memory for checkpoints, and that for the trace. A test seldom goes back in time, so it needs less than the page.
-const CACHE_BYTES: usize = 8 << 20;
 
 /// One run of a test. Time passes only in [`run`](Self::run), [`within`](Self::within), [`throughout`](Self::throughout),
 /// [`one`](Self::one), [`ask`](Self::ask), [`command`](Self::command) and [`nemesis`](Self::nemesis).
@@ -273,7 +267,7 @@ impl Cluster<'_> {
     #[track_caller]
     #[must_use]
     pub fn all(&self, role: &str) -> Vec<&str> {
-        let nodes = reading::with_role(&self.lab(), &mut self.conditions.borrow_mut(), role);
+        let nodes = reading::with_role(&self.playback.borrow(), &mut self.conditions.borrow_mut(), role);
         self.expect(nodes).into_iter().map(|node| self.name(node)).collect()
     }
 
@@ -284,8 +278,9 @@ impl Cluster<'_> {
     #[track_caller]
     #[must_use]
     pub fn field<T: DeserializeOwned>(&self, node: &str, field: &str) -> T {
-        let read =
-            reading::field(&self.lab(), &mut self.conditions.borrow_mut(), node, field, |us| json!(Duration::from_micros(us)));
+        let read = reading::field(&self.playback.borrow(), &mut self.conditions.borrow_mut(), node, field, |us| {
+            json!(Duration::from_micros(us))
+        });
         let value = self.expect(read);
         let Ok(typed) = serde_json::from_str(&value.to_string()) else {
             let found = if value.is_object() { "a `Duration`".to_owned() } else { value.to_string() };
@@ -298,7 +293,7 @@ impl Cluster<'_> {
     #[track_caller]
     #[must_use]
     pub fn service(&self) -> Service {
-        let row = self.expect(reading::service(&self.lab()));
+        let row = self.expect(reading::service(&self.playback.borrow()));
         Service { state: row.state.name(), headline: row.headline, reason: row.reason }
     }
 
@@ -333,7 +328,13 @@ impl Cluster<'_> {
     }
 
     /// The whole lab, to read logs, messages and pictures. Drop the result before the next call that acts or waits.
+    ///
+    /// A run of your own node records nothing until this call, [`link`](Self::link) or a failure. It is then played again.
+    #[track_caller]
     pub fn lab(&self) -> Ref<'_, Playback> {
+        if is_lean(&self.playback.borrow()) {
+            self.drive(|driver| driver.record());
+        }
         self.playback.borrow()
     }
 
@@ -348,11 +349,8 @@ impl Cluster<'_> {
 impl<'a> Cluster<'a> {
     #[track_caller]
     pub(super) fn open(case: &'a Case, seed: u64, test: &'a str) -> Cluster<'a> {
-        let plan = case.plan(seed);
-        let config = Config { checkpoint_bytes: CACHE_BYTES, trace_bytes: CACHE_BYTES, ..Config::default() };
-        let session = Session::open(plan, config, toolkit::open).expect("the case has opened this plan");
-        let naming = session.run().naming();
-        let playback = case.playback_of(session, Lang::En);
+        let playback = case.open(seed);
+        let naming = playback.run().session().run().naming();
         let cluster = Cluster {
             case,
             seed,
@@ -384,6 +382,10 @@ impl<'a> Cluster<'a> {
     #[track_caller]
     pub(super) fn fail(&self, message: &str) -> ! {
         self.has_reported.set(true);
+        let message = &match self.try_drive(|driver| driver.record()) {
+            Some(Err(differs)) => format!("{message}\n{}", differs.message),
+            _ => message.to_owned(),
+        };
         let Ok(report) = self.playback.try_borrow().map(|playback| self.case.report(&playback, message)) else {
             // In wasm, a panic outside the nodes and checkers, as in `System::portray`, leaves the playback borrowed.
             panic!("{message}\n\nSeed {}.\n", self.seed);
@@ -402,13 +404,14 @@ impl<'a> Cluster<'a> {
 
     #[track_caller]
     fn drive<T>(&self, call: impl FnOnce(&mut Driver<'_>) -> Tested<T>) -> T {
-        let result = match self.playback.try_borrow_mut() {
-            Ok(mut playback) => {
-                call(&mut Driver { case: self.case, playback: &mut playback, conditions: &mut self.conditions.borrow_mut() })
-            }
-            Err(_) => Err(Failure::mistake("The result of `lab()` is still in use", "Drop it before this call")),
-        };
-        self.expect(result)
+        let in_use = || Err(Failure::mistake("The result of `lab()` is still in use", "Drop it before this call"));
+        self.expect(self.try_drive(call).unwrap_or_else(in_use))
+    }
+
+    /// `None` if the playback is borrowed.
+    fn try_drive<T>(&self, call: impl FnOnce(&mut Driver<'_>) -> T) -> Option<T> {
+        let playback = &mut *self.playback.try_borrow_mut().ok()?;
+        Some(call(&mut Driver { case: self.case, playback, conditions: &mut *self.conditions.try_borrow_mut().ok()? }))
     }
 
     #[track_caller]

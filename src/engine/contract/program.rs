@@ -72,6 +72,8 @@ pub struct ProgramInfo<'a> {
     pub workloads: &'static [&'static str],
     /// Whether no engine accepted the code, or the file was missing, when the run was opened.
     pub waits: bool,
+    /// Whether the run is [lean](super::program_file::ProgramFile::is_lean).
+    pub is_lean: bool,
     /// The number of servers that run the code. They are the first nodes.
     pub servers: u16,
     /// The end of the run if it is a recording of external programs, microseconds.
@@ -89,6 +91,7 @@ impl<'a> ProgramInfo<'a> {
             workload,
             workloads,
             waits: false,
+            is_lean: false,
             servers,
             recorded_until_us: None,
             final_reads_us: None,

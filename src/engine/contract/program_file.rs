@@ -3,6 +3,7 @@
 use super::program::{Program, design_of};
 use netsplit_json::Value;
 use netsplit_sim::plan::Plan;
+use std::any::Any;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -17,6 +18,16 @@ pub const COMMAND: &str = "command";
 pub trait ProgramFile {
     /// A new instance, before its first input. `docs/reference/program-files.md` has the inputs and answers.
     fn start(&self) -> Box<dyn Program>;
+
+    /// Whether a run that opens now is lean. It then keeps no steps and no journal, so only one copy of it can execute events.
+    fn is_lean(&self) -> bool {
+        false
+    }
+
+    /// A new instance for a lean run, with typed answers. It is a `Box<dyn Answers>` of `netsplit-program`, which this layer cannot name.
+    fn start_lean(&self) -> Box<dyn Any> {
+        Box::new(())
+    }
 }
 
 /// What a system declares about the design of a plan whose servers run a file.

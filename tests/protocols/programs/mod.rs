@@ -4,6 +4,7 @@ mod agreement;
 mod effects;
 mod example;
 mod gossip;
+mod lean;
 mod logs;
 mod mistakes;
 mod on_both_targets;

@@ -113,6 +113,10 @@ impl Case {
         }
     }
 
+    pub(super) fn linked_file(&self) -> Option<&LinkedFile> {
+        Some(&self.supplied.as_ref()?.file)
+    }
+
     /// Lets the servers of the first seed run twice.
     pub(super) fn begin_seed(&self, seed: u64) {
         if let Some(Supplied { file, .. }) = &self.supplied {

@@ -1,5 +1,6 @@
 //! The calls of a test that act or let time pass. Each ends by checking the run's properties.
 
+use super::lean::is_lean;
 use super::replay::{end_replay, quietly};
 use super::shrinking::Waited;
 use super::{Case, Conditions, Failure, Tested, invariants, reading};
@@ -207,6 +208,7 @@ impl Driver<'_> {
     /// The true causal relation of event `a` to event `b`, as the space-time diagram has it.
     pub fn order(&mut self, a: u64, b: u64) -> Tested<&'static str> {
         let [first, second] = [a, b].map(|event| u32::try_from(event).unwrap_or(u32::MAX));
+        self.record()?;
         self.playback.space_time().read_through(first.max(second));
         let relation = self.playback.space_time().with_diagram(|graph, _, _, _| Cones::of(graph, second)?.relation(graph, first));
         match relation {
@@ -222,6 +224,8 @@ impl Driver<'_> {
     pub(super) fn check_properties(&mut self) -> Tested<()> {
         self.case.check_program()?;
         let Some(violation) = self.first_violation() else { return Ok(()) };
+        self.record().map_err(|differs| Failure { message: format!("{}\n{}", violation.message, differs.message), ..differs })?;
+        let violation = self.first_violation().unwrap_or(violation);
         self.playback.halt();
         quietly(|| self.playback.run.session_mut().seek(violation.position));
         Err(Failure::unmet(self.shrink(violation).message))
@@ -286,6 +290,10 @@ impl Driver<'_> {
     }
 
     fn apply_unchecked(&mut self, action: Action) -> Tested<Acted> {
+        if self.is_starting() {
+            // The session may let a copy of the run start the remaining nodes.
+            self.record()?;
+        }
         match self.playback.act(action.clone()) {
             Ok(acted) => Ok(acted),
             Err(error) => {
@@ -307,7 +315,8 @@ impl Driver<'_> {
         let limit_us = self.time_after(us)?;
         self.conditions.seen_fields.look(condition, self.playback.run.session())?;
         self.playback.halt();
-        let is_true = if self.playback.run.run_kind().has_status_card() && is_only_about_service(condition) {
+        let records_service = self.playback.run.run_kind().has_status_card() && !is_lean(self.playback);
+        let is_true = if records_service && is_only_about_service(condition) {
             self.reaches_service(condition, limit_us)
         } else {
             self.playback.run.session_mut().run_until(condition.clone(), limit_us) == Stop::Reached
@@ -362,7 +371,7 @@ impl Driver<'_> {
         self.playback.run.session_mut().seek_time(at_us);
     }
 
-    fn seek_moment(&mut self, moment: Moment) {
+    pub(super) fn seek_moment(&mut self, moment: Moment) {
         self.playback.halt();
         self.playback.run.session_mut().seek_moment_begin(moment);
         self.playback.run.session_mut().finish();

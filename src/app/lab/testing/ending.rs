@@ -57,6 +57,7 @@ impl Driver<'_> {
             return if is_first_seed { could_have_failed(scenario, &report) } else { Ok(()) };
         };
         if let Some(at_us) = check.at_us.filter(|_| is_tested_run) {
+            self.record()?;
             self.seek(at_us);
         }
         let run = if is_tested_run { "" } else { " in the scenario's own run" };

@@ -6,6 +6,7 @@ use netsplit_contract::program::Program;
 use netsplit_contract::program_file::ProgramFile;
 use netsplit_program::Node;
 use netsplit_program::runner::{Answers, Runner};
+use std::any::Any;
 use std::cell::{Cell, OnceCell};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
@@ -28,6 +29,8 @@ pub(super) struct LinkedFile {
     start: fn() -> Box<dyn Answers>,
     /// Whether each server that starts from now on runs as [`Twins`].
     pub(super) runs_twice: Cell<bool>,
+    /// Whether a run that opens now is lean.
+    pub(super) is_lean: Cell<bool>,
     /// The first fault of the test itself that was noticed: a node that is not deterministic, or fields that cannot be read.
     pub(super) mistake: Rc<OnceCell<String>>,
 }
@@ -71,16 +74,28 @@ fn folders_of_test() -> Option<(PathBuf, String)> {
 
 impl LinkedFile {
     pub(super) fn new(node: &LinkedNode) -> LinkedFile {
-        LinkedFile { start: node.start, runs_twice: Cell::new(false), mistake: Rc::default() }
+        LinkedFile { start: node.start, runs_twice: Cell::new(false), is_lean: Cell::new(false), mistake: Rc::default() }
+    }
+
+    fn instance(&self) -> Box<dyn Answers> {
+        if self.runs_twice.get() {
+            return Box::new(Twins::new([(self.start)(), (self.start)()], self.mistake.clone()));
+        }
+        (self.start)()
     }
 }
 
 impl ProgramFile for LinkedFile {
     fn start(&self) -> Box<dyn Program> {
-        if self.runs_twice.get() {
-            return Box::new(Twins::new([(self.start)(), (self.start)()], self.mistake.clone()));
-        }
-        Box::new(Instance((self.start)()))
+        Box::new(Instance(self.instance()))
+    }
+
+    fn start_lean(&self) -> Box<dyn Any> {
+        Box::new(self.instance())
+    }
+
+    fn is_lean(&self) -> bool {
+        self.is_lean.get()
     }
 }
 

@@ -1,13 +1,13 @@
 //! Runs a server twice, to find out whether its answers depend on more than its inputs.
 
-use netsplit_contract::program::Program;
+use netsplit_program::answer::Answer;
 use netsplit_program::runner::Answers;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
 /// The characters that a report quotes before the first difference, and in all.
 const QUOTED: (usize, usize) = (60, 160);
-const ADVICE: &str =
+pub(super) const ADVICE: &str =
     "Take time and random numbers from the `Context`, use `BTreeMap` instead of `HashMap`, and keep no state in statics.";
 
 /// Two instances of a node that get the same inputs. The run goes on with the answers of the first.
@@ -33,21 +33,25 @@ impl Twins {
     }
 }
 
-impl Program for Twins {
-    fn answer(&mut self, input: &str) -> String {
+impl Answers for Twins {
+    fn step(&mut self, input: &str) -> Answer {
         if self.inputs == 0 {
             let start = netsplit_json::parse(input).unwrap_or_default();
             self.name = start["start"]["id"].as_str().unwrap_or_default().to_owned();
         }
         self.inputs += 1;
-        let first = self.instances[0].answer(input);
+        let first = self.instances[0].step(input);
         if self.difference.get().is_none() {
-            let second = self.instances[1].answer(input);
+            let second = self.instances[1].step(input);
             if first != second {
-                _ = self.difference.set(self.report(input, &first, &second));
+                _ = self.difference.set(self.report(input, &first.json(), &second.json()));
             }
         }
         first
+    }
+
+    fn description(&self) -> String {
+        self.instances[0].description()
     }
 }
 

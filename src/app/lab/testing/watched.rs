@@ -1,5 +1,6 @@
 //! Tells a test's watchdog which server is about to handle which input. A linked node has no fuel that could end its loop.
 
+use netsplit_program::answer::Answer;
 use netsplit_program::runner::Answers;
 use std::cell::Cell;
 
@@ -24,10 +25,14 @@ pub(super) struct Watched<A> {
 }
 
 impl<A: Answers> Answers for Watched<A> {
-    fn answer(&mut self, input: &str) -> String {
+    fn step(&mut self, input: &str) -> Answer {
         let name = self.name.get_or_insert_with(|| server_of(input).to_owned());
         WATCHER.get()(name, input);
-        self.node.answer(input)
+        self.node.step(input)
+    }
+
+    fn description(&self) -> String {
+        self.node.description()
     }
 }
 

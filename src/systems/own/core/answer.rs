@@ -16,10 +16,10 @@ const MESSAGE_MAX: usize = 1_000;
 const QUOTED_MAX: usize = 60;
 
 /// The greatest length of an answer, bytes.
-pub(super) const LENGTH_MAX: usize = 32 << 20;
+pub const LENGTH_MAX: usize = 32 << 20;
 
 /// The highest index of a shown log. JavaScript has no exact numbers beyond it.
-const INDEX_MAX: u64 = 1 << 53;
+pub const INDEX_MAX: u64 = 1 << 53;
 
 /// Only the engine for JavaScript writes `save` and `line`.
 const ANSWER_KEYS: [&str; 11] =
@@ -229,7 +229,7 @@ fn read_log_line(members: &Members<'_>) -> Result<LogLine, Failure> {
     Ok(LogLine { text: text.into(), line: line_of(members) })
 }
 
-fn read_shown(json: &str, line: Option<u32>, design: &Design) -> Result<Shown, Failure> {
+pub fn read_shown(json: &str, line: Option<u32>, design: &Design) -> Result<Shown, Failure> {
     let members = Members::of(json).ok_or_else(|| wrong_value("`show`", "an object", json))?;
     let role = match members.text("role") {
         Some(role) if role.eq_ignore_ascii_case("leader") => Role::Leader,

@@ -167,7 +167,7 @@ impl Client {
     }
 
     fn send(&mut self, pending: Pending, out: &mut Effects<Node>) {
-        out.send(pending.server, Message::new(&pending.op.body(pending.msg_id)));
+        out.send(pending.server, pending.op.message(pending.msg_id));
         self.consumer.on_request(&pending.op);
         self.pending.push(pending);
     }
@@ -211,7 +211,7 @@ impl Client {
         match named.filter(|server| server.0 < self.servers && !pending.redirected_by.contains(server)) {
             Some(server) => {
                 pending.server = server;
-                out.send(server, Message::new(&pending.op.body(pending.msg_id)));
+                out.send(server, pending.op.message(pending.msg_id));
             }
             None => {
                 self.error = Some(message.clone());

@@ -2,6 +2,7 @@
 
 use super::options::Options;
 use super::policy::Policy;
+use super::raw::push_number;
 use netsplit_base::NodeId;
 
 /// Declares an enum whose variants have names in a design.
@@ -108,11 +109,20 @@ impl Design {
 
     /// A node's name in messages: `n0`, `lin-kv`, `c1`.
     pub fn address(&self, node: NodeId) -> String {
-        match self.service(node) {
-            Some(service) => service.name().to_owned(),
-            None if node.0 < self.servers => format!("n{}", node.0),
-            None => format!("c{}", node.0 - self.first_client() + 1),
-        }
+        let mut address = String::new();
+        self.push_address(node, &mut address);
+        address
+    }
+
+    /// Appends a node's [address](Self::address) to a text.
+    pub fn push_address(&self, node: NodeId, text: &mut String) {
+        let (letter, number) = match self.service(node) {
+            Some(service) => return text.push_str(service.name()),
+            None if node.0 < self.servers => ('n', node.0),
+            None => ('c', node.0 - self.first_client() + 1),
+        };
+        text.push(letter);
+        push_number(text, number.into());
     }
 
     /// The node with exactly this address.

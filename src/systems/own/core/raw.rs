@@ -66,6 +66,9 @@ impl<'a> Members<'a> {
     pub fn text(&self, key: &str) -> Option<String> {
         let json = self.get(key)?;
         let escaped = unquoted(json)?;
+        if !escaped.bytes().any(|byte| byte == b'\\') {
+            return Some(escaped.to_owned());
+        }
         Some(serde_json::from_str(json).unwrap_or_else(|_| escaped.to_owned()))
     }
 
@@ -77,6 +80,20 @@ impl<'a> Members<'a> {
     /// The items of a list, which may be absent; `None` if the member is another kind of value.
     pub fn list(&self, key: &str) -> Option<Vec<&'a str>> {
         self.get(key).map_or(Some(Vec::new()), |json| json.starts_with('[').then(|| parts(json)))
+    }
+}
+
+/// Appends a number's digits. Every input of a program has several numbers, and `write!` is slower.
+pub fn push_number(text: &mut String, mut number: u64) {
+    let mut digits = [0; 20];
+    let mut first = digits.len();
+    while number > 0 || first == digits.len() {
+        first -= 1;
+        digits[first] = b'0' + (number % 10) as u8;
+        number /= 10;
+    }
+    for digit in &digits[first..] {
+        text.push(char::from(*digit));
     }
 }
 

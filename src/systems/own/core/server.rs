@@ -2,8 +2,8 @@
 //! checkpoint copies no program.
 
 use super::answer::{Failure, LogLine, Role, Shown, StepResult};
-use super::command::TEST;
 use super::design::{Design, Workload};
+use super::given::Given;
 use super::limits::Usage;
 use super::marks::Marks;
 use super::message::{Message, Record, Timer};
@@ -159,9 +159,9 @@ impl Server {
             return playhead.handle(now.monotonic_us, input, out);
         }
         let Some(steps) = self.steps.clone() else { return };
-        let Some(member) = self.accept(now, input, out) else { return };
+        let Some(given) = self.accept(now, input, out) else { return };
         let now_us = now.monotonic_us.saturating_add(self.skipped_us);
-        let input = format!(r#"{{"now_us":{now_us},"wall_us":{},{member}}}"#, now.wall_us);
+        let input = given.json(self.id, now_us, now.wall_us, &self.design);
         let step = Rc::new(steps.next(self.id, self.last.as_deref(), input));
         if let Some(shown) = &step.answer.shown {
             self.show(shown, out);
@@ -184,30 +184,25 @@ impl Server {
         self.last = Some(step);
     }
 
-    /// Books an input, and returns the JSON member that describes it to the program.
-    fn accept(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) -> Option<String> {
+    /// Books an input, and returns what the program gets.
+    fn accept(&mut self, now: LocalTime, input: Input<Node>, out: &mut Effects<Node>) -> Option<Given> {
         match input {
             Input::Started { disk } => {
                 self.starts += 1;
                 self.usage = self.usage.restarted(now.monotonic_us);
                 let member = if self.design.policy.has_file { read_records(&disk, out) } else { self.read_saved(&disk, out) };
-                Some(self.start_member(&member))
+                Some(Given::Member(self.start_member(&member).into()))
             }
-            Input::Message { from, message } => Some(self.message_member(&self.design.address(from), message.text())),
-            Input::Timer(Timer::Loopback) => {
-                let message = self.loopback.pop_front()?;
-                Some(self.message_member(&self.design.address(self.id), message.text()))
-            }
+            Input::Message { from, message } => Some(Given::Message(from, message)),
+            Input::Timer(Timer::Loopback) => self.loopback.pop_front().map(|message| Given::Message(self.id, message)),
             Input::Timer(_) => {
                 self.skipped_us = self.skipped_us.max(self.wake_us.take()?.saturating_sub(now.monotonic_us));
                 self.usage.count_wake();
-                Some(r#""wake":true"#.to_owned())
+                Some(Given::Member(r#""wake":true"#.into()))
             }
-            Input::Persisted(_) => Some(r#""persisted":true"#.to_owned()),
-            Input::WriteFailed(_) => Some(r#""persisted":false"#.to_owned()),
-            Input::Request { request: Request { op: Op::Command(command), .. }, .. } => {
-                Some(self.message_member(TEST, command.body()))
-            }
+            Input::Persisted(_) => Some(Given::Member(r#""persisted":true"#.into())),
+            Input::WriteFailed(_) => Some(Given::Member(r#""persisted":false"#.into())),
+            Input::Request { request: Request { op: Op::Command(command), .. }, .. } => Some(Given::Command(command)),
             Input::Request { .. } => None,
         }
     }
@@ -231,11 +226,6 @@ impl Server {
         let (id, seed) = (design.address(self.id), mix(design.seed, Purpose::Backoff, self.id.0.into(), self.starts) as u32);
         let config = design.config.as_ref().map(|json| format!(r#","config":{json}"#)).unwrap_or_default();
         format!(r#""start":{{"id":"{id}","ids":{ids},"neighbors":{neighbors},"seed":{seed}{config}{disk}}}"#)
-    }
-
-    fn message_member(&self, src: &str, body: &str) -> String {
-        let dest = self.design.address(self.id);
-        format!(r#""message":{{"src":"{src}","dest":"{dest}","body":{body}}}"#)
     }
 
     fn show(&mut self, shown: &Shown, out: &mut Effects<Node>) {

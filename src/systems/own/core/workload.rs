@@ -3,7 +3,7 @@
 use super::command::Command;
 use super::kafka::{self, Batches, Offsets};
 use super::message::Message;
-use super::raw::Members;
+use super::raw::{Members, push_number};
 use super::table::canonical;
 use super::txn::{self, TxnStep};
 use netsplit_base::{Encode, Encoder, NodeId, encode_fields, key_names, sorted};
@@ -182,9 +182,17 @@ impl Op {
         }
     }
 
-    pub(super) fn body(&self, msg_id: u64) -> Value {
-        let members = [("type", self.type_name().into())].into_iter().chain(self.fields()).chain([("msg_id", msg_id.into())]);
-        Value::Object(members.map(|(key, value)| (key.to_owned(), value)).collect())
+    pub(super) fn message(&self, msg_id: u64) -> Message {
+        let mut body = [r#"{"type":""#, self.type_name(), "\""].concat();
+        for (key, value) in self.fields().into_iter().chain([("msg_id", msg_id.into())]) {
+            body.extend([",\"", key, "\":"]);
+            match value.as_u64() {
+                Some(number) => push_number(&mut body, number),
+                None => body.push_str(&value.to_string()),
+            }
+        }
+        body.push('}');
+        Message::from_json(&body, None)
     }
 
     /// The outcome that the body of a reply reports. Go leaves out the error code 0.

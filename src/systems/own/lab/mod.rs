@@ -7,6 +7,7 @@
 //! | Modules | Job |
 //! |---|---|
 //! | `tree` | All inputs and answers of a server. Its core is a position in this tree, so rewinding runs no code, and a fork replays only what it reaches |
+//! | `lean` | Takes the place of `tree` while a test has no use for its run's past |
 //! | `core`, `checks` | Clients, services and checks, which know no JavaScript. A check of progress is unknown until it is met, and fails only after a quiet time |
 //! | `checks::raft`, `logs` | The state that a Raft shows, fed to Raft's own checkers through `CheckedLog`, and its pictures |
 //! | `core::policy` | All that differs between the page's clients and Maelstrom's. `setup` chooses it once |
@@ -25,6 +26,7 @@ pub(crate) mod excerpt;
 pub(crate) mod facts;
 pub(crate) mod fields;
 pub(crate) mod journal;
+pub(crate) mod lean;
 pub(crate) mod listing;
 pub(crate) mod logs;
 #[cfg(feature = "cli")]
@@ -54,6 +56,7 @@ use self::core::service::Service;
 use self::core::step::Steps;
 use self::core::tape::Playhead;
 use self::core::workload::{Request, Response};
+use self::lean::LeanSteps;
 use self::observer::Observer;
 use self::recording::Recording;
 use self::recording::overload::Overload;
@@ -136,6 +139,8 @@ pub struct Own {
     invariants: Option<KnownInvariants>,
     /// `None` if no engine accepted the code, or if the file is missing.
     steps: Option<Rc<dyn Steps>>,
+    /// See [`ProgramFile::is_lean`].
+    is_lean: bool,
     /// Replaces the code if the servers are external programs.
     recording: Option<Rc<Recording>>,
 }
@@ -166,6 +171,7 @@ impl Own {
             file: None,
             invariants: None,
             steps: None,
+            is_lean: false,
             recording: None,
         })
     }
@@ -292,7 +298,10 @@ impl System for Own {
         }
         own.file = own.file_name.as_deref().and_then(program_file::file).map(File);
         own.invariants = setup::invariants(plan)?;
-        if let Some(start) = own.starter() {
+        if let Some(File(file)) = own.file.as_ref().filter(|file| file.0.is_lean()) {
+            own.is_lean = true;
+            own.steps = Some(Rc::new(LeanSteps::new(file.clone(), own.design.clone())));
+        } else if let Some(start) = own.starter() {
             own.steps = Some(Rc::new(Tree::new(start, own.design.clone())));
         }
         Ok(own)
@@ -331,6 +340,7 @@ impl System for Own {
         let mut info = ProgramInfo::new(&self.code, workload.name(), Workload::NAMES, servers);
         info.file = self.file_name.as_deref();
         info.waits = self.waits();
+        info.is_lean = self.is_lean;
         info.recorded_until_us = self.recorded_until_us();
         info.final_reads_us =
             (final_read(workload).is_some() || workload == Workload::Kafka).then_some(self.timing.final_reads_us);

@@ -22,7 +22,8 @@ impl Checker<Own> for Observer {
             self.checks.step(event, world);
         }
         // Nothing shows a run while its programs are running, and it may be too long to keep.
-        if !world.deployment().is_recorded() || world.deployment().recorded_until_us().is_some() {
+        let is_live = world.deployment().is_recorded() && world.deployment().recorded_until_us().is_none();
+        if !is_live && !world.deployment().is_lean {
             self.journal.step(event, world, &self.checks);
         }
     }

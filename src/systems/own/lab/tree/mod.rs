@@ -21,10 +21,6 @@ use std::rc::Rc;
 
 /// The programs that are kept for each server. With two, branches can advance side by side without replays.
 const PROGRAMS_KEPT: usize = 2;
-/// The size at which a step is counted beside its texts.
-const STEP_BYTES: usize = 200;
-/// The size at which a message, a save or a log line is counted beside its text.
-const OUTPUT_BYTES: usize = 80;
 
 /// Makes a new instance of the user's program.
 pub(super) type Start = Box<dyn Fn() -> Box<dyn Program>>;
@@ -61,7 +57,7 @@ impl Tree {
             survivor = Some(program);
         });
         if let Err(message) = answered {
-            json = json!({"error": {"kind": "thrown", "message": message}}).to_string();
+            json = thrown(&message);
         }
         let answer = StepResult::read(&json, &self.design);
         if let Some(program) = survivor
@@ -109,10 +105,13 @@ impl Steps for Tree {
                 (self.known.borrow_mut().add(id, before, &input, &json), answer)
             }
         };
-        let outputs = answer.sends.len() + answer.saves.len() + answer.log.len();
-        let bytes = (STEP_BYTES + outputs * OUTPUT_BYTES + input.len() + answer.length) as u64;
-        Step { id, place: Box::new(place), is_start: parent.is_none(), input, answer, bytes }
+        Step::new(id, Box::new(place), parent, input, answer)
     }
+}
+
+/// The answer of a program that has panicked.
+pub(super) fn thrown(message: &str) -> String {
+    json!({"error": {"kind": "thrown", "message": message}}).to_string()
 }
 
 fn place_of(step: &Step) -> Option<&Place> {

@@ -1,0 +1,73 @@
+//! A seed of a linked node begins *lean*: it records no steps, message bodies or states of the service, and so cannot go back.
+//!
+//! A failure, a link and the test's own look at the lab need those records. A replay of the same actions then takes the run's place.
+//! It exchanges JSON with the node, as the page does, so each report also proves that both ways give one run.
+
+use super::replay::quietly;
+use super::twins::ADVICE;
+use super::{Case, Driver, Failure, Tested};
+use crate::playback::Playback;
+use netsplit_base::NodeId;
+use netsplit_contract::inspect::NodeStatus;
+use netsplit_timeline::{Config, Session};
+use netsplit_toolkit as toolkit;
+use netsplit_words::Lang;
+
+/// The memory for checkpoints, and that for the trace. A test seldom goes back in time, so it needs less than the page.
+const CACHE_BYTES: usize = 8 << 20;
+
+impl Case {
+    /// The playback of a seed, before its first event. It is lean if the test has a linked node, and makes all actions itself.
+    pub fn open(&self, seed: u64) -> Playback {
+        let Some(file) = self.linked_file().filter(|_| self.source.link.is_none() && self.source.plan.interventions.is_empty())
+        else {
+            return self.open_recorded(seed);
+        };
+        file.is_lean.set(true);
+        let mut playback = self.open_recorded(seed);
+        file.is_lean.set(false);
+        playback.run.session_mut().record_service(false);
+        playback
+    }
+
+    fn open_recorded(&self, seed: u64) -> Playback {
+        let config = Config { checkpoint_bytes: CACHE_BYTES, trace_bytes: CACHE_BYTES, ..Config::default() };
+        let session = Session::open(self.plan(seed), config, toolkit::open).expect("the case has opened this plan");
+        self.playback_of(session, Lang::En)
+    }
+}
+
+/// Whether a playback lacks the records of its past.
+pub fn is_lean(playback: &Playback) -> bool {
+    playback.run.session().whole().program().is_some_and(|program| program.is_lean)
+}
+
+impl Driver<'_> {
+    /// Whether some nodes have made their first start, and others are about to.
+    pub(super) fn is_starting(&self) -> bool {
+        let run = self.playback.run.session().whole();
+        let has_not_started = |node: usize| run.status(NodeId(node as u16)) == Some(NodeStatus::NotStarted);
+        self.now_us() == 0 && run.executed() > 0 && (0..run.cluster().nodes()).any(has_not_started)
+    }
+
+    /// Replaces a lean run with its replay. That happens even if the two differ, which fails the test.
+    pub fn record(&mut self) -> Tested<()> {
+        if !is_lean(self.playback) {
+            return Ok(());
+        }
+        let plan = self.playback.run.session().plan();
+        let lean = std::mem::replace(self.playback, self.case.open_recorded(plan.seed));
+        quietly(|| {
+            for done in plan.interventions {
+                self.seek_moment(done.at);
+                _ = self.playback.run.act_at_once(done.action);
+            }
+            self.seek_moment(lean.run.session().cursor().moment);
+        });
+        let [first, second] = [&lean, &*self.playback].map(|playback| playback.run.session().whole());
+        if first.run_fingerprint() == second.run_fingerprint() && first.violation_count() == second.violation_count() {
+            return Ok(());
+        }
+        Err(Failure::mistake("The node is not deterministic: this seed's replay differs, and the report describes that", ADVICE))
+    }
+}
