@@ -6,6 +6,7 @@ import gzipped from "../dist/netsplit_bg.wasm";
 import fuelWasm from "../dist/netsplit_fuel.wasm";
 import { compileFile } from "../www/app/engine/compiled/loader.ts";
 import { QuickJsEngine } from "../www/app/engine/engine.ts";
+import * as goHost from "../www/app/engine/go/file.ts";
 import { unwrap } from "./unwrap.js";
 
 export * from "../dist/netsplit.js";
@@ -29,7 +30,7 @@ export async function loadEngine() {
 }
 
 /** Checks and meters a program file, lets all runs that name it execute it, and returns the plan of its playground. */
-export async function loadProgram(name, bytes) {
+export async function loadProgram(name, bytes, choice = {}) {
   // A test runner's sandbox has classes of its own, so `instanceof` would not do.
   const isBuffer = Object.prototype.toString.call(bytes) === "[object ArrayBuffer]";
   if (typeof name !== "string" || name === "" || !(isBuffer || ArrayBuffer.isView(bytes)))
@@ -37,7 +38,8 @@ export async function loadProgram(name, bytes) {
   await init();
   fuel ??= WebAssembly.compileStreaming(unpacked(fuelWasm));
   const content = isBuffer ? new Uint8Array(bytes) : new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const file = await compileFile(await fuel, name, content);
+  const file = await compileFile(await fuel, name, content, async () => goHost);
+  if (file.go && !file.go.described) file.choice = goHost.completeChoice(name, file.go, choice);
   const playground = unwrap(Lab.open({ scenario: "own/play" }));
   try {
     const plan = playground.planWithFile(name, file);

@@ -9,7 +9,7 @@ const REPLACES_FROM = { main: 2, eight: 3 };
 /** The full module with its tools, the manual, and source maps. */
 const LEFT_OUT = /^(netsplit(_bg\.wasm|\.js|\.d\.ts)$|docs\/|data\/search\/|lab\/(pptx|explorer-worker)-)|\.map$/;
 /** The editor, the engine and the loader for the reader's programs, which only this system runs. */
-const CODE = { system: "own", files: /^lab\/(quickjs|workbench|engine)-|^netsplit_fuel\.wasm$/ };
+const CODE = { system: "own", files: /^lab\/(quickjs|workbench|engine)-|^netsplit_fuel\.wasm$|^go-\w+\.js$/ };
 
 /**
  * @param {string} written the systems' ids, with commas between them

@@ -40,6 +40,11 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 22
+      - uses: actions/setup-go@v6
+        if: contains(matrix.command, 'PARTS=site')
+        with:
+          go-version: "1.26"
+          cache: false
       - uses: actions/cache@v5
         with:
           path: /opt/netsplit

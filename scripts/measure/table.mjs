@@ -30,6 +30,7 @@ const SUMMARY = [
   ["Ten seconds of Raft through the command, with its start", "command: Playing Raft for 10 s"],
   ["The same through the npm package", "package: Playing Raft for 10 s"],
   ["The release build of `examples/primary-backup/` in Node", "page: program file, release, playing"],
+  ["A Go broadcast on five servers at 10 requests/s in Node, by CPU time", "page: Go file, second run"],
   ["Maelstrom's challenge 2 in Python, at 1,000 requests/s", "programs: 2, rate"],
   ["Peak memory for an hour of `examples/raft-rs/`", "hour: memory"],
 ];

@@ -35,6 +35,17 @@ const INLINE = { "index.html": "entries/lab/inline.ts", "embed.html": "entries/c
 /** Published as `lab/link.js`, for others to import. */
 const PUBLIC = "app/address/link.ts";
 
+// Like the loader of program files, the host of Go programs is not in lab/, which every visitor stores for offline use.
+const goHost = await build({
+  ...SHORT,
+  entryPoints: [join(www, "app/engine/go/file.ts")],
+  outdir: site,
+  format: "esm",
+  entryNames: "go-[hash]",
+  metafile: true,
+});
+const GO_HOST = JSON.stringify(basename(Object.keys(goHost.metafile.outputs)[0] ?? ""));
+
 // The worker includes the glue: the service worker knows the version of a tab, but not that of a worker's own requests.
 const worker = await build({
   ...SHORT,
@@ -43,7 +54,7 @@ const worker = await build({
   format: "iife",
   entryNames: "explorer-[name]-[hash]",
   metafile: true,
-  define: { ...ENGINE_DEFINE, "import.meta.url": '""' },
+  define: { ...ENGINE_DEFINE, GO_HOST, "import.meta.url": '""' },
   // Lab.free deliberately overrides wasm-bindgen's method of that name.
   logOverride: { "duplicate-class-member": "silent" },
   plugins: [
@@ -103,6 +114,7 @@ const { metafile } = await build({
   define: {
     ...ENGINE_DEFINE,
     EXPLORER_WORKER: JSON.stringify(`lab/${basename(workerPath)}`),
+    GO_HOST,
     PPTX_WRITER: JSON.stringify(`lab/${basename(pptxPath)}`),
     WASM_BYTES: String(readFileSync(join(site, "netsplit_bg.wasm")).length),
   },

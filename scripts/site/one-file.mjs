@@ -71,7 +71,7 @@ async function bundle(/** @type {string} */ root, /** @type {string} */ glue) {
   const { outputFiles } = await build({
     ...SHORT,
     entryPoints: [join(root, "www/entries/one-file/main.ts")],
-    define: { ...ENGINE_DEFINE, PPTX_WRITER: '""' },
+    define: { ...ENGINE_DEFINE, GO_HOST: '""', PPTX_WRITER: '""' },
     // This format refuses a top-level `await`, with which the bundle's modules would wait for each other forever.
     format: "iife",
     logOverride: { "empty-import-meta": "error", "duplicate-class-member": "silent" },

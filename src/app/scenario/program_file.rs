@@ -12,7 +12,7 @@ use netsplit_toolkit::{entry, open, playground_of};
 const VERSION: u64 = 1;
 
 /// The plan with this file on its servers. It gets the checks that the file asks for. The playground that has no file yet
-/// also takes the file's workload and number of servers. This runs the file's code.
+/// also takes the file's workload, services and number of servers. This runs the file's code.
 pub fn with_file(plan: &Plan, name: &str, file: &dyn ProgramFile) -> Result<Plan, Diagnostic> {
     let Some(file_design) = entry(&plan.system).and_then(|entry| entry.file_design) else {
         return Err(Diagnostic::at(FILE, format!("the servers of {} run no program", plan.system), "open `own/play`"));
@@ -30,10 +30,18 @@ pub fn with_file(plan: &Plan, name: &str, file: &dyn ProgramFile) -> Result<Plan
         return Ok(Plan { design: Some(design.to_string()), ..plan.clone() });
     }
     design["workload"] = description["workload"].clone();
-    let servers = description["servers"].as_u64().map_or(plan.cluster.servers, |count| count.min(u16::MAX.into()) as u16);
+    let services = description["services"].as_array().map_or(0, Vec::len);
+    if services > 0 {
+        design["services"] = description["services"].clone();
+    }
+    let servers = description["servers"].as_u64().unwrap_or(plan.cluster.servers.into());
+    let servers = servers.saturating_add(services as u64).min(u16::MAX.into()) as u16;
     let mut plan = resized(&Plan { design: Some(design.to_string()), ..plan.clone() }, Cluster { servers, ..plan.cluster });
     if let Some(setup) = playground_of(&plan.system).setup {
         (setup.adjust)(&mut plan);
+    }
+    if file.is_diskless() {
+        (file_design.set_maelstroms_times)(&mut plan);
     }
     check_playground(&plan, &description)?;
     Ok(plan)
@@ -41,7 +49,8 @@ pub fn with_file(plan: &Plan, name: &str, file: &dyn ProgramFile) -> Result<Plan
 
 fn describe(file: &dyn ProgramFile) -> Result<Value, Diagnostic> {
     let description = netsplit_json::parse(&file.start().answer(r#"{"describe":true}"#)).unwrap_or_default();
-    if description["version"].as_u64() == Some(VERSION) && description["workload"].as_str().is_some() {
+    if description["version"].as_u64() == Some(VERSION) && (description["workload"].as_str().is_some() || file.speaks_maelstrom())
+    {
         return Ok(description);
     }
     let error = &description["error"];
@@ -56,6 +65,7 @@ fn describe(file: &dyn ProgramFile) -> Result<Value, Diagnostic> {
 fn check_playground(plan: &Plan, description: &Value) -> Result<(), Diagnostic> {
     match open(plan) {
         Err(error) if error.place == "design.workload" => Err(wrong_key(description, "workload", error.hint)),
+        Err(error) if error.place.starts_with("design.services") => Err(wrong_key(description, "services", error.hint)),
         Err(error) if error.place == "cluster.servers" => Err(wrong_key(description, "servers", error.hint)),
         _ => Ok(()),
     }
@@ -69,8 +79,9 @@ fn wrong_key(description: &Value, key: &str, hint: String) -> Diagnostic {
     )
 }
 
+/// A node for Maelstrom may name no workload, and then takes that of the run.
 fn check_workload(system: &str, planned: &str, description: &Value) -> Result<(), Diagnostic> {
-    let answered = description["workload"].as_str().unwrap_or_default();
+    let answered = description["workload"].as_str().unwrap_or(planned);
     if planned == answered {
         return Ok(());
     }

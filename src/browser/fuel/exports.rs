@@ -49,6 +49,7 @@ fn lines_of(refusal: Refusal) -> String {
             format!("imports\n{}", names.join("\n"))
         }
         Refusal::Exports(names) => format!("exports\n{}", names.join("\n")),
+        Refusal::GoRuntime => "go".to_owned(),
         Refusal::Memory => "memory".to_owned(),
         Refusal::Size => "size".to_owned(),
     }

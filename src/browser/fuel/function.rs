@@ -2,6 +2,8 @@
 //!
 //! - **Fuel.** Each stretch of instructions between two branches pays when it begins. Only a loop or a call can repeat an
 //!   instruction, so only these check the fuel. They also pay in advance for their short stretches, whether those run or not.
+//! - **Fuel in Go.** A Go function is one loop around a `br_table`, and each jump passes through it. Paying in advance would charge
+//!   every jump for the whole function. So each target of that table pays for itself, and for the `if`s in it.
 //! - **Stack.** A function keeps what its frame leaves of the stack in a local, and writes that to the global before each call. So a
 //!   return has nothing to restore.
 //! - **NaN.** Processors differ in the bits of a NaN that they compute, so each is replaced with the same one.
@@ -37,6 +39,7 @@ pub(crate) struct Counters {
     pub(crate) first_global: u32,
     /// The maximum that the file declares for its memory. The real memory has the lab's.
     pub(crate) own_pages_max: u32,
+    pub(crate) is_go: bool,
 }
 
 impl Counters {
@@ -50,6 +53,11 @@ impl Counters {
 
     pub(crate) fn growth(self) -> u32 {
         self.first_global + 2
+    }
+
+    /// Only a Go file has this one.
+    pub(crate) fn pages(self) -> u32 {
+        self.first_global + 3
     }
 }
 
@@ -88,6 +96,8 @@ struct Rewriter {
     open: Vec<Open>,
     /// The instructions since the last branch.
     stretch: Payment,
+    /// The number of blocks that were open when that stretch began.
+    stretch_depth: u32,
 }
 
 /// Validates a function of `file`, and returns its metered body.
@@ -139,7 +149,8 @@ impl Rewriter {
     fn new(counters: Counters, own_locals: u32) -> Rewriter {
         let locals = Locals { stack_left: own_locals, operand: own_locals + 1, f32: own_locals + 2, f64: own_locals + 3 };
         let stretch = Payment { offset: 0, fuel: 0, is_checked: false };
-        let mut rewriter = Rewriter { counters, locals, code: Vec::new(), payments: Vec::new(), open: Vec::new(), stretch };
+        let mut rewriter =
+            Rewriter { counters, locals, code: Vec::new(), payments: Vec::new(), open: Vec::new(), stretch, stretch_depth: 1 };
         rewriter.begin_checked(1);
         rewriter
     }
@@ -147,6 +158,10 @@ impl Rewriter {
     /// Adds an instruction, whose encoding is `bytes`, or its replacement.
     fn add(&mut self, operator: &Operator<'_>, bytes: &[u8], module: &ValidatorResources) {
         match *operator {
+            Operator::MemorySize { .. } if self.counters.is_go => {
+                InstructionSink::new(&mut self.code).global_get(self.counters.pages());
+            }
+            Operator::MemoryGrow { .. } if self.counters.is_go => self.grow_pages(),
             Operator::MemoryGrow { .. } => self.grow_memory(),
             Operator::MemoryCopy { .. } | Operator::MemoryFill { .. } => self.copy_or_fill(bytes),
             Operator::GlobalGet { global_index } => self.get_global(global_index, module),
@@ -161,9 +176,15 @@ impl Rewriter {
 
     /// Adds an instruction to the payment for it. `depth` blocks are open after it.
     fn count(&mut self, operator: &Operator<'_>, depth: u32) {
-        self.stretch.fuel += 1;
-        if ends_stretch(operator) {
+        let is_go = self.counters.is_go;
+        // A block is no work, and a Go function opens one for each of its jump targets.
+        if !(is_go && matches!(operator, Operator::Block { .. } | Operator::End)) {
+            self.stretch.fuel += 1;
+        }
+        let is_last = if is_go { ends_go_stretch(operator, depth, self.stretch_depth) } else { ends_stretch(operator) };
+        if is_last {
             self.end_stretch();
+            self.stretch_depth = depth;
         }
         self.open.pop_if(|innermost| depth < innermost.depth);
         if let Operator::Loop { .. } = operator {
@@ -182,7 +203,8 @@ impl Rewriter {
         let stretch = std::mem::replace(&mut self.stretch, next);
         let Some(innermost) = self.open.last() else { return };
         let checked = &mut self.payments[innermost.payment];
-        if stretch.fuel <= SHORT_STRETCH || stretch.offset == checked.offset {
+        let short = if self.counters.is_go { 0 } else { SHORT_STRETCH };
+        if stretch.fuel <= short || stretch.offset == checked.offset {
             checked.fuel += stretch.fuel;
         } else {
             self.payments.push(stretch);
@@ -202,6 +224,20 @@ impl Rewriter {
         code.local_get(operand).memory_grow(0).local_tee(operand).i32_const(-1).i32_eq();
         halt_if_true(&mut code, growth);
         code.local_get(operand).end();
+    }
+
+    /// Raises the size that the program sees. The real memory grows only if it is smaller.
+    fn grow_pages(&mut self) {
+        self.stretch.fuel += GROW_FUEL;
+        let pages = self.counters.pages();
+        let operand = self.locals.operand;
+        let mut code = InstructionSink::new(&mut self.code);
+        code.local_set(operand).global_get(pages);
+        code.global_get(pages).local_get(operand).i32_add().global_set(pages);
+        code.global_get(pages).memory_size(0).i32_gt_u().if_(BlockType::Empty);
+        code.global_get(pages).memory_size(0).i32_sub().memory_grow(0).i32_const(-1).i32_eq();
+        halt_if_true(&mut code, self.counters.growth());
+        code.end();
     }
 
     /// Pays afterward, so that a length beyond the memory traps as such.
@@ -284,6 +320,16 @@ fn mutable_type(index: u32, module: &ValidatorResources) -> Option<ValType> {
 fn ends_stretch(operator: &Operator<'_>) -> bool {
     use Operator::*;
     matches!(operator, Loop { .. } | If { .. } | Else | End | BrIf { .. })
+}
+
+/// The same in Go, where a stretch has paid for all blocks that lie wholly in it. `depth` blocks are open after the instruction.
+fn ends_go_stretch(operator: &Operator<'_>, depth: u32, stretch_depth: u32) -> bool {
+    match operator {
+        Operator::Loop { .. } | Operator::BrTable { .. } => true,
+        Operator::Else => depth <= stretch_depth,
+        Operator::End => depth < stretch_depth,
+        _ => false,
+    }
 }
 
 /// Traps if the fuel is negative.

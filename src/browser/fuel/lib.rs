@@ -12,11 +12,20 @@
 //! | `start` | The file's start function, which no longer runs by itself |
 //! | `_initialize` | The file's export of this name, if it has one. The host calls it after `start` |
 //!
+//! A file of the Go compiler keeps its imports from WASI, which `www/app/engine/go/` answers. Instead of the file's four exports and the
+//! last two above, it has `memory` and these:
+//!
+//! | Export | Meaning |
+//! |---|---|
+//! | `_start`, `go_poll`, `go_loop` | The entry, and the functions that resume the program. `go.rs` explains them |
+//! | `pages` | The size of the memory as the program sees it. The real one may be larger, so that an instance can be used again |
+//!
 //! At a limit, the program makes that counter negative and traps. Its whole state is in its memory and these globals, because no
 //! allowed instruction changes a table or a segment. So the host can save a program and restore it in another instance.
 
 mod exports;
 mod function;
+mod go;
 mod module;
 #[cfg(test)]
 mod tests;
@@ -36,6 +45,8 @@ pub enum Refusal {
     Imports(Vec<String>),
     /// The exports that are missing, or have another type.
     Exports(Vec<&'static str>),
+    /// Go has built the file, but its runtime is not one that the lab knows.
+    GoRuntime,
     /// The memory starts larger than its limit.
     Memory,
     /// The code and data, a function, a table or the number of globals exceeds its limit.

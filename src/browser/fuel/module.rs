@@ -1,11 +1,12 @@
 //! Rewrites a module's sections. The new globals come after the file's own, so no index changes, and most bytes are copied.
 
 use crate::function::{self, Counters};
+use crate::go::{self, Runtime};
 use crate::{FEATURES, Refusal};
 use wasm_encoder::{CodeSection, ConstExpr, ExportKind, ExportSection, GlobalSection, GlobalType};
 use wasm_encoder::{MemorySection, Module, RawSection, SectionId};
 use wasmparser::types::{EntityType, TypesRef};
-use wasmparser::{BinaryReader, ExternalKind, Global, Operator, Parser, Payload, ValType, ValidPayload, Validator};
+use wasmparser::{BinaryReader, ExternalKind, Global, Operator, Parser, Payload, TypeRef, ValType, ValidPayload, Validator};
 
 /// 128 MiB, in pages of 64 KiB.
 const PAGES_MAX: u64 = 2048;
@@ -35,6 +36,7 @@ pub fn meter(file: &[u8]) -> Result<Vec<u8>, Refusal> {
     let mut parser = Parser::new(0);
     parser.set_features(FEATURES);
     let mut parts = Parts::default();
+    parts.counters.is_go = go::is_go(file);
     for payload in parser.parse_all(file) {
         let payload = payload?;
         // Some tools write this section although no instruction needs it. The validator would refuse it, and the result lacks it.
@@ -43,7 +45,11 @@ pub fn meter(file: &[u8]) -> Result<Vec<u8>, Refusal> {
         }
         match validator.payload(&payload)? {
             ValidPayload::Func(function, body) => {
+                let index = function.index;
                 let metered = function::meter(file, function.into_validator(Default::default()), &body, parts.counters)?;
+                if parts.counters.is_go {
+                    parts.runtime.read(index, &body)?;
+                }
                 parts.code.raw(&metered);
                 check_size(parts.code.byte_len())?;
             }
@@ -63,6 +69,7 @@ struct Parts<'a> {
     functions: Vec<(&'a str, u32)>,
     start: Option<u32>,
     counters: Counters,
+    runtime: Runtime,
     initial_pages: u64,
     globals: GlobalSection,
     code: CodeSection,
@@ -78,7 +85,7 @@ impl<'a> Parts<'a> {
             self.sections.push((id, content));
         }
         match payload {
-            Payload::ImportSection(imports) if imports.count() > 0 => return Err(refuse_imports(imports)?),
+            Payload::ImportSection(imports) => self.read_imports(imports)?,
             Payload::TableSection(tables) => {
                 for table in tables {
                     if table?.ty.initial > TABLE_MAX {
@@ -104,6 +111,9 @@ impl<'a> Parts<'a> {
                     let export = export?;
                     if export.kind == ExternalKind::Func {
                         self.functions.push((export.name, export.index));
+                        if export.name == go::START {
+                            self.runtime.start = Some(export.index);
+                        }
                     }
                 }
             }
@@ -111,6 +121,21 @@ impl<'a> Parts<'a> {
             _ => {}
         }
         Ok(())
+    }
+
+    /// Only a Go file may have imports, and only functions of WASI.
+    fn read_imports(&mut self, section: wasmparser::ImportSectionReader<'_>) -> Result<(), Refusal> {
+        let mut refused = Vec::new();
+        for (index, import) in (0..).zip(section.into_imports()) {
+            let import = import?;
+            if !self.counters.is_go || import.module != go::WASI || !matches!(import.ty, TypeRef::Func(_)) {
+                let name = format!("{}.{}", import.module, import.name);
+                refused.push(name.chars().filter(|letter| !letter.is_control()).take(NAME_MAX).collect());
+            } else if import.name == "poll_oneoff" {
+                self.runtime.poll_import = Some(index);
+            }
+        }
+        if refused.is_empty() { Ok(()) } else { Err(Refusal::Imports(refused)) }
     }
 
     fn read_memory(&mut self, memory: wasmparser::MemoryType) -> Result<(), Refusal> {
@@ -137,14 +162,16 @@ impl<'a> Parts<'a> {
     }
 
     fn finish(&self, types: TypesRef<'_>) -> Result<Vec<u8>, Refusal> {
-        check_exports(types)?;
         let mut module = Module::new();
         self.copy(&mut module, SectionId::Type);
+        if self.counters.is_go {
+            self.copy(&mut module, SectionId::Import);
+        }
         self.copy(&mut module, SectionId::Function);
         self.copy(&mut module, SectionId::Table);
         module.section(&self.memory());
         module.section(&self.globals_with_counters());
-        module.section(&self.exports(types));
+        module.section(&self.exports(types)?);
         self.copy(&mut module, SectionId::Element);
         module.section(&self.code);
         self.copy(&mut module, SectionId::Data);
@@ -181,20 +208,24 @@ impl<'a> Parts<'a> {
         add_i64(&mut section, 0);
         add_i32(&mut section, 0);
         add_i32(&mut section, 0);
+        if self.counters.is_go {
+            add_i32(&mut section, self.initial_pages as i32);
+        }
         section
     }
 
     /// The file's further exports are dropped, so none can have the name of a new one.
-    fn exports(&self, types: TypesRef<'_>) -> ExportSection {
+    fn exports(&self, types: TypesRef<'_>) -> Result<ExportSection, Refusal> {
         let mut section = ExportSection::new();
         section.export(MEMORY, ExportKind::Memory, 0);
-        for (name, index) in &self.functions {
-            if FUNCTIONS.iter().any(|(wanted, ..)| wanted == name) {
-                section.export(name, ExportKind::Func, *index);
+        if self.counters.is_go {
+            for (name, index) in self.runtime.exports(types)? {
+                section.export(name, ExportKind::Func, index);
             }
-        }
-        if let Some(index) = self.start {
-            section.export("start", ExportKind::Func, index);
+            section.export("pages", ExportKind::Global, self.counters.pages());
+        } else {
+            check_exports(types)?;
+            self.export_own_functions(&mut section);
         }
         section.export("fuel", ExportKind::Global, self.counters.fuel());
         section.export("stack", ExportKind::Global, self.counters.stack());
@@ -204,7 +235,18 @@ impl<'a> Parts<'a> {
                 section.export(&format!("global{index}"), ExportKind::Global, index);
             }
         }
-        section
+        Ok(section)
+    }
+
+    fn export_own_functions(&self, section: &mut ExportSection) {
+        for (name, index) in &self.functions {
+            if FUNCTIONS.iter().any(|(wanted, ..)| wanted == name) {
+                section.export(name, ExportKind::Func, *index);
+            }
+        }
+        if let Some(index) = self.start {
+            section.export("start", ExportKind::Func, index);
+        }
     }
 }
 
@@ -220,16 +262,6 @@ fn add_i64(section: &mut GlobalSection, value: i64) {
 
 fn check_size(bytes: usize) -> Result<(), Refusal> {
     if bytes > MODULE_BYTES_MAX { Err(Refusal::Size) } else { Ok(()) }
-}
-
-fn refuse_imports(section: wasmparser::ImportSectionReader<'_>) -> Result<Refusal, wasmparser::Error> {
-    let mut names = Vec::new();
-    for import in section.into_imports() {
-        let import = import?;
-        let name = format!("{}.{}", import.module, import.name);
-        names.push(name.chars().filter(|letter| !letter.is_control()).take(NAME_MAX).collect());
-    }
-    Ok(Refusal::Imports(names))
 }
 
 fn check_exports(types: TypesRef<'_>) -> Result<(), Refusal> {

@@ -51,7 +51,7 @@ impl Drop for JsProgram {
     }
 }
 
-fn member(object: &JsValue, name: &str) -> JsValue {
+pub(super) fn member(object: &JsValue, name: &str) -> JsValue {
     Reflect::get(object, &name.into()).unwrap_or_default()
 }
 

@@ -1,7 +1,7 @@
 //! The calls for compiled programs. JavaScript loads and meters the file, and this module binds it to [`ProgramFile`].
 
 use super::answers::{answer, row};
-use super::engine::start_program;
+use super::engine::{member, start_program};
 use super::lab::Lab;
 use netsplit_contract::program::Program;
 use netsplit_contract::program_file::{ProgramFile, set_file};
@@ -62,5 +62,13 @@ struct JsFile(JsValue);
 impl ProgramFile for JsFile {
     fn start(&self) -> Box<dyn Program> {
         start_program(&self.0, "")
+    }
+
+    fn speaks_maelstrom(&self) -> bool {
+        member(&self.0, "speaksMaelstrom").as_bool() == Some(true)
+    }
+
+    fn is_diskless(&self) -> bool {
+        member(&self.0, "isDiskless").as_bool() == Some(true)
     }
 }

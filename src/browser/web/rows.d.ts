@@ -2186,6 +2186,8 @@ export interface ProgramRow {
   engine_change: string | null;
   /** The number of servers that run the program, without services. */
   servers: number;
+  /** True if the program saves nothing, and was written only for Maelstrom's faults. */
+  is_diskless: boolean;
   /** The end of a recording of `netsplit test`, microseconds. A recording has no code, and refuses all actions. */
   recorded_until_us: Microseconds | null;
   /** The numbers of the services that a recording never addresses. */

@@ -20,6 +20,10 @@ export interface Engine {
 
 /** A compiled program. Its method must not call the lab. */
 export interface ProgramFile {
+  /** Whether it is a node that was written for Maelstrom. */
+  readonly speaksMaelstrom?: boolean;
+  /** Whether it saves nothing, and was written only for Maelstrom's faults. */
+  readonly isDiskless?: boolean;
   start(): Program;
 }
 

@@ -80,6 +80,8 @@ pub struct ProgramInfo<'a> {
     pub recorded_until_us: Option<u64>,
     /// The time of the first final reads, if the workload has any, microseconds.
     pub final_reads_us: Option<u64>,
+    /// Whether the program saves nothing, and was written only for Maelstrom's faults.
+    pub is_diskless: bool,
 }
 
 impl<'a> ProgramInfo<'a> {
@@ -95,6 +97,7 @@ impl<'a> ProgramInfo<'a> {
             servers,
             recorded_until_us: None,
             final_reads_us: None,
+            is_diskless: false,
         }
     }
 }

@@ -28,6 +28,16 @@ pub trait ProgramFile {
     fn start_lean(&self) -> Box<dyn Any> {
         Box::new(())
     }
+
+    /// Whether it is a node that was written for Maelstrom. It then fits any workload, and gets Maelstrom's kind of clients and services.
+    fn speaks_maelstrom(&self) -> bool {
+        false
+    }
+
+    /// Whether it saves nothing, and was written only for Maelstrom's faults.
+    fn is_diskless(&self) -> bool {
+        false
+    }
 }
 
 /// What a system declares about the design of a plan whose servers run a file.
@@ -37,6 +47,8 @@ pub struct FileDesign {
     pub default_workload: &'static str,
     /// Adds to a design the checks that a file asks for in its answer to `describe`.
     pub add_checks: fn(design: &mut Value, description: &Value),
+    /// Gives a new playground the times that Maelstrom allows its nodes.
+    pub set_maelstroms_times: fn(plan: &mut Plan),
 }
 
 type NamedFile = (String, Rc<dyn ProgramFile>);

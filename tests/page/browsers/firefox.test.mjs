@@ -5,6 +5,7 @@ import { after, before, test } from "node:test";
 import { SMALL, search } from "../support/explorer.mjs";
 import { crashLeaderByButton, MANUALS_PAGE, siteWith } from "../support/figures.mjs";
 import { launchFirefox } from "../support/firefox.mjs";
+import { buildGo, QUIRKS, RETRYING, TOOLCHAINS } from "../support/go.mjs";
 import { serve, sizes } from "../support/harness.mjs";
 import { headless, inPackage, inPage } from "../support/headless.mjs";
 import { example, HARMFUL, program } from "../support/program-files.mjs";
@@ -132,8 +133,24 @@ test("a program file gives the same run as in the npm package, also at each limi
   }
 });
 
-/** Runs in the page: drops a file, presses Run, and plays a plan that names the file for a second. */
-async function runFile(base64, plan) {
+test("a Go file gives the same run as in the npm package, also when it halts", async (t) => {
+  const { Lab, loadProgram, unwrap } = await headless();
+  // The requests of a run count up, so those to this program meet most of its ways to halt.
+  const quirks = [QUIRKS.replace("%s_ok", '%s_ok","hint":"echo_ok'), { servers: 9 }];
+  for (const [source, choice] of [[RETRYING, {}], quirks]) {
+    for (const go of TOOLCHAINS) {
+      const bytes = await buildGo(source, { go });
+      const run = unwrap(Lab.open({ plan: await loadProgram("node.wasm", bytes, choice) }));
+      await run.seekTime(5e6);
+      const inFirefox = await (await visit(t)).evaluate(runFile, bytes.toString("base64"), run.plan(), 5e6);
+      assert.deepEqual(inFirefox, { fingerprint: run.fingerprint(), errors: run.programErrors() });
+      run.free();
+    }
+  }
+});
+
+/** Runs in the page: drops a file, presses Run, and plays a plan that names the file. */
+async function runFile(base64, plan, until_us = 1e6) {
   const { app } = document.querySelector("netsplit-lab");
   const before = app.wasm.files.get("node.wasm");
   const dataTransfer = new DataTransfer();
@@ -144,7 +161,7 @@ async function runFile(base64, plan) {
     document.querySelector("#program-rights + p > button")?.click();
   }
   const { value: run } = app.wasm.instance.open({ plan });
-  await run.seekTime(1e6);
+  await run.seekTime(until_us);
   const result = { fingerprint: run.fingerprint(), errors: run.programErrors() };
   run.free();
   return result;

@@ -26,7 +26,11 @@ export const LIMITS = {
 export type Limit = "time" | "memory" | "stack" | "messages" | "log" | "size";
 
 /** The reason why a node halts. `line` counts from 1. */
-export type Failure = { kind: Limit | "answer" | "await" | "syntax" | "thrown"; message?: string; line?: number };
+export type Failure = {
+  kind: Limit | "answer" | "await" | "syntax" | "thrown" | "busy" | "signal" | "deadlock" | "destination";
+  message?: string;
+  line?: number;
+};
 
 /** A failure as the prelude reports it, with the facts that `explain.ts` needs. */
 export type Halt = Failure & {

@@ -130,7 +130,7 @@ export class Search {
   get #allowedCode() {
     const { engine, files } = this.app.wasm;
     const { code, file } = this.app.lab?.program() ?? {};
-    if (file) return { module: files.get(file)?.module, file };
+    if (file) return { module: files.get(file)?.module, file, go: files.get(file)?.go };
     return code !== undefined && engine?.accepts(code) ? { module: engine.module, code } : null;
   }
 

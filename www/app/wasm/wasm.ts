@@ -12,7 +12,7 @@ import { firstModule, isFullStored, type Module, SHARED_MODULE } from "../../bas
 import { addTexts, language } from "../../base/language.ts";
 import { tracked } from "../../base/settled.ts";
 import type { Course, Lab, Lang, ScenarioCard } from "../../netsplit.js";
-import type { CompiledFile } from "../engine/compiled/file.ts";
+import type { LoadedFile } from "../engine/compiled/file.ts";
 import type { QuickJsEngine } from "../engine/engine.ts";
 import { type Basics, Instance, type LessonReader, type OnTrap, type Tools } from "./instance.ts";
 
@@ -48,7 +48,7 @@ export class Wasm {
   #loadingEngine: Promise<void> | null = null;
   readonly #allowedCode: Set<string> = new Set();
   /** The program files that may run, by the names that plans have for them. */
-  readonly files: Map<string, CompiledFile> = new Map();
+  readonly files: Map<string, LoadedFile> = new Map();
 
   constructor(
     private readonly onTrap: OnTrap,
@@ -278,7 +278,7 @@ export class Wasm {
   }
 
   /** Lets runs that are opened from now on execute this file. */
-  allowFile(name: string, file: CompiledFile) {
+  allowFile(name: string, file: LoadedFile) {
     this.files.set(name, file);
     for (const instance of this.#instances) this.#equip(instance);
   }

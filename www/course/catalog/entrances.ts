@@ -93,7 +93,7 @@ export class Entrances {
   /** The way to the playground for the reader's own program. */
   #programLink() {
     const id = document.documentElement.dataset.programs ?? "";
-    return html`<a class="program-link" href=${linkTo(id)} @click=${(event: MouseEvent) => this.host.choose(event, id)}>${t("Run your Rust node")}</a>`;
+    return html`<a class="program-link" href=${linkTo(id)} @click=${(event: MouseEvent) => this.host.choose(event, id)}>${t("Run your Rust or Go node")}</a>`;
   }
 
   /** An imported trace, held in memory until the page closes. */

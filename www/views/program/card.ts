@@ -3,14 +3,16 @@
 import { html, render } from "lit-html";
 import { manualLink } from "../../app/elements/dialog.ts";
 import { Part } from "../../app/elements/part.ts";
+import { GO_BUILD } from "../../app/engine/compiled/loader.ts";
 import { t } from "../../base/language.ts";
 import { ONLY } from "../../base/published.ts";
 import { requestFrame } from "../../base/settled.ts";
 import { button } from "../../ui/templates.ts";
+import { choiceFields } from "./choice.ts";
 import { chooser } from "./chooser.ts";
 import { type App, ProgramFiles } from "./files.ts";
 
-const BUILD = "cargo build --target wasm32-unknown-unknown";
+const RUST_BUILD = "cargo build --target wasm32-unknown-unknown";
 
 class ProgramCard extends Part<keyof App> {
   #manual = manualLink("reference/program-files", t("How to make a program file")).firstElementChild;
@@ -40,7 +42,10 @@ class ProgramCard extends Part<keyof App> {
   #invitation() {
     const { planned } = this.#files;
     const isEmbed = this.closest("[data-embed]") !== null;
-    const hint = html`<p>${t("Build a Rust node with this command, and drop its .wasm file on the page.")}</p><p><code>${BUILD}</code></p>`;
+    const hint = html`
+      <p>${t("Build a Rust node, or a Go node for Maelstrom, and drop its .wasm file on the page.")}</p>
+      <p><code>${RUST_BUILD}</code></p>
+      <p><code>${GO_BUILD}</code></p>`;
     return html`
       ${planned || isEmbed ? html`<p>${t("This run needs its program file. A link holds only the name.")}</p>` : hint}
       <p class="program-buttons">
@@ -51,9 +56,13 @@ class ProgramCard extends Part<keyof App> {
   #offer(file: string) {
     const files = this.#files;
     const isEmbed = this.closest("[data-embed]") !== null;
-    const mayFitElsewhere = files.refusal !== null && Boolean(files.planned) && !isEmbed;
+    const { choice } = files;
+    // A Go node fits any run, but its author may have moved on to another workload.
+    const mayFitElsewhere =
+      (files.refusal !== null || files.chosen?.go?.described === null) && Boolean(files.planned) && !isEmbed;
     return html`
       ${files.planned && files.planned !== file ? html`<p>${t("You chose {file} in its place.", { file })}</p>` : null}
+      ${choice ? choiceFields(choice, this.app.run.program?.workloads ?? []) : null}
       <p id="program-rights">${t("Each server will run this program. It has no access to the network, your files or this page.")}</p>
       <p class="program-buttons">
         <button type="button" class="strong" aria-describedby="program-title program-rights" @click=${() => this.#leave(files.run())}>${t("Run")}</button>

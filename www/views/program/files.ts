@@ -4,13 +4,15 @@
  */
 
 import type { Parts } from "../../app/app.ts";
-import type { CompiledFile } from "../../app/engine/compiled/file.ts";
+import type { LoadedFile } from "../../app/engine/compiled/file.ts";
 import { checkSize, compileFile, Refused } from "../../app/engine/compiled/loader.ts";
+import type { Choice } from "../../app/engine/go/facts.ts";
 import { fetchFile } from "../../base/download/files.ts";
 import { moduleOf } from "../../base/download/modules.ts";
 import { t } from "../../base/language.ts";
 import { tracked } from "../../base/settled.ts";
 import { refusal } from "../../base/words.ts";
+import { loadGo } from "./go-host.ts";
 import { replay, wake } from "./runner.ts";
 
 export type App = Parts<"settings" | "wasm" | "run" | "caption" | "time" | "look" | "address" | "runs" | "navigation">;
@@ -19,13 +21,15 @@ const ALL = new WeakMap<object, ProgramFiles>();
 
 export class ProgramFiles {
   /** The latest file that passed the loader. */
-  chosen: CompiledFile | null = null;
+  chosen: LoadedFile | null = null;
   /** Whether that file comes from `netsplit-page serve`. */
   isServed = false;
   /** The name of the file that is being read. */
   loading: string | null = null;
   /** Why the last file or *Run* was refused. */
   refusal: string | null = null;
+  /** The reader's answers for a Go node. */
+  #choice: Choice | null = null;
   /** Whether the reader has pressed *Run* for the chosen file, or for an earlier build of a served one. */
   #isAllowed = false;
   /** The name under which runs have that file. A link may have another name for it. */
@@ -48,6 +52,14 @@ export class ProgramFiles {
   get planned() {
     const { lab, run, runs } = this.app;
     return lab && !runs.trace ? (run.program?.file ?? null) : null;
+  }
+
+  /** What the reader has to choose before *Run*, which only a Go node in a new playground needs. The file's texts suggest the answers. */
+  get choice() {
+    const facts = this.chosen?.go;
+    if (!facts || facts.described || this.planned !== "") return null;
+    this.#choice ??= { workload: facts.workload ?? "", services: facts.services, servers: 5 };
+    return this.#choice;
   }
 
   /** Whether the run waits for a file, or a file for *Run*. */
@@ -78,6 +90,7 @@ export class ProgramFiles {
     this.chosen = file;
     this.isServed = false;
     this.#isAllowed = false;
+    this.#choice = null;
     this.#changed();
     return true;
   }
@@ -101,6 +114,11 @@ export class ProgramFiles {
   async run() {
     const { app, chosen, planned } = this;
     if (!chosen || planned === null) return;
+    if (this.choice?.workload === "") {
+      this.refusal = t("Choose the workload that {file} answers.", { file: chosen.name });
+      return this.#changed();
+    }
+    if (chosen.go) chosen.choice = this.choice;
     const name = planned || chosen.name;
     const plan = app.run.need().planWithFile(name, chosen);
     this.refusal = plan.ok ? null : t("{file} cannot run here: {why}", { file: chosen.name, why: refusal(plan.error) });
@@ -154,7 +172,7 @@ export class ProgramFiles {
   async #compile(name: string, content: Blob) {
     checkSize(name, content.size);
     this.#fuel ??= await WebAssembly.compile(await (await fetchFile("netsplit_fuel.wasm")).arrayBuffer());
-    return compileFile(this.#fuel, name, new Uint8Array(await content.arrayBuffer()));
+    return compileFile(this.#fuel, name, new Uint8Array(await content.arrayBuffer()), loadGo);
   }
 
   #changed() {

@@ -6,6 +6,7 @@ import { Part } from "../../app/elements/part.ts";
 import { t } from "../../base/language.ts";
 import { time } from "../../base/words.ts";
 import type { ProgramError, ProgramLogLine } from "../../netsplit.js";
+import { button } from "../../ui/templates.ts";
 import { chooser } from "./chooser.ts";
 import { type App, ProgramFiles } from "./files.ts";
 
@@ -28,6 +29,7 @@ class ProgramOutput extends Part<keyof App> {
     const isEmbed = this.closest("[data-embed]") !== null;
     const output = html`
       <p class="program-name"><code>${files.planned}</code>${isEmbed ? null : chooser(t("Choose a file…"), (file) => this.#open(file), "quiet")}</p>
+      ${files.chosen?.go?.described === null && !isEmbed ? html`<p class="program-name">${run.program?.workload}${button(t("Change the workload"), () => this.#askAgain(), { class: "quiet" })}</p>` : null}
       ${files.isServed ? html`<p class="muted">${t("The run is replayed after each build.")}</p>` : null}
       ${lab.programErrors().slice(-ERRORS_MAX).map(errorLine)}
       <details ?hidden=${lines.length === 0}>
@@ -35,6 +37,11 @@ class ProgramOutput extends Part<keyof App> {
         <ol>${lines.slice(-LINES_MAX).toReversed().map(printedLine)}</ol>
       </details>`;
     render(output, this);
+  }
+
+  async #askAgain() {
+    await ProgramFiles.of(this.app).openPlayground();
+    this.app.run.askForRun();
   }
 
   async #open(file: File) {

@@ -42,6 +42,8 @@ pub struct ProgramRow {
     pub engine_change: Option<String>,
     /// The number of servers that run the program, without services.
     pub servers: u16,
+    /// True if the program saves nothing, and was written only for Maelstrom's faults.
+    pub is_diskless: bool,
     /// The end of a recording of `netsplit test`, microseconds. A recording has no code, and refuses all actions.
     pub recorded_until_us: Option<u64>,
     /// The numbers of the services that a recording never addresses.
@@ -61,6 +63,7 @@ impl UserProgram<'_> {
             engine: self.engine_version(),
             engine_change: self.engine_change(),
             servers: program.servers,
+            is_diskless: program.is_diskless,
             recorded_until_us: program.recorded_until_us,
             unused: unused.map(|node| node.0).collect(),
         })

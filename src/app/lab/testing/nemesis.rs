@@ -115,6 +115,10 @@ impl Driver<'_> {
             tolerated.retain(|kind| !matches!(kind, Kind::Crash | Kind::Wipe));
         }
         let Some(names) = names else {
+            if session.run().program().is_some_and(|program| program.is_diskless) {
+                // Maelstrom's network does no more than this, and a crash would lose all data.
+                return Ok(vec![Kind::Pause, Kind::Partition, Kind::Loss, Kind::Delay]);
+            }
             // No repair brings a disk back, and a system may be safe without it but never serve again.
             return Ok(Vec::from_iter(tolerated.into_iter().filter(|kind| *kind != Kind::Wipe)));
         };

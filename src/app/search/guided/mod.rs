@@ -11,6 +11,7 @@ mod draws;
 mod nemesis;
 pub mod random_faults;
 mod setup;
+mod sparing;
 mod tactics;
 #[cfg(test)]
 mod tests;

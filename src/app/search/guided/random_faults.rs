@@ -6,6 +6,7 @@ use super::assumptions::bears;
 use super::coverage::Coverage;
 use super::draws::Draws;
 use super::nemesis::{self, BACKGROUND, FAULTS, Fault, Nemesis};
+use super::sparing::confined;
 use super::tactics::{self, Reaction, Tactic};
 use netsplit_base::NodeId;
 use netsplit_base::random::{Purpose, Sequence};
@@ -135,6 +136,12 @@ impl Limits {
         for which in plan.runs() {
             let run = part(run, *which);
             limits.tolerances.extend(run.verdicts().iter().map(|verdict| run.tolerance(verdict.property)));
+        }
+        // Such a program may keep its data in a service, so a test can ask for crashes.
+        if run.program().is_some_and(|program| program.is_diskless) {
+            for tolerance in &mut limits.tolerances {
+                tolerance.memories.clear();
+            }
         }
         for failure_mode in FailureMode::of_plan(plan, u64::MAX) {
             limits.record(failure_mode);
@@ -310,7 +317,10 @@ impl<'a> FaultPlanner<'a> {
         if fault == Fault::Lag && self.test.session().whole().brief_messages().is_empty() {
             return;
         }
-        let actions = self.nemesis.strike(fault, self.test.session().whole(), node, self.until_us - now_us, &mut self.draws);
+        let mut actions = self.nemesis.strike(fault, self.test.session().whole(), node, self.until_us - now_us, &mut self.draws);
+        if let Some(program) = self.test.session().whole().program().filter(|program| program.is_diskless) {
+            actions = confined(actions, program.servers);
+        }
         for (_, action) in &actions {
             // A traitor who writes each message would stop the run until it is told what to write.
             let would_wait = matches!(action, Action::Traitor { act: TraitorAct::Write, .. });

@@ -1,6 +1,7 @@
 //! What is refused, and that the rest stays valid. `tests/page/views/program/limits.test.mjs` runs metered files.
 
 mod generated;
+mod go;
 
 use crate::{FEATURES, Refusal, meter};
 use generated::{check, file_from, interface};

@@ -168,7 +168,7 @@ impl StepResult {
         for send in list(&members, "send")? {
             // A Maelstrom message also has `src`, which the lab knows anyway.
             let send = self.object(send, "An item of `send`", &["dest", "body", "line", "label", "src"])?;
-            let (dest, message) = (send.text("dest").unwrap_or_default(), read_message(&send)?);
+            let (dest, message) = (send.text("dest").unwrap_or_default(), read_message(&send, design)?);
             if dest == TEST && design.policy.has_file {
                 self.replies.push(message);
             } else {
@@ -275,12 +275,19 @@ fn read_error(json: &str) -> Result<Failure, Failure> {
     Ok(Failure::new(reason, line_of(&members)).saying(&members.text("message").unwrap_or_default()))
 }
 
-fn read_message(members: &Members<'_>) -> Result<Message, Failure> {
+fn read_message(members: &Members<'_>, design: &Design) -> Result<Message, Failure> {
     let label = members.text("label");
     if label.is_none() && members.get("label").is_some() {
         return Err(wrong_member(members, "label", "a string"));
     }
-    Ok(Message::labeled(members.get("body").unwrap_or("null"), line_of(members), label))
+    let body = members.get("body").unwrap_or("null");
+    // A node for Maelstrom forwards a request by keeping its `src`, and the receiver then replies to the client itself.
+    if design.policy.speaks_maelstrom
+        && let Some(src) = members.text("src").and_then(|src| design.node(&src))
+    {
+        return Ok(Message::written(body, src));
+    }
+    Ok(Message::labeled(body, line_of(members), label))
 }
 
 /// The node at an address, if the message can be sent there.

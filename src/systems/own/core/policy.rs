@@ -25,6 +25,8 @@ pub struct Policy {
     pub service_bytes_max: usize,
     /// The servers run a compiled program. They then have a list of records, and clients follow their redirects.
     pub has_file: bool,
+    /// That program was written for Maelstrom. Its start names the whole cluster, an echo is a string, and it can forward a request.
+    pub speaks_maelstrom: bool,
 }
 
 impl Policy {
@@ -41,6 +43,7 @@ impl Policy {
         services_always_reply: false,
         service_bytes_max: 64 << 10,
         has_file: false,
+        speaks_maelstrom: false,
     };
 
     /// The policy that programs written for Maelstrom expect.
@@ -56,5 +59,13 @@ impl Policy {
         services_always_reply: true,
         service_bytes_max: 64 << 20,
         has_file: false,
+        speaks_maelstrom: false,
     };
+
+    /// This policy with what a compiled node for Maelstrom relies on.
+    pub fn for_maelstrom_file(self) -> Policy {
+        // A service that saves writes all its data at each change, so it cannot hold as much as Maelstrom's.
+        let service_bytes_max = self.service_bytes_max.max(1 << 20);
+        Policy { speaks_maelstrom: true, ignores_stray_messages: true, services_always_reply: true, service_bytes_max, ..self }
+    }
 }

@@ -225,7 +225,13 @@ impl Server {
         let (ids, neighbors) = (list((0..design.servers).map(NodeId).collect()), list(design.neighbors(self.id)));
         let (id, seed) = (design.address(self.id), mix(design.seed, Purpose::Backoff, self.id.0.into(), self.starts) as u32);
         let config = design.config.as_ref().map(|json| format!(r#","config":{json}"#)).unwrap_or_default();
-        format!(r#""start":{{"id":"{id}","ids":{ids},"neighbors":{neighbors},"seed":{seed}{config}{disk}}}"#)
+        let mut cluster = String::new();
+        if design.policy.speaks_maelstrom {
+            let topology: Value = (0..design.servers).map(|node| list(design.neighbors(NodeId(node)))).collect();
+            let services = list((design.servers..design.first_client()).map(NodeId).collect());
+            cluster = format!(r#","workload":"{}","topology":{topology},"services":{services}"#, design.workload.name());
+        }
+        format!(r#""start":{{"id":"{id}","ids":{ids},"neighbors":{neighbors},"seed":{seed}{cluster}{config}{disk}}}"#)
     }
 
     fn show(&mut self, shown: &Shown, out: &mut Effects<Node>) {

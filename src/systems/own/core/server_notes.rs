@@ -50,4 +50,10 @@ note_kinds! {
     RECORD_DAMAGED = "own.finds-damaged-record", [];
     /// The answers have too many bytes in a short time.
     BYTES = "own.halted.bytes", ["node": Node] { is_major: true };
+    /// A goroutine runs without ever blocking.
+    BUSY = "own.halted.busy", ["node": Node] { is_major: true };
+    /// A Go program waits for a signal, which its runtime does by spinning.
+    SIGNAL = "own.halted.signal", ["node": Node] { is_major: true };
+    /// Goroutines wait for something that cannot happen.
+    DEADLOCK = "own.halted.deadlock", ["node": Node] { is_major: true };
 }

@@ -196,6 +196,10 @@ impl Own {
         self.recording.is_some()
     }
 
+    fn is_diskless(&self) -> bool {
+        self.file.as_ref().is_some_and(|File(file)| file.is_diskless())
+    }
+
     fn overload(&self) -> Option<Overload> {
         self.recording.as_ref()?.overload.get()
     }
@@ -312,7 +316,7 @@ impl System for Own {
     }
 
     fn limit(&self, _: &str, tolerance: &mut Tolerance) {
-        tolerance::limit(&self.design, tolerance);
+        tolerance::limit(&self.design, self.is_diskless(), tolerance);
     }
 
     fn promised_models(&self) -> Option<&'static [Model]> {
@@ -341,6 +345,7 @@ impl System for Own {
         info.file = self.file_name.as_deref();
         info.waits = self.waits();
         info.is_lean = self.is_lean;
+        info.is_diskless = self.is_diskless();
         info.recorded_until_us = self.recorded_until_us();
         info.final_reads_us =
             (final_read(workload).is_some() || workload == Workload::Kafka).then_some(self.timing.final_reads_us);

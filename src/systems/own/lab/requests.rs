@@ -104,7 +104,8 @@ fn arity(verb: &str) -> usize {
 }
 
 /// The operation for one of a workload's verbs. Only `cas` uses `from`.
-fn op(workload: Workload, verb: &str, key: u32, from: i64, value: i64) -> Op {
+fn op(design: &Design, verb: &str, key: u32, from: i64, value: i64) -> Op {
+    let workload = design.workload;
     match (verb, workload) {
         ("generate", _) => Op::Generate,
         ("broadcast", _) => Op::Broadcast(value),
@@ -124,6 +125,7 @@ fn op(workload: Workload, verb: &str, key: u32, from: i64, value: i64) -> Op {
         }
         ("acquire", _) => Op::Acquire,
         ("release", _) => Op::Release,
+        _ if design.policy.speaks_maelstrom => Op::EchoText(value),
         _ => Op::Echo(value),
     }
 }
@@ -143,7 +145,7 @@ pub(super) fn parse(design: &Design, operation: &Operation) -> Result<Request, S
         return Err("a request must go to a server that runs the code".to_owned());
     }
     let [from, value] = [args.first(), args.last()].map(|number| number.map_or(0, |number| *number as i64));
-    Ok(Request { op: op(design.workload, verb, keys::number(key, "key")?, from, value), target: *target })
+    Ok(Request { op: op(design, verb, keys::number(key, "key")?, from, value), target: *target })
 }
 
 /// The request for the action that gives a server a test's command.
@@ -170,7 +172,7 @@ pub(super) fn generate(own: &Own, generator: &Generator, client: NodeId, n: u32,
     let target = NodeId(draws.range(0, u64::from(design.servers) - 1) as u16);
     let op = match workload.has_transactions() {
         true => own.operations.borrow_mut().op(design, design.turn_number(client, n)),
-        false => op(workload, verb, key, recent as i64, value as i64),
+        false => op(design, verb, key, recent as i64, value as i64),
     };
     Request { op, target: Some(target) }
 }

@@ -6,13 +6,15 @@ use super::core::design::{Design, ServiceKind, Topology, Workload};
 use super::core::policy::Policy;
 use super::recording::overload;
 use super::{checks, driver, info, options};
+use netsplit_base::time::SECOND;
 use netsplit_contract::invariants::{BROKEN, BrokenInvariant, supplied};
 use netsplit_contract::program::{RECORDING, TEST, TestTerms, design_of, is_recording};
-use netsplit_contract::program_file::{CONFIG, FILE, FileDesign};
+use netsplit_contract::program_file::{self, CONFIG, FILE, FileDesign};
 use netsplit_contract::validate::OpenError;
 use netsplit_json::Value;
 use netsplit_judge::Isolation;
 use netsplit_sim::plan::Plan;
+use netsplit_toolkit::playground::set_in;
 
 /// The most servers that run the code.
 const SERVERS_MAX: u16 = 9;
@@ -38,7 +40,7 @@ const KEYS: &[&str] = &[
 ];
 
 pub(super) static FILE_DESIGN: FileDesign =
-    FileDesign { default_workload: Workload::NAMES[Workload::Echo as usize], add_checks: add_raft_checks };
+    FileDesign { default_workload: Workload::NAMES[Workload::Echo as usize], add_checks: add_raft_checks, set_maelstroms_times };
 
 /// The design of a plan, its isolation levels and its code. A plan without a design has the workload `echo` and empty code.
 pub(super) fn read(plan: &Plan) -> Result<(Design, Isolation, String), OpenError> {
@@ -80,6 +82,13 @@ fn config(design: &Value, policy: Policy) -> Result<Option<String>, OpenError> {
 fn add_raft_checks(design: &mut Value, description: &Value) {
     if description["raft"].as_bool() == Some(true) {
         design["raft"] = true.into();
+    }
+}
+
+fn set_maelstroms_times(plan: &mut Plan) {
+    set_in(&mut plan.settings, "quiet_us", 10 * SECOND as i64);
+    if design_of(plan).unwrap_or_default()["workload"] != Workload::LinKv.name() {
+        set_in(&mut plan.settings, "timeout_us", 5 * SECOND as i64);
     }
 }
 
@@ -144,7 +153,10 @@ fn policy(design: &Value, plan: &Plan) -> Result<Policy, OpenError> {
         Some(name) if name == "maelstrom" => Policy::MAELSTROM,
         Some(_) => return Err(error("clients", "invalid value", "write \"maelstrom\"")),
     };
-    let policy = Policy { has_file: has_file(design)?, ..policy };
+    let mut policy = Policy { has_file: has_file(design)?, ..policy };
+    if design[FILE].as_str().and_then(program_file::file).is_some_and(|file| file.speaks_maelstrom()) {
+        policy = policy.for_maelstrom_file();
+    }
     Ok(if plan.predates(2) { Policy { provokes_bugs: false, repeats_final_polls: false, ..policy } } else { policy })
 }
 

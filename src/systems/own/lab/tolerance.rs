@@ -20,7 +20,10 @@ pub(super) const PROMISES: Promises = Promises {
 };
 
 /// A node has one record, so damage to it is the loss of the disk.
-pub(super) fn limit(design: &Design, tolerance: &mut Tolerance) {
+pub(super) fn limit(design: &Design, is_diskless: bool, tolerance: &mut Tolerance) {
     tolerance.disks = first_nodes(design.first_client());
     tolerance.damage_is_loss = true;
+    if is_diskless {
+        tolerance.memories = first_nodes(design.servers);
+    }
 }

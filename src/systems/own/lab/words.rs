@@ -53,6 +53,9 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("own.halted.body.short", "no type"),
     ("own.halted.answer.short", "bad output"),
     ("own.halted.await.short", "never waits"),
+    ("own.halted.busy.short", "busy wait"),
+    ("own.halted.signal.short", "signal.Notify"),
+    ("own.halted.deadlock.short", "deadlock"),
     ("own.halted.syntax.reason", "The code has a syntax error."),
     ("own.halted.syntax.detail", "The code has a syntax error: {detail}"),
     ("own.halted.thrown.reason", "The code failed with an uncaught error."),
@@ -69,6 +72,18 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("own.halted.body.reason", "The code sent a message without a type."),
     ("own.halted.answer.reason", "The lab cannot read the output of its code."),
     ("own.halted.await.reason", "Is an await missing? The code repeats without waiting, and exceeds a limit."),
+    (
+        "own.halted.busy.reason",
+        "A goroutine never blocks, as in a busy wait or an endless loop. The clock moves only while all goroutines wait, so add a time.Sleep or wait on a channel.",
+    ),
+    (
+        "own.halted.signal.reason",
+        "In WebAssembly, signal.Notify waits in an endless loop. Remove it, because no signal will come.",
+    ),
+    (
+        "own.halted.deadlock.reason",
+        "Goroutines are in a deadlock. Look for a lock that is taken twice or never released, or a channel that nobody serves.",
+    ),
     ("program.sends", "{from} sends {message} to {to}."),
     (
         "program.guessed-cause",
@@ -196,6 +211,9 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ("own.halted.body", "{node} halts. The code sent a message without a type."),
     ("own.halted.answer", "{node} halts. The lab cannot read the output of its code."),
     ("own.halted.await", "{node} halts. Is an await missing? The code repeats without waiting, and exceeds a limit."),
+    ("own.halted.busy", "{node} halts. A goroutine never blocks."),
+    ("own.halted.signal", "{node} halts. It calls signal.Notify."),
+    ("own.halted.deadlock", "{node} halts. Its goroutines are in a deadlock."),
     // Checks, clients and services.
     ("own.overload.runner", "A value or a reply is missing. That proves nothing, because the test lagged by up to {lag}."),
     ("own.overload.node", "A value or a reply is missing. That proves nothing, because a node lagged {lag} behind its input."),

@@ -12,44 +12,10 @@ import { pageWith } from "../../support/figures.mjs";
 import { closeVisitsTo, DIST, laboratory, ROOT, serve, sizes } from "../../support/harness.mjs";
 import { headless } from "../../support/headless.mjs";
 import { EXAMPLE, example, HARMFUL, program } from "../../support/program-files.mjs";
+import { choose, drop, pressRun, runButton, stateOf } from "../../support/program-page.mjs";
 import { caption, settled } from "../../support/reading.mjs";
 
 const lab = laboratory();
-
-const runButton = (page) => page.locator("netsplit-program").getByRole("button", { name: "Run", exact: true });
-const choose = (page, name, buffer) =>
-  page.locator("netsplit-program input").setInputFiles({ name, buffer, mimeType: "application/wasm" });
-
-const stateOf = (page) =>
-  page.evaluate(() => {
-    const { lab, run, wasm } = document.querySelector("netsplit-lab").app;
-    const violated = lab.verdicts().filter(({ status }) => status === "violated");
-    return {
-      waits: run.awaitsRun,
-      files: wasm.files.size,
-      servers: lab.program().servers,
-      at_us: lab.cursor().at_us,
-      actions: lab.plan().interventions.length,
-      fingerprint: lab.fingerprint(),
-      violated: violated.map(({ property }) => property),
-    };
-  });
-
-async function pressRun(page) {
-  await runButton(page).click();
-  await page.locator("netsplit-program").waitFor({ state: "detached" });
-  await settled(page);
-}
-
-const drop = (page, name, bytes) =>
-  page.evaluate(
-    ([name, base64]) => {
-      const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File([Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0))], name));
-      dispatchEvent(new DragEvent("drop", { dataTransfer }));
-    },
-    [name, bytes.toString("base64")],
-  );
 
 /** The example's run in which each server has a client on its side of a partition, at the violation. */
 async function splitBrain() {
@@ -123,7 +89,7 @@ test("the link that the tutorial's Rust test prints opens at its violation, with
 
 test("the catalog leads to the playground, where a harmful file halts one server and the page goes on", async (t) => {
   const { page } = await lab.visit(t, { path: "#scenarios", calm: true });
-  await page.getByRole("link", { name: "Run your Rust node" }).click();
+  await page.getByRole("link", { name: "Run your Rust or Go node" }).click();
   await page.getByRole("heading", { name: "Run your own node" }).waitFor();
   const reasons = {
     "an endless loop": /ran too long/,

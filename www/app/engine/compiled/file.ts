@@ -5,11 +5,16 @@
  */
 
 import type { Program, ProgramFile } from "../../../netsplit.js";
+import type { GoFile } from "../go/file.ts";
 import type { Failure } from "../limits.ts";
 import { type Image, Machine, OUT_OF_MEMORY } from "./machine.ts";
 import { acquire, type Guest, release } from "./machines.ts";
 
+/** A file of either kind. Only that of a Go program has `go`. */
+export type LoadedFile = CompiledFile | GoFile;
+
 export class CompiledFile implements ProgramFile {
+  declare readonly go?: undefined;
   readonly #image: Image;
 
   /**
@@ -24,7 +29,7 @@ export class CompiledFile implements ProgramFile {
   }
 
   start(): Program {
-    const guest = { module: this.module, image: this.#image };
+    const guest = { module: this.module, image: this.#image, newMachine: () => new Machine(this.module) };
     let isFirst = true;
     let halted: string | null = null;
     return {
@@ -41,7 +46,7 @@ export class CompiledFile implements ProgramFile {
   }
 }
 
-function step(guest: Guest, input: string, isFirst: boolean): string | Failure {
+function step(guest: Guest<Machine>, input: string, isFirst: boolean): string | Failure {
   try {
     return acquire(guest).step(input, isFirst);
   } catch {

@@ -18,20 +18,23 @@ type Exports = {
 /** The whole state of a program. */
 export type Image = { memory: Uint8Array; globals: (number | bigint)[] };
 
-const PAGE_BYTES = 1 << 16;
+export const PAGE_BYTES = 1 << 16;
 /** A function that calls no other may use this much of the stack in memory without moving the stack pointer. */
 const RED_ZONE_BYTES = 128;
 
 const OUT_OF_FUEL: Failure = { kind: "time", message: "The step used up its fuel." };
-const OUT_OF_STACK: Failure = { kind: "stack", message: "The stack is full." };
+export const OUT_OF_STACK: Failure = { kind: "stack", message: "The stack is full." };
 export const OUT_OF_MEMORY: Failure = { kind: "memory", message: "A server can have 128 MiB." };
 /** Each browser has its own words for a trap, so none of them is shown. */
-const TRAPPED: Failure = { kind: "thrown", message: "The program aborted, or accessed memory out of bounds." };
+export const TRAPPED: Failure = { kind: "thrown", message: "The program aborted, or accessed memory out of bounds." };
 const TRAPPED_AT_MAXIMUM: Failure = { kind: "memory", message: "It aborted after it had reached the file's own maximum." };
 const NOT_TEXT: Failure = { kind: "answer", message: "It is not valid UTF-8." };
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder("utf-8", { fatal: true });
+
+/** A huge frame, or the half-sized stack of Chromium's workers, can overflow before the counter notices. */
+export const isOverflow = (error: unknown) => error instanceof Error && ["RangeError", "InternalError"].includes(error.name);
 
 export class Machine {
   readonly #exports: Exports;
@@ -111,9 +114,7 @@ export class Machine {
     const { fuel, stack, growth } = this.#exports;
     if (fuel.value < 0) return OUT_OF_FUEL;
     if (growth.value < 0) return OUT_OF_MEMORY;
-    // A huge frame, or the half-sized stack of Chromium's workers, can overflow before the counter notices.
-    const hasOverflowed = error instanceof Error && ["RangeError", "InternalError"].includes(error.name);
-    return stack.value < 0 || this.#stackPointer?.value < RED_ZONE_BYTES || hasOverflowed ? OUT_OF_STACK : null;
+    return stack.value < 0 || this.#stackPointer?.value < RED_ZONE_BYTES || isOverflow(error) ? OUT_OF_STACK : null;
   }
 
   /** The error that the program has left in its output before a trap, if any. */
