@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The command `netsplit-page`. It serves or copies the folder `page/` beside it, verifies lesson files, and writes slides and animations.
+// The command `netsplit-page`. It serves or copies the folder `page/` beside it, tests a program file, verifies lesson files, and writes slides and animations.
 
 import { lstatSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -16,6 +16,7 @@ const USAGE = `Usage: npx --no -- netsplit-page COMMAND
     --program FILE      also serve this wasm file, which the page reloads after each build
   copy FOLDER           copy the lab into a folder of your site, or update it there
     --only raft,lock    only these systems, without the manual and the tools that need all systems
+  test FILE.wasm        test a Go or Rust node with many seeds; add --help for its flags
   verify FILE...        play the steps of lesson files, and check their expectations
   slides SCENARIO DIR   write numbered SVGs and their sentences, for Markdown and Beamer; several scenarios make one deck
   animation SCENARIO FILE.gif
@@ -142,7 +143,13 @@ function copy(folder, only) {
   if (!earlier) console.log("The folder is large. Copy it whenever you build your site, and keep it out of version control.");
 }
 
-// Only the next three commands load the wasm.
+// Only the next four commands load the wasm.
+
+/** @param {string[]} words its arguments, which it reads itself */
+async function testProgram(words) {
+  const { test } = await import("./test.js");
+  process.exitCode = await test(words);
+}
 
 async function verifyFiles(files) {
   const { verify } = await import("./verify.js");
@@ -169,7 +176,7 @@ function checkFlags(command, values) {
   }
 }
 
-try {
+async function runCommand() {
   const options = {
     ...SLIDES_FLAGS,
     ...ANIMATION_FLAGS,
@@ -192,6 +199,10 @@ try {
   else if (command === "copy" && positionals.length === 2 && folder && !values.port) copy(folder, values.only);
   else if (command === "verify" && positionals.length > 1 && !values.port) await verifyFiles(positionals.slice(1));
   else fail(`expected one of these commands.\n${USAGE}`, 2);
+}
+
+try {
+  await (process.argv[2] === "test" ? testProgram(process.argv.slice(3)) : runCommand());
 } catch ({ code, message, hint }) {
   if (code?.startsWith("ERR_PARSE_ARGS")) fail(`${message.split(". ")[0]}\n${USAGE}`, 2);
   fail(hint ? `${message} ${hint}` : message);

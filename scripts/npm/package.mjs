@@ -18,7 +18,7 @@ mkdirSync(folder, { recursive: true });
 
 await writeModule("dist", join(folder, "netsplit.js"), 9);
 await writePage(process.cwd(), "dist", join(folder, "page"));
-for (const name of ["animation", "grade", "slides", "verify"]) await writeCommand(name, join(folder, `${name}.js`));
+for (const name of ["animation", "grade", "slides", "test", "verify"]) await writeCommand(name, join(folder, `${name}.js`));
 await writeFonts(folder);
 for (const file of [
   "page.js",
@@ -57,6 +57,7 @@ const about = {
     "invariants.js",
     "page.js",
     "slides.js",
+    "test.js",
     "verify.js",
     "served-program.js",
     "some-systems.js",
@@ -83,6 +84,7 @@ In a folder where this package is installed:
 \`\`\`sh
 npx --no -- netsplit-page serve                # the lab and its manual, at http://127.0.0.1:8080/
 npx --no -- netsplit-page copy docs/netsplit   # the same, as a folder of your site
+npx --no -- netsplit-page test node.wasm       # test a Go or Rust node with many seeds
 npx --no -- netsplit-page verify lesson.toml   # play a lesson's steps, and check its expectations
 npx --no -- netsplit-page slides raft/step-by-step deck   # a picture and its sentences for each stop
 npx --no -- netsplit-page animation 'raft/play?show=stale' stale.gif   # a GIF, and the Markdown that shows it

@@ -5,13 +5,14 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync,
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
+import { TOOLCHAINS } from "../support/go.mjs";
 import { BINARY, ROOT } from "../support/harness.mjs";
 import { installedPackage } from "../support/package.mjs";
 
 /** Blocks that need a long build, other tools, the network, or the reader's own program. `scripts/testing/copied-example` runs those with Cargo. */
 const NOT_RUN = /\b(make|cargo|parallel|pdflatex) |--bin \.\/node|@resvg/;
 /** The examples of these commands find the failure that they are meant to show, so they exit with 1. */
-const FINDS_A_FAILURE = /^(netsplit explore(?!.*--systematic)|netsplit test|npx --no -- netsplit-grade) /;
+const FINDS_A_FAILURE = /^(netsplit explore(?!.*--systematic)|netsplit test|npx --no -- netsplit-(grade|page test)) /;
 
 const read = (path) => readFileSync(join(ROOT, path), "utf8");
 const pagesIn = (folder) => readdirSync(join(ROOT, folder)).flatMap((name) => (name.endsWith(".md") ? `${folder}/${name}` : []));
@@ -57,7 +58,11 @@ test("the guide's commands work when pasted", async (t) => {
   mkdirSync(cwd);
   symlinkSync(ROOT, join(folder, "netsplit"));
   writeFileSync(join(cwd, "split.toml"), /```toml\n(.*?)```/s.exec(read("docs/first-lesson.md"))[1]);
-  const env = { ...process.env, PATH: `${dirname(BINARY)}:${process.env.PATH}`, npm_config_offline: "true" };
+  const env = {
+    ...process.env,
+    PATH: `${dirname(BINARY)}:${dirname(TOOLCHAINS.at(-1))}:${process.env.PATH}`,
+    npm_config_offline: "true",
+  };
   for (const page of GUIDE)
     for (const { commands, shown } of blocksOf(page)) {
       let output = "";

@@ -1,0 +1,76 @@
+// The command `netsplit-page test`, with Go and Rust files.
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { readdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { before, test } from "node:test";
+import { buildGo, FORGETFUL, RETRYING } from "../support/go.mjs";
+import { installedPackage } from "../support/package.mjs";
+import { EXAMPLE, example } from "../support/program-files.mjs";
+
+let project;
+
+before(async () => {
+  project = await installedPackage();
+  const files = {
+    "forgetful.wasm": await buildGo(FORGETFUL),
+    "retrying.wasm": await buildGo(RETRYING),
+    "panics.wasm": await buildGo(RETRYING.replace('reply.Type = "read_ok"', 'log.Panic("no reads")')),
+    "mute.wasm": await buildGo(RETRYING.replace('reply.Type = "read_ok"', "return")),
+    [EXAMPLE]: await example(),
+  };
+  for (const [name, bytes] of Object.entries(files)) writeFileSync(join(project, name), bytes);
+});
+
+/** @param {string} line the arguments */
+function run(line) {
+  const args = ["node_modules/.bin/netsplit-page", "test", ...line.split(" ")];
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: project, env: { PATH: "" }, encoding: "utf8" });
+  return { status, stdout, text: stdout + stderr };
+}
+
+/** @param {string} line @param {number} status @param {RegExp} pattern */
+function expect(line, status, pattern) {
+  const result = run(line);
+  assert.equal(result.status, status, result.text);
+  assert.match(result.text, pattern);
+  return result;
+}
+
+test("a broadcast without retries passes until a partition is asked for, and its failure is shrunk and repeatable", () => {
+  expect("forgetful.wasm --test-count 2 --time-limit 5", 0, /All 2 seeds pass. Add --nemesis partition/);
+  const flags = "forgetful.wasm --nemesis partition --time-limit 5";
+  const { stdout } = expect(`${flags} --save failures`, 1, /`values-spread` failed.*Shrunk.*--program forgetful.wasm\nhttp:/s);
+  assert.match(readdirSync(join(project, "failures"))[0], /\.html$/);
+  const [, seed] = /add --seed (\d+)/.exec(stdout);
+  const { result, link } = JSON.parse(run(`${flags} --seed ${seed} --json`).stdout);
+  assert.equal(result, "violated");
+  assert.ok(stdout.includes(link));
+});
+
+test("with retries it passes all of Maelstrom's faults, which spare the clients, but no kill", () => {
+  const flags = "retrying.wasm -w broadcast --time-limit 5 --test-count 3 --rate 10 --concurrency 1n";
+  expect(`${flags} --nemesis all --topology line --latency 10 --latency-dist exponential`, 0, /All 3 seeds pass/);
+  expect(`${flags} --nemesis partition --availability total --node-count 3`, 0, /on 3 servers.*All 3 seeds pass/s);
+  expect(`${flags} --nemesis kill`, 1, /values-spread/);
+});
+
+test("a Rust file gets all faults", () => {
+  expect(EXAMPLE, 1, /`linearizable` failed/);
+  expect(`${EXAMPLE} -w echo`, 2, /answers the workload lin-kv/);
+});
+
+test("a program that crashes or never replies does not pass", () => {
+  expect("panics.wasm --log-stderr", 2, /panic: no reads \(main.go:\d+\).*n\d {2}no reads/s);
+  assert.notEqual(run("mute.wasm --time-limit 2").status, 0);
+});
+
+test("a wrong call says why", () => {
+  expect("missing.wasm", 2, /no such file/);
+  expect("retrying.wasm --node-count 25", 2, /at most 9 servers.*netsplit test/);
+  expect("retrying.wasm --rate fast", 2, /--rate takes a number/);
+  expect("retrying.wasm --nemesis fire", 2, /no fault `fire`/);
+  expect("retrying.wasm -w gossip", 2, /gossip.*broadcast/s);
+  expect("retrying.wasm --nodes n1,n2", 2, /Use --node-count/);
+  expect("retrying.wasm --fast", 2, /Usage/);
+});
