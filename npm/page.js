@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The command `netsplit-page`. It serves or copies the folder `page/` beside it, tests a program file, verifies lesson files, and writes slides and animations.
+// The command `netsplit-page`. It serves or copies the folder `page/` beside it, builds and tests program files, verifies lesson files, and writes slides and animations.
 
 import { lstatSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -17,6 +17,8 @@ const USAGE = `Usage: npx --no -- netsplit-page COMMAND
   copy FOLDER           copy the lab into a folder of your site, or update it there
     --only raft,lock    only these systems, without the manual and the tools that need all systems
   test FILE.wasm        test a Go or Rust node with many seeds; add --help for its flags
+  build-raft FOLDER [FILE.wasm]
+                        build the Raft lab of MIT's 6.5840 in this folder, by default as raft.wasm
   verify FILE...        play the steps of lesson files, and check their expectations
   slides SCENARIO DIR   write numbered SVGs and their sentences, for Markdown and Beamer; several scenarios make one deck
   animation SCENARIO FILE.gif
@@ -143,6 +145,11 @@ function copy(folder, only) {
   if (!earlier) console.log("The folder is large. Copy it whenever you build your site, and keep it out of version control.");
 }
 
+async function buildRaftLab(folder, file) {
+  const { buildRaft } = await import("./build-raft/main.js");
+  buildRaft(folder, file);
+}
+
 // Only the next four commands load the wasm.
 
 /** @param {string[]} words its arguments, which it reads itself */
@@ -197,6 +204,8 @@ async function runCommand() {
     await animation(positionals[1], positionals[2], values);
   else if (command === "serve" && positionals.length === 1) serve(values.port ?? "8080", values.program);
   else if (command === "copy" && positionals.length === 2 && folder && !values.port) copy(folder, values.only);
+  else if (command === "build-raft" && folder && positionals.length <= 3 && !values.port)
+    await buildRaftLab(folder, positionals[2]);
   else if (command === "verify" && positionals.length > 1 && !values.port) await verifyFiles(positionals.slice(1));
   else fail(`expected one of these commands.\n${USAGE}`, 2);
 }

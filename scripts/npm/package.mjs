@@ -20,6 +20,7 @@ await writeModule("dist", join(folder, "netsplit.js"), 9);
 await writePage(process.cwd(), "dist", join(folder, "page"));
 for (const name of ["animation", "grade", "slides", "test", "verify"]) await writeCommand(name, join(folder, `${name}.js`));
 await writeFonts(folder);
+cpSync("npm/build-raft", join(folder, "build-raft"), { recursive: true });
 for (const file of [
   "page.js",
   "served-program.js",
@@ -52,6 +53,7 @@ const about = {
     "testing.js",
     "testing.d.ts",
     "animation.js",
+    "build-raft",
     "fonts",
     "grade.js",
     "invariants.js",
