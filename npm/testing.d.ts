@@ -40,12 +40,16 @@ export interface Options {
   fixed?: readonly string[];
   /** The code that the servers of an exercise run, instead of that in the scenario or the link. */
   code?: string;
-  /** The name of a file from `loadProgram`, which the servers of `own/play` then run. */
+  /** The name of a file from `loadProgram`, which the servers of `own/play` or of a link then run. */
   file?: string;
   /** Any value that has a JSON form. Each server of the `file` gets it at its start, and links have it too. */
   config?: unknown;
   /** Conditions on the fields that the servers of `file` or `code` show, by name. Each must be true after every step. */
   invariants?: Record<string, Invariant>;
+  /** The time that your node gets after the last fault, such as `"30 s"`. The default is 10 s for requests, and 3 s for the rest. */
+  recovery?: string;
+  /** The time for which a client waits for a reply of your node, such as `"3 s"`. The default is 1 s. */
+  replyTimeout?: string;
   /** The ids of properties that may be violated or undecided without failing the test. */
   allow?: readonly string[];
   /** The address of the lab that links open. The default is `http://127.0.0.1:8080/`. */

@@ -8,15 +8,12 @@ use super::lab_files::OwnLesson;
 use super::lab_source::read_overrides;
 use netsplit_base::NodeId;
 use netsplit_contract::invariants::{Invariants, Supply};
-use netsplit_contract::program_file;
 use netsplit_json::Value;
 use netsplit_lab::testing::{
     Case, Conditions, Driver, Environment, FRESH, Failure, Options, Request, Tested, duration_us, reading,
 };
 use netsplit_scenario::diagnostic::did_you_mean;
-use netsplit_scenario::program_file::with_file;
 use netsplit_scenario::schema::Action;
-use netsplit_scenario::{library, write};
 use netsplit_shared_views::problem::Problem;
 use netsplit_words::Lang;
 use serde::Deserialize;
@@ -26,7 +23,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 const READ: Arguments = Arguments { lang: Lang::En };
-const OPTIONS: [&str; 19] = [
+const OPTIONS: [&str; 21] = [
     "seeds",
     "seed",
     "size",
@@ -46,6 +43,8 @@ const OPTIONS: [&str; 19] = [
     "timeBudget",
     "mustReach",
     "failureFolder",
+    "recovery",
+    "replyTimeout",
 ];
 
 /// One call of `simulate`. Only `netsplit/testing` uses it, so it has no declared type.
@@ -114,10 +113,7 @@ impl Simulation {
 
     fn new(scenario: &JsValue, options: &JsValue, variables: &JsValue, random: u64) -> Fallible<Simulation> {
         let environment = Environment { variable: &|name| READ.property(variables, name, "").ok()?.as_string(), random };
-        let mut source: String = READ.data(scenario, "scenario")?;
-        if let Some(name) = READ.optional::<String>(options, "file", "options")? {
-            source = scenario_with_file(&source, &name).map_err(problem)?;
-        }
+        let source: String = READ.data(scenario, "scenario")?;
         let case = Case::new(&source, read_options(options)?, &environment).map_err(problem)?;
         let own = case.own_text().map(|text| OwnLesson::read(text, "scenario")).transpose()?;
         let script = READ.property(options, "invariants", "options")?;
@@ -168,19 +164,6 @@ impl Simulation {
     }
 }
 
-/// The text of a built-in scenario whose servers run a loaded file.
-fn scenario_with_file(id: &str, name: &str) -> Tested<String> {
-    let Some(file) = program_file::file(name) else {
-        return Err(Failure::mistake(&format!("The file `{name}` is not loaded"), "Call `loadProgram` first"));
-    };
-    let Some(Ok(scenario)) = library::compiled(id) else {
-        let hint = "Pass `own/play`. A link or a scenario file names its file itself";
-        return Err(Failure::mistake("The option `file` needs the id of a scenario", hint));
-    };
-    let plan = with_file(&scenario.plan, name, &*file)?;
-    Ok(write::run(&plan, None, scenario.lesson.end_us)?)
-}
-
 fn read_options(options: &JsValue) -> Fallible<Options> {
     if let Some(key) = READ.unknown_keys(options, &OPTIONS).first() {
         return Err(problem(Failure::mistake(&format!("There is no option `{key}`"), &did_you_mean(key, OPTIONS))));
@@ -209,6 +192,9 @@ fn read_options(options: &JsValue) -> Fallible<Options> {
     if !is_absent(&config) {
         read.config = Some(Ok(READ.json(&config, "options.config")?.into()));
     }
+    read.file = READ.optional(options, "file", "options")?;
+    read.recovery = READ.optional(options, "recovery", "options")?;
+    read.reply_timeout = READ.optional(options, "replyTimeout", "options")?;
     read.base = READ.optional(options, "base", "options")?;
     Ok(read)
 }

@@ -129,6 +129,15 @@ pub fn with_code(plan: &Plan, code: &str) -> Plan {
     Plan { design: Some(design.to_string()), ..plan.clone() }
 }
 
+/// The key of a design whose traffic lasts until the action [`FINISH`].
+pub const OPEN_ENDED: &str = "open_ended";
+/// The verb of the action that ends such traffic. The clients then check that the service has recovered, and make their final reads.
+pub const FINISH: &str = "finish";
+/// The setting for a client's wait for a reply.
+pub const TIMEOUT: &str = "timeout_us";
+/// The setting for the time that the servers get after a fault.
+pub const QUIET: &str = "quiet_us";
+
 /// The key of a test's terms in a design.
 pub const TEST: &str = "test";
 

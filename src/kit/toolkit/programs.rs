@@ -46,6 +46,12 @@ pub trait ProgramFacts {
     /// The states that a server's code has marked as reached, each with its number of times.
     fn marks(&self, node: NodeId) -> &[(Rc<str>, u64)];
 
+    /// Whether the end of an open-ended run has begun, and may still decide a check.
+    fn is_finishing(&self) -> bool;
+
+    /// Whether a verdict only says that something has not happened in time.
+    fn demands_progress(&self, verdict: &Verdict) -> bool;
+
     /// The log lines up to the present.
     fn log(&self) -> Box<dyn Iterator<Item = &Printed> + '_>;
 

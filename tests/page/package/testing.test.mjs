@@ -8,8 +8,9 @@ import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { ROOT } from "../support/harness.mjs";
 import { installedPackage } from "../support/package.mjs";
+import { program } from "../support/program-files.mjs";
 
-let project, simulate, Lab, openLink, unwrap;
+let project, simulate, Lab, loadProgram, openLink, unwrap;
 
 before(async () => {
   project = await installedPackage();
@@ -17,7 +18,7 @@ before(async () => {
   ({ simulate } = await entry("testing.js"));
   const netsplit = await entry("netsplit.js");
   await netsplit.default();
-  ({ Lab, openLink, unwrap } = netsplit);
+  ({ Lab, loadProgram, openLink, unwrap } = netsplit);
 });
 
 const read = (path) => readFile(join(ROOT, path), "utf8");
@@ -186,6 +187,27 @@ test("a test of code plays on until its checks are decided", async () => {
   await simulate("own/broadcast", { code: await read("tests/support/solutions/broadcast.js") }, (cluster) =>
     cluster.partition("n0"),
   );
+});
+
+test("a file has traffic until its test ends, and the link of a failed recovery takes the next version", async () => {
+  await loadProgram("mute.wasm", program({ workload: "g-counter" }));
+  const options = { file: "mute.wasm", allow: ["counter-total"], recovery: "2 s", replyTimeout: "500 ms" };
+  const error = await simulate("own/play", options, async (cluster) => {
+    await cluster.run("30 s");
+    await cluster.within("600 ms", "3 new operations unknown");
+  }).catch((thrown) => thrown);
+  assert.match(error.message, /^The check `requests-succeed` failed\. The service has not recovered.*\n.*`recovery`/);
+  const link = error.message.trim().split("\n").at(-1);
+  const verdicts = unwrap(await openLink(link)).verdicts();
+  assert.equal(verdicts.find(({ property }) => property === "requests-succeed").status, "violated");
+
+  await loadProgram("mute.wasm", program({ workload: "g-counter", onN1: "unreachable" }));
+  await assert.rejects(
+    simulate(link, () => {}),
+    /The check `code-runs` failed/,
+  );
+  await loadProgram("renamed.wasm", program({ workload: "g-counter" }));
+  await simulate(link, { file: "renamed.wasm", allow: ["counter-total", "requests-succeed"] }, () => {});
 });
 
 test("the solutions of the exercises survive random faults, with the exercises' optional checks", async () => {

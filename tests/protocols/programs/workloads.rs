@@ -7,6 +7,9 @@ use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+/// The time after which each of these servers falls silent.
+const LIFETIME: Duration = Duration::from_secs(60);
+
 /// Declares a server with this state, and its test. `$is_wrong` switches the mistake on.
 macro_rules! server {
     ($workload:ident, $check:literal, $state:ty, |$me:ident, $request:ident, $op:pat_param, $is_wrong:ident| $respond:expr) => {
@@ -28,6 +31,9 @@ macro_rules! server {
 
                 fn handle(&mut self, input: Input<Self>, cx: &mut Context<Self>) {
                     let Input::Request { op, request: $request } = input else { return };
+                    if cx.now() > LIFETIME {
+                        return;
+                    }
                     let ($me, $op, $is_wrong) = (&mut self.0, op, IS_WRONG);
                     match $respond.into() {
                         Some(response) => cx.reply(op, &response),
@@ -40,6 +46,13 @@ macro_rules! server {
                 cluster.nemesis_with("5 s", &["delay", "pause"]);
                 cluster.within("5 s", "5 new operations ok");
             });
+            simulate(PLAY, Options::new().program::<Server<false>>(), |cluster| {
+                cluster.run("30 s");
+                cluster.within("5 s", "5 new operations ok");
+            });
+            let silence =
+                failure(PLAY, Options::new().program::<Server<false>>().recovery("1 s"), |cluster| cluster.run(LIFETIME));
+            assert_has(&silence, "the option `recovery`");
             let report = failure(PLAY, Options::new().program::<Server<true>>(), |_| {});
             assert_has(&report, concat!("The check `", $check, "` failed"));
         }

@@ -6,10 +6,10 @@ use super::shrinking::Shrinking;
 use super::source::Source;
 use super::subjects::Subjects;
 use super::tally::Passed;
-use super::{Environment, Failure, Options, Sweep, Tested};
+use super::{Environment, Failure, Options, Sweep, Tested, recovery};
 use netsplit_contract::invariants::Supply;
 use netsplit_contract::program::{design_of, with_code};
-use netsplit_contract::program_file::{CONFIG, name_in, set_file};
+use netsplit_contract::program_file::{self, CONFIG, name_in, set_file};
 use netsplit_contract::validate::MAX_NODES;
 use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::overrides::Overrides;
@@ -64,6 +64,9 @@ impl Case {
             add(texts).map_err(|id| Failure::mistake(&format!("Another system has the id `{id}`"), "Give yours its own"))?;
         }
         let mut source = Source::read(source)?;
+        if let Some(name) = &options.file {
+            use_loaded_file(&mut source, name)?;
+        }
         invariants::forget_failure(&mut source.plan, &options)?;
         let supplied = link_program(&mut source, &options)?;
         let invariants = supplied.as_ref().filter(|_| !options.invariants.is_empty());
@@ -117,10 +120,10 @@ impl Case {
         Some(&self.supplied.as_ref()?.file)
     }
 
-    /// Lets the servers of the first seed run twice.
+    /// Lets the servers of the first, second, fourth seed and so on run twice.
     pub(super) fn begin_seed(&self, seed: u64) {
         if let Some(Supplied { file, .. }) = &self.supplied {
-            file.runs_twice.set(seed == *self.seeds().start());
+            file.runs_twice.set((seed - self.seeds().start() + 1).is_power_of_two());
         }
     }
 
@@ -161,6 +164,18 @@ impl Case {
     pub fn own_text(&self) -> Option<String> {
         self.source.own_text.clone()
     }
+}
+
+/// Puts a file that JavaScript has loaded on the servers. A link may have been made with a file of another name.
+fn use_loaded_file(source: &mut Source, name: &str) -> Tested<()> {
+    let Some(file) = program_file::file(name) else {
+        return Err(Failure::mistake(&format!("The file `{name}` is not loaded"), "Call `loadProgram` first"));
+    };
+    source.plan = with_file(&source.plan, name, &*file)?;
+    if let Some(link) = &mut source.link {
+        link.plan = with_file(&link.plan, name, &*file)?;
+    }
+    Ok(())
 }
 
 /// Puts the test's node on the servers of the source's plan, and supplies it as that plan's file.
@@ -207,7 +222,12 @@ fn changed_plan(source: &Source, options: &Options) -> Tested<Plan> {
     if let Some(config) = &options.config {
         plan = with_config(plan, config)?;
     }
-    Ok(options.overrides.apply(plan)?)
+    let mut plan = options.overrides.apply(plan)?;
+    recovery::set_times(&mut plan, options)?;
+    if let (None, Some(scenario)) = (&source.link, &source.scenario) {
+        recovery::open_end(&mut plan, scenario);
+    }
+    Ok(plan)
 }
 
 fn with_config(plan: Plan, config: &Result<String, String>) -> Tested<Plan> {

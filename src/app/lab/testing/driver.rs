@@ -3,7 +3,7 @@
 use super::lean::is_lean;
 use super::replay::{end_replay, quietly};
 use super::shrinking::Waited;
-use super::{Case, Conditions, Failure, Tested, invariants, reading};
+use super::{Case, Conditions, Failure, Tested, invariants, reading, recovery};
 use crate::playback::{self, Playback};
 use crate::rows::ServiceState;
 use netsplit_base::time::SECOND;
@@ -258,6 +258,7 @@ impl Driver<'_> {
                     Some(broken) if property == INVARIANTS => invariants::message(broken),
                     _ => format!("The check `{property}` failed. {}", self.playback.run.labels().with_run_name(which, sentence)),
                 };
+                let message = message + recovery::advice(session.part(which), &verdict);
                 violations.push(Violation { which, property, position, message });
             }
         }

@@ -2,6 +2,7 @@
 
 use super::driver::PATIENCE;
 use super::files::FileRun;
+use super::recovery::advice;
 use super::{Driver, Failure, Tested};
 use netsplit_base::RunSide;
 use netsplit_base::time::{MS, SECOND};
@@ -31,6 +32,7 @@ impl Driver<'_> {
         self.conditions.check_keys(self.playback.run.session())?;
         self.check_expectations()?;
         self.play_rest_of_code()?;
+        self.finish_traffic()?;
         self.decide_checks()?;
         self.record_subjects();
         self.count_seed();
@@ -101,7 +103,15 @@ impl Driver<'_> {
         let why =
             self.playback.run.labels().with_run_name(*which, words::verdict_sentence(context.lang, verdict, &context.names));
         let property = verdict.property;
-        Err(Failure::unmet(format!("The check `{property}` is undecided. {why} To accept that, name the check in `allow`.")))
+        let advice = advice(self.playback.run.session().part(*which), verdict);
+        Err(Failure::unmet(format!(
+            "The check `{property}` is undecided. {why} To accept that, name the check in `allow`.{advice}"
+        )))
+    }
+
+    /// Whether all checks are decided, apart from those that the test allows.
+    pub(super) fn is_decided(&self) -> bool {
+        self.undecided().is_empty()
     }
 
     /// Lets time pass, and removes the checks that are decided meanwhile.

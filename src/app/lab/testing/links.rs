@@ -3,6 +3,7 @@
 use super::replay::{have_same_events, replay};
 use super::{Case, Failure, Tested};
 use netsplit_base::RunSide;
+use netsplit_contract::program_file::name_in;
 use netsplit_share::link::Link;
 use netsplit_sim::plan::{KEPT_BEHAVIOUR, Plan};
 use netsplit_toolkit::corrections;
@@ -32,8 +33,8 @@ impl Case {
     /// Fails if this version of the lab does not play the link's run.
     pub(super) fn check_link(&self) -> Tested<()> {
         let Some(link) = &self.source.link else { return Ok(()) };
-        // The node that made the link may have been corrected since, and only today's is linked.
-        let has_same_code = self.options.program.is_none();
+        // The node that made the link may have been corrected since, and a link has only the name of its file.
+        let has_same_code = name_in(&self.source.plan).is_none();
         if has_same_code && replay(&link.plan, link.cursor).is_none_or(|replayed| replayed.events != link.fingerprint) {
             return Err(Failure::mistake("The run of this link has changed since it was made", RECORD_AGAIN));
         }

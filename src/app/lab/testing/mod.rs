@@ -6,7 +6,7 @@
 //! `sweep` chooses the seeds, and `tally` adds them up and judges them together.
 //!
 //! A test must be able to fail. `conditions` refuses a wait that cannot, `links` a changed run, and `subjects` a run in which the tested
-//! thing never happened. `files` holds a scenario file to the same rules.
+//! thing never happened. `files` holds a scenario file to the same rules. `recovery` ends a test of the user's node.
 
 mod case;
 mod commands;
@@ -23,6 +23,7 @@ mod nemesis;
 mod options;
 mod program;
 pub mod reading;
+mod recovery;
 mod replay;
 mod report;
 mod shown;

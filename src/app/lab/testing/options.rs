@@ -50,6 +50,13 @@ pub struct Options {
     /// Whether JavaScript supplies invariants.
     #[doc(hidden)]
     pub has_script_invariants: bool,
+    /// The name of a loaded wasm file, which only JavaScript can run.
+    #[doc(hidden)]
+    pub file: Option<String>,
+    #[doc(hidden)]
+    pub recovery: Option<String>,
+    #[doc(hidden)]
+    pub reply_timeout: Option<String>,
     pub(super) guest: Option<(AddSystem, Texts)>,
     pub(super) program: Option<LinkedNode>,
     pub(super) invariants: Vec<Invariant>,
@@ -113,7 +120,9 @@ impl Options {
 
     /// Runs your own node on every server. The scenario `own/play` takes its workload and its number of servers.
     ///
-    /// With the first seed, each server runs twice, and the test fails if the two answer differently.
+    /// Its traffic lasts as long as the test. Then each verb, key and client must succeed again.
+    ///
+    /// With the first, second, fourth, eighth seed and so on, each server runs twice, and the test fails if the two answer differently.
     pub fn program<N: Node>(self) -> Options {
         Options { program: Some(LinkedNode::of::<N>()), ..self }
     }
@@ -122,6 +131,17 @@ impl Options {
     /// the link's value.
     pub fn config(self, value: impl Serialize) -> Options {
         Options { config: Some(serde_json::to_string(&value).map_err(|why| why.to_string())), ..self }
+    }
+
+    /// Sets the time that your node gets after the last fault, such as `"30 s"`. Without it, requests must succeed again within
+    /// 10 s, and a value must spread or a leader be elected within 3 s.
+    pub fn recovery(self, time: &str) -> Options {
+        Options { recovery: Some(time.to_owned()), ..self }
+    }
+
+    /// Sets the time for which a client waits for a reply of your node, such as `"3 s"`. The default is 1 s.
+    pub fn reply_timeout(self, time: &str) -> Options {
+        Options { reply_timeout: Some(time.to_owned()), ..self }
     }
 
     /// Adds a condition on the fields that the servers of [`program`](Options::program) show. It must be true after every step.

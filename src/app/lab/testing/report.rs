@@ -175,6 +175,10 @@ pub(super) fn findings(session: &Session, condition: &Predicate) -> String {
     if let Some(hint) = role_hint(condition, session.whole()) {
         text += &format!("\n{hint}");
     }
+    let counts_operations = condition.atoms().iter().any(|(_, atom)| matches!(atom, Predicate::Operations { .. }));
+    if counts_operations && session.run().program().is_some() && session.run().operations_with("unknown") > 0 {
+        text += "\nClients have given up on requests. If your node is only slow to reply, raise the option `reply_timeout` (`replyTimeout` in JavaScript).";
+    }
     text
 }
 

@@ -1,6 +1,7 @@
 //! What a test opens: a built-in scenario, the text of a scenario file, or a link.
 
 use super::links::with_current_rules;
+use super::recovery::finish_of;
 use super::{Failure, Tested};
 use netsplit_scenario::diagnostic::nearest;
 use netsplit_scenario::{Compiled, Diagnostic, OriginKind, file, library, toml, write};
@@ -85,7 +86,11 @@ impl Source {
             (None, Some(id)) => Source::built_in(id)?.scenario.filter(|scenario| origin.keeps_lesson(scenario, &link.plan)),
             (None, None) => None,
         };
-        let plan = with_current_rules(&link);
+        let mut plan = with_current_rules(&link);
+        // The test takes over while there is traffic, and then ends it again.
+        if finish_of(&plan).is_some() {
+            plan.interventions.pop();
+        }
         let origin = origin.kind(&plan, scenario.as_ref());
         Ok(Source { plan, scenario, own_text: attached.lesson, link: Some(link), origin })
     }
@@ -105,6 +110,9 @@ impl Source {
 
     /// The moment at which the test takes over. All recorded actions come before it, also if a link was made after a rewind.
     pub(super) fn start(&self) -> Moment {
+        if let Some(finish) = self.link.as_ref().and_then(|link| finish_of(&link.plan)) {
+            return finish.at;
+        }
         let end_of = |at_us| Moment { at_us, executed: u32::MAX };
         let opening = match &self.link {
             Some(link) => link.cursor,

@@ -30,6 +30,8 @@ pub(super) enum Subject {
     RandomFault,
     /// A server shows a field that an invariant reads.
     ShownField { invariant: String, field: &'static str },
+    /// A request to the user's node ends after the first random fault.
+    RequestAfterFault,
 }
 
 /// The subjects of a test over all its seeds, each with whether it has occurred.
@@ -131,7 +133,7 @@ impl Subject {
             Subject::Check(which, property) => has_judged(session, *which, property),
             Subject::AnyCheck => session.plan().runs().iter().any(|which| has_any_judged(session, *which)),
             Subject::Request(which) => session.part(*which).operation_count() > 0,
-            Subject::RandomFault | Subject::ShownField { .. } => false,
+            Subject::RandomFault | Subject::RequestAfterFault | Subject::ShownField { .. } => false,
         }
     }
 
@@ -151,6 +153,10 @@ impl Subject {
             Subject::Request(_) => {
                 ("it counts operations, but no client sent a request".to_owned(), "Add traffic or requests".to_owned())
             }
+            Subject::RequestAfterFault => (
+                "the scenario's requests had ended before the first random fault".to_owned(),
+                "Call `nemesis` earlier, or send requests after it".to_owned(),
+            ),
             Subject::RandomFault => {
                 ("no random fault took effect".to_owned(), "Give `nemesis` more time, more kinds or some traffic".to_owned())
             }

@@ -636,7 +636,7 @@ impl<S: System> Run for CheckedWorld<S> {
     }
 
     fn action_verbs(&self) -> &'static [&'static str] {
-        S::ACTIONS
+        self.world.deployment().action_verbs()
     }
 
     fn accepts(&self, action: &Action) -> Result<(), Refusal> {

@@ -225,6 +225,9 @@ impl<D: Deployment> World<D> {
     fn hand_over(&mut self, node: NodeId, request: RequestOf<D>, event: Event, sink: &mut (impl Sink + ?Sized)) -> Event {
         self.report(&event, &request, sink);
         self.has_had_system_actions = true;
+        if let Some(changed) = D::after_action(self, &request) {
+            self.deployment = changed.into();
+        }
         // Clients count their operations from 0 upward, so this id is unique and a reply to it completes nothing.
         let op = OpId { client: node, n: u32::MAX - event.id.n() };
         self.handle(node, Input::Request { op, request }, event.id, sink);

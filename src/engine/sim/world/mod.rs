@@ -154,6 +154,16 @@ pub trait Deployment: Clone {
         if text.is_empty() { self.action(verb, node, args) } else { Err(format!("the action \"{verb}\" takes no text")) }
     }
 
+    /// The verbs among [`Deployment::ACTIONS`] that this plan has.
+    fn action_verbs(&self) -> &'static [&'static str] {
+        Self::ACTIONS
+    }
+
+    /// The deployment that takes this one's place, if the request of an action concerns more than the node that handles it.
+    fn after_action(_world: &World<Self>, _request: &<Self::Node as Core>::Request) -> Option<Self> {
+        None
+    }
+
     /// The reason why a node in this state would refuse the request of an action, as the key of a
     /// [`Refusal::NothingToDo`](super::plan::Refusal::NothingToDo). A user's action is then refused. A planned one still reaches
     /// the node, which says why it does nothing. The key starts with the system's name and a dot, and its texts are

@@ -29,6 +29,8 @@ pub struct Timing {
     pub(crate) timeout_us: u64,
     /// The time without faults in which servers must spread a value or elect a leader.
     pub(crate) quiet_us: u64,
+    /// The time that servers get to serve requests again at the end of an open-ended run.
+    pub(crate) recovery_us: u64,
     /// The end of the planned requests.
     pub(crate) requests_end_us: u64,
     /// The time of the first final reads.
@@ -37,7 +39,7 @@ pub struct Timing {
 
 impl Default for Timing {
     fn default() -> Timing {
-        Timing { timeout_us: SECOND, quiet_us: 3 * SECOND, requests_end_us: 0, final_reads_us: 0 }
+        Timing { timeout_us: SECOND, quiet_us: 3 * SECOND, recovery_us: 10 * SECOND, requests_end_us: 0, final_reads_us: 0 }
     }
 }
 
@@ -141,8 +143,13 @@ impl Client {
         let deadline_us = now_us.saturating_add(self.timing.timeout_us);
         (self.flaw, self.error) = (None, None);
         match input {
-            Input::Started { .. } if self.final_read.is_some() => {
+            Input::Started { .. } if self.final_read.is_some() && !self.policy.is_open_ended => {
                 arm(Timer::FinalReads, self.timing.final_reads_us.saturating_sub(now_us), out);
+            }
+            Input::Request { request, .. } if request.op == Op::Finish => {
+                if self.final_read.is_some() && !self.is_reading_finally() {
+                    arm(Timer::FinalReads, self.timing.quiet_us / 2, out);
+                }
             }
             Input::Request { op: id, request } => {
                 let server = request.target.unwrap_or(self.own_server);

@@ -27,6 +27,8 @@ pub struct Policy {
     pub has_file: bool,
     /// That program was written for Maelstrom. Its start names the whole cluster, an echo is a string, and it can forward a request.
     pub speaks_maelstrom: bool,
+    /// The generated requests last until an action ends them, and the final reads wait for that.
+    pub is_open_ended: bool,
 }
 
 impl Policy {
@@ -44,6 +46,7 @@ impl Policy {
         service_bytes_max: 64 << 10,
         has_file: false,
         speaks_maelstrom: false,
+        is_open_ended: false,
     };
 
     /// The policy that programs written for Maelstrom expect.
@@ -60,6 +63,7 @@ impl Policy {
         service_bytes_max: 64 << 20,
         has_file: false,
         speaks_maelstrom: false,
+        is_open_ended: false,
     };
 
     /// This policy with what a compiled node for Maelstrom relies on.

@@ -17,6 +17,11 @@ pub enum TxnStep {
 encode_fields!(enum TxnStep { 0 => Read(key, value), 1 => ReadList(key, list), 2 => Write(key, value), 3 => Append(key, value) });
 
 impl TxnStep {
+    pub fn key(&self) -> u32 {
+        let (TxnStep::Read(key, _) | TxnStep::ReadList(key, _) | TxnStep::Write(key, _) | TxnStep::Append(key, _)) = self;
+        *key
+    }
+
     /// A step of a request on a list or a register. Without a value, it reads.
     pub fn new(is_list: bool, key: u32, value: Option<i64>) -> TxnStep {
         match (is_list, value) {

@@ -62,13 +62,15 @@ pub(crate) enum Op {
     Txn(Arc<[TxnStep]>),
     /// It goes straight to a server, and is in no history.
     Command(Command),
+    /// The action that ends an open-ended run. No server sees it.
+    Finish,
 }
 
 encode_fields!(enum Op {
     0 => Echo(value), 1 => Generate, 2 => Broadcast(value), 3 => ReadMessages, 4 => Insert(value), 5 => ReadSet, 6 => Add(delta),
     7 => ReadCounter, 8 => Read { key }, 9 => Write { key, value }, 10 => Cas { key, from, to }, 11 => Acquire, 12 => Release,
     13 => EchoText(value), 14 => Send { key, message }, 15 => Poll { from, is_final }, 16 => Commit(offsets), 17 => ListCommitted(keys),
-    18 => Txn(steps), 19 => Command(command),
+    18 => Txn(steps), 19 => Command(command), 20 => Finish,
 });
 
 /// An operation and the server to ask.
@@ -77,9 +79,23 @@ pub struct Request {
     pub(crate) op: Op,
     /// `None` stands for the client's own server.
     pub(crate) target: Option<NodeId>,
+    pub(crate) probe: Option<Probe>,
 }
 
-encode_fields!(Request { op, target });
+encode_fields!(Request { op, target; skip probe });
+
+/// The place of a request among those with which a client ends an open-ended run.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Probe {
+    /// The number of the client's finished rounds. Each final read counts as a further one.
+    pub(crate) round: u32,
+    /// The place in the round.
+    pub(crate) step: u8,
+    /// The number of servers at which the round has failed after the time for recovery.
+    pub(crate) misses: u16,
+    /// The start of that time.
+    pub(crate) since_us: u64,
+}
 
 /// The content of a reply.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -153,6 +169,18 @@ impl Op {
             Op::ListCommitted(_) => "list_committed_offsets",
             Op::Txn(_) => "txn",
             Op::Command(_) => "command",
+            Op::Finish => "finish",
+        }
+    }
+
+    /// Its key, or its first one.
+    pub(crate) fn key(&self) -> Option<u32> {
+        match self {
+            Op::Read { key } | Op::Write { key, .. } | Op::Cas { key, .. } | Op::Send { key, .. } => Some(*key),
+            Op::Poll { from: offsets, .. } | Op::Commit(offsets) => offsets.first().map(|(key, _)| *key),
+            Op::ListCommitted(keys) => keys.first().copied(),
+            Op::Txn(steps) => steps.first().map(TxnStep::key),
+            _ => None,
         }
     }
 

@@ -5,7 +5,7 @@ use super::core::server::{Server, records, saved};
 use super::excerpt::{self, lists, members};
 use super::journal::Journal;
 use super::recording::causes;
-use super::{Own, blame, listing, logs, show, shown};
+use super::{Own, blame, checks, listing, logs, show, shown};
 use netsplit_base::{Chunked, EventId, NodeId, NoteKind};
 use netsplit_contract::inspect::FieldValue;
 use netsplit_contract::invariants::BrokenInvariant;
@@ -92,6 +92,19 @@ impl ProgramFacts for Facts {
 
     fn marks(&self, node: NodeId) -> &[(Rc<str>, u64)] {
         server(self.world(), node).map_or(&[], Server::marks)
+    }
+
+    fn is_finishing(&self) -> bool {
+        let (world, now_us) = (self.world(), self.world().kernel().now_us());
+        let Own { ending: Some(ending), timing, .. } = world.deployment() else { return false };
+        let has_turns = world.plan().workload.generator.as_ref().is_some_and(|generator| now_us < generator.end_us);
+        let last_us = world.history().operations().last().map_or(0, |last| last.invoked.0).max(ending.at_us);
+        // The final reads of a set or a counter need a quiet time after the last update, and then one more round.
+        (has_turns && !ending.is_over(world)) || now_us < last_us + 2 * timing.quiet_us + 3 * timing.timeout_us
+    }
+
+    fn demands_progress(&self, verdict: &Verdict) -> bool {
+        checks::demands_progress(verdict)
     }
 
     fn log(&self) -> Box<dyn Iterator<Item = &Printed> + '_> {

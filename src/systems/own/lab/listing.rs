@@ -33,7 +33,7 @@ impl FinalReads {
     /// The round that a client starts in this event.
     pub(super) fn begin(event: &Event, design: &Design) -> FinalReads {
         let read = |server| {
-            let request = Request { op: final_read(design.workload)?, target: Some(NodeId(server)) };
+            let request = Request { op: final_read(design.workload)?, target: Some(NodeId(server)), probe: None };
             let (op, invoked) = (OpId { client: event.node()?, n: 0 }, (event.at_us, event.id));
             Some((Operation { op, process: 0, request, invoked, returned: None }, event.id))
         };
@@ -91,7 +91,7 @@ pub(super) fn label(world: &World<Own>, journal: &Journal, lang: Lang, place: us
             (read, Some(*reply))
         }
     };
-    let (Request { op, target }, response) = (&operation.request, calls::response(operation));
+    let (Request { op, target, .. }, response) = (&operation.request, calls::response(operation));
     let mut label = if final_reply.is_some() { words::word(lang, "own.final-read") } else { op.type_name() }.to_owned();
     // The result of a transaction repeats its steps.
     if !matches!((op, response), (Op::Txn(_), Some(_))) {

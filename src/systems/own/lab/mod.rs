@@ -11,7 +11,7 @@
 //! | `core`, `checks` | Clients, services and checks, which know no JavaScript. A check of progress is unknown until it is met, and fails only after a quiet time |
 //! | `checks::raft`, `logs` | The state that a Raft shows, fed to Raft's own checkers through `CheckedLog`, and its pictures |
 //! | `core::policy` | All that differs between the page's clients and Maelstrom's. `setup` chooses it once |
-//! | `clients` | The generated operations and their turns |
+//! | `clients` | The generated operations and their turns, and those that end a test of a file |
 //! | `journal`, `facts` | Bodies, lines and logs for the views and for Inspect |
 //! | `listing` | The History view under a workload's check. It sorts all operations for each picture. Only `lin-kv` feeds the `Monitor` |
 //! | `driver`, `recording`, `maelstrom` | For `netsplit test`: servers that are processes, their stored messages, and the flags, result and history |
@@ -46,7 +46,7 @@ pub(crate) mod tree;
 pub(crate) mod words;
 
 use self::checks::{Checks, KnownInvariants};
-use self::clients::{final_turns, operations::Operations, turns};
+use self::clients::{ending::Ending, final_turns, long_sets, operations::Operations, turns};
 use self::core::client::{Client, Timing, final_read};
 use self::core::design::{Design, Workload};
 use self::core::message::{Message, Timer};
@@ -55,7 +55,7 @@ use self::core::server::Server;
 use self::core::service::Service;
 use self::core::step::Steps;
 use self::core::tape::Playhead;
-use self::core::workload::{Request, Response};
+use self::core::workload::{Op, Request, Response};
 use self::lean::LeanSteps;
 use self::observer::Observer;
 use self::recording::Recording;
@@ -68,7 +68,7 @@ use netsplit_contract::consistency::Meaning;
 use netsplit_contract::corrections::Correction;
 use netsplit_contract::fields::EPOCH;
 use netsplit_contract::inspect::{EntryView, Field, SystemInfo};
-use netsplit_contract::program::{self, ProgramInfo, TestTerms};
+use netsplit_contract::program::{self, FINISH, ProgramInfo, TestTerms};
 use netsplit_contract::program_file::{self, ProgramFile};
 use netsplit_contract::requirements::{Requirement, Subject};
 use netsplit_contract::settings;
@@ -132,6 +132,8 @@ pub struct Own {
     timing: Timing,
     test: Option<Rc<TestTerms>>,
     operations: Rc<RefCell<Operations>>,
+    /// `None` until an action finishes an open-ended run.
+    ending: Option<Rc<Ending>>,
     code: Rc<str>,
     /// The name of the program file that runs instead of code.
     file_name: Option<Rc<str>>,
@@ -166,6 +168,7 @@ impl Own {
             design,
             levels,
             operations: Rc::default(),
+            ending: None,
             code,
             file_name: program_file::name_in(plan).map(Rc::from),
             file: None,
@@ -217,7 +220,7 @@ impl Deployment for Own {
 
     const SENDS_TO_ITSELF: bool = true;
 
-    const ACTIONS: &'static [&'static str] = &[program_file::COMMAND];
+    const ACTIONS: &'static [&'static str] = &[program_file::COMMAND, FINISH];
 
     fn boot(&self, node: NodeId) -> Node {
         match self.design.service(node) {
@@ -260,10 +263,25 @@ impl Deployment for Own {
         draws: &mut Sequence,
     ) -> Option<(NodeId, Request)> {
         let own = world.deployment();
-        match own.design.policy.shares_turns || own.design.workload == Workload::Kafka {
-            true => turns::take(world, client, n),
-            false => Some((client, own.generate(generator, client, n, draws))),
+        if let Some(ending) = &own.ending {
+            return Some((client, ending.take_turn(world, client, n)?));
         }
+        if own.design.policy.shares_turns || own.design.workload == Workload::Kafka {
+            return turns::take(world, client, n);
+        }
+        let mut request = own.generate(generator, client, n, draws);
+        if let Some(filler) = long_sets::filler(world, own.design.turn_number(client, n), draws) {
+            request.op = filler;
+        }
+        Some((client, request))
+    }
+
+    fn action_verbs(&self) -> &'static [&'static str] {
+        if self.design.policy.is_open_ended { Self::ACTIONS } else { &[program_file::COMMAND] }
+    }
+
+    fn after_action(world: &World<Own>, request: &Request) -> Option<Own> {
+        (request.op == Op::Finish).then(|| Own { ending: Some(Rc::new(Ending::begin(world))), ..world.deployment().clone() })
     }
 
     fn late_turn_us(world: &World<Own>, client: NodeId, due_us: u64) -> Option<u64> {
@@ -274,7 +292,11 @@ impl Deployment for Own {
         requests::parse(&self.design, operation)
     }
 
-    fn action_with_text(&self, _: &str, node: NodeId, args: &[u64], text: &str) -> Result<(NodeId, Request), String> {
+    fn action_with_text(&self, verb: &str, node: NodeId, args: &[u64], text: &str) -> Result<(NodeId, Request), String> {
+        if verb == FINISH {
+            // The first client handles it, because that one makes the final reads of sets and counters.
+            return Ok((NodeId(self.design.first_client()), requests::finish(&self.design, args, text)?));
+        }
         Ok((node, requests::command(&self.design, node, args, text)?))
     }
 }
@@ -347,8 +369,8 @@ impl System for Own {
         info.is_lean = self.is_lean;
         info.is_diskless = self.is_diskless();
         info.recorded_until_us = self.recorded_until_us();
-        info.final_reads_us =
-            (final_read(workload).is_some() || workload == Workload::Kafka).then_some(self.timing.final_reads_us);
+        let has_final_reads = final_read(workload).is_some() || workload == Workload::Kafka;
+        info.final_reads_us = (has_final_reads && !self.design.policy.is_open_ended).then_some(self.timing.final_reads_us);
         Some(info)
     }
 

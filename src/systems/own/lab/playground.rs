@@ -44,7 +44,7 @@ fn fit_traffic(plan: &mut Plan) {
         plan.workload.generator = None;
     }
     if let Some(generator) = &mut plan.workload.generator {
-        if is_judged_at_its_end(design.workload) {
+        if is_judged_at_its_end(design.workload) && !design.policy.is_open_ended {
             generator.end_us = TRAFFIC_END_US;
         }
         generator.mix = Vec::from_iter(verbs.iter().map(|verb| ((*verb).to_owned(), 1)));

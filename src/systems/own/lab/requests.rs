@@ -11,6 +11,7 @@ use netsplit_base::NodeId;
 use netsplit_base::random::Sequence;
 use netsplit_base::time::{MS, SECOND};
 use netsplit_contract::keys;
+use netsplit_contract::program::{QUIET, TIMEOUT};
 use netsplit_contract::run::Run;
 use netsplit_contract::settings::{self, SettingOf, setting};
 use netsplit_contract::system::CheckedWorld;
@@ -36,8 +37,8 @@ pub(super) const NUMBERS: &[(&str, &[Number])] = &[
 ];
 
 pub(super) const SETTINGS: &[SettingOf<Timing>] = &[
-    setting("timeout_us", 10_000..=60_000_000, |timing| &mut timing.timeout_us),
-    setting("quiet_us", 100_000..=60_000_000, |timing| &mut timing.quiet_us),
+    setting(TIMEOUT, 10_000..=60_000_000, |timing| &mut timing.timeout_us),
+    setting(QUIET, 100_000..=600_000_000, |timing| &mut timing.quiet_us),
 ];
 
 /// The greatest number in a request. Sums of them stay exact in JavaScript.
@@ -58,11 +59,13 @@ pub(super) fn timing(plan: &Plan, design: &Design) -> Timing {
     let last_us = plan.faults.iter().map(|fault| fault.at_us).fold(requests_end_us, u64::max);
     let settled_us = last_us.saturating_add(timing.quiet_us);
     let final_reads_us = match design.workload {
+        _ if design.policy.is_open_ended => u64::MAX,
         _ if design.policy.knows_all_faults => settled_us,
         Workload::Kafka => settled_us.saturating_add(LAST_REPLY_US),
         _ => settled_us.saturating_add(LAST_REPLY_US).min(FINAL_READS_US_MAX),
     };
-    Timing { requests_end_us, final_reads_us, ..timing }
+    let recovery_us = if plan.setting(QUIET).is_some() { timing.quiet_us } else { timing.recovery_us };
+    Timing { recovery_us, requests_end_us, final_reads_us, ..timing }
 }
 
 /// The verbs of one workload.
@@ -104,7 +107,7 @@ fn arity(verb: &str) -> usize {
 }
 
 /// The operation for one of a workload's verbs. Only `cas` uses `from`.
-fn op(design: &Design, verb: &str, key: u32, from: i64, value: i64) -> Op {
+pub(super) fn op(design: &Design, verb: &str, key: u32, from: i64, value: i64) -> Op {
     let workload = design.workload;
     match (verb, workload) {
         ("generate", _) => Op::Generate,
@@ -145,7 +148,7 @@ pub(super) fn parse(design: &Design, operation: &Operation) -> Result<Request, S
         return Err("a request must go to a server that runs the code".to_owned());
     }
     let [from, value] = [args.first(), args.last()].map(|number| number.map_or(0, |number| *number as i64));
-    Ok(Request { op: op(design, verb, keys::number(key, "key")?, from, value), target: *target })
+    Ok(Request { op: op(design, verb, keys::number(key, "key")?, from, value), target: *target, probe: None })
 }
 
 /// The request for the action that gives a server a test's command.
@@ -154,7 +157,15 @@ pub(super) fn command(design: &Design, server: NodeId, args: &[u64], text: &str)
         return Err("a command must go to a server that runs a program file".to_owned());
     }
     let command = if let [number] = args { Command::new(*number, text) } else { None };
-    Ok(Request { op: Op::Command(command.ok_or("a command takes one number, and JSON as its text")?), target: None })
+    Ok(Request { op: Op::Command(command.ok_or("a command takes one number, and JSON as its text")?), target: None, probe: None })
+}
+
+/// The request for the action that ends an open-ended run.
+pub(super) fn finish(design: &Design, args: &[u64], text: &str) -> Result<Request, String> {
+    if !design.policy.is_open_ended || !args.is_empty() || !text.is_empty() {
+        return Err("\"finish\" needs an open-ended design, and takes no number and no text".to_owned());
+    }
+    Ok(Request { op: Op::Finish, target: None, probe: None })
 }
 
 /// A client's `n`-th request, for a random server. Values are small, so that pictures can show them.
@@ -174,7 +185,7 @@ pub(super) fn generate(own: &Own, generator: &Generator, client: NodeId, n: u32,
         true => own.operations.borrow_mut().op(design, design.turn_number(client, n)),
         false => op(design, verb, key, recent as i64, value as i64),
     };
-    Request { op, target: Some(target) }
+    Request { op, target: Some(target), probe: None }
 }
 
 /// Only some workloads have keys, and a counter gets small amounts.

@@ -8,7 +8,7 @@ use super::recording::overload;
 use super::{checks, driver, info, options};
 use netsplit_base::time::SECOND;
 use netsplit_contract::invariants::{BROKEN, BrokenInvariant, supplied};
-use netsplit_contract::program::{RECORDING, TEST, TestTerms, design_of, is_recording};
+use netsplit_contract::program::{OPEN_ENDED, RECORDING, TEST, TestTerms, design_of, is_recording};
 use netsplit_contract::program_file::{self, CONFIG, FILE, FileDesign};
 use netsplit_contract::validate::OpenError;
 use netsplit_json::Value;
@@ -35,6 +35,7 @@ const KEYS: &[&str] = &[
     "key_count",
     "max_txn_length",
     "max_writes_per_key",
+    OPEN_ENDED,
     TEST,
     BROKEN,
 ];
@@ -153,7 +154,13 @@ fn policy(design: &Value, plan: &Plan) -> Result<Policy, OpenError> {
         Some(name) if name == "maelstrom" => Policy::MAELSTROM,
         Some(_) => return Err(error("clients", "invalid value", "write \"maelstrom\"")),
     };
-    let mut policy = Policy { has_file: has_file(design)?, ..policy };
+    let is_open_ended = match design.get(OPEN_ENDED).map(Value::as_bool) {
+        None | Some(Some(false)) => false,
+        // Without generated requests, there is nothing to end.
+        Some(Some(true)) if !policy.knows_all_faults => plan.workload.generator.is_some() && plan.cluster.clients > 0,
+        Some(_) => return Err(error(OPEN_ENDED, "invalid value", "write true or false, and only false for Maelstrom's clients")),
+    };
+    let mut policy = Policy { has_file: has_file(design)?, is_open_ended, ..policy };
     if design[FILE].as_str().and_then(program_file::file).is_some_and(|file| file.speaks_maelstrom()) {
         policy = policy.for_maelstrom_file();
     }

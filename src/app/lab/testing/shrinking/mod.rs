@@ -48,6 +48,11 @@ impl Shrinking {
         !self.random.is_empty()
     }
 
+    /// The time of the first random fault.
+    pub(super) fn first_random_us(&self) -> Option<u64> {
+        self.random.first().map(|first| first.at.at_us)
+    }
+
     /// What a report says about the shrinking, if the failure with this message had any.
     pub(super) fn sentence(&self, message: &str) -> Option<String> {
         let outcome = self.wait_with(message).map(|wait| wait.outcome).or(self.outcome)?;

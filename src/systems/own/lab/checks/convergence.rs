@@ -40,7 +40,11 @@ encode_fields!(Convergence { changed_us, confirmed, round_us; skip sent, bounds,
 impl Convergence {
     pub(super) fn invoked(&mut self, operation: &Operation) {
         match operation.request.op {
-            Op::Broadcast(value) | Op::Insert(value) => self.sent.insert(self.sent.partition_point(|sent| *sent < value), value),
+            Op::Broadcast(value) | Op::Insert(value) => {
+                if let Err(place) = self.sent.binary_search(&value) {
+                    self.sent.insert(place, value);
+                }
+            }
             Op::Add(delta) => self.bounds = (self.bounds.0 + delta.min(0), self.bounds.1 + delta.max(0)),
             _ => return,
         }

@@ -25,6 +25,8 @@ const FAILURES_SHOWN: usize = 3;
 pub(super) struct HistoryCheck {
     /// The number of outcomes at the last assessment.
     judged: usize,
+    /// Whether the history was complete then.
+    was_complete: bool,
     /// The sentence of that assessment, and whether it is a pass.
     assessment: Option<(Note, bool)>,
 }
@@ -47,6 +49,10 @@ impl HistoryCheck {
         let outcomes = step.world.history().returns().len();
         let is_due = outcomes <= SHORT || outcomes >= 2 * self.judged;
         if is_complete(step.world) {
+            // The unused turns of an open-ended run never end.
+            if design.policy.is_open_ended && self.was_complete && self.judged == outcomes {
+                return;
+            }
             self.judge(step, quiet, property, FINAL_BUDGET);
         } else if design.policy.judges_all_along && is_due {
             self.judge(step, quiet, property, INTERIM_BUDGET);
@@ -57,7 +63,10 @@ impl HistoryCheck {
     fn judge(&mut self, step: &mut Step<'_>, quiet: &Quiet, property: PropertyId, budget: Budget) {
         let world = step.world;
         let own = world.deployment();
-        let trusts_final_polls = quiet.was_healthy_before(own.timing.final_reads_us, world) && is_complete(world);
+        self.was_complete = is_complete(world);
+        // The final polls of an open-ended run go on for at least the quiet time while a message is missing.
+        let polls_us = if own.design.policy.is_open_ended { step.event.at_us } else { own.timing.final_reads_us };
+        let trusts_final_polls = quiet.was_healthy_before(polls_us, world) && self.was_complete;
         let (history, operations) = calls::history(world.history(), trusts_final_polls);
         let assessment = match property {
             PropertyId::KafkaLogs => judge::kafka(&history),
@@ -151,6 +160,9 @@ fn participants(operations: &[&Operation]) -> Vec<NodeId> {
 pub(crate) fn is_complete(world: &World<Own>) -> bool {
     if world.history().count(PENDING) > 0 {
         return false;
+    }
+    if let Some(ending) = &world.deployment().ending {
+        return ending.is_over(world);
     }
     let now_us = world.kernel().now_us();
     let workload = &world.plan().workload;

@@ -16,6 +16,7 @@ mod lock;
 pub(super) mod notes;
 mod quiet;
 pub(super) mod raft;
+mod recovery;
 mod replies;
 mod steady;
 mod unseen;
@@ -98,6 +99,14 @@ const TOO_LATE: [&str; 4] = [
     notes::FINAL_DIFFER.key,
     netsplit_judge::notes::LOST_AT_END.key,
 ];
+
+/// Whether a verdict only says that something has not happened in time.
+pub(super) fn demands_progress(verdict: &Verdict) -> bool {
+    let key = verdict.note.kind.key;
+    [property::RequestsSucceed, property::LeaderElected, property::LogProgress].contains(&verdict.property)
+        || TOO_LATE.contains(&key)
+        || key == notes::FINAL_SILENT.key
+}
 
 /// The ids of [`OPTIONAL`].
 pub(super) fn optional() -> [&'static str; OPTIONAL.len()] {
@@ -309,7 +318,7 @@ impl Checks {
         match property {
             PropertyId::ValuesSpread | PropertyId::CounterTotal => self.convergence.open(world),
             PropertyId::LeaderElected => self.election.open(),
-            PropertyId::RequestsSucceed => self.replies.open().or_else(|| unseen::open(world)),
+            PropertyId::RequestsSucceed => self.replies.open().or_else(|| unseen::open(world)).or_else(|| recovery::open(world)),
             PropertyId::EnoughSucceed => history::availability_open(world),
             PropertyId::Invariants => world.deployment().invariants.as_ref()?.open(),
             _ => self.raft.open(property),
@@ -360,6 +369,7 @@ impl Checker<Own> for Checks {
             self.replies.returned(step, operation, response);
             self.convergence.returned(step, operation, response);
             self.lock.returned(step, operation, response);
+            recovery::returned(step, &self.quiet, operation);
         }
         if self.returns < history.returns().len() || event.kind == EventKind::Missed {
             self.history.step(step, &self.quiet);
@@ -424,6 +434,9 @@ impl Checker<Own> for Checks {
         }
         to.put(&self.replies);
         self.agreement.encode_state(to);
+        if let Some(ending) = &world.deployment().ending {
+            to.put(&ending.at_us);
+        }
         if let Some(terms) = world.deployment().test.as_deref() {
             self.exchanges.encode_state(to);
             to.put(&terms.messages_limit.map(|_| self.server_messages));

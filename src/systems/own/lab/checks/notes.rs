@@ -156,6 +156,12 @@ netsplit_base::note_kinds! {
     REQUESTS_SUCCEED_NO_FINAL = "own.requests-succeed.no-final", [];
     /// No compare-and-set has had a result.
     REQUESTS_SUCCEED_NO_CAS = "own.requests-succeed.no-cas", [];
+    /// The requests that end an open-ended run are under way, or a fault has stopped them.
+    REQUESTS_SUCCEED_ENDING = "own.requests-succeed.ending", [];
+    /// One of them fails at every server. The verb is a word that is packed like a key.
+    REQUESTS_SUCCEED_STUCK = "own.requests-succeed.stuck", ["client": Node, "verb": Key, "node": Node, "refused": Int];
+    /// The same for a request with a key.
+    REQUESTS_SUCCEED_STUCK_KEY = "own.requests-succeed.stuck-key", ["client": Node, "verb": Key, "node": Node, "refused": Int, "key": Key];
     /// Every shown state was well-formed.
     RAFT_STATE_HOLDS = "own.raft-state.holds", [];
     /// A server shows nothing.

@@ -33,5 +33,5 @@ pub(crate) fn take(world: &World<Own>, node: NodeId, n: u32) -> Option<(NodeId, 
         Some(last) if last.request.op == Op::Acquire => Op::Release,
         _ => client.consumer.next(operations.borrow_mut().op(design, number)),
     };
-    Some((node, Request { op, target: Some(client.own_server) }))
+    Some((node, Request { op, target: Some(client.own_server), probe: None }))
 }

@@ -54,11 +54,11 @@ pub(super) fn of(run: &CheckedWorld<Own>, verdict: &Verdict) -> Vec<Exchange> {
 }
 
 fn exchange(own: &Own, operation: &Operation, verdict: &Verdict, errors: &Errors) -> Exchange {
-    let (at_us, Request { op, target }) = (operation.invoked.0, operation.request.clone());
+    let (at_us, Request { op, target, .. }) = (operation.invoked.0, operation.request.clone());
     let request = match (&op, &operation.returned) {
         (Op::Txn(_), Some((.., Outcome::Ok(_)))) => op.type_name().to_owned(),
         (Op::Send { key, message }, _) => format!("send {message} to key {key}"),
-        _ => operations::request(Lang::En, "own", &request_text(&Request { op, target: None })),
+        _ => operations::request(Lang::En, "own", &request_text(&Request { op, target: None, probe: None })),
     };
     let outcome = match &operation.returned {
         Some((.., Outcome::Ok(Response::Number(offset)))) if verdict.property == property::KafkaLogs => {
