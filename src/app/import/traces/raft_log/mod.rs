@@ -1,4 +1,4 @@
-//! Reads the debug output of Raft homework: lines with a server, free text and usually a time. See `docs/reference/raft-logs.md`.
+//! Reads the debug output of Raft homework: lines with a server, free text and usually a time. See `docs/reference/trace-format.md`.
 //!
 //! The facts parsed from a line become fields of its event, so the user can see how the line was interpreted.
 

@@ -1,4 +1,4 @@
-//! Reads the logs of servers that use dragonboat, or the Raft of etcd, HashiCorp or TiKV. See `docs/reference/raft-logs.md`.
+//! Reads the logs of servers that use dragonboat, or the Raft of etcd, HashiCorp or TiKV. See `docs/reference/trace-format.md`.
 //!
 //! The wording is fixed, so the facts are exact. Servers have their own clocks, so nothing here compares times across servers.
 
