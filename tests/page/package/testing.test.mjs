@@ -8,7 +8,7 @@ import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { ROOT } from "../support/harness.mjs";
 import { installedPackage } from "../support/package.mjs";
-import { program } from "../support/program-files.mjs";
+import { dissenting, program } from "../support/program-files.mjs";
 
 let project, simulate, Lab, loadProgram, openLink, unwrap;
 
@@ -242,6 +242,15 @@ test("the environment overrides the seeds", async (t) => {
   process.env.NETSPLIT_SEED = "7";
   await record();
   assert.deepEqual(seeds, [1, 2, 7]);
+});
+
+test("a file whose servers commit different entries fails with both of them", async () => {
+  await loadProgram("node.wasm", dissenting({ show: { commit: 1 }, entries: { from: 1, list: [{ value: 7 }] } }));
+  const report = /The check `logs-agree` failed.*\{"value": 7\}.*\{"value": 8\}/s;
+  await assert.rejects(
+    simulate("own/play", { file: "node.wasm" }, (cluster) => cluster.run("1 s")),
+    report,
+  );
 });
 
 test("`lab.act` reads every action of the manual as a scenario file does", async () => {

@@ -62,6 +62,16 @@ export function program({ onN1 = "", fields = "", pages = "1", answer = {}, work
 }
 
 /**
+ * A program that answers every input with `answer`, but with an 8 in place of its first 7 on the server n1.
+ * @param {object} answer
+ * @param {object} [described] further parts of the program
+ */
+export function dissenting(answer, described = {}) {
+  const address = 256 + JSON.stringify(answer).indexOf("7");
+  return program({ answer, onN1: `(i32.store8 (i32.const ${address}) (i32.const ${"8".charCodeAt(0)}))`, ...described });
+}
+
+/**
  * A program that answers every input with `start`, then so many times the letter x, and then `end`.
  * @param {string} start
  * @param {number} length
