@@ -107,7 +107,7 @@ impl<N: Node> Context<N> {
 
     pub fn show_snapshot(&mut self, _: u64, _: &impl Serialize) {}
 
-    pub fn note(&mut self, _: impl std::fmt::Display) {}
+    pub fn reached(&mut self, _: &str) {}
 
     fn answer(&mut self, op: Op, packet: &Packet<()>) {
         self.outgoing.push(Outgoing { host: SERVERS + op.client - 1, bytes: encode(packet), after: None });

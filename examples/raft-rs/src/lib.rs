@@ -62,6 +62,9 @@ impl Node for Server {
         for record in &disk {
             keep(record, &mut log, cx);
         }
+        if log.snapshot.index > 0 {
+            cx.reached("a server restarts from a snapshot");
+        }
         let (store, applied) = (log.snapshot.store.clone(), log.snapshot.index);
         let config = Config {
             id: raft_id(cx.id()),
@@ -131,7 +134,7 @@ impl Server {
             Record { term, vote, commit, snapshot: None, entries: ready.entries().iter().map(Entry::of_raft).collect() };
         if !ready.snapshot().is_empty() {
             let snapshot = Snapshot::of_raft(ready.snapshot());
-            cx.note(format_args!("Installs a snapshot up to entry {}.", snapshot.index));
+            cx.reached("a follower installs a snapshot");
             (self.store, self.applied) = (snapshot.store.clone(), snapshot.index);
             record.snapshot = Some(snapshot);
         }
