@@ -9,6 +9,7 @@
 //! - **NaN.** Processors differ in the bits of a NaN that they compute, so each is replaced with the same one.
 
 use crate::Refusal;
+use crate::jumps::Jumps;
 use wasm_encoder::{BlockType, Encode, Ieee32, Ieee64, InstructionSink};
 use wasmparser::{FuncValidator, FunctionBody, Operator, OperatorsReader, ValType, ValidatorResources, WasmModuleResources};
 
@@ -117,11 +118,18 @@ pub(crate) fn meter(
     let mut rewriter = Rewriter::new(counters, own_locals);
     let mut operators = OperatorsReader::new(reader);
     let mut operands_max = 0;
+    let mut jumps = Jumps::default();
     while !operators.eof() {
         let (operator, offset) = operators.read_with_offset()?;
         validator.op(offset, &operator)?;
         operands_max = operands_max.max(validator.operand_stack_height());
-        rewriter.add(&operator, &file[offset as usize..operators.original_position() as usize], validator.resources());
+        if counters.is_go
+            && let Some(label) = jumps.follow(&operator, validator.control_stack_height())
+        {
+            InstructionSink::new(&mut rewriter.code).br(label);
+        } else {
+            rewriter.add(&operator, &file[offset as usize..operators.original_position() as usize], validator.resources());
+        }
         rewriter.count(&operator, validator.control_stack_height());
         if may_give_any_nan(&operator) {
             rewriter.replace_nan(validator.get_operand_type(0).flatten());

@@ -26,6 +26,7 @@
 mod exports;
 mod function;
 mod go;
+mod jumps;
 mod module;
 #[cfg(test)]
 mod tests;

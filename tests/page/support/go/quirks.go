@@ -138,7 +138,7 @@ var quirks = map[string]func(){
 		runtime.GC()
 	},
 	"26": func() {
-		send(id, "lab", `{"show":{"role":"leader","term":2},"persist":[{"record":9007199254740993}],"log":[{"text":"saving"}]}`)
+		send(id, "lab", `{"show":{"role":"leader","term":2,"commit":0},"persist":[{"record":9007199254740993}],"log":[{"text":"saving"}]}`)
 		send(id, "lab", `{"entries":{"from":1,"list":[{"term":1},{"term":1}]}}`)
 		send(id, "lab", `{"entries":{"from":2,"list":[{"term":2}]}}`)
 	},

@@ -73,7 +73,7 @@ for (const go of TOOLCHAINS) {
     });
 
     await t.test("a forwarded request is answered to its client", async () => {
-      const [operation] = (await echoing(plan, [30])).operations();
+      const [operation] = (await echoing(plan, [30])).operations(1);
       assert.equal(operation.outcome, "ok");
     });
 

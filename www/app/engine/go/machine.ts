@@ -18,23 +18,30 @@ export class GoMachine implements Host {
   poll: Host["poll"] = "sleep";
   readonly #exports: Exports;
   readonly #globals: WebAssembly.Global[];
-  #view: DataView;
+  #all = new Uint8Array();
+  #view: DataView = new DataView(this.#all.buffer);
 
   constructor(readonly module: WebAssembly.Module) {
     const { exports } = new WebAssembly.Instance(module, importsOf(module, this));
     this.#exports = exports as Exports;
     this.#globals = Object.values(exports).filter((each) => each instanceof WebAssembly.Global);
-    this.#view = new DataView(this.#exports.memory.buffer);
   }
 
   view() {
-    const { buffer } = this.#exports.memory;
-    if (this.#view.buffer !== buffer) this.#view = new DataView(buffer);
+    this.#followGrowth();
     return this.#view;
   }
 
   bytes(address: number, length: number) {
-    return new Uint8Array(this.#exports.memory.buffer, address >>> 0, length >>> 0);
+    this.#followGrowth();
+    return this.#all.subarray(address >>> 0, (address >>> 0) + (length >>> 0));
+  }
+
+  /** A memory that grows empties its earlier views. */
+  #followGrowth() {
+    if (this.#all.length > 0) return;
+    this.#all = new Uint8Array(this.#exports.memory.buffer);
+    this.#view = new DataView(this.#exports.memory.buffer);
   }
 
   /** The program sees only the size in `pages`, so a memory that has grown still fits. */
