@@ -64,8 +64,12 @@ async function run(flags) {
       await (faults === null ? cluster.run(time) : cluster.nemesis(time, faults));
     });
   } catch (error) {
-    for (const { at_us, node, text } of printed) console.error(`${(at_us / 1e6).toFixed(3)} s  ${node}  ${text}`);
-    return reportFailure(error, seeds, flags);
+    // Servers that never talk to each other, as for unique ids, are meant to pass in a partition.
+    if (!error.message.includes("no random fault took effect") || !program.is_diskless) {
+      for (const { at_us, node, text } of printed) console.error(`${(at_us / 1e6).toFixed(3)} s  ${node}  ${text}`);
+      return reportFailure(error, seeds, flags);
+    }
+    console.error("No fault met a message between the servers.");
   }
   const advice =
     faults === null && !flags.has("nemesis") && servers > 1 ? " Add --nemesis partition to test it under faults." : "";

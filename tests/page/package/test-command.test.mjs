@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { before, test } from "node:test";
-import { buildGo, FORGETFUL, RETRYING } from "../support/go.mjs";
+import { buildGo, FORGETFUL, QUIRKS, RETRYING } from "../support/go.mjs";
 import { installedPackage } from "../support/package.mjs";
 import { EXAMPLE, example } from "../support/program-files.mjs";
 
@@ -17,6 +17,7 @@ before(async () => {
     "retrying.wasm": await buildGo(RETRYING),
     "panics.wasm": await buildGo(RETRYING.replace('reply.Type = "read_ok"', 'log.Panic("no reads")')),
     "mute.wasm": await buildGo(RETRYING.replace('reply.Type = "read_ok"', "return")),
+    "silent.wasm": await buildGo(QUIRKS.replaceAll("Please echo ", "No quirk ")),
     [EXAMPLE]: await example(),
   };
   for (const [name, bytes] of Object.entries(files)) writeFileSync(join(project, name), bytes);
@@ -52,6 +53,7 @@ test("with retries it passes all of Maelstrom's faults, which spare the clients,
   const flags = "retrying.wasm -w broadcast --time-limit 5 --test-count 3 --rate 10 --concurrency 1n";
   expect(`${flags} --nemesis all --topology line --latency 10 --latency-dist exponential`, 0, /All 3 seeds pass/);
   expect(`${flags} --nemesis partition --availability total --node-count 3`, 0, /on 3 servers.*All 3 seeds pass/s);
+  expect("silent.wasm --nemesis partition -w echo --time-limit 2 --test-count 2", 0, /All 2 seeds pass.*No fault met/s);
   expect(`${flags} --nemesis kill`, 1, /values-spread/);
 });
 
