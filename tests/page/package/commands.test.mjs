@@ -10,7 +10,7 @@ import { BINARY, ROOT } from "../support/harness.mjs";
 import { installedPackage } from "../support/package.mjs";
 
 /** Blocks that need a long build, other tools, the network, or the reader's own program. `scripts/testing/copied-example` runs those with Cargo. */
-const NOT_RUN = /\b(make|cargo|parallel|pdflatex) |--bin \.\/node|@resvg/;
+const NOT_RUN = /\b(make|cargo|parallel|pdflatex|build-raft) |--bin \.\/node|@resvg/;
 /** The examples of these commands find the failure that they are meant to show, so they exit with 1. */
 const FINDS_A_FAILURE = /^(netsplit explore(?!.*--systematic)|netsplit test|npx --no -- netsplit-(grade|page test)) /;
 
