@@ -213,6 +213,31 @@ fn a_shrunk_run_fails_the_same_part_and_passes_the_earlier_waits() {
     assert_has(&report, " actions to 0.");
 }
 
+/// It never replies.
+struct Mute;
+
+impl Node for Mute {
+    type Message = ();
+    type Record = ();
+    type Timer = ();
+    type Request = kv::Request;
+
+    fn start(_: Vec<()>, _: &mut Context<Self>) -> Self {
+        Mute
+    }
+
+    fn handle(&mut self, _: Input<Self>, _: &mut Context<Self>) {}
+}
+
+#[test]
+fn a_check_that_stays_undecided_is_shrunk_too() {
+    let report = failure(PLAY, Options::new().program::<Mute>().traffic(false), |cluster| {
+        cluster.nemesis_with("5 s", &["crash", "pause"]);
+    });
+    assert_has(&report, "The check `requests-succeed` is undecided.");
+    assert_has(&report, " actions to 0.");
+}
+
 #[test]
 fn a_test_that_catches_a_failed_wait_keeps_its_run() {
     simulate(PLAY, gossip(), |cluster| {

@@ -3,6 +3,7 @@
 use super::driver::PATIENCE;
 use super::files::FileRun;
 use super::recovery::advice;
+use super::shrinking::Waited;
 use super::{Driver, Failure, Tested};
 use netsplit_base::RunSide;
 use netsplit_base::time::{MS, SECOND};
@@ -33,7 +34,7 @@ impl Driver<'_> {
         self.check_expectations()?;
         self.play_rest_of_code()?;
         self.finish_traffic()?;
-        self.decide_checks()?;
+        self.wait(|driver| driver.decide_checks())?;
         self.record_subjects();
         self.count_seed();
         Ok(())
@@ -91,22 +92,21 @@ impl Driver<'_> {
 
     /// Plays on until each check has been decided. A check on progress is not due while a fault lasts, so this repairs the faults
     /// if time alone does not help.
-    fn decide_checks(&mut self) -> Tested<()> {
+    fn decide_checks(&mut self) -> Tested<Waited<()>> {
         let mut undecided = self.undecided();
         self.await_verdicts(&mut undecided)?;
         if !undecided.is_empty() {
             self.repair()?;
             self.await_verdicts(&mut undecided)?;
         }
-        let Some(Undecided { which, verdict }) = undecided.first() else { return Ok(()) };
+        let Some(Undecided { which, verdict }) = undecided.first() else { return Ok(Waited::met(())) };
         let context = self.playback.run.context_of(*which);
         let why =
             self.playback.run.labels().with_run_name(*which, words::verdict_sentence(context.lang, verdict, &context.names));
         let property = verdict.property;
         let advice = advice(self.playback.run.session().part(*which), verdict);
-        Err(Failure::unmet(format!(
-            "The check `{property}` is undecided. {why} To accept that, name the check in `allow`.{advice}"
-        )))
+        let message = format!("The check `{property}` is undecided. {why} To accept that, name the check in `allow`.{advice}");
+        Ok(Waited { result: Err(message), essence: format!("{property} {}", verdict.note.kind.key) })
     }
 
     /// Whether all checks are decided, apart from those that the test allows.
