@@ -71,8 +71,25 @@ export interface Reply extends OperationRow {
   latency: number;
 }
 
-/** `wipe` is a crash that loses the disk, `disk` a slow disk, and `skew` a jump of a wall clock. */
-export type Fault = "crash" | "wipe" | "pause" | "partition" | "loss" | "delay" | "duplicate" | "disk" | "skew" | "traitor";
+/**
+ * `disk` is a slow disk, and `skew` a jump of a wall clock. A test gets the last four kinds only by naming them: `wipe` is a crash
+ * that loses the disk, `drift` makes clocks up to 50 % too slow or too fast, `retry` lets a client of your own node send an update
+ * again, and `full_disk` makes writes fail.
+ */
+export type Fault =
+  | "crash"
+  | "pause"
+  | "partition"
+  | "loss"
+  | "delay"
+  | "duplicate"
+  | "disk"
+  | "skew"
+  | "traitor"
+  | "wipe"
+  | "drift"
+  | "retry"
+  | "full_disk";
 
 /** A time is in seconds, and a node is its name. Null stands for no node, or for a stored key without a value. */
 export type FieldValue = number | boolean | string | null | (string | number)[];
@@ -105,9 +122,10 @@ export interface Cluster {
   command<Answer = unknown>(server: string, command: unknown): Promise<Answer>;
   /**
    * Lets this much time pass under random faults that the system claims to survive, or only under the named kinds. Then it repairs
-   * everything, and gives the number of faults of each kind that took effect. The seed decides the faults.
+   * everything, and gives the number of faults of each kind that took effect. The seed decides the faults. The name `default`
+   * stands for all kinds that need no naming, and `drift 5 %` sets a lower bound on the drift.
    */
-  nemesis(time: string, kinds?: readonly Fault[]): Promise<Record<Fault, number>>;
+  nemesis(time: string, kinds?: readonly (Fault | "default" | `drift ${number} %`)[]): Promise<Record<Fault, number>>;
 
   /** Crashes a node, which loses all but its disk. */
   crash(node: string): void;

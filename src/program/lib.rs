@@ -86,8 +86,8 @@ pub enum Input<N: Node> {
         /// The message.
         message: N::Message,
     },
-    /// A client asks for an operation. It never retries, and gives up after a second without a reply. Random faults do not
-    /// duplicate a request, but a fault that you add can.
+    /// A client asks for an operation. It gives up after a second without a reply. Random faults repeat a request only
+    /// if a test names the kind `retry`, but a fault that you add can duplicate one too.
     Request {
         /// The operation, which the reply names. Any server may reply, so it can travel in messages and records.
         op: Op,

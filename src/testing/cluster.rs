@@ -191,7 +191,8 @@ impl Cluster<'_> {
         self.drive(|driver| driver.nemesis(time.into().0?, None))
     }
 
-    /// Like [`nemesis`](Self::nemesis), with only these kinds of fault. They have the names of the fields of [`Faults`].
+    /// Like [`nemesis`](Self::nemesis), with only these kinds of fault. They have the names of the fields of [`Faults`], and
+    /// `"default"` stands for all that `nemesis` uses: `&["default", "drift", "retry", "full_disk"]`.
     #[track_caller]
     pub fn nemesis_with(&self, time: impl Into<Time>, kinds: &[&str]) -> Faults {
         self.drive(|driver| driver.nemesis(time.into().0?, Some(kinds)))

@@ -13,6 +13,10 @@ pub const FILE: &str = "file";
 pub const CONFIG: &str = "config";
 /// The verb of the action that gives a server a test's command. Its one argument numbers it, and its text is JSON.
 pub const COMMAND: &str = "command";
+/// The key of a design that lets the generated requests of `lin-kv` move on to other keys.
+pub const OPERATIONS_PER_KEY: &str = "operations_per_key";
+/// The verb of the action that lets a client send a request again. Its arguments are the server and the request, both from 1.
+pub const RETRY: &str = "retry";
 
 /// A wasm file, or the same node linked into a test.
 pub trait ProgramFile {

@@ -55,6 +55,9 @@ pub trait ProgramFacts {
     /// The log lines up to the present.
     fn log(&self) -> Box<dyn Iterator<Item = &Printed> + '_>;
 
+    /// Whether the operation that ended last was meant to change something, and has done so.
+    fn last_result_is_update(&self) -> bool;
+
     /// The services that a recording never addresses.
     fn unused(&self) -> Vec<NodeId>;
 

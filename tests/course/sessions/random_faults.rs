@@ -3,7 +3,7 @@
 use super::headless::{assert_has, failure, followed, link_in};
 use crate::support::cases::{all_cases, case_count};
 use netsplit_scenario::library;
-use netsplit_sim::plan::{Action, Intervention};
+use netsplit_sim::plan::{Action, ClockAct, Intervention};
 use netsplit_testing::{Cluster, Faults, Options, simulate};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::Duration;
@@ -150,7 +150,7 @@ fn the_seed_decides_the_faults_and_each_call_has_others() {
 #[test]
 fn a_test_gets_only_the_kinds_that_it_names() {
     type Count = fn(&mut Faults) -> &mut u32;
-    let cases: [(&str, &str, Count, &[&str]); 10] = [
+    let cases: [(&str, &str, Count, &[&str]); 12] = [
         ("raft/play", "crash", |faults| &mut faults.crash, &["crash", "restart"]),
         ("lock/play", "wipe", |faults| &mut faults.wipe, &["crash", "restart-empty"]),
         ("raft/play", "pause", |faults| &mut faults.pause, &["pause", "resume"]),
@@ -161,6 +161,8 @@ fn a_test_gets_only_the_kinds_that_it_names() {
         ("raft/play", "disk", |faults| &mut faults.disk, &["disk"]),
         ("raft/play", "skew", |faults| &mut faults.skew, &["clock-jump"]),
         ("pbft/play", "traitor", |faults| &mut faults.traitor, &["traitor", "two-faces"]),
+        ("raft/play", "drift", |faults| &mut faults.drift, &["clock-rate", "clock-jump"]),
+        ("raft/play", "full_disk", |faults| &mut faults.full_disk, &["disk", "restart"]),
     ];
     for (scenario, kind, count, names) in cases {
         let mut total = 0;
@@ -173,6 +175,36 @@ fn a_test_gets_only_the_kinds_that_it_names() {
             }
         });
         assert!(total > 0, "{kind}");
+    }
+}
+
+#[test]
+fn a_drift_keeps_to_its_bound() {
+    for (kind, bound_ppm) in [("drift", 500_000), ("drift 5 %", 50_000)] {
+        simulate("raft/play", Options::new(), |cluster| {
+            cluster.nemesis_with("5 s", &[kind]);
+            let mut greatest_ppm = 0;
+            for done in actions(cluster) {
+                if let Action::Clock { act: ClockAct::Rate(ppm), .. } = done.action {
+                    greatest_ppm = ppm.abs().max(greatest_ppm);
+                }
+            }
+            assert_eq!(greatest_ppm, bound_ppm);
+        });
+    }
+}
+
+#[test]
+fn every_playground_survives_the_named_kinds_or_refuses_them() {
+    for scenario in library::playgrounds() {
+        for kind in ["drift", "full_disk"] {
+            let options = Options::new().seeds(case_count(1, 20));
+            let options = if ["pbft", "hotstuff"].contains(&&*scenario.system) { options.allow("bft-progress") } else { options };
+            let test = |cluster: &Cluster<'_>| _ = cluster.nemesis_with("10 s", &["crash", kind]);
+            if let Err(panic) = catch_unwind(AssertUnwindSafe(|| simulate(&scenario.id, options, test))) {
+                assert_has(&panic.downcast::<String>().expect("it has a message"), "does not claim to survive");
+            }
+        }
     }
 }
 
@@ -194,6 +226,8 @@ fn a_kind_that_would_never_strike_fails_the_test() {
         (&["crsh"][..], "Did you mean `crash`?"),
         (&["crash", "wipe"], "does not claim to survive the fault `wipe`"),
         (&["traitor"], "This run tolerates: crash, pause"),
+        (&["default", "retry"], "is for the clients of your own node"),
+        (&["drift 51 %"], "from 1 to 50"),
         (&[], "The list of faults is empty"),
     ] {
         assert_has(&failure("raft/play", Options::new(), |cluster| _ = cluster.nemesis_with("1 s", kinds)), cause);

@@ -11,6 +11,7 @@ mod on_both_targets;
 mod own_terms;
 mod recovery;
 mod sweeps;
+mod traffic;
 mod workloads;
 
 use netsplit_testing::{Cluster, Options, simulate};

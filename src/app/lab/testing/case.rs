@@ -6,7 +6,7 @@ use super::shrinking::Shrinking;
 use super::source::Source;
 use super::subjects::Subjects;
 use super::tally::Passed;
-use super::{Environment, Failure, Options, Sweep, Tested, recovery};
+use super::{Environment, Failure, Options, Sweep, Tested, recovery, traffic};
 use netsplit_contract::invariants::Supply;
 use netsplit_contract::program::{design_of, with_code};
 use netsplit_contract::program_file::{self, CONFIG, name_in, set_file};
@@ -145,8 +145,13 @@ impl Case {
         self.sweep.seeds.clone()
     }
 
+    /// A link or a scenario file keeps its own traffic.
     pub fn plan(&self, seed: u64) -> Plan {
-        Plan { seed, ..self.plan.clone() }
+        let mut plan = Plan { seed, ..self.plan.clone() };
+        if self.source.link.is_none() && self.source.id().is_some() && plan.is_playground() && name_in(&plan).is_some() {
+            traffic::vary(&mut plan);
+        }
+        plan
     }
 
     /// What the run of one of this case's plans is.

@@ -32,6 +32,7 @@ mod source;
 mod subjects;
 mod sweep;
 mod tally;
+mod traffic;
 mod twins;
 mod waits;
 mod watched;

@@ -4,18 +4,24 @@ use super::subjects::Subject;
 use super::{Driver, Failure, Tested};
 use netsplit_scenario::diagnostic::did_you_mean;
 use netsplit_scenario::exercise::Test;
-use netsplit_search::random_faults::{self, Kind, TestRun};
+use netsplit_search::random_faults::{self, Kind, TestRun, Wanted};
 use netsplit_sim::plan::Action;
 use netsplit_timeline::Session;
 use serde::Serialize;
 
-/// The number of faults of each kind that took effect. A partition, a loss or a traitor counts only if it has met a message.
+/// The name that stands for all kinds that a test gets without naming any.
+const DEFAULT: &str = "default";
+/// The greatest drift of a clock, and that of a test that names no other, percent.
+const DRIFT_PERCENT_MAX: u64 = 50;
+
+/// The number of faults of each kind that took effect. A partition, a loss or a traitor counts only if it has met a message, and a
+/// full disk only if it has met a write. A test gets `wipe`, `drift`, `retry` and `full_disk` only by naming them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Faults {
     /// A node crashed, and restarted with its disk.
     pub crash: u32,
-    /// A node crashed, and restarted with an empty disk. A test gets this kind only by naming it.
+    /// A node crashed, and restarted with an empty disk.
     pub wipe: u32,
     /// One node or several were paused.
     pub pause: u32,
@@ -33,6 +39,12 @@ pub struct Faults {
     pub skew: u32,
     /// Traitors began to lie, or changed their lies.
     pub traitor: u32,
+    /// Clocks ran up to 50 % too slowly or too fast. A name such as `drift 5 %` sets a lower bound.
+    pub drift: u32,
+    /// A client of your own node sent an update again, with the same `Op`, to any server.
+    pub retry: u32,
+    /// A disk was full, so its writes failed.
+    pub full_disk: u32,
 }
 
 /// A test's run while random faults strike it.
@@ -74,17 +86,17 @@ impl Driver<'_> {
             return Err(Failure::mistake("`nemesis` needs a time above 0", "Give it time for the system's timeouts"));
         }
         let until_us = self.time_after(us)?;
-        let kinds = self.kinds(names)?;
+        let wanted = self.wanted(names.unwrap_or(&[DEFAULT]))?;
         self.playback.halt();
         let plan = self.playback.run.session().plan();
-        let faults = random_faults::play(&mut StruckRun { driver: self, allowed_violations: 0 }, &plan, &kinds, until_us);
+        let faults = random_faults::play(&mut StruckRun { driver: self, allowed_violations: 0 }, &plan, &wanted, until_us);
         self.check_properties()?;
         self.seek(until_us);
         self.check_properties()?;
         self.repair()?;
         self.case.subjects.borrow_mut().record(Subject::RandomFault, faults.counts.iter().any(|count| *count > 0));
-        let [crash, wipe, pause, partition, loss, delay, duplicate, disk, skew, traitor] = faults.counts;
-        Ok(Faults { crash, wipe, pause, partition, loss, delay, duplicate, disk, skew, traitor })
+        let [crash, wipe, pause, partition, loss, delay, duplicate, disk, skew, traitor, drift, retry, full_disk] = faults.counts;
+        Ok(Faults { crash, wipe, pause, partition, loss, delay, duplicate, disk, skew, traitor, drift, retry, full_disk })
     }
 
     /// Ends all faults.
@@ -102,7 +114,7 @@ impl Driver<'_> {
     }
 
     /// A kind beyond the tolerance would never strike, so a test that names it would pass for the wrong reason.
-    fn kinds(&self, names: Option<&[&str]>) -> Tested<Vec<Kind>> {
+    fn wanted(&self, names: &[&str]) -> Tested<Wanted> {
         if self.playback.run.is_recording() {
             return Err(Failure::mistake("A recording can only be replayed", ""));
         }
@@ -114,31 +126,44 @@ impl Driver<'_> {
             // Its task does not ask the code to save anything.
             tolerated.retain(|kind| !matches!(kind, Kind::Crash | Kind::Wipe));
         }
-        let Some(names) = names else {
-            if session.run().program().is_some_and(|program| program.is_diskless) {
-                // Maelstrom's network does no more than this, and a crash would lose all data.
-                return Ok(vec![Kind::Pause, Kind::Partition, Kind::Loss, Kind::Delay]);
-            }
-            // No repair brings a disk back, and a system may be safe without it but never serve again.
-            return Ok(Vec::from_iter(tolerated.into_iter().filter(|kind| *kind != Kind::Wipe)));
-        };
+        let mut defaults = Vec::from_iter(tolerated.iter().copied().filter(|kind| kind.is_default()));
+        if session.run().program().is_some_and(|program| program.is_diskless) {
+            // Maelstrom's network does no more than this, and a crash would lose all data.
+            defaults = vec![Kind::Pause, Kind::Partition, Kind::Loss, Kind::Delay];
+        }
         let choices = format!("This run tolerates: {}", Vec::from_iter(tolerated.iter().map(|kind| kind.name())).join(", "));
         if names.is_empty() {
             return Err(Failure::mistake("The list of faults is empty", &choices));
         }
-        let mut kinds = Vec::new();
-        for name in names {
-            let Some(kind) = Kind::ALL.into_iter().find(|kind| kind.name() == *name) else {
-                return Err(Failure::mistake(
-                    &format!("There is no fault `{name}`"),
-                    &did_you_mean(name, Kind::ALL.map(Kind::name)),
-                ));
+        let mut wanted = Wanted { kinds: Vec::new(), drift_ppm: DRIFT_PERCENT_MAX * 10_000 };
+        for &(mut name) in names {
+            if name == DEFAULT {
+                wanted.kinds.extend(&defaults);
+                continue;
+            }
+            if let Some(bound) = name.strip_prefix("drift ") {
+                (name, wanted.drift_ppm) = (Kind::Drift.name(), drift_ppm(bound)?);
+            }
+            let Some(kind) = Kind::ALL.into_iter().find(|kind| kind.name() == name) else {
+                let known = Kind::ALL.map(Kind::name).into_iter().chain([DEFAULT]);
+                return Err(Failure::mistake(&format!("There is no fault `{name}`"), &did_you_mean(name, known)));
             };
+            if kind == Kind::Retry && !tolerated.contains(&kind) {
+                return Err(Failure::mistake("The fault `retry` is for the clients of your own node", &choices));
+            }
             if !tolerated.contains(&kind) {
                 return Err(Failure::mistake(&format!("The system does not claim to survive the fault `{name}`"), &choices));
             }
-            kinds.push(kind);
+            wanted.kinds.push(kind);
         }
-        Ok(kinds)
+        Ok(wanted)
+    }
+}
+
+/// Reads a bound such as `5 %`.
+fn drift_ppm(bound: &str) -> Tested<u64> {
+    match bound.strip_suffix('%').and_then(|percent| percent.trim().parse::<u64>().ok()) {
+        Some(percent @ 1..=DRIFT_PERCENT_MAX) => Ok(percent * 10_000),
+        _ => Err(Failure::mistake(&format!("A drift cannot be `{bound}`"), "Write from 1 to 50, as in `drift 5 %`")),
     }
 }

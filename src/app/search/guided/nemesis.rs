@@ -6,6 +6,8 @@ use netsplit_base::NodeId;
 use netsplit_base::random::Sequence;
 use netsplit_base::time::{MS, SECOND};
 use netsplit_contract::byzantine::Choice;
+use netsplit_contract::inspect::OperationView;
+use netsplit_contract::program_file::RETRY;
 use netsplit_contract::run::Run;
 use netsplit_contract::tolerance::FailureMode;
 use netsplit_sim::plan::{Action, ChannelPatch, ChannelRule, ClockAct, Cut, DiskAct, MessageAct, Plan, Selector};
@@ -14,6 +16,8 @@ use netsplit_sim::traitor::{TRUTH, TraitorAct, all_lies};
 
 /// The longest wait for a timer, microseconds.
 const WAIT_US_MAX: u64 = 600 * SECOND;
+/// The number of recent operations of which a retry repeats one.
+const RETRIED_MAX: u64 = 20;
 
 /// A kind of fault.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -52,6 +56,13 @@ pub(super) enum Fault {
     Jitter,
     /// All servers' messages arrive twice for a while.
     Echo,
+    /// A server loses its links to the other servers, and the clients still reach all.
+    Sever,
+    /// A node's clock runs too slowly and those of the servers run too fast, or the other way around.
+    Drift,
+    /// A client sends one of its recent requests again.
+    Retry,
+    FullDisk,
 }
 
 /// The kinds of fault, each as often as it should strike.
@@ -66,6 +77,9 @@ pub(super) const FAULTS: [Fault; 21] = {
 /// The faults that affect a whole cluster. The search does without them, because it draws the network and the disks of each run.
 pub(super) const BACKGROUND: [Fault; 4] = [Fault::SlowDisks, Fault::Flaky, Fault::Jitter, Fault::Echo];
 
+/// The faults that a test gets only by naming their kinds, because a correct protocol may assume that they never occur.
+pub(super) const OPTIONAL: [Fault; 3] = [Fault::Drift, Fault::Retry, Fault::FullDisk];
+
 /// Actions, each with the time from now until it happens, microseconds.
 type Actions = Vec<(u64, Action)>;
 
@@ -74,7 +88,9 @@ type Actions = Vec<(u64, Action)>;
 pub(super) struct Nemesis {
     /// The time that a write takes without a fault, microseconds.
     fsync_us: (u64, u64),
-    pace_us: u64,
+    pub(super) pace_us: u64,
+    /// The greatest drift of a clock, parts per million.
+    pub(super) drift_ppm: u64,
     /// The servers that may lie.
     traitors: Vec<NodeId>,
     /// The chance that a traitor who writes each message tells the truth in it.
@@ -97,7 +113,7 @@ impl Nemesis {
             traitors.push(draws.node(among));
         }
         let (disk, truth_ppm) = (plan.disk, draws.range(0, 900_000) as u32);
-        Nemesis { fsync_us: (disk.fsync_us_min, disk.fsync_us_max), pace_us, traitors, truth_ppm }
+        Nemesis { fsync_us: (disk.fsync_us_min, disk.fsync_us_max), pace_us, drift_ppm: 0, traitors, truth_ppm }
     }
 
     /// A fault and its end. The messages and writes that it delays are done within `left_us`.
@@ -127,6 +143,10 @@ impl Nemesis {
                 .flat_map(|server| span(Action::Pause(server), Action::Resume(server)))
                 .collect(),
             Fault::Isolate => partition(run, Cut::Isolate(node), lasts_us, draws),
+            Fault::Sever => {
+                let links = servers.filter(|other| *other != node).flat_map(|other| [(node, other), (other, node)]);
+                span(Action::Cut(Cut::Links(links.collect())), Action::Heal(Vec::new()))
+            }
             Fault::Partition => partition(run, split(run, node, draws), lasts_us, draws),
             Fault::OneWay => partition(run, Cut::Links(one_way(run, node, draws)), lasts_us, draws),
             Fault::Hold => {
@@ -165,6 +185,19 @@ impl Nemesis {
             Fault::SlowDisk => slow_disk(node),
             Fault::SlowDisks => servers.flat_map(slow_disk).collect(),
             Fault::ClockJump => vec![(0, Action::Clock { node, act: ClockAct::Jump(draws.one_of([-1, 1]) * lasts_us as i64) })],
+            Fault::Drift => {
+                let rate = |node, rate_ppm| Action::Clock { node, act: ClockAct::Rate(rate_ppm) };
+                let ppm = self.drift_ppm as i64 * draws.one_of([1, 1, 1, -1]);
+                let mut actions = span(rate(node, -ppm), rate(node, 0));
+                for other in servers.filter(|other| *other != node) {
+                    actions.extend(span(rate(other, ppm), rate(other, 0)));
+                }
+                actions
+            }
+            Fault::Retry => Vec::from_iter(recent_operation(run, draws).map(|operation| (0, retry(&operation, node)))),
+            Fault::FullDisk => {
+                span(Action::Disk { node, act: DiskAct::Full(true) }, Action::Disk { node, act: DiskAct::Full(false) })
+            }
             Fault::Traitor => self.traitor_acts(run, draws).into_iter().map(|action| (0, action)).collect(),
         }
     }
@@ -275,6 +308,16 @@ fn on_messages(run: &dyn Run, node: NodeId, acts: &[MessageAct], draws: &mut Seq
     let (latest_us, share) = (messages.iter().map(|message| message.sent_us).max(), draws.range(1, 2));
     messages.retain(|message| Some(message.sent_us) == latest_us && draws.one_in(share));
     messages.iter().flat_map(|message| acts.iter().map(|act| (0, Action::Message { message: message.id, act: *act }))).collect()
+}
+
+pub(super) fn recent_operation(run: &dyn Run, draws: &mut Sequence) -> Option<OperationView> {
+    run.operations(draws.range(1, RETRIED_MAX) as usize).into_iter().next()
+}
+
+/// The retry of an operation at a server. The run refuses it for a read.
+pub(super) fn retry(operation: &OperationView, server: NodeId) -> Action {
+    let args = vec![u64::from(server.0) + 1, u64::from(operation.n) + 1];
+    Action::System { verb: RETRY.to_owned(), node: operation.client, args, text: String::new() }
 }
 
 fn others(run: &dyn Run, node: NodeId) -> impl Iterator<Item = NodeId> + use<> {

@@ -1,4 +1,5 @@
-//! A client. It sends each request once and at once, and gives up after a timeout. A program file can redirect it to another server.
+//! A client. It sends each request once and at once, and gives up after a timeout. A program file can redirect it to another server,
+//! and an action can make it [retry](super::retries).
 //!
 //! The first client also makes the final reads. It cannot know when the last fault ends, so it repeats them, and the checks decide
 //! which round counts. Among Maelstrom's clients, the plan has all faults, and one round decides.
@@ -10,7 +11,8 @@ use super::message::{Message, Timer};
 use super::node::Node;
 use super::notes;
 use super::policy::Policy;
-use super::workload::{Flaw, Op, Response};
+use super::retries::Retries;
+use super::workload::{Flaw, Op, Request, Response};
 use netsplit_base::time::{MS, SECOND};
 use netsplit_base::{Encode, Encoder, LocalTime, NodeId, Note, OpId, encode_fields};
 use netsplit_node::{Effects, Input, Outcome};
@@ -75,6 +77,7 @@ pub struct Client {
     pub(crate) own_server: NodeId,
     pub(crate) consumer: Consumer,
     pub(crate) final_polls: FinalPolls,
+    pub(crate) retries: Retries,
     /// The attempts at final reads of keys. A success uses up those that its key has left.
     final_attempts: u32,
     /// The last input, if it was an error that left a request without a result.
@@ -90,7 +93,7 @@ pub struct Client {
 }
 
 encode_fields!(Client {
-    pending, final_results, consumer; skip policy, timing, servers, own_server, final_polls, final_attempts, error, final_read, flaw
+    pending, final_results, consumer; skip policy, timing, servers, own_server, final_polls, retries, final_attempts, error, final_read, flaw
 });
 
 impl Client {
@@ -103,6 +106,7 @@ impl Client {
             policy: design.policy,
             consumer: Consumer::default(),
             final_polls: FinalPolls::default(),
+            retries: Retries::default(),
             final_attempts: 0,
             error: None,
             final_read: final_read(design.workload).filter(|_| number == 0),
@@ -151,9 +155,17 @@ impl Client {
                     arm(Timer::FinalReads, self.timing.quiet_us / 2, out);
                 }
             }
+            Input::Request { request: Request { op: Op::Retry(msg_id), target, .. }, .. } => {
+                if let Some(op) = self.retries.repeat(msg_id) {
+                    out.send(target.unwrap_or(self.own_server), op.message(msg_id));
+                }
+            }
             Input::Request { op: id, request } => {
                 let server = request.target.unwrap_or(self.own_server);
                 let msg_id = u64::from(id.n) + 1;
+                if self.policy.has_file {
+                    self.retries.remember(msg_id, &request.op);
+                }
                 self.send(Pending { msg_id, id: Some(id), op: request.op, server, deadline_us, redirected_by: Vec::new() }, out);
             }
             Input::Message { from, message } if self.policy.has_file && message.type_name() == REDIRECT => {
@@ -228,7 +240,8 @@ impl Client {
     }
 
     fn finish(&mut self, now_us: u64, at: usize, outcome: Outcome<Response>, out: &mut Effects<Node>) {
-        let Pending { id, op, server, deadline_us, .. } = self.pending.remove(at);
+        let Pending { msg_id, id, op, server, deadline_us, .. } = self.pending.remove(at);
+        let outcome = if matches!(outcome, Outcome::Fail) { self.retries.after_refusal(msg_id) } else { outcome };
         let response = if let Outcome::Ok(response) = &outcome { Some(response) } else { None };
         if let Some(response) = response {
             self.consumer.on_response(&op, response);

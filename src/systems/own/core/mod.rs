@@ -17,6 +17,7 @@ pub mod options;
 pub mod policy;
 pub mod raft_state;
 pub mod raw;
+pub mod retries;
 pub mod server;
 pub mod server_notes;
 pub mod service;

@@ -48,6 +48,8 @@ pub(crate) enum Op {
     },
     Acquire,
     Release,
+    /// No operation, but the order to send the request with this id again.
+    Retry(u64),
     EchoText(i64),
     Send {
         key: u32,
@@ -70,7 +72,7 @@ encode_fields!(enum Op {
     0 => Echo(value), 1 => Generate, 2 => Broadcast(value), 3 => ReadMessages, 4 => Insert(value), 5 => ReadSet, 6 => Add(delta),
     7 => ReadCounter, 8 => Read { key }, 9 => Write { key, value }, 10 => Cas { key, from, to }, 11 => Acquire, 12 => Release,
     13 => EchoText(value), 14 => Send { key, message }, 15 => Poll { from, is_final }, 16 => Commit(offsets), 17 => ListCommitted(keys),
-    18 => Txn(steps), 19 => Command(command), 20 => Finish,
+    18 => Txn(steps), 19 => Command(command), 20 => Finish, 21 => Retry(msg_id),
 });
 
 /// An operation and the server to ask.
@@ -163,6 +165,7 @@ impl Op {
             Op::Cas { .. } => "cas",
             Op::Acquire => "acquire",
             Op::Release => "release",
+            Op::Retry(_) => "retry",
             Op::Send { .. } => "send",
             Op::Poll { .. } => "poll",
             Op::Commit(_) => "commit_offsets",

@@ -112,6 +112,12 @@ impl ProgramFacts for Facts {
         Box::new(self.journal().log.iter().chain(recording.iter().flat_map(move |recording| recording.log_until(now_us))))
     }
 
+    fn last_result_is_update(&self) -> bool {
+        let history = self.world().history();
+        let Some(last) = history.returns().last().map(|place| &history.operations()[*place as usize]) else { return false };
+        super::checks::calls::is_update(last)
+    }
+
     fn unused(&self) -> Vec<NodeId> {
         self.world().deployment().recording.as_ref().map(|recording| recording.unused.clone()).unwrap_or_default()
     }

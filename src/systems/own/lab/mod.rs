@@ -46,7 +46,7 @@ pub(crate) mod tree;
 pub(crate) mod words;
 
 use self::checks::{Checks, KnownInvariants};
-use self::clients::{ending::Ending, final_turns, long_sets, operations::Operations, turns};
+use self::clients::{ending::Ending, final_turns, long_sets, moving_keys, operations::Operations, turns};
 use self::core::client::{Client, Timing, final_read};
 use self::core::design::{Design, Workload};
 use self::core::message::{Message, Timer};
@@ -134,6 +134,8 @@ pub struct Own {
     operations: Rc<RefCell<Operations>>,
     /// `None` until an action finishes an open-ended run.
     ending: Option<Rc<Ending>>,
+    /// The number of generated requests of `lin-kv` after which the next key is used. Without it, all keys are used at once.
+    operations_per_key: Option<u64>,
     code: Rc<str>,
     /// The name of the program file that runs instead of code.
     file_name: Option<Rc<str>>,
@@ -169,6 +171,7 @@ impl Own {
             levels,
             operations: Rc::default(),
             ending: None,
+            operations_per_key: setup::operations_per_key(plan)?,
             code,
             file_name: program_file::name_in(plan).map(Rc::from),
             file: None,
@@ -220,7 +223,7 @@ impl Deployment for Own {
 
     const SENDS_TO_ITSELF: bool = true;
 
-    const ACTIONS: &'static [&'static str] = &[program_file::COMMAND, FINISH];
+    const ACTIONS: &'static [&'static str] = &[program_file::COMMAND, program_file::RETRY, FINISH];
 
     fn boot(&self, node: NodeId) -> Node {
         match self.design.service(node) {
@@ -270,14 +273,16 @@ impl Deployment for Own {
             return turns::take(world, client, n);
         }
         let mut request = own.generate(generator, client, n, draws);
-        if let Some(filler) = long_sets::filler(world, own.design.turn_number(client, n), draws) {
+        let turn = own.design.turn_number(client, n);
+        moving_keys::aim(&mut request.op, world, generator, turn, draws);
+        if let Some(filler) = long_sets::filler(world, turn, draws) {
             request.op = filler;
         }
         Some((client, request))
     }
 
     fn action_verbs(&self) -> &'static [&'static str] {
-        if self.design.policy.is_open_ended { Self::ACTIONS } else { &[program_file::COMMAND] }
+        if self.design.policy.is_open_ended { Self::ACTIONS } else { &[program_file::COMMAND, program_file::RETRY] }
     }
 
     fn after_action(world: &World<Own>, request: &Request) -> Option<Own> {
@@ -297,7 +302,17 @@ impl Deployment for Own {
             // The first client handles it, because that one makes the final reads of sets and counters.
             return Ok((NodeId(self.design.first_client()), requests::finish(&self.design, args, text)?));
         }
+        if verb == program_file::RETRY {
+            return Ok((node, requests::retry(&self.design, node, args)?));
+        }
         Ok((node, requests::command(&self.design, node, args, text)?))
+    }
+
+    fn objection(&self, handler: &Node, request: &Request) -> Option<&'static str> {
+        match (handler, &request.op) {
+            (Node::Client(client), Op::Retry(msg_id)) if client.retries.find(*msg_id).is_none() => Some("own.no-such-update"),
+            _ => None,
+        }
     }
 }
 

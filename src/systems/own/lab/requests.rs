@@ -168,6 +168,16 @@ pub(super) fn finish(design: &Design, args: &[u64], text: &str) -> Result<Reques
     Ok(Request { op: Op::Finish, target: None, probe: None })
 }
 
+/// The request for the action that lets a client send an update again.
+pub(super) fn retry(design: &Design, client: NodeId, args: &[u64]) -> Result<Request, String> {
+    match *args {
+        [server, msg_id] if client.0 >= design.first_client() && (1..=design.servers.into()).contains(&server) => {
+            Ok(Request { op: Op::Retry(msg_id), target: Some(NodeId(server as u16 - 1)), probe: None })
+        }
+        _ => Err("\"retry\" takes a client, and the numbers of a server and a request, both from 1".to_owned()),
+    }
+}
+
 /// A client's `n`-th request, for a random server. Values are small, so that pictures can show them.
 pub(super) fn generate(own: &Own, generator: &Generator, client: NodeId, n: u32, draws: &mut Sequence) -> Request {
     let design = &own.design;

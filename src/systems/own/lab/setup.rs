@@ -9,7 +9,7 @@ use super::{checks, driver, info, options};
 use netsplit_base::time::SECOND;
 use netsplit_contract::invariants::{BROKEN, BrokenInvariant, supplied};
 use netsplit_contract::program::{OPEN_ENDED, RECORDING, TEST, TestTerms, design_of, is_recording};
-use netsplit_contract::program_file::{self, CONFIG, FILE, FileDesign};
+use netsplit_contract::program_file::{self, CONFIG, FILE, FileDesign, OPERATIONS_PER_KEY};
 use netsplit_contract::validate::OpenError;
 use netsplit_json::Value;
 use netsplit_judge::Isolation;
@@ -33,6 +33,7 @@ const KEYS: &[&str] = &[
     "availability",
     "consistency_models",
     "key_count",
+    OPERATIONS_PER_KEY,
     "max_txn_length",
     "max_writes_per_key",
     OPEN_ENDED,
@@ -110,6 +111,15 @@ fn is_raft(design: &Value, workload: Workload) -> Result<bool, OpenError> {
         Some(None) => Err(error("raft", "invalid value", "write true or false")),
         _ if matches!(workload, Workload::Election | Workload::LinKv) => Ok(true),
         _ => Err(error("raft", "Raft's checks do not fit this workload", "use the workload election or lin-kv")),
+    }
+}
+
+pub(super) fn operations_per_key(plan: &Plan) -> Result<Option<u64>, OpenError> {
+    let design = design_of(plan).filter(|_| !is_recording(plan, info())).unwrap_or_default();
+    match design.get(OPERATIONS_PER_KEY).map(Value::as_u64) {
+        None => Ok(None),
+        Some(Some(count @ 1..)) => Ok(Some(count)),
+        _ => Err(error(OPERATIONS_PER_KEY, "invalid value", "write a whole number from 1")),
     }
 }
 

@@ -2,7 +2,7 @@
 //!
 //! A fault that stays keeps its repair. Otherwise a shrunk run could fail for another reason, such as a partition that never heals.
 
-use netsplit_sim::plan::{Action, DiskAct, Intervention, Plan};
+use netsplit_sim::plan::{Action, ClockAct, DiskAct, Intervention, Plan};
 
 /// A run's actions, each with the condition under which it stays.
 pub(super) struct Script<'a> {
@@ -81,6 +81,10 @@ fn repairs(action: &Action, earlier: &Action, plan: &Plan) -> bool {
         (Action::Release(links), Action::Hold(held)) => links.is_empty() || links == held,
         (Action::ResetChannels, Action::Channel(_)) => true,
         (Action::Disk { node, act }, Action::Disk { node: slow, act: DiskAct::Fsync(..) }) => node == slow && *act == usual_disk,
+        (Action::Disk { node, act: DiskAct::Full(false) }, Action::Disk { node: full, act: DiskAct::Full(true) }) => node == full,
+        (Action::Clock { node, act: ClockAct::Rate(0) }, Action::Clock { node: drifting, act: ClockAct::Rate(_) }) => {
+            node == drifting
+        }
         _ => false,
     }
 }

@@ -58,6 +58,11 @@ pub(crate) fn response(operation: &Operation) -> Option<&Response> {
     if let Some((.., Outcome::Ok(response))) = &operation.returned { Some(response) } else { None }
 }
 
+/// Whether an operation was meant to change something, and has done so.
+pub(crate) fn is_update(operation: &Operation) -> bool {
+    !operation.request.op.is_read() && response(operation).is_some_and(|response| *response != Response::NotSwapped)
+}
+
 /// The transactions, sends and polls, for the judge and as the run has them. Clients keep their node numbers.
 pub(super) fn history(history: &HistoryOf<Own>, trusts_final_polls: bool) -> (History, Vec<&Operation>) {
     history_of(history, &|operation| call(operation, trusts_final_polls))

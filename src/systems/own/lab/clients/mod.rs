@@ -3,5 +3,6 @@
 pub(super) mod ending;
 pub(super) mod final_turns;
 pub(super) mod long_sets;
+pub(super) mod moving_keys;
 pub(super) mod operations;
 pub(super) mod turns;
