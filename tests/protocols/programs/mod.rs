@@ -9,6 +9,7 @@ mod logs;
 mod mistakes;
 mod on_both_targets;
 mod own_terms;
+mod planted;
 mod recovery;
 mod sweeps;
 mod traffic;
