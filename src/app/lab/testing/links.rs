@@ -1,5 +1,6 @@
 //! A link stands for one run. A test of it fails if it plays another, because that may no longer reach the link's failure.
 
+use super::recovery::without_finish;
 use super::replay::{have_same_events, replay};
 use super::{Case, Failure, Tested};
 use netsplit_base::RunSide;
@@ -38,7 +39,7 @@ impl Case {
         if has_same_code && replay(&link.plan, link.cursor).is_none_or(|replayed| replayed.events != link.fingerprint) {
             return Err(Failure::mistake("The run of this link has changed since it was made", RECORD_AGAIN));
         }
-        if !have_same_events(&link.plan, &self.source.plan, self.source.start()) {
+        if !have_same_events(&without_finish(link.plan.clone()), &self.source.plan, self.source.start()) {
             let message = format!("This link has old rules of {}, and the current ones give another run", link.plan.system);
             return Err(Failure::mistake(&message, RECORD_AGAIN));
         }

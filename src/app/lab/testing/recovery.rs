@@ -57,6 +57,14 @@ pub(super) fn finish_of(plan: &Plan) -> Option<&Intervention> {
     plan.interventions.last().filter(is_finish).filter(|_| toolkit::runs_programs(&plan.system))
 }
 
+/// A link's plan without that action. A test of the link takes over while there is traffic, and then ends it again.
+pub(super) fn without_finish(mut plan: Plan) -> Plan {
+    if finish_of(&plan).is_some() {
+        plan.interventions.pop();
+    }
+    plan
+}
+
 /// A line that names the options for a slow node, if mere slowness can cause this verdict.
 pub(super) fn advice(run: &dyn Run, verdict: &Verdict) -> &'static str {
     if program_facts(run).is_some_and(|facts| facts.demands_progress(verdict)) {

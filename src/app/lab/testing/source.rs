@@ -1,7 +1,7 @@
 //! What a test opens: a built-in scenario, the text of a scenario file, or a link.
 
 use super::links::with_current_rules;
-use super::recovery::finish_of;
+use super::recovery::{finish_of, without_finish};
 use super::{Failure, Tested};
 use netsplit_scenario::diagnostic::nearest;
 use netsplit_scenario::{Compiled, Diagnostic, OriginKind, file, library, toml, write};
@@ -86,11 +86,7 @@ impl Source {
             (None, Some(id)) => Source::built_in(id)?.scenario.filter(|scenario| origin.keeps_lesson(scenario, &link.plan)),
             (None, None) => None,
         };
-        let mut plan = with_current_rules(&link);
-        // The test takes over while there is traffic, and then ends it again.
-        if finish_of(&plan).is_some() {
-            plan.interventions.pop();
-        }
+        let plan = without_finish(with_current_rules(&link));
         let origin = origin.kind(&plan, scenario.as_ref());
         Ok(Source { plan, scenario, own_text: attached.lesson, link: Some(link), origin })
     }
