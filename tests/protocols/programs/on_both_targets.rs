@@ -1,6 +1,6 @@
 //! `browser_lab.rs` runs these tests in wasm too, where nothing unwinds.
 
-use netsplit_program::echo::Request;
+use netsplit_program::echo::{Request, Response};
 use netsplit_program::{Command, Context, Input, Node, Op};
 use netsplit_testing::{Options, simulate};
 #[cfg(target_arch = "wasm32")]
@@ -24,6 +24,37 @@ fn without_faults_the_same_node_passes() {
 fn an_invariant_also_judges_a_node_that_shows_nothing() {
     let options = Options::new().program::<Fragile>().invariant("never", |_: &[serde::de::IgnoredAny]| false);
     simulate("own/play", options, |_| {});
+}
+
+#[test]
+#[should_panic(expected = "The service has not recovered")]
+fn a_node_that_stops_answering_fails_at_the_end() {
+    simulate("own/play", Options::new().program::<Tiring>(), |_| {});
+}
+
+/// It answers only its first request.
+struct Tiring {
+    has_answered: bool,
+}
+
+impl Node for Tiring {
+    type Message = ();
+    type Record = ();
+    type Timer = ();
+    type Request = Request;
+
+    fn start(_: Vec<()>, _: &mut Context<Self>) -> Self {
+        Tiring { has_answered: false }
+    }
+
+    fn handle(&mut self, input: Input<Self>, cx: &mut Context<Self>) {
+        if let Input::Request { op, request: Request::Echo { echo } } = input
+            && !self.has_answered
+        {
+            cx.reply(op, &Response::Echoed { echo });
+            self.has_answered = true;
+        }
+    }
 }
 
 struct Fragile;
