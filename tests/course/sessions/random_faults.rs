@@ -108,7 +108,7 @@ fn a_hundred_seeds_catch_half_of_the_broken_safety_rules() {
         let Core { system, faults_for, recovers_within, .. } = core;
         let total = caught.len() + missed.len();
         let row = format!("| `{system}/play` | {faults_for} | {recovers_within} | {} of {total} |", caught.len());
-        assert!(include_str!("../../../docs/reference/testing.md").contains(&row), "the manual should have the row {row}");
+        assert!(include_str!("../../../docs/testing.md").contains(&row), "the manual should have the row {row}");
     }
 }
 

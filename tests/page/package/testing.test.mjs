@@ -64,7 +64,7 @@ test("the manual's report is a real one", async () => {
     return cluster.within("1 s", "1 server with role = leader");
   };
   const { message } = await failure(loseMajority, { size: 3 });
-  assert.equal(message.slice(0, shown.length), shown);
+  for (const part of shown.split("…")) assert.ok(message.includes(part), `${part} is not in:\n${message}`);
 });
 
 test("a failed assertion stays that error, and gains a link to its moment", async () => {

@@ -1,6 +1,7 @@
 //! `examples/primary-backup`, and the tutorial that shows it.
 
 use super::{PLAY, assert_has, failure, link_in};
+use crate::support::generated::assert_current;
 use netsplit_testing::{Cluster, Options};
 use primary_backup::Server;
 
@@ -19,8 +20,15 @@ fn report() -> String {
 fn the_tutorial_has_the_examples_test_and_its_real_report() {
     assert_has(TUTORIAL, include_str!("../../../examples/primary-backup/tests/faults.rs"));
     // The commands depend on where the test was built.
-    for line in report().lines().filter(|line| !line.contains("wasm32-unknown-unknown")) {
-        assert_has(TUTORIAL, line);
+    let is_portable = |line: &&str| !line.contains("wasm32-unknown-unknown");
+    let report = Vec::from_iter(report().trim_end().lines().filter(is_portable)).join("\n") + "\n";
+    // A test of the page opens the link in this file.
+    assert_current("tests/protocols/programs/example-report.txt", &report);
+
+    let (_, rest) = TUTORIAL.split_once("```text\n").expect("a report");
+    let (shown, _) = rest.split_once("\n```").expect("its end");
+    for part in Vec::from_iter(shown.lines().filter(is_portable)).join("\n").split('…') {
+        assert_has(&report, part);
     }
 }
 

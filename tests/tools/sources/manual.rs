@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const PAGES_LIMIT: usize = 68;
-const WRITTEN_WORDS_LIMIT: usize = 52_000;
+const PAGES_LIMIT: usize = 65;
+const WRITTEN_WORDS_LIMIT: usize = 50_000;
 
 /// The marks of the parts that `tests/course/scenario_files/` writes. Its tests fail for any other text in them.
 const GENERATED_REST: &str = "<!-- The rest is generated";

@@ -76,8 +76,8 @@ test("a link asks for its file, refuses a wrong one, and opens at its violation"
 });
 
 test("the link that the tutorial's Rust test prints opens at its violation, with the same run", async (t) => {
-  const tutorial = readFileSync(join(ROOT, "docs/own-protocol.md"), "utf8");
-  const [, seconds, hash] = /^Seed \d+ of own\/play, at ([\d.]+) s\.$.*?^http:.*?(#\S+)$/ms.exec(tutorial);
+  const report = readFileSync(join(ROOT, "tests/protocols/programs/example-report.txt"), "utf8");
+  const [, seconds, hash] = /^Seed \d+ of own\/play, at ([\d.]+) s\.$.*?^http:.*?(#\S+)$/ms.exec(report);
   const { page } = await lab.visit(t, { path: hash, calm: true });
   await choose(page, EXAMPLE, await example());
   await pressRun(page);

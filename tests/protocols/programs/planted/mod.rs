@@ -96,7 +96,7 @@ fn a_hundred_seeds_find_most_planted_bugs() {
         found += usize::from(seed.is_some());
     }
     if all_cases() {
-        assert_has(include_str!("../../../../docs/reference/testing.md"), &format!("{found} of {} bugs", all.len()));
+        assert_has(include_str!("../../../../docs/testing.md"), &format!("{found} of {} bugs", all.len()));
     }
 }
 
