@@ -13,10 +13,10 @@ import { isReplaceable, recordWritten, wasChanged } from "./written.js";
 const USAGE = `Usage: npx --no -- netsplit-page COMMAND
 
   serve [--port 8080]   serve the lab to this computer only
-    --program FILE      also serve this wasm file, which the page reloads after each build
+    --program FILE      also serve this Rust or Go node, which the page reloads after each build
   copy FOLDER           copy the lab into a folder of your site, or update it there
     --only raft,lock    only these systems, without the manual and the tools that need all systems
-  test FILE.wasm        test a Go or Rust node with many seeds; add --help for its flags
+  test FILE.wasm        test a Rust or Go node with many seeds; add --help for its flags
   build-raft FOLDER [FILE.wasm]
                         build the Raft lab of MIT's 6.5840 in this folder, by default as raft.wasm
   verify FILE...        play the steps of lesson files, and check their expectations

@@ -4,7 +4,7 @@ import { parseArgs } from "node:util";
 
 export const USAGE = `Usage: npx --no -- netsplit-page test FILE.wasm [FLAGS]
 
-Tests a Go or Rust program file with many seeds, in simulated time.
+Tests the program file of a Rust node or a Go node with many seeds, in simulated time.
 
   -w, --workload NAME       the requests of a Go node (default: the one whose replies the file names)
   --services NAMES          its services, such as seq-kv,lin-kv, or none (default: those that the file names)

@@ -35,7 +35,7 @@ export function openFileMenu(app: App, at: Element) {
   const items = [
     { label: t("Save as a file"), run: () => saveCode(name, text) },
     {
-      label: t("Download as a program for Node"),
+      label: t("Download as a Maelstrom program"),
       offered: runsStandalone(workload),
       run: () => downloadStandalone(text, workload),
     },

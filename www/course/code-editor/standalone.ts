@@ -17,7 +17,7 @@ export function downloadStandalone(code: string, workload: string) {
     `netsplit test -w ${workload} --bin ./${name} --time-limit 20 --rate 10 --nemesis partition --save out`,
   ];
   save(name, "text/javascript", programOf(code, workload, commands));
-  openDialog(t("Run it as a program"), () => [
+  openDialog(t("Run it as a Maelstrom program"), () => [
     h("p", null, t("{file} has your code and needs only Node 20 or later. Run these commands in its folder.", { file: name })),
     copyable(t("Commands"), h("textarea", { readonly: true, rows: 5 }, commands.join("\n"))),
     h("p", null, t("Then drop out/run.json on this page to rewind the run.")),

@@ -15,7 +15,7 @@ import { type App, ProgramFiles } from "./files.ts";
 const RUST_BUILD = "cargo build --target wasm32-unknown-unknown";
 
 class ProgramCard extends Part<keyof App> {
-  #manual = manualLink("reference/program-files", t("How to make a program file")).firstElementChild;
+  #manual = manualLink("systems/own", t("Run your own code")).firstElementChild;
 
   setUp() {
     this.on(["open", "code"], () => this.#draw());
@@ -32,7 +32,7 @@ class ProgramCard extends Part<keyof App> {
     const status = loading === null ? refusal : t("Loading {file}…", { file: loading });
     const card = html`
       <section aria-labelledby="program-title">
-        <h2 id="program-title">${file ?? t("Run your own node")}</h2>
+        <h2 id="program-title">${file ?? t("Run your Rust or Go node")}</h2>
         ${chosen ? this.#offer(chosen.name) : this.#invitation()}
         <p role="status">${status}</p>
       </section>`;
@@ -43,7 +43,7 @@ class ProgramCard extends Part<keyof App> {
     const { planned } = this.#files;
     const isEmbed = this.closest("[data-embed]") !== null;
     const hint = html`
-      <p>${t("Build a Rust node, or a Go node for Maelstrom, and drop its .wasm file on the page.")}</p>
+      <p>${t("Build a Rust node or a Go node, and drop its .wasm file on the page.")}</p>
       <p><code>${RUST_BUILD}</code></p>
       <p><code>${GO_BUILD}</code></p>`;
     return html`

@@ -45,7 +45,10 @@ async function download(t, code) {
   await showCode(page);
   await inApp(page, (app, code) => app.code.edit(code), code);
   await button(page, "File").click();
-  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("menuitem", { name: "as a program" }).click()]);
+  const [file] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("menuitem", { name: "as a Maelstrom program" }).click(),
+  ]);
   await file.saveAs(join(folder, file.suggestedFilename()));
   return visit;
 }

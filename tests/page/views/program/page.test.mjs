@@ -90,7 +90,7 @@ test("the link that the tutorial's Rust test prints opens at its violation, with
 test("the catalog leads to the playground, where a harmful file halts one server and the page goes on", async (t) => {
   const { page } = await lab.visit(t, { path: "#scenarios", calm: true });
   await page.getByRole("link", { name: "Run your Rust or Go node" }).click();
-  await page.getByRole("heading", { name: "Run your own node" }).waitFor();
+  await page.getByRole("heading", { name: "Run your Rust or Go node" }).waitFor();
   const reasons = {
     "an endless loop": /ran too long/,
     "endless allocation": /too much memory/,
