@@ -25,7 +25,7 @@
 //! [`Effect`](node::Effect) to a list. Each system's core is a small crate, such as `netsplit-raft`, `netsplit-lock`, `netsplit-clock` or
 //! `netsplit-router`, whose front page has an example.
 //!
-//! # Test your own protocol
+//! # Test a Rust system of your own
 //!
 //! Implement [`Core`](node::Core), [`Deployment`](sim::Deployment), [`Checker`](contract::checker::Checker) and
 //! [`System`](contract::system::System), and pass the system to [`Options::system`].

@@ -12,8 +12,8 @@
 //! ```
 //!
 //! Each system has a feature, such as `raft` or `lock`, so that a test compiles only what it opens. `netsplit::testing` is this
-//! crate with all of them. In Netsplit's source, `docs/reference/testing.md` has the conditions and the same API for JavaScript,
-//! and `docs/reference/test-names.md` has the names of roles, fields and settings.
+//! crate with all of them. In Netsplit's source, `docs/testing.md` has the conditions, the same API for JavaScript,
+//! and the names of roles, fields and settings.
 
 mod cluster;
 mod failure_file;

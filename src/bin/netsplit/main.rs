@@ -88,7 +88,7 @@ enum Command {
     Explore(Box<explore::Arguments>),
     /// Judge a history of client operations against a consistency model
     Check(check::Arguments),
-    /// Run a Maelstrom node, written in any language, under faults and judge it
+    /// Run a Maelstrom program, written in any language, under faults and judge it
     Test(Box<test::Arguments>),
     /// Check a trace from another program and convert it to another format
     Convert(convert::Arguments),
