@@ -18,6 +18,8 @@ const REQUESTS_MANY = 5_000;
 /** The words of a report about options, and what they mean for this command. */
 const WORDING = [
   [/set NETSPLIT_SEED=(\d+)/, "add --seed $1"],
+  [/set NETSPLIT_FIRST_SEED=(\d+) NETSPLIT_SEEDS=(\d+)/, "add --seed $1 --test-count $2"],
+  [/^(Seed \d+|Fresh seeds) of (own\/play|your run of own)/m, "$1"],
   [/ To accept that, name the check in `allow`\./, ""],
   [/the option `recovery`.*/, "--recovery-time."],
 ];
@@ -55,6 +57,12 @@ async function run(flags) {
 
   const seeds = [];
   let printed = [];
+  let summary = "";
+  // `simulate` prints a fresh first seed and its summary there. Standard output may be for JSON, and this command has its own verdict.
+  console.info = (/** @type {string} */ text) => {
+    if (seeds.length === 0) console.error(reworded(text));
+    else summary = reworded(text).replace(/^.* passed in .*?\.(?=\s|$)/, "");
+  };
   try {
     await simulate(scenario, { ...(isPlayground && { file: name }), ...optionsOf(flags) }, async (cluster) => {
       seeds.push(cluster.seed);
@@ -74,7 +82,7 @@ async function run(flags) {
   const advice =
     faults === null && !flags.has("nemesis") && servers > 1 ? " Add --nemesis partition to test it under faults." : "";
   const passed = seeds.length === 1 ? `Seed ${seeds[0]} passes.` : `All ${seeds.length} seeds pass.`;
-  console.log(flags.has("json") ? JSON.stringify({ result: "passes", seeds: seeds.length }) : passed + advice);
+  console.log(flags.has("json") ? JSON.stringify({ result: "passes", seeds: seeds.length }) : passed + advice + summary);
   return "passes";
 }
 
@@ -153,14 +161,18 @@ function reportFailure(error, seeds, flags) {
   const result = resultOf(error.message);
   const [link] = /^\S+#v\d\S+$/m.exec(error.message) ?? [];
   if (!link && result === "cannot run") throw error;
-  let report = error.message.trimEnd();
-  for (const [words, own] of WORDING) report = report.replace(words, own);
-  report = report.replace(
+  const report = reworded(error.message.trimEnd()).replace(
     "To watch it, open:",
     () => `To watch it, run this command and open the link:\n  npx --no -- netsplit-page serve --program ${quoted(flags.file)}`,
   );
   console.log(flags.has("json") ? JSON.stringify({ result, seed: seeds.at(-1), report, link }) : `\n${report}`);
   return result;
+}
+
+/** @param {string} text of `simulate` */
+function reworded(text) {
+  for (const [words, own] of WORDING) text = text.replace(words, own);
+  return text;
 }
 
 /** Like `netsplit test`, this gives no verdict on a program that has crashed. @param {string} message */

@@ -51,7 +51,7 @@ for (const { name, files, go } of LAYOUTS) {
     writeLab(join(project, name), files);
     expect(run(`build-raft ${name}`, go), 0, /Built raft.wasm/);
     assert.deepEqual(contentsOf(join(project, name)), files);
-    expect(run("test raft.wasm --test-count 4 --time-limit 10"), 0, /snapshot installed.*All 4 seeds pass/s);
+    expect(run("test raft.wasm --test-count 4 --time-limit 10"), 0, /All 4 seeds pass.*snapshot installed/s);
   });
 }
 

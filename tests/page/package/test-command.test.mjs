@@ -41,7 +41,11 @@ function expect(line, status, pattern) {
 test("a broadcast without retries passes until a partition is asked for, and its failure is shrunk and repeatable", () => {
   expect("forgetful.wasm --test-count 2 --time-limit 5", 0, /All 2 seeds pass. Add --nemesis partition/);
   const flags = "forgetful.wasm --nemesis partition --time-limit 5";
-  const { stdout } = expect(`${flags} --save failures`, 1, /`values-spread` failed.*Shrunk.*--program forgetful.wasm\nhttp:/s);
+  const { stdout } = expect(
+    `${flags} --save failures`,
+    1,
+    /`values-spread` failed.*was shrunk.*--program forgetful.wasm\nhttp:/s,
+  );
   assert.match(readdirSync(join(project, "failures"))[0], /\.html$/);
   const [, seed] = /add --seed (\d+)/.exec(stdout);
   const { result, link } = JSON.parse(run(`${flags} --seed ${seed} --json`).stdout);
@@ -55,6 +59,13 @@ test("with retries it passes all of Maelstrom's faults, which spare the clients,
   expect(`${flags} --nemesis partition --availability total --node-count 3`, 0, /on 3 servers.*All 3 seeds pass/s);
   expect("silent.wasm --nemesis partition -w echo --time-limit 2 --test-count 2", 0, /All 2 seeds pass.*No fault met/s);
   expect(`${flags} --nemesis kill`, 1, /values-spread/);
+});
+
+test("fresh seeds give one verdict, with the flags that repeat them", () => {
+  const flags = "retrying.wasm --seed fresh --test-count 2 --time-limit 1";
+  const { text } = expect(flags, 0, /All 2 seeds pass\..* add --seed (\d+) --test-count 2\.\nFresh seeds begin at \1\./);
+  assert.doesNotMatch(text, /passed in|NETSPLIT|of own/);
+  assert.deepEqual(JSON.parse(run(`${flags} --json`).stdout), { result: "passes", seeds: 2 });
 });
 
 test("a Rust file gets all faults", () => {

@@ -231,7 +231,7 @@ test("the manual's script runs a file, and its test finds the example's bug", as
   const installed = join(folder, "node_modules/netsplit");
   mkdirSync(installed, { recursive: true });
   await writeModule(DIST, join(installed, "netsplit.js"), 1);
-  cpSync(join(ROOT, "npm/testing.js"), join(installed, "testing.js"));
+  for (const name of ["testing.js", "invariants.js"]) cpSync(join(ROOT, "npm", name), join(installed, name));
   const exports = { ".": "./netsplit.js", "./testing": "./testing.js" };
   writeFileSync(join(installed, "package.json"), JSON.stringify({ type: "module", exports }));
   const [, script] = /```js\n(.*?)```/s.exec(readFileSync(join(ROOT, "docs/reference/program-files.md"), "utf8"));
