@@ -19,7 +19,7 @@ const REQUESTS_MANY = 5_000;
 const WORDING = [
   [/set NETSPLIT_SEED=(\d+)/, "add --seed $1"],
   [/set NETSPLIT_FIRST_SEED=(\d+) NETSPLIT_SEEDS=(\d+)/, "add --seed $1 --test-count $2"],
-  [/^(Seed \d+|Fresh seeds) of (own\/play|your run of own)/m, "$1"],
+  [/^(Seed \d+|Fresh seeds) of (own\/play|your node)/m, "$1"],
   [/ To accept that, name the check in `allow`\./, ""],
   [/the option `recovery`.*/, "--recovery-time."],
 ];

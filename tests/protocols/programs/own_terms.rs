@@ -278,6 +278,65 @@ fn an_invariant_gives_its_reason_and_its_link_needs_it() {
 }
 
 #[test]
+fn an_invariant_may_have_another_spelling_of_a_field() {
+    #[derive(Deserialize)]
+    struct Spelled {
+        #[serde(alias = "count")]
+        size: usize,
+    }
+    simulate(PLAY, gossip().invariant("empty", |servers: &[Spelled]| servers.iter().all(|server| server.size == 0)), |_| {});
+}
+
+/// It becomes a learner after a second.
+struct Learner(&'static str);
+
+impl Node for Learner {
+    type Message = ();
+    type Record = ();
+    type Timer = ();
+    type Request = ();
+
+    fn start(_: Vec<()>, cx: &mut Context<Self>) -> Self {
+        cx.set_timer((), std::time::Duration::from_secs(1));
+        Learner("follower")
+    }
+
+    fn handle(&mut self, _: Input<Self>, _: &mut Context<Self>) {
+        self.0 = "learner";
+    }
+
+    fn show(&self) -> impl serde::Serialize {
+        std::collections::BTreeMap::from([("role", self.0)])
+    }
+}
+
+#[test]
+fn a_node_may_have_a_role_of_its_own() {
+    let options = Options::new().program::<Learner>();
+    simulate(PLAY, options.clone(), |cluster| {
+        cluster.within("2 s", "n2.role = learner");
+        assert_eq!(cluster.field::<String>("n2", "role"), "learner");
+    });
+    assert_has(&failure(PLAY, options, |cluster| cluster.throughout("1 s", "no server with role = leeder")), "Did you mean");
+}
+
+#[test]
+fn a_field_has_the_name_that_it_has_in_a_condition() {
+    simulate(PLAY, gossip(), |cluster| {
+        assert_eq!(cluster.field::<String>("n1", "status"), "empty");
+        assert_eq!(cluster.field::<String>("n1", "shown.status"), "empty");
+        assert_eq!(cluster.field::<u16>("n1", "own.number"), 1);
+    });
+}
+
+#[test]
+fn a_named_fault_that_never_strikes_is_refused() {
+    let options = Options::new().program::<Learner>().seeds(20);
+    let report = failure(PLAY, options, |cluster| _ = cluster.nemesis_with("2 s", &["crash", "full_disk"]));
+    assert_has(&report, "no fault `full_disk` took effect");
+}
+
+#[test]
 fn an_invariant_on_a_misspelled_optional_field_fails() {
     #[derive(Deserialize)]
     struct Right {

@@ -23,6 +23,7 @@ const SENDS_ONCE: u8 = 12;
 const ACKNOWLEDGES_EARLY: u8 = 13;
 const GOSSIPS_EVERY_8_S: u8 = 14;
 const PANICS_AT_RESTART: u8 = 15;
+const FORGETS_AT_RESTART: u8 = 16;
 
 /// A store on n0. Any other server ignores its clients, as a backup may.
 struct Registers<const TRAIT: u8> {
@@ -41,7 +42,7 @@ impl<const TRAIT: u8> Node for Registers<TRAIT> {
     fn start(mut disk: Vec<kv::Store>, cx: &mut Context<Self>) -> Self {
         assert!(TRAIT != PANICS_AT_RESTART || cx.now().is_zero());
         Registers {
-            store: disk.pop().unwrap_or_default(),
+            store: disk.pop().filter(|_| TRAIT != FORGETS_AT_RESTART).unwrap_or_default(),
             restarted_at: Some(cx.now()).filter(|now| !now.is_zero()),
             requests: 0,
         }
@@ -234,6 +235,12 @@ fn a_slow_node_passes_once_the_test_says_so() {
 
     assert_has(&failure(PLAY, set::<GOSSIPS_EVERY_8_S>(), |_| {}), "the option `recovery`");
     simulate(PLAY, set::<GOSSIPS_EVERY_8_S>().recovery("10 s").seeds(3), tutorial);
+}
+
+#[test]
+fn the_final_reads_follow_also_if_recovery_is_not_demanded() {
+    let options = store::<FORGETS_AT_RESTART>().allow("requests-succeed");
+    assert_has(&failure(PLAY, options, restart), "`linearizable` failed");
 }
 
 #[test]

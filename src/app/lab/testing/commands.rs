@@ -43,8 +43,8 @@ impl Driver<'_> {
 
     /// Returns the body of the first reply.
     fn give_command(&mut self, node: NodeId, json: &str) -> Tested<String> {
-        let earlier = self.playback.run.interventions().iter().filter(|done| matches!(done.action, Action::System { .. }));
-        let number = earlier.count() as u64 + 1;
+        let earlier = self.playback.run.interventions().iter().filter_map(|done| command_number(&done.action));
+        let number = earlier.max().unwrap_or(0) + 1;
         self.apply(Action::System { verb: COMMAND.to_owned(), node, args: vec![number], text: json.to_owned() })?;
         let message = format!("No answer within {PATIENCE}: {json}");
         self.wait(move |driver| {
@@ -72,5 +72,12 @@ impl Driver<'_> {
         let bodies = program_facts(self.playback.run.session().run())?.command_replies();
         let is_meant = |body: &&str| netsplit_json::parse(body).is_ok_and(|reply| reply["in_reply_to"] == number);
         bodies.into_iter().find(is_meant).map(str::to_owned)
+    }
+}
+
+fn command_number(action: &Action) -> Option<u64> {
+    match action {
+        Action::System { verb, args, .. } if verb == COMMAND => args.first().copied(),
+        _ => None,
     }
 }

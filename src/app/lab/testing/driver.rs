@@ -21,6 +21,8 @@ use netsplit_timeline::{Acted, Error, Predicate, Session, Stop};
 use netsplit_toolkit::program_facts;
 use netsplit_toolkit::programs::ProgramFacts;
 use netsplit_words::{self as words, Lang};
+use std::cell::RefCell;
+use std::collections::BTreeSet;
 
 /// How long a test waits for a role, a result or a verdict.
 pub(super) const PATIENCE: Time = Time { us: 60 * SECOND };
@@ -64,10 +66,17 @@ impl<'a, Text: AsRef<str> + ?Sized> From<&'a Text> for Request<'a> {
     }
 }
 
-/// Leaks the text, because a `Request` is `Copy`. That costs a test a few bytes for each request.
+thread_local! {
+    /// The texts that were given as a `String`. They are never freed, because a `Request` is `Copy`, so each is kept only once.
+    static KEPT_TEXTS: RefCell<BTreeSet<&'static str>> = const { RefCell::new(BTreeSet::new()) };
+}
+
 impl From<String> for Request<'_> {
     fn from(text: String) -> Self {
-        Request::new(text.leak())
+        let known = KEPT_TEXTS.with_borrow(|texts| texts.get(text.as_str()).copied());
+        let kept: &'static str = known.unwrap_or_else(|| text.leak());
+        KEPT_TEXTS.with_borrow_mut(|texts| texts.insert(kept));
+        Request::new(kept)
     }
 }
 

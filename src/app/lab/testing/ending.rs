@@ -4,7 +4,7 @@ use super::driver::PATIENCE;
 use super::files::FileRun;
 use super::recovery::advice;
 use super::shrinking::Waited;
-use super::{Driver, Failure, Tested};
+use super::{Driver, Failure, Tested, duration_us};
 use netsplit_base::RunSide;
 use netsplit_base::time::{MS, SECOND};
 use netsplit_contract::inspect::{Status, Verdict};
@@ -116,7 +116,8 @@ impl Driver<'_> {
 
     /// Lets time pass, and removes the checks that are decided meanwhile.
     fn await_verdicts(&mut self, undecided: &mut Vec<Undecided>) -> Tested<()> {
-        let limit_us = self.time_after(PATIENCE.us)?;
+        let recovery_us = self.case.options.recovery.as_deref().map_or(Ok(0), duration_us)?;
+        let limit_us = self.time_after(PATIENCE.us + recovery_us)?;
         while !undecided.is_empty() && self.now_us() < limit_us {
             let before_us = self.now_us();
             self.run(POLL_US)?;

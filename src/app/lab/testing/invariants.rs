@@ -47,12 +47,16 @@ enum Objection {
 
 type Check = dyn Fn(&[(NodeId, &str)]) -> Result<(), Objection> + Send + Sync + RefUnwindSafe;
 
+/// Whether a name is only another spelling of a field that this JSON object has.
+type IsAlias = fn(&str, &str) -> bool;
+
 /// A condition on the shown fields of all running servers.
 #[derive(Clone)]
 pub(super) struct Invariant {
     name: String,
     /// The fields of its struct.
     fields: &'static [&'static str],
+    is_alias: IsAlias,
     check: Arc<Check>,
 }
 
@@ -67,7 +71,7 @@ impl Invariant {
             let servers = read_fields(shown, fields).map_err(Objection::Unreadable)?;
             judge(&servers).into_result().map_err(Objection::False)
         };
-        Invariant { name: name.to_owned(), fields, check: Arc::new(check) }
+        Invariant { name: name.to_owned(), fields, is_alias: is_alias::<Fields>, check: Arc::new(check) }
     }
 }
 
@@ -87,6 +91,12 @@ fn read_fields<Fields: DeserializeOwned>(shown: &[(NodeId, &str)], names: &[&str
         }
     }
     Ok(all)
+}
+
+/// Serde lists a field's aliases like fields, and refuses an object with two spellings of one.
+fn is_alias<Fields: DeserializeOwned>(name: &str, json: &str) -> bool {
+    let both = format!(r#"{},"{name}":null}}"#, &json[..json.len() - 1]);
+    serde_json::from_str::<Fields>(&both).is_err_and(|why| why.to_string().starts_with("duplicate field"))
 }
 
 fn with_id(node: NodeId, json: &str) -> Cow<'_, str> {
@@ -134,6 +144,7 @@ pub(super) struct ReadField {
     pub(super) invariant: String,
     pub(super) name: &'static str,
     pub(super) was_shown: Cell<bool>,
+    is_alias: IsAlias,
 }
 
 /// The invariants of one test, over all its seeds.
@@ -150,7 +161,8 @@ impl LinkedInvariants {
         let mut fields = Vec::new();
         for invariant in all {
             for name in invariant.fields.iter().copied().filter(|name| *name != ID) {
-                fields.push(ReadField { invariant: invariant.name.clone(), name, was_shown: Cell::new(false) });
+                let is_alias = invariant.is_alias;
+                fields.push(ReadField { invariant: invariant.name.clone(), name, was_shown: Cell::new(false), is_alias });
             }
         }
         LinkedInvariants { all: all.to_vec(), fields, mistake }
@@ -161,7 +173,7 @@ impl Invariants for LinkedInvariants {
     /// An invariant that panics, as with `assert!`, is false.
     fn check(&self, shown: &[(NodeId, &str)]) -> Result<(), (String, String)> {
         for field in self.fields.iter().filter(|field| !field.was_shown.get()) {
-            field.was_shown.set(shown.iter().any(|(_, json)| has_member(json, field.name)));
+            field.was_shown.set(shown.iter().any(|(_, json)| has_member(json, field.name) || (field.is_alias)(field.name, json)));
         }
         for Invariant { name, check, .. } in &self.all {
             let mut result = Ok(());

@@ -54,7 +54,7 @@ impl Case {
         }
         Err(Failure::mistake(
             "These options change the run of the link, so the test has not played it",
-            "With a link, change only `fixed`, `code` or `config`",
+            "With a link, change only `fixed`, `code`, `config`, `file` or `program`",
         ))
     }
 }

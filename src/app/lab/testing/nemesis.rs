@@ -13,6 +13,8 @@ use serde::Serialize;
 const DEFAULT: &str = "default";
 /// The greatest drift of a clock, and that of a test that names no other, percent.
 const DRIFT_PERCENT_MAX: u64 = 50;
+/// With more seeds than this, a kind of fault that can strike at all does so.
+const SEEDS_FOR_EACH_KIND: usize = 19;
 
 /// The number of faults of each kind that took effect. A partition, a loss or a traitor counts only if it has met a message, and a
 /// full disk only if it has met a write. A test gets `wipe`, `drift`, `retry` and `full_disk` only by naming them.
@@ -95,8 +97,22 @@ impl Driver<'_> {
         self.check_properties()?;
         self.repair()?;
         self.case.subjects.borrow_mut().record(Subject::RandomFault, faults.counts.iter().any(|count| *count > 0));
+        self.record_rare_kinds(&wanted, &faults.counts);
         let [crash, wipe, pause, partition, loss, delay, duplicate, disk, skew, traitor, drift, retry, full_disk] = faults.counts;
         Ok(Faults { crash, wipe, pause, partition, loss, delay, duplicate, disk, skew, traitor, drift, retry, full_disk })
+    }
+
+    /// A full disk needs a write and a retry needs a client, so other faults may hide that they never strike. Each seed uses only
+    /// some kinds, so a test of few seeds proves nothing about that.
+    fn record_rare_kinds(&self, wanted: &Wanted, counts: &[u32]) {
+        if self.case.seeds().nth(SEEDS_FOR_EACH_KIND).is_none() {
+            return;
+        }
+        for (kind, count) in Kind::ALL.into_iter().zip(counts) {
+            if matches!(kind, Kind::Retry | Kind::FullDisk) && wanted.kinds.contains(&kind) {
+                self.case.subjects.borrow_mut().record(Subject::NamedFault(kind.name()), *count > 0);
+            }
+        }
     }
 
     /// Ends all faults.

@@ -15,6 +15,7 @@ use netsplit_scenario::predicate::actual::{field_values, value_text};
 use netsplit_scenario::predicate::{names_of, tested_field};
 use netsplit_sim::naming::NodeNames;
 use netsplit_timeline::predicate::{Compare, Operand, Test};
+use netsplit_timeline::shown;
 use netsplit_toolkit::program_facts;
 
 /// The node with this name, or else the first running node with this role.
@@ -72,7 +73,11 @@ pub fn field(
     let run = playback.run.session().run();
     let id = node(playback, node_name)?;
     if let Err(unknown) = tested_field(field, run.info()) {
-        return shown_field(run, id, field).unwrap_or(Err(unknown.into()));
+        return shown_field(run, id, shown::path_in(field).unwrap_or(field)).unwrap_or(Err(unknown.into()));
+    }
+    // A node's own role and status have words that the lab's do not.
+    if let Some(Ok(own)) = shown_field(run, id, field).filter(|_| matches!(field, "role" | "status")) {
+        return Ok(own);
     }
     let names = run.naming();
     match &field_values(run, id, field)[..] {
@@ -88,8 +93,9 @@ pub fn field(
 
 /// A field that a program shows; `None` if the node runs no program.
 fn shown_field(run: &dyn Run, node: NodeId, field: &str) -> Option<Tested<Value>> {
-    let shown = program_facts(run)?.shown(node)?;
-    if let Some((_, json)) = shown.iter().find(|(name, _)| *name == field) {
+    let facts = program_facts(run)?;
+    let shown = facts.shown(node)?;
+    if let Some(json) = facts.shown_json(node, field) {
         return Some(Ok(netsplit_json::parse(json).unwrap_or_default()));
     }
     let message = format!("There is no field `{field}` among those that {} shows", run.naming().name(node));

@@ -18,6 +18,8 @@ use netsplit_toolkit::{self as toolkit, playground, program_facts};
 const FOREVER_US: u64 = 240 * 3_600 * SECOND;
 /// How often the end of a test looks at the checks.
 const POLL_US: u64 = 100 * MS;
+/// The check that stays undecided until every client has made its last requests.
+const REQUESTS_SUCCEED: &str = "requests-succeed";
 
 /// Makes a file's plan open-ended if its traffic outlasts its scenario. Any other scenario has chosen the end of its traffic.
 pub(super) fn open_end(plan: &mut Plan, scenario: &Compiled) {
@@ -96,13 +98,15 @@ impl Driver<'_> {
 
     /// Returns whether the ending has decided all checks.
     fn play_ending(&mut self) -> Tested<bool> {
+        // Without this check, the others seem decided before the final reads.
+        let may_stop_early = !self.case.allows(REQUESTS_SUCCEED);
         while program_facts(self.playback.run.session().run()).is_some_and(|facts| facts.is_finishing()) {
             self.run(POLL_US)?;
-            if self.is_decided() {
+            if may_stop_early && self.is_decided() {
                 return Ok(true);
             }
         }
-        Ok(false)
+        Ok(self.is_decided())
     }
 
     /// Random faults test nothing if the scenario's last request came before them, unless final reads follow.

@@ -9,7 +9,7 @@ use netsplit_base::NodeId;
 use netsplit_contract::inspect::NodeStatus;
 use netsplit_contract::run::Run;
 use netsplit_scenario::Diagnostic;
-use netsplit_scenario::diagnostic::nearest;
+use netsplit_scenario::diagnostic::{distance, nearest};
 use netsplit_scenario::predicate::{Selection, tested_field};
 use netsplit_timeline::predicate::{Compare, Count, Operand, Predicate, Test};
 use netsplit_timeline::text_values::is_word;
@@ -71,9 +71,11 @@ pub(super) fn is_meant(run: &dyn Run, field: &str, value: &str) -> bool {
         return false;
     }
     let is_role = |word: &str| run.info().roles.iter().any(|role| role.name().eq_ignore_ascii_case(word.trim_matches('"')));
+    let is_typo = run.info().roles.iter().any(|role| distance(role.name(), value) == 1);
     let values = values_at(run, field);
     match field {
-        "role" => !is_role(value) && !values.iter().all(|json| is_role(json)),
+        "role" if is_role(value) || values.is_empty() => false,
+        "role" => !is_typo || !values.iter().all(|json| is_role(json)),
         "status" => !values.is_empty() && NodeStatus::ALL.iter().all(|status| status.name() != value),
         _ => !values.is_empty() || tested_field(field, run.info()).is_err(),
     }

@@ -3,6 +3,7 @@
 use super::links::with_current_rules;
 use super::recovery::{finish_of, without_finish};
 use super::{Failure, Tested};
+use netsplit_contract::program_file::name_in;
 use netsplit_scenario::diagnostic::nearest;
 use netsplit_scenario::{Compiled, Diagnostic, OriginKind, file, library, toml, write};
 use netsplit_share::link::{Link, LinkError, OLD_LINKS};
@@ -100,6 +101,7 @@ impl Source {
     pub(super) fn name(&self) -> String {
         match self.id() {
             Some(id) => id.to_owned(),
+            None if name_in(&self.plan).is_some() => "your node".to_owned(),
             None => format!("your run of {}", self.plan.system),
         }
     }

@@ -28,6 +28,8 @@ pub(super) enum Subject {
     Request(RunSide),
     /// A random fault takes effect.
     RandomFault,
+    /// So does a fault of this kind.
+    NamedFault(&'static str),
     /// A server shows a field that an invariant reads.
     ShownField { invariant: String, field: &'static str },
     /// A request to the user's node ends after the first random fault.
@@ -133,7 +135,7 @@ impl Subject {
             Subject::Check(which, property) => has_judged(session, *which, property),
             Subject::AnyCheck => session.plan().runs().iter().any(|which| has_any_judged(session, *which)),
             Subject::Request(which) => session.part(*which).operation_count() > 0,
-            Subject::RandomFault | Subject::RequestAfterFault | Subject::ShownField { .. } => false,
+            Subject::RandomFault | Subject::NamedFault(_) | Subject::RequestAfterFault | Subject::ShownField { .. } => false,
         }
     }
 
@@ -159,6 +161,9 @@ impl Subject {
             ),
             Subject::RandomFault => {
                 ("no random fault took effect".to_owned(), "Give `nemesis` more time, more kinds or some traffic".to_owned())
+            }
+            Subject::NamedFault(kind) => {
+                (format!("no fault `{kind}` took effect"), "Leave it out, or add the writes or requests that it needs".to_owned())
             }
             Subject::ShownField { invariant, field } => (
                 format!("the invariant \"{invariant}\" reads the field `{field}`, which no server has shown"),

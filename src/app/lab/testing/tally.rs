@@ -8,6 +8,9 @@ use netsplit_base::NodeId;
 use netsplit_toolkit::program_facts;
 use netsplit_words::{Lang, render};
 
+/// The number of names from which a thread counts no new ones, unless the test requires them. A name may have a number in it.
+const MARKS_MAX: usize = 200;
+
 /// The result of one thread's seeds, which another thread can add to its own.
 #[derive(Debug)]
 pub struct Tally {
@@ -32,8 +35,12 @@ struct Mark {
 }
 
 impl Passed {
+    fn has(&self, name: &str) -> bool {
+        self.marks.iter().any(|mark| mark.name == name)
+    }
+
     fn mark(&mut self, name: &str) -> &mut Mark {
-        let at = self.marks.iter().take_while(|mark| mark.name.as_str() < name).count();
+        let at = self.marks.partition_point(|mark| mark.name.as_str() < name);
         if self.marks.get(at).is_none_or(|mark| mark.name != name) {
             self.marks.insert(at, Mark { name: name.to_owned(), seeds: 0, times: 0 });
         }
@@ -65,7 +72,11 @@ impl Driver<'_> {
                 }
             }
         }
-        self.case.passed.borrow_mut().add(passed);
+        let mut all = self.case.passed.borrow_mut();
+        if all.marks.len() >= MARKS_MAX {
+            passed.marks.retain(|mark| all.has(&mark.name) || self.case.options.sweep.required_marks.contains(&mark.name));
+        }
+        all.add(passed);
     }
 }
 
