@@ -451,11 +451,14 @@ fn the_page_names_no_system() {
         // The ARIA role `region` and the time bar's mark `commit` have the names of systems.
         let source = fs::read_to_string(&path).expect("a readable module");
         let source = source.replace(r#"["commit", run.term("#, "[run.term(").replace(r#"class: "commit""#, "");
-        // So has a lecturer's own track. A limit of the engine, a DOM event and a setting have the names of views.
+        // So has a lecturer's own track. A limit of the engine, an answer's keys, a DOM event and a setting have the names of views.
         let namesakes = [
             ("app/progress/own-track.ts", "own"),
             ("course/catalog/own-track-row.ts", "own"),
             ("app/engine/limits.ts", "log"),
+            ("app/engine/go/process.ts", "log"),
+            ("app/engine/go/answer.ts", "log"),
+            ("app/engine/go/answer.ts", "snapshot"),
             ("entries/host-page/silence.ts", "load"),
             ("entries/host-page/theme.ts", "load"),
             ("share/animation/canvas.ts", "load"),

@@ -56,7 +56,7 @@ export class GoServer {
   #dueUs: number | null = null;
   #lastWakeUs = -WAKE_GAP_US;
   /** Whose fields are shown: the program's, or the places at which it is stuck. */
-  #shows: "nothing" | "own" | "stall" = "nothing";
+  #shows: "nothing" | "fields" | "stall" = "nothing";
 
   constructor(private readonly start: Start) {
     this.#process = new Process(start.seed);
@@ -145,7 +145,7 @@ export class GoServer {
       return this.#onSetupReply(envelope, json);
     if (dest === LAB) {
       answer.addForLab(json);
-      if ("show" in body) this.#shows = "own";
+      if ("show" in body) this.#shows = "fields";
       return null;
     }
     if (SERVICES.includes(dest) && !this.start.services.includes(dest))
@@ -197,7 +197,7 @@ export class GoServer {
     answer.print(
       `lab: A request has had no reply for seconds. If this is a deadlock, add a timeout or serve the channel. Goroutines wait at ${finding}.`,
     );
-    if (this.#shows !== "own") {
+    if (this.#shows !== "fields") {
       answer.show = JSON.stringify({ "deadlock?": finding });
       this.#shows = "stall";
     }

@@ -12,9 +12,10 @@ export type Goroutine = {
 
 const HEADER = /^goroutine \d+ .*?\[([^\],]+).*\]:$/;
 const LOCATION = /^\t.*?([^/\\\t]+\.go:\d+)/;
-/** A function of the standard library in which a goroutine can wait or panic. */
-const STANDARD =
-  /^(panic|bufio|bytes|container|context|crypto|encoding|fmt|internal|io|log|maps|math|os|reflect|regexp|runtime|slices|sort|strconv|strings|sync|syscall|time)[./(]/;
+/** The packages of the standard library in which a goroutine can wait or panic. */
+const PACKAGES = `panic bufio bytes container context crypto encoding fmt internal io log maps
+  math os reflect regexp runtime slices sort strconv strings sync syscall time`;
+const STANDARD = new RegExp(`^(${PACKAGES.split(/\s+/).join("|")})[./(]`);
 /** The folder of a downloaded module has its version. */
 const DEPENDENCY = /@v\d|\/vendor\//;
 const FATAL = /^(panic|fatal error): /;
