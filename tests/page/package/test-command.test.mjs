@@ -74,7 +74,7 @@ test("a Rust file gets all faults", () => {
 });
 
 test("a program that crashes or never replies does not pass", () => {
-  expect("panics.wasm --log-stderr", 2, /panic: no reads \(main.go:\d+\).*n\d {2}no reads/s);
+  expect("panics.wasm --log-stderr", 2, /panic: no reads \(main.go:\d+\).*n\d {2}\S+ \S+ no reads/s);
   assert.notEqual(run("mute.wasm --time-limit 2").status, 0);
 });
 

@@ -1,9 +1,13 @@
 // Go nodes as program files: the host with the oldest and the newest Go, and the way of such a file through the page.
 import assert from "node:assert/strict";
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { test } from "node:test";
 import { search } from "../../support/explorer.mjs";
+import { pageWith } from "../../support/figures.mjs";
 import { buildGo, FORGETFUL, QUIRKS, RETRYING, TOOLCHAINS } from "../../support/go.mjs";
-import { laboratory, sizes } from "../../support/harness.mjs";
+import { DIST, laboratory, serve, sizes } from "../../support/harness.mjs";
 import { headless } from "../../support/headless.mjs";
 import { program } from "../../support/program-files.mjs";
 import { choose, drop, pressRun, runButton, stateOf } from "../../support/program-page.mjs";
@@ -179,4 +183,20 @@ test("the explorer's workers run a Go file", async (t) => {
   const { finding, workers } = await search(page, { method: "guided" });
   assert.ok(workers > 0);
   assert.equal(finding.property, "code-runs");
+});
+
+test("a figure asks for the workload of its page's Go file", async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "go-figure-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  symlinkSync(DIST, join(folder, "netsplit"));
+  writeFileSync(join(folder, "node.wasm"), await buildGo(RETRYING));
+  writeFileSync(join(folder, "index.html"), pageWith('<netsplit-figure src="own/play" program="node.wasm"></netsplit-figure>'));
+  const site = await serve(folder, "/notes/", "no-store", { compresses: false });
+  t.after(() => site.stop());
+  const { page } = await lab.visit(t, { path: site.url, sites: [new URL(site.url).origin], started: false, calm: true });
+  const frame = await (await page.waitForSelector("netsplit-figure iframe")).contentFrame();
+  await frame.locator("netsplit-program").getByRole("combobox", { name: "Servers" }).selectOption("2");
+  await pressRun(frame);
+  const { waits, servers } = await stateOf(frame);
+  assert.deepEqual({ waits, servers }, { waits: false, servers: 2 });
 });
