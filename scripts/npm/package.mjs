@@ -10,13 +10,14 @@ import { TYPEFACE_PACKAGE } from "../site/typeface.mjs";
 import { writeCommand, writeFonts, writeModule } from "./module.mjs";
 import { writePage } from "./page.mjs";
 import { withInternalMarks } from "./promised.mjs";
+import { wasmFolderFor } from "./wasm-folder.mjs";
 
 process.chdir(join(dirname(fileURLToPath(import.meta.url)), "../.."));
 const folder = "target/npm";
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
 
-await writeModule("dist", join(folder, "netsplit.js"), 9);
+await writeModule(wasmFolderFor("dist"), join(folder, "netsplit.js"), 9);
 await writePage(process.cwd(), "dist", join(folder, "page"));
 for (const name of ["animation", "grade", "slides", "test", "verify"]) await writeCommand(name, join(folder, `${name}.js`));
 await writeFonts(folder);

@@ -11,7 +11,7 @@
 //!   another query (`netsplit.js?again=1`), which makes a fresh instance.
 
 #![cfg(target_arch = "wasm32")]
-#![cfg_attr(not(feature = "tools"), allow(dead_code, unused_imports, reason = "the tools share files with other calls"))]
+#![cfg_attr(not(feature = "testing"), allow(dead_code, unused_imports, reason = "the tools share files with other calls"))]
 
 mod answers;
 mod arguments;
@@ -29,7 +29,7 @@ mod headroom;
 pub mod history_file;
 #[cfg(feature = "tools")]
 pub mod interview;
-#[cfg(feature = "tools")]
+#[cfg(feature = "testing")]
 mod invariants;
 pub mod lab;
 pub mod lab_algorithm;
@@ -72,7 +72,7 @@ mod promises;
 mod record;
 pub mod stage;
 mod stills;
-#[cfg(feature = "tools")]
+#[cfg(feature = "testing")]
 pub mod testing;
 pub mod tools;
 mod types;

@@ -122,14 +122,13 @@ describe("in WebKit", { skip }, () => {
     await page.goto(`${site.url}embed.html`);
     const found = await page.evaluate(async () => {
       const small = JSON.parse(document.querySelector("meta[name=modules]").content);
-      const { cards } = await (await fetch("data/course/en.json")).json();
       const start = async (path) => {
         const module = await import(new URL(path, location.href).href);
         await module.default();
         return module;
       };
       const [full, found] = [await start("netsplit.js"), {}];
-      for (const { id, system, kind } of cards) {
+      for (const { id, system, kind } of full.scenarios()) {
         if (kind !== "lesson" || system in found) continue;
         const module = system in small ? await start(`modules/${system}.js`) : full;
         // Only the full module performs steps by itself.

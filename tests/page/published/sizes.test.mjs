@@ -45,7 +45,8 @@ test("the largest module's system takes at most 1.82 MB in German, as a page and
   const systems = readdirSync(join(DIST, "modules")).flatMap((file) => /^(?!main|eight)(\w+)_bg\.wasm$/.exec(file)?.[1] ?? []);
   const sizes = new Map(systems.map((each) => [each, sizeOf(`modules/${each}_bg.wasm`, `modules/${each}.de.json`)]));
   const [largest] = systems.sort((a, b) => sizes.get(b) - sizes.get(a));
-  const { id } = JSON.parse(readFileSync(join(DIST, "data/course/en.json"))).cards.find(({ system }) => system === largest);
+  const { cards } = JSON.parse(readFileSync(join(DIST, "data/course/en.json")));
+  const id = cards.id[cards.system.indexOf(largest)];
   assertWithin(t, 1_820_000, await filesUntilReady(t, `?lang=de#${id}`));
   assertWithin(
     t,
@@ -55,3 +56,10 @@ test("the largest module's system takes at most 1.82 MB in German, as a page and
 });
 
 test("the full module takes at most 4.176 MB", (t) => assertWithin(t, 4_176_000, ["netsplit_bg.wasm"]));
+
+test("the full module lacks the calls of netsplit/testing", () => {
+  const module = new WebAssembly.Module(readFileSync(join(DIST, "netsplit_bg.wasm")));
+  const names = WebAssembly.Module.exports(module).map(({ name }) => name);
+  assert.ok(names.includes("lab_open"));
+  assert.ok(!names.includes("simulation_prepare"));
+});

@@ -311,5 +311,8 @@ export class Wasm {
 async function fetchCatalogue(): Promise<Catalogue> {
   const response = await fetchFile(`data/course/${language()}.json`).catch(() => null);
   if (!response?.ok) throw new DownloadError(response?.status ?? "network");
-  return response.json().catch(() => Promise.reject(new DownloadError("damaged")));
+  const { cards, course } = await response.json().catch(() => Promise.reject(new DownloadError("damaged")));
+  // The file has a list of values for each key of the cards.
+  const cardAt = (n: number) => Object.fromEntries(Object.keys(cards).map((key) => [key, cards[key][n]]));
+  return { cards: cards.id.map((_: string, n: number) => cardAt(n)), course };
 }

@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { writeModule } from "../../../../scripts/npm/module.mjs";
+import { wasmFolderFor } from "../../../../scripts/npm/wasm-folder.mjs";
 import { DIST, ROOT } from "../../support/harness.mjs";
 import { headless } from "../../support/headless.mjs";
 import { assemble, EXAMPLE, example, HARMFUL, program, talkative } from "../../support/program-files.mjs";
@@ -230,7 +231,7 @@ test("the manual's script runs a file, and its test finds the example's bug", as
   t.after(() => rmSync(folder, { recursive: true }));
   const installed = join(folder, "node_modules/netsplit");
   mkdirSync(installed, { recursive: true });
-  await writeModule(DIST, join(installed, "netsplit.js"), 1);
+  await writeModule(wasmFolderFor(DIST), join(installed, "netsplit.js"), 1);
   for (const name of ["testing.js", "invariants.js"]) cpSync(join(ROOT, "npm", name), join(installed, name));
   const exports = { ".": "./netsplit.js", "./testing": "./testing.js" };
   writeFileSync(join(installed, "package.json"), JSON.stringify({ type: "module", exports }));
