@@ -364,7 +364,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
     ),
     ("own.invariants.holds", "The test's own invariants were true after every step{~ so far}."),
     ("own.invariants.absent", "Only the test can run its invariants. The link knows one state in which one of them is false."),
-    ("own.invariants.violated", "After this change at {node}, one of the test's own invariants is false."),
+    ("own.invariants.violated", "A change at {node} violates an invariant."),
     ("own.test-finishes.holds", "The test has reached its end."),
     (
         "own.test-finishes.violated",
@@ -401,7 +401,7 @@ pub(crate) static TEXTS: &[(&str, &str)] = &[
         "logs-agree.about",
         "All servers show the same command at a committed index, and the same state in snapshots at the same index.",
     ),
-    ("invariants.name", "The test's invariants"),
+    ("invariants.name", "Invariants"),
     ("invariants.about", "The invariants that a test adds are true after every step."),
     ("test-finishes.name", "The test finishes"),
     ("test-finishes.about", "A test reaches its end within 100,000 events."),
