@@ -18,6 +18,9 @@ use netsplit_toolkit::{self as toolkit, playground, program_facts};
 const FOREVER_US: u64 = 240 * 3_600 * SECOND;
 /// How often the end of a test looks at the checks.
 const POLL_US: u64 = 100 * MS;
+/// The last line of a failure that mere slowness can cause.
+pub(super) const ADVICE: &str =
+    "\nIf your node is only slow, raise the option `recovery`, or `reply_timeout` (`replyTimeout` in JavaScript).";
 /// The check that stays undecided until every client has made its last requests.
 const REQUESTS_SUCCEED: &str = "requests-succeed";
 
@@ -70,7 +73,7 @@ pub(super) fn without_finish(mut plan: Plan) -> Plan {
 /// A line that names the options for a slow node, if mere slowness can cause this verdict.
 pub(super) fn advice(run: &dyn Run, verdict: &Verdict) -> &'static str {
     if program_facts(run).is_some_and(|facts| facts.demands_progress(verdict)) {
-        return "\nIf your node is only slow, raise the option `recovery`, or `reply_timeout` (`replyTimeout` in JavaScript).";
+        return ADVICE;
     }
     ""
 }

@@ -5,6 +5,7 @@ mod messages;
 mod nodes;
 mod text;
 
+use super::recovery::ADVICE;
 use super::replay::quietly;
 use super::{Case, Failure, Tested, invariants};
 use crate::inspect::availability::Availability;
@@ -155,7 +156,7 @@ fn action_lines(playback: &Playback) -> Vec<String> {
 
 /// A message on one line, without the findings that the page shows anyway.
 fn branch_name(message: &str) -> String {
-    let expectation = message.split("\nFound:").next().unwrap_or(message);
+    let expectation = message.split("\nFound:").next().unwrap_or(message).trim_end_matches(ADVICE);
     let mut name = FAILED.to_owned();
     for word in expectation.split_whitespace() {
         if name.chars().count() + word.chars().count() + 3 > NAME_MAX {
