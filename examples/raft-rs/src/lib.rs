@@ -72,6 +72,8 @@ impl Node for Server {
             heartbeat_tick: 2,
             election_tick: ELECTION_TICKS_MIN,
             max_election_tick: ELECTION_TICKS_MAX + 1,
+            // Without this, a candidate with an old log can postpone the only possible leader's election for seconds.
+            pre_vote: true,
             max_size_per_msg: 16 << 10,
             ..Config::default()
         };
@@ -104,7 +106,8 @@ impl Node for Server {
         let role = match raft.state {
             StateRole::Leader => "leader",
             StateRole::Follower => "follower",
-            StateRole::Candidate | StateRole::PreCandidate => "candidate",
+            StateRole::PreCandidate => "pre-candidate",
+            StateRole::Candidate => "candidate",
         };
         let vote = (raft.vote != INVALID_ID).then(|| node_id(raft.vote));
         Fields { role, term: raft.term, vote, commit: raft.raft_log.committed }

@@ -7,6 +7,8 @@ use serde::{Deserialize, Serialize};
 /// The variants name the messages in the picture.
 #[derive(Serialize, Deserialize)]
 pub enum Message {
+    PreVote(Fields),
+    PreVoteReply(Fields),
     Vote(Fields),
     VoteReply(Fields),
     Append(Fields),
@@ -86,6 +88,8 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 impl Message {
     pub fn of_raft(message: &eraftpb::Message) -> Message {
         let variant = match message.msg_type {
+            MessageType::MsgRequestPreVote => Message::PreVote,
+            MessageType::MsgRequestPreVoteResponse => Message::PreVoteReply,
             MessageType::MsgRequestVote => Message::Vote,
             MessageType::MsgRequestVoteResponse => Message::VoteReply,
             MessageType::MsgAppend => Message::Append,
@@ -114,6 +118,8 @@ impl Message {
 
     pub fn into_raft(self, from: NodeId, to: NodeId) -> eraftpb::Message {
         let (msg_type, fields) = match self {
+            Message::PreVote(fields) => (MessageType::MsgRequestPreVote, fields),
+            Message::PreVoteReply(fields) => (MessageType::MsgRequestPreVoteResponse, fields),
             Message::Vote(fields) => (MessageType::MsgRequestVote, fields),
             Message::VoteReply(fields) => (MessageType::MsgRequestVoteResponse, fields),
             Message::Append(fields) => (MessageType::MsgAppend, fields),
