@@ -85,8 +85,6 @@ pub struct Design {
     pub seed: u64,
     /// True if the servers show the state of Raft, which its checks judge.
     pub is_raft: bool,
-    /// The JSON text that each server gets at its start.
-    pub config: Option<String>,
     pub options: Options,
     pub policy: Policy,
 }

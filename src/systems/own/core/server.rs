@@ -25,6 +25,8 @@ use std::rc::Rc;
 pub struct Server {
     id: NodeId,
     design: Rc<Design>,
+    /// The JSON text that the program gets at each start.
+    config: Option<Rc<str>>,
     /// `None` while the run waits for an engine.
     steps: Option<Rc<dyn Steps>>,
     /// Replaces `steps` for an external program.
@@ -47,7 +49,7 @@ pub struct Server {
 
 encode_fields!(Server {
     last => last.as_ref().map(|step| step.id.0), starts, loopback, skipped_us;
-    skip id, design, steps, playhead, wake_us, shown, raft, failure, usage, marks
+    skip id, design, config, steps, playhead, wake_us, shown, raft, failure, usage, marks
 });
 
 /// The value that a starting server reads. A torn write leaves the value before it, and a corrupt one leaves none.
@@ -78,6 +80,7 @@ impl Server {
         Server {
             id,
             design,
+            config: None,
             steps,
             playhead,
             last: None,
@@ -93,6 +96,11 @@ impl Server {
         }
     }
 
+    /// This server with a test's configuration, which is JSON.
+    pub fn with_config(self, config: Option<Rc<str>>) -> Server {
+        Server { config, ..self }
+    }
+
     /// This server before its next start. The program's memory is gone, and the lab's accounts of it remain.
     pub fn rebooted(&self) -> Server {
         let Server { starts, skipped_us, usage, .. } = *self;
@@ -100,6 +108,7 @@ impl Server {
             starts,
             skipped_us,
             usage,
+            config: self.config.clone(),
             marks: self.marks.clone(),
             raft: self.raft.restarted(),
             ..Server::new(self.id, self.design.clone(), self.steps.clone(), self.playhead.clone())
@@ -224,7 +233,7 @@ impl Server {
         let list = |nodes: Vec<NodeId>| nodes.into_iter().map(|node| design.address(node)).collect::<Value>();
         let (ids, neighbors) = (list((0..design.servers).map(NodeId).collect()), list(design.neighbors(self.id)));
         let (id, seed) = (design.address(self.id), mix(design.seed, Purpose::Backoff, self.id.0.into(), self.starts) as u32);
-        let config = design.config.as_ref().map(|json| format!(r#","config":{json}"#)).unwrap_or_default();
+        let config = self.config.as_ref().map(|json| format!(r#","config":{json}"#)).unwrap_or_default();
         let mut cluster = String::new();
         if design.policy.speaks_maelstrom {
             let topology: Value = (0..design.servers).map(|node| list(design.neighbors(NodeId(node)))).collect();

@@ -137,6 +137,7 @@ pub struct Own {
     /// The number of generated requests of `lin-kv` after which the next key is used. Without it, all keys are used at once.
     operations_per_key: Option<u64>,
     code: Rc<str>,
+    config: Option<Rc<str>>,
     /// The name of the program file that runs instead of code.
     file_name: Option<Rc<str>>,
     file: Option<File>,
@@ -167,6 +168,7 @@ impl Own {
         Ok(Own {
             timing: requests::timing(plan, &design),
             test: setup::test(plan)?.map(Rc::new),
+            config: setup::config(plan, design.policy)?.map(Rc::from),
             design,
             levels,
             operations: Rc::default(),
@@ -212,7 +214,7 @@ impl Own {
 
     fn server(&self, node: NodeId) -> Server {
         let playhead = self.recording.as_ref().map(|recording| Playhead::new(recording.tapes[node.index()].clone()));
-        Server::new(node, self.design.clone(), self.steps.clone(), playhead)
+        Server::new(node, self.design.clone(), self.steps.clone(), playhead).with_config(self.config.clone())
     }
 }
 

@@ -66,12 +66,13 @@ pub(super) fn read(plan: &Plan) -> Result<(Design, Isolation, String), OpenError
         options::read(&json).map_err(|(key, takes)| error(key, "invalid value", &format!("write {takes}")))?;
     let (servers, policy) = (servers(plan, services.len() as u16)?, policy(&json, plan)?);
     let (clients, seed, is_raft) = (plan.cluster.clients, plan.seed, is_raft(&json, workload)?);
-    let config = config(&json, policy)?;
-    let design = Design { workload, services, topology, servers, clients, seed, is_raft, config, options, policy };
+    let design = Design { workload, services, topology, servers, clients, seed, is_raft, options, policy };
     Ok((design, levels, code.to_owned()))
 }
 
-fn config(design: &Value, policy: Policy) -> Result<Option<String>, OpenError> {
+/// The JSON text that each server gets at its start.
+pub(super) fn config(plan: &Plan, policy: Policy) -> Result<Option<String>, OpenError> {
+    let design = design_of(plan).unwrap_or_default();
     match design.get(CONFIG).map(Value::as_str) {
         None => Ok(None),
         _ if !policy.has_file => Err(error(CONFIG, "only a program file reads a configuration", "remove it")),
