@@ -1,13 +1,10 @@
-// The entry of the npm package; scripts/npm/package.mjs bundles it with what it imports, the wasm included. Node cannot fetch a file that lies
-// beside a module, and Vite's development server does not find one in a package.
-import quickJs from "@jitl/quickjs-wasmfile-release-sync/wasm";
-import load, { Lab, setEngine, setProgramFile } from "../dist/netsplit.js";
-import gzipped from "../dist/netsplit_bg.wasm";
-import fuelWasm from "../dist/netsplit_fuel.wasm";
+// The entry of the npm package. scripts/npm/module.mjs bundles it with what it imports.
+import load, { initSync, Lab, setEngine, setProgramFile } from "../dist/netsplit.js";
 import { compileFile } from "../www/app/engine/compiled/loader.ts";
 import { QuickJsEngine } from "../www/app/engine/engine.ts";
 import * as goHost from "../www/app/engine/go/file.ts";
 import { unwrap } from "./unwrap.js";
+import { compile } from "./wasm.js";
 
 export * from "../dist/netsplit.js";
 export { linkOf, openLink } from "./links.js";
@@ -19,13 +16,19 @@ let fuel;
 
 /** Starts the lab. Called again, it starts nothing anew. */
 export default function init(source) {
-  return (started ??= load(source ?? { module_or_path: unpacked(gzipped) }));
+  return (started ??= source ? load(source) : startLab());
+}
+
+async function startLab() {
+  const module = await compile("lab");
+  // `load` makes Node load its HTTP client, which takes 50 ms. A browser may refuse `initSync` for so large a module.
+  return globalThis.process?.release?.name === "node" ? initSync({ module }) : load({ module_or_path: module });
 }
 
 /** Loads the engine once, and lets it run all code. */
 export async function loadEngine() {
   await init();
-  engine ??= WebAssembly.compileStreaming(unpacked(quickJs)).then((module) => new QuickJsEngine(module, () => true));
+  engine ??= compile("quickJs").then((module) => new QuickJsEngine(module, () => true));
   setEngine(await engine);
 }
 
@@ -36,7 +39,7 @@ export async function loadProgram(name, bytes, choice = {}) {
   if (typeof name !== "string" || name === "" || !(isBuffer || ArrayBuffer.isView(bytes)))
     throw new TypeError('Call it as loadProgram("node.wasm", await readFile(path)).');
   await init();
-  fuel ??= WebAssembly.compileStreaming(unpacked(fuelWasm));
+  fuel ??= compile("fuel");
   const content = isBuffer ? new Uint8Array(bytes) : new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const file = await compileFile(await fuel, name, content, async () => goHost);
   if (file.go && !file.go.described) file.choice = goHost.completeChoice(name, file.go, choice);
@@ -49,10 +52,4 @@ export async function loadProgram(name, bytes, choice = {}) {
   } finally {
     playground.free();
   }
-}
-
-function unpacked(wasm) {
-  // Not a Blob, because that of jsdom has no `stream`.
-  const stream = new Response(wasm).body.pipeThrough(new DecompressionStream("gzip"));
-  return new Response(stream, { headers: { "content-type": "application/wasm" } });
 }

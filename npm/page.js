@@ -1,11 +1,12 @@
 #!/usr/bin/env node
-// The command `netsplit-page`. It serves or copies the folder `page/` beside it, builds and tests program files, verifies lesson files, and writes slides and animations.
+// The command `netsplit-page`. It serves or copies the site in `page/` and `page.br` beside it, builds and tests program files, verifies lesson files, and writes slides and animations.
 
 import { lstatSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { dirname, extname, join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { PackedSite } from "./packed-site.js";
 import { ServedProgram } from "./served-program.js";
 import { hashOf, siteOf } from "./some-systems.js";
 import { isReplaceable, recordWritten, wasChanged } from "./written.js";
@@ -64,6 +65,15 @@ const hashes = JSON.parse(readFileSync(join(PAGE, LIST), "utf8"));
 /** The list is last, so that an interrupted update can be repeated. */
 const paths = [...Object.keys(hashes), ...MADE_FROM_LIST, LIST];
 
+/** @type {PackedSite | undefined} */
+let packed;
+
+/** @param {string} path of a file of the site */
+function read(path) {
+  packed ??= new PackedSite(readFileSync(new URL("page.br", import.meta.url)));
+  return packed.read(path) ?? readFileSync(join(PAGE, path));
+}
+
 function fail(message, status = 1) {
   console.error(`netsplit-page: ${message}`);
   process.exit(status);
@@ -79,7 +89,7 @@ function serve(port, file) {
     if (program?.answer(path, request, response)) return;
     if (!paths.includes(path)) return response.writeHead(404, { "content-type": "text/plain" }).end("Not found");
     const type = TYPES[extname(path)] ?? "text/plain; charset=utf-8";
-    response.writeHead(200, { "content-type": type, "cache-control": "no-cache" }).end(readFileSync(join(PAGE, path)));
+    response.writeHead(200, { "content-type": type, "cache-control": "no-cache" }).end(read(path));
   });
   server.on("error", ({ code, message }) =>
     fail(code === "EADDRINUSE" ? `port ${port} is in use. Choose another with --port.` : message),
@@ -101,8 +111,6 @@ function earlierHashes(folder) {
     return null;
   }
 }
-
-const read = (path) => readFileSync(join(PAGE, path));
 
 /** The files to copy, by path. Their list is last. @param {string | undefined} only the systems, or undefined for all */
 function filesToCopy(only) {

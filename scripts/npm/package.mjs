@@ -17,13 +17,14 @@ const folder = "target/npm";
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
 
-await writeModule(wasmFolderFor("dist"), join(folder, "netsplit.js"), 9);
-await writePage(process.cwd(), "dist", join(folder, "page"));
+await writeModule("dist", folder, { labFolder: wasmFolderFor("dist"), embeds: true });
+await writePage(process.cwd(), "dist", folder);
 for (const name of ["animation", "grade", "slides", "test", "verify"]) await writeCommand(name, join(folder, `${name}.js`));
 await writeFonts(folder);
 cpSync("npm/build-raft", join(folder, "build-raft"), { recursive: true });
 for (const file of [
   "page.js",
+  "packed-site.js",
   "served-program.js",
   "some-systems.js",
   "written.js",
@@ -59,6 +60,7 @@ const about = {
     "grade.js",
     "invariants.js",
     "page.js",
+    "packed-site.js",
     "slides.js",
     "test.js",
     "verify.js",
@@ -66,6 +68,8 @@ const about = {
     "some-systems.js",
     "written.js",
     "page",
+    "page.br",
+    "wasm",
     "LICENSE-*",
   ],
   // npm installs it only on request. Only `netsplit-page animation` needs it.

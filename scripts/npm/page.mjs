@@ -2,12 +2,16 @@
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { pack } from "../../npm/packed-site.js";
 import { withServiceWorker } from "../site/service-worker.mjs";
+
+/** These stay plain files in `page/`, so that the manual opens from the disk. All others go into `page.br`. */
+const PLAIN = /^(docs|styles)\/|^(index\.html|embed\.html|files\.json)$/;
 
 /**
  * @param {string} root the repository
  * @param {string} site
- * @param {string} folder
+ * @param {string} folder the package's
  */
 export async function writePage(root, site, folder) {
   const read = (/** @type {string} */ path) => readFileSync(join(site, path));
@@ -16,8 +20,14 @@ export async function writePage(root, site, folder) {
   const paths = Object.keys(JSON.parse(String(read("files.json")))).filter((path) => !/\.(map|d\.ts)$/.test(path));
   // The worker accepts only the files of its own list.
   const files = await withServiceWorker(root, new Map(paths.map((path) => [path, withoutMap(path)])));
-  for (const [path, content] of files.set("netsplit.html", read("netsplit.html"))) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), content);
+  const packed = new Map([["netsplit.html", read("netsplit.html")]]);
+  for (const [path, content] of files) {
+    if (PLAIN.test(path)) {
+      mkdirSync(dirname(join(folder, "page", path)), { recursive: true });
+      writeFileSync(join(folder, "page", path), content);
+    } else {
+      packed.set(path, content);
+    }
   }
+  writeFileSync(join(folder, "page.br"), pack(packed));
 }

@@ -30,7 +30,7 @@ for (const [system, id] of Object.entries(STILLS)) await saveStill(system, id);
 /** The exports of the package's module and of its command. */
 async function importCommand() {
   const folder = join(ROOT, "target/pictures");
-  await writeModule(join(ROOT, "dist"), join(folder, "netsplit.js"), 1);
+  await writeModule(join(ROOT, "dist"), folder);
   await writeCommand("animation", join(folder, "animation.js"));
   await writeFonts(folder);
   const load = (name) => import(pathToFileURL(join(folder, name)).href);

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { before, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
+import { build } from "esbuild";
 import { BINARY, laboratory, serve } from "../support/harness.mjs";
 import { installedPackage } from "../support/package.mjs";
 import { until } from "../support/reading.mjs";
@@ -38,10 +39,24 @@ test("the manual's example ends as it says there in Node, and Node with it", asy
   assert.ok(stdout.trimEnd().endsWith(said), stdout);
 });
 
-test("the lab and the engine start where a Blob has no stream, as under jsdom", async () => {
-  const script = `delete Blob.prototype.stream;\n${example}\nawait (await import("netsplit")).loadEngine();`;
+test("the lab and the engine start from the script where a Blob has no stream, as under jsdom in an older Node", async () => {
+  const script = `delete Blob.prototype.stream; delete process.getBuiltinModule;\n${example}\nawait (await import("netsplit")).loadEngine();`;
   await writeFile(join(project, "jsdom.mjs"), script);
   const { stdout } = await run("node", ["jsdom.mjs"], { cwd: project, timeout: 60_000 });
+  assert.ok(stdout.trimEnd().endsWith(said), stdout);
+});
+
+test("Node starts from the wasm files, without the classes of `fetch`", { skip: !process.getBuiltinModule }, async () => {
+  const refuse = 'Object.defineProperty(globalThis, "Response", { get: () => process.exit(1) });';
+  await writeFile(join(project, "files.mjs"), `${refuse}\n${example}\nawait (await import("netsplit")).loadEngine();`);
+  const { stdout } = await run("node", ["files.mjs"], { cwd: project, timeout: 60_000 });
+  assert.ok(stdout.trimEnd().endsWith(said), stdout);
+});
+
+test("a bundle has the wasm, though its files stay behind", async () => {
+  const outfile = join(project, "bundle.mjs");
+  await build({ stdin: { contents: example, resolveDir: project }, bundle: true, format: "esm", outfile });
+  const { stdout } = await run("node", [outfile], { timeout: 60_000 });
   assert.ok(stdout.trimEnd().endsWith(said), stdout);
 });
 

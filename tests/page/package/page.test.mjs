@@ -7,7 +7,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, wri
 import { join } from "node:path";
 import { test } from "node:test";
 import { crashLeaderByButton, MANUALS_PAGE } from "../support/figures.mjs";
-import { closeVisitsTo, laboratory, ROOT, serve } from "../support/harness.mjs";
+import { closeVisitsTo, DIST, laboratory, ROOT, serve } from "../support/harness.mjs";
 import { installedPackage } from "../support/package.mjs";
 
 const lab = laboratory();
@@ -76,6 +76,7 @@ test("copy writes the files of the worker's list, and an update touches only the
   );
   for (const [path, hash] of Object.entries(hashes)) assert.equal(hashOf(readFileSync(inCopy(path))), hash, path);
   assert.ok(readFileSync(inCopy("service-worker.js"), "utf8").includes(hashOf(list)));
+  assert.equal(hashOf(readFileSync(inCopy("netsplit.html"))), hashOf(readFileSync(join(DIST, "netsplit.html"))));
   assert.ok(!copied.some((path) => path.endsWith(".map")));
 
   // An earlier version, with the user's additions.

@@ -231,7 +231,7 @@ test("the manual's script runs a file, and its test finds the example's bug", as
   t.after(() => rmSync(folder, { recursive: true }));
   const installed = join(folder, "node_modules/netsplit");
   mkdirSync(installed, { recursive: true });
-  await writeModule(wasmFolderFor(DIST), join(installed, "netsplit.js"), 1);
+  await writeModule(DIST, installed, { labFolder: wasmFolderFor(DIST) });
   for (const name of ["testing.js", "invariants.js"]) cpSync(join(ROOT, "npm", name), join(installed, name));
   const exports = { ".": "./netsplit.js", "./testing": "./testing.js" };
   writeFileSync(join(installed, "package.json"), JSON.stringify({ type: "module", exports }));
