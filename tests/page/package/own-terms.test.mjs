@@ -77,6 +77,19 @@ test("the report of a failed wait has a shrunk run", async () => {
   assert.match(message, /This run was shrunk from \d+ actions to 0\./);
 });
 
+test("a test can add drift and retries to the default faults, and its seeds vary the keys", async () => {
+  const counts = [];
+  const designs = [];
+  await simulate("own/play", { file: EXAMPLE, seeds: 4, allow: ["linearizable", "requests-succeed"] }, async (cluster) => {
+    counts.push(await cluster.nemesis("5 s", ["default", "drift 5 %", "retry"]));
+    designs.push(JSON.parse(cluster.lab.plan().design));
+  });
+  for (const kind of ["partition", "drift", "retry"]) assert.ok(counts.filter((faults) => faults[kind] > 0).length > 0, kind);
+  assert.equal(counts[0].full_disk, 0);
+  assert.equal(designs[0].operations_per_key, undefined);
+  assert.ok(designs.some((design) => design.operations_per_key > 0));
+});
+
 test("the link of an invariant opens at a failed check, and Inspect leads to each change of a field", async (t) => {
   const message = await failure({ file: EXAMPLE, invariants: { "few versions": fewVersions } });
   const visit = await lab.visit(t, { path: /#v1\S+/.exec(message)[0], calm: true });
