@@ -11,7 +11,8 @@ const ONE_FILE = "netsplit.html";
 /** The content of one of its data blocks, which is gzip in base64. The pack has each inflated, as a part of its own. */
 const BLOCK = /(?<=<script type="application\/gzip" data-pack="[^"]+">)[^<]*/g;
 const WINDOW_BITS = 27;
-const QUALITY = 5;
+/** Lower ones miss most of what the modules share, and higher ones take minutes. */
+const QUALITY = 9;
 
 /** @param {Files} files */
 export function pack(files) {
