@@ -150,11 +150,7 @@ impl Client {
             Input::Started { .. } if self.final_read.is_some() && !self.policy.is_open_ended => {
                 arm(Timer::FinalReads, self.timing.final_reads_us.saturating_sub(now_us), out);
             }
-            Input::Request { request, .. } if request.op == Op::Finish => {
-                if self.final_read.is_some() && !self.is_reading_finally() {
-                    arm(Timer::FinalReads, self.timing.quiet_us / 2, out);
-                }
-            }
+            Input::Request { request, .. } if request.op == Op::Finish => self.schedule_final_reads(out),
             Input::Request { request: Request { op: Op::Retry(msg_id), target, .. }, .. } => {
                 if let Some(op) = self.retries.repeat(msg_id) {
                     out.send(target.unwrap_or(self.own_server), op.message(msg_id));
