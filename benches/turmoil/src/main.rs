@@ -9,6 +9,8 @@ use netsplit_turmoil::hosts;
 use raft_rs::Server;
 use std::time::Duration;
 
+/// As a file, the playground has the same traffic with each seed, as the hosts of turmoil do.
+const PLAY: &str = include_str!("../../../src/systems/own/lab/play.toml");
 const SEEDS: u64 = 20;
 const LENGTH: Duration = Duration::from_secs(30);
 /// Three clients ask five times a second each, and the first election takes a moment.
@@ -26,7 +28,7 @@ fn main() {
 fn in_netsplit() -> f64 {
     let mut results = 0;
     let ((), seconds) = timed(|| {
-        simulate("own/play", Options::new().program::<Server>().seeds(SEEDS), |cluster| {
+        simulate(PLAY, Options::new().program::<Server>().seeds(SEEDS), |cluster| {
             cluster.run(LENGTH);
             results += cluster.field::<u64>("n0", "succeeded");
         });
@@ -46,7 +48,7 @@ fn speed(results: u64, seconds: f64) -> f64 {
 
 fn measure_an_hour() {
     let mut quarters = Vec::new();
-    simulate("own/play", Options::new().program::<Server>(), |cluster| {
+    simulate(PLAY, Options::new().program::<Server>(), |cluster| {
         quarters.extend((0..4).map(|_| timed(|| cluster.run(QUARTER_HOUR)).1));
     });
     print_figure("hour: first quarter", quarters[0], "s");
