@@ -1,4 +1,5 @@
-// Measures what one headless test costs in a project outside the checkout, beside turmoil: the first build, and an edit.
+// Measures what one headless test costs in a project outside the checkout, beside turmoil: the first build, an edit,
+// and for the tutorial a seed.
 // It needs a wasm-bindgen-test-runner on PATH that was installed as the manual says.
 //   node benches/builds.mjs [PROJECT...]
 import { execFileSync } from "node:child_process";
@@ -10,7 +11,11 @@ import { fileURLToPath } from "node:url";
 const root = fileURLToPath(new URL("..", import.meta.url));
 const example = join(root, "examples/wasm-bindgen-test");
 const IN_WASM = ["--target", "wasm32-unknown-unknown"];
-const LIGHT = `netsplit-testing = { path = "${root}src/testing", features = ["raft"] }`;
+const TUTORIAL = join(root, "examples/primary-backup");
+const SEEDS = 200;
+const RUNNER = 'wasm-bindgen-test = "0.3"';
+const LIGHT = `netsplit-testing = { path = "${root}src/testing", features = ["raft"] }\n${RUNNER}`;
+const WHOLE = `netsplit = { path = "${root}" }\n${RUNNER}`;
 const RAFT_TEST = readFileSync(join(example, "tests/leader_crash.rs"), "utf8");
 const TURMOIL_TEST = `
 #[test]
@@ -25,17 +30,17 @@ fn a_datagram_comes_back() -> turmoil::Result {
     sim.run()
 }`;
 
-/** @typedef {{ dependencies: string, test: string, target: string[] }} Project */
+/** @typedef {{ write: (folder: string) => void, flags: string[], hasSeeds?: boolean }} Project */
 /** @type {Record<string, Project>} */
 const PROJECTS = {
-  light: { dependencies: `${LIGHT}\nwasm-bindgen-test = "0.3"`, test: RAFT_TEST, target: IN_WASM },
+  tutorial: { write: writeTutorial, flags: [], hasSeeds: true },
+  release: { write: writeTutorial, flags: ["--release"], hasSeeds: true },
+  turmoil: { write: (folder) => writeTest(folder, 'turmoil = "0.7"', TURMOIL_TEST), flags: [] },
+  light: { write: (folder) => writeTest(folder, LIGHT, RAFT_TEST), flags: IN_WASM },
   whole: {
-    dependencies: `netsplit = { path = "${root}" }\nwasm-bindgen-test = "0.3"`,
-    test: RAFT_TEST.replace("netsplit_testing", "netsplit::testing"),
-    target: IN_WASM,
+    write: (folder) => writeTest(folder, WHOLE, RAFT_TEST.replace("netsplit_testing", "netsplit::testing")),
+    flags: IN_WASM,
   },
-  native: { dependencies: LIGHT, test: RAFT_TEST.replace(/#\[wasm_bindgen_test.*\]/, "#[test]"), target: [] },
-  turmoil: { dependencies: 'turmoil = "0.7"', test: TURMOIL_TEST, target: [] },
 };
 
 // Node cannot ask what its children have used.
@@ -44,35 +49,54 @@ subprocess.run(sys.argv[1:], check=True)
 used = resource.getrusage(resource.RUSAGE_CHILDREN)
 print(used.ru_utime + used.ru_stime, used.ru_maxrss)`;
 
-/** @param {string} folder @param {Project} project */
-function write(folder, { dependencies, test }) {
-  mkdirSync(join(folder, "tests"));
+/** A project with the settings of the manual's page on testing. @param {string} folder @param {string} dependencies @param {string} test */
+function writeTest(folder, dependencies, test) {
   writeFileSync(join(folder, "tests/one.rs"), test);
   const manifest = `[package]\nname = "one"\nedition = "2024"\n\n[dev-dependencies]\n${dependencies}\n`;
   writeFileSync(join(folder, "Cargo.toml"), manifest);
   cpSync(join(example, ".cargo"), join(folder, ".cargo"), { recursive: true });
-  for (const file of ["Cargo.lock", "rust-toolchain.toml"]) cpSync(join(root, file), join(folder, file));
+}
+
+/** The tutorial's project, with its settings and its fix. @param {string} folder */
+function writeTutorial(folder) {
+  const [, settings] = /```ini\n(.*?)```/s.exec(readFileSync(join(root, "docs/own-protocol.md"), "utf8"));
+  const manifest = readFileSync(join(TUTORIAL, "Cargo.toml"), "utf8").replaceAll("../../", root);
+  writeFileSync(join(folder, "Cargo.toml"), manifest.replace(/\[lib\]\n.*\n/, settings));
+  const node = readFileSync(join(TUTORIAL, "src/lib.rs"), "utf8");
+  mkdirSync(join(folder, "src"));
+  writeFileSync(join(folder, "src/lib.rs"), node.replace(/\/\/ The backup seems to be down.*?\n {12}}/s, ""));
+  cpSync(join(TUTORIAL, "tests/faults.rs"), join(folder, "tests/one.rs"));
+}
+
+/** Runs a command, and returns its output with its CPU time and memory. @param {string[]} command @param {object} options */
+function timed(command, options) {
+  const output = String(execFileSync("python3", ["-c", MEASURE, ...command], options));
+  const [seconds, kilobytes] = output.trim().split("\n").at(-1).split(" ").map(Number);
+  return { output, seconds, kilobytes };
 }
 
 /** @param {string} name @param {string} folder @param {Project} project */
-function measure(name, folder, { target }) {
+function measure(name, folder, { flags, hasSeeds }) {
   /** @param {string} what @param {number} value @param {string} unit */
   const figure = (what, value, unit) => console.log(JSON.stringify({ name: `${name} build: ${what}`, value, unit }));
-  const options = { cwd: folder, env: { ...process.env, CARGO_TARGET_DIR: join(folder, "target") }, maxBuffer: 1 << 26 };
+  const options = { cwd: folder, env: { ...process.env, CARGO_TARGET_DIR: join(folder, "target"), NETSPLIT_SEEDS: "1" }, maxBuffer: 1 << 26 };
   execFileSync("cargo", ["fetch", "--quiet"], options);
 
-  const build = ["cargo", "test", "--no-run", "--quiet", "--message-format=json", ...target];
-  const output = String(execFileSync("python3", ["-c", MEASURE, ...build], options));
-  const [seconds, kilobytes] = output.trim().split("\n").at(-1).split(" ").map(Number);
-  figure("CPU", seconds, "s");
-  figure("memory", kilobytes / 1e3, "MB");
-  figure("binary", statSync(/"executable":"(.*?)"/.exec(output)[1]).size / 1e6, "MB");
+  const build = timed(["cargo", "test", "--test=one", "--no-run", "--quiet", "--message-format=json", ...flags], options);
+  const [, executable] = /"executable":"(.*?)"/.exec(build.output);
+  figure("CPU", build.seconds, "s");
+  figure("memory", build.kilobytes / 1e3, "MB");
+  figure("binary", statSync(executable).size / 1e6, "MB");
+  if (hasSeeds) {
+    const { seconds } = timed([executable], { ...options, env: { ...options.env, NETSPLIT_SEEDS: String(SEEDS) } });
+    figure("seed", (seconds * 1e3) / SEEDS, "ms");
+  }
 
   const times = [];
   for (let edit = 0; edit < 3; edit++) {
     appendFileSync(join(folder, "tests/one.rs"), `\npub fn edit_${edit}() {}\n`);
     const start = performance.now();
-    const result = String(execFileSync("cargo", ["test", ...target], { ...options, stdio: "pipe" }));
+    const result = String(execFileSync("cargo", ["test", "--test=one", ...flags], { ...options, stdio: "pipe" }));
     if (!result.includes("1 passed")) throw new Error(`The test of ${name} did not run:\n${result}`);
     times.push((performance.now() - start) / 1e3);
   }
@@ -83,7 +107,9 @@ const named = process.argv.slice(2);
 for (const name of named.length > 0 ? named : Object.keys(PROJECTS)) {
   const folder = mkdtempSync(join(tmpdir(), "netsplit-build-"));
   try {
-    write(folder, PROJECTS[name]);
+    mkdirSync(join(folder, "tests"));
+    for (const file of ["Cargo.lock", "rust-toolchain.toml"]) cpSync(join(root, file), join(folder, file));
+    PROJECTS[name].write(folder);
     measure(name, folder, PROJECTS[name]);
   } finally {
     rmSync(folder, { recursive: true });

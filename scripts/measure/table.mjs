@@ -39,6 +39,8 @@ const BUILDS = [
   ["First build: CPU time", "CPU"],
   ["From an edit of the test to its result", "edit"],
 ];
+/** @type {Row} */
+const SEED = ["A seed: CPU time", "seed"];
 /** Comparisons that add little to their neighbors. The page shows one only if Netsplit does not win it. */
 const SIMILAR = /1,000 operations, 20 clients|unique writes|histories of 40|one token, [13]0 hosts|64 commands/;
 /** The properties that demand that something happens. All other properties count as safety. */
@@ -170,7 +172,8 @@ const summary = [
   searchRow("Broken progress rules that it finds", foundRules(true)),
   searchRow("Violations that it finds without a broken rule", violationsOfCorrectSystems(), published),
 ];
-const builds = selected("Building a test", BUILDS, ["light build: ", "whole build: ", "native build: ", "turmoil build: "]);
+const builds = selected("Building a test", [...BUILDS, SEED], ["tutorial build: ", "release build: ", "turmoil build: "]);
+const wasmBuilds = selected("Building a test for wasm", BUILDS, ["light build: ", "whole build: "]);
 const breadthFirst = comparison("Breadth-first search", "explorer");
 const adapter = comparison("Your own Rust node", "adapter");
 
@@ -232,15 +235,23 @@ ${table(cores)}
 ### Your own Rust node
 
 \`benches/turmoil/\` runs \`examples/raft-rs/\` in \`simulate\`, and the same source under turmoil 0.7, with 3 servers and 15 requests a second
-for 20 seeds of 30 s. Only Netsplit checks and records the run. A longer tick makes turmoil faster and its times coarser.
+for 20 seeds of 30 s. Both write messages and records as JSON. Only Netsplit checks the run, and runs some seeds twice.
+A longer tick makes turmoil faster and its times coarser.
 
 ${table(adapter)}
 
 ### Building a test
 
-\`benches/builds.mjs\` builds the first test of [Testing](../testing.md#rust) in a new project. The test of turmoil sends one datagram.
+\`benches/builds.mjs\` builds the test of [the tutorial](../own-protocol.md) in a new project, and runs 200 seeds. The test of turmoil sends one
+datagram, and its dependencies have \`opt-level = 1\`.
 
-${table([["Case", "`netsplit-testing`, wasm", "`netsplit`, wasm", "`netsplit-testing`, native", "turmoil, native"], ...builds])}
+${table([["Case", "The tutorial", "With `--release`", "turmoil"], ...builds])}
+
+### Building a test for wasm
+
+This is the first test of [Testing](../testing.md#rust), with that page's settings.
+
+${table([["Case", "`netsplit-testing`", "`netsplit`"], ...wasmBuilds])}
 
 ### Breadth-first search
 
