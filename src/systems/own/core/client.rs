@@ -187,6 +187,12 @@ impl Client {
         self.pending.push(pending);
     }
 
+    fn schedule_final_reads(&self, out: &mut Effects<Node>) {
+        if self.final_read.is_some() && !self.is_reading_finally() {
+            arm(Timer::FinalReads, self.timing.quiet_us / 2, out);
+        }
+    }
+
     /// The ids come from the clock, so that a restarted client repeats none.
     fn read_all(&mut self, deadline_us: u64, out: &mut Effects<Node>) {
         let Some(op) = self.final_read.clone() else { return };
