@@ -32,7 +32,13 @@ export function overlayOf({ root, module, raft }) {
 
   /** @type {Map<string, string | null>} */
   const files = new Map();
-  const folders = { labrpc: "labrpc", tester1: "tester1", lab: "netsplit/lab", server: "netsplit/server" };
+  const folders = {
+    labrpc: "labrpc",
+    tester1: "tester1",
+    lab: "netsplit/lab",
+    server: "netsplit/server",
+    stdout: "netsplit/stdout",
+  };
   for (const [standIn, folder] of Object.entries(folders)) {
     for (const file of sourcesIn(join(course, folder))) files.set(file, null);
     for (const file of sourcesIn(join(STAND_INS, standIn))) files.set(join(course, folder, basename(file)), adapted(file));

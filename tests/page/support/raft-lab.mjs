@@ -30,9 +30,12 @@ export const PRESENT = {
   "src/raft1/test.go": replaced("raft", "func makeTest() {}"),
   // A student's own file may have the name of one that the course once had.
   "src/raft1/config.go": 'package raft\nimport "time"\nconst interval = 200 * time.Millisecond\n',
+  // A logger in a package of its own takes standard output early.
+  "src/debug/debug.go": 'package debug\nimport ("log"; "os")\nvar Logger = log.New(os.Stdout, "", 0)\n',
+  "src/raft1/util.go": 'package raft\nimport "6.5840/debug"\nfunc init() { debug.Logger.Print("A line of a logger.") }\n',
 };
 
-/** Those of the layout of 2021. */
+/** Those of the layout of 2021. As that year allowed, each command is followed by an old one. */
 export const OLDER = {
   "src/go.mod": "module 6.824\n\ngo 1.15\n",
   "src/labgob/labgob.go": LABGOB,
@@ -40,6 +43,7 @@ export const OLDER = {
   "src/raft/raft.go": `${PROTOCOL.replace(/.*"6\.5840\/(raftapi|tester1)"\n/g, "")
     .replace(/raftapi\.|tester\./g, "")
     .replaceAll("6.5840/", "6.824/")
+    .replace("CommandIndex: applied}", "$&\napplyCh <- ApplyMsg{CommandValid: true, CommandIndex: 1}")
     .replace("persister.Save(", "persister.SaveStateAndSnapshot(")}${APPLY_MSG}
 func (rf *Raft) CondInstallSnapshot(int, int, []byte) bool { return true }
 `,

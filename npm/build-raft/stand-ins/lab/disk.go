@@ -3,6 +3,8 @@ package lab
 import (
 	"bytes"
 	"time"
+
+	"6.5840/netsplit/stdout"
 )
 
 // The time after which a write that has failed is repeated.
@@ -73,7 +75,7 @@ func EndWrite(hasSucceeded bool) {
 func write() {
 	disk.writtenVersion = disk.version
 	persist := []Object{{"record": disk.record, "supersedes": true}}
-	output.Write(encode(Line{Dest: "lab", Body: Object{"persist": persist}}))
+	stdout.Messages.Write(encode(Line{Dest: "lab", Body: Object{"persist": persist}}))
 }
 
 func current() Record {

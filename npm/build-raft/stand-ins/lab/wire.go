@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"os"
 	"sync"
+
+	"6.5840/netsplit/stdout"
 )
 
 // Object is a JSON object that is written.
@@ -24,13 +26,6 @@ type Line struct {
 type heldLine struct {
 	text    []byte
 	version int
-}
-
-// The student's code prints to standard error, because standard output is for messages.
-var output = os.Stdout
-
-func init() {
-	os.Stdout = os.Stderr
 }
 
 // lock guards the held lines and the disk.
@@ -53,7 +48,7 @@ func Tell(body Object) {
 
 // Describe tells the lab how to run this file. It finds the text in the file, so that must stay one constant.
 func Describe() {
-	fmt.Fprintln(output, `{"dest":"lab","body":{"type":"describe","workload":"lin-kv","servers":3,"disk":true}}`)
+	fmt.Fprintln(stdout.Messages, `{"dest":"lab","body":{"type":"describe","workload":"lin-kv","servers":3,"disk":true}}`)
 }
 
 // Fail halts the server with a sentence about the student's code.
@@ -64,7 +59,7 @@ func Fail(format string, values ...interface{}) {
 
 func release() {
 	for len(held) > 0 && held[0].version <= disk.savedVersion {
-		output.Write(held[0].text)
+		stdout.Messages.Write(held[0].text)
 		held = held[1:]
 	}
 }

@@ -36,6 +36,11 @@ type service struct {
 	store store
 }
 
+// In the course's older layout, the service asks before it installs a snapshot.
+type olderRaft interface {
+	CondInstallSnapshot(term int, index int, snapshot []byte) bool
+}
+
 type requestId struct {
 	client string
 	id     int64
@@ -114,6 +119,9 @@ func readApplied(received reflect.Value) applied {
 
 func (s *service) applyCommand(message applied) {
 	index := message.CommandIndex
+	if index <= s.store.Index && s.allowsOldCommands() {
+		return
+	}
 	if index != s.store.Index+1 {
 		lab.Fail("Raft sent the index %d on applyCh, but the next one must be %d.", index, s.store.Index+1)
 	}
@@ -132,6 +140,13 @@ func (s *service) applyCommand(message applied) {
 	}
 }
 
+// In 2021, the course let Raft send commands that a snapshot had overtaken, and left it to the service to skip them.
+func (s *service) allowsOldCommands() bool {
+	<-s.isMade
+	_, isOlder := s.raft.(olderRaft)
+	return isOlder
+}
+
 func (s *service) takeSnapshot() {
 	<-s.isMade
 	if raft, canCompact := s.raft.(interface{ Snapshot(int, []byte) }); canCompact {
@@ -143,8 +158,7 @@ func (s *service) takeSnapshot() {
 
 func (s *service) applySnapshot(message applied) {
 	<-s.isMade
-	// In the course's older layout, the service asks before it installs a snapshot.
-	raft, isAsked := s.raft.(interface{ CondInstallSnapshot(int, int, []byte) bool })
+	raft, isAsked := s.raft.(olderRaft)
 	if isAsked && !raft.CondInstallSnapshot(message.SnapshotTerm, message.SnapshotIndex, message.Snapshot) {
 		return
 	}

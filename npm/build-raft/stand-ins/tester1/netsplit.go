@@ -24,3 +24,9 @@ func AnnotateIntervalColor(tag string, _ int64, title, details, _ string) {
 	Annotate(tag, title, details)
 }
 func AnnotateInfoInterval(_ int64, title, details string) { AnnotateInfo(title, details) }
+
+// These names are those of 2026.
+
+func AnnotatePoint(tag, title, details string)                 { Annotate(tag, title, details) }
+func GetAnnotatorTimestamp() int64                             { return GetAnnotateTimestamp() }
+func PostAnnotatorInfoInterval(_ int64, title, details string) { AnnotateInfo(title, details) }
