@@ -99,16 +99,18 @@ func decodeInto(value interface{}, data []byte, what string) {
 	}
 }
 
-// A label such as `AppendEntries Term=3 Entries=[2]`, in which a list has only its length.
+// A label such as `AppendEntries Term=3 Entries=[2] Commit=7`, in which a list has only its length.
+// A report cuts it at 80 letters, so it leaves out who the sender is.
 func labelOf(name string, value interface{}) string {
 	words := []string{name}
 	fields := structOf(value)
 	for n := 0; fields.IsValid() && n < fields.NumField(); n++ {
 		field := fields.Field(n)
-		if !field.CanInterface() {
+		key := fields.Type().Field(n).Name
+		if !field.CanInterface() || strings.EqualFold(key, "LeaderId") || strings.EqualFold(key, "CandidateId") {
 			continue
 		}
-		words = append(words, fields.Type().Field(n).Name+"="+summaryOf(field))
+		words = append(words, strings.Replace(key, "LeaderCommit", "Commit", 1)+"="+summaryOf(field))
 	}
 	return strings.Join(words, " ")
 }

@@ -47,7 +47,9 @@ export class Stalls {
     const waiting = goroutinesIn(traces).filter(({ state }) => state !== "IO wait");
     const locked = waiting.filter(({ state }) => /^sync\.(RW)?Mutex/.test(state));
     const mayBeReleased = waiting.length > locked.length && (hasTimer || this.#awaited > 0);
-    if (locked.length > 0 && !mayBeReleased) return { kind: "deadlock", message: describeWaits(locked) };
-    return describeWaits(waiting);
+    if (locked.length === 0 || mayBeReleased) return describeWaits(waiting);
+    // A goroutine that is stuck in a send often holds the lock, but is too rare to be among the most frequent places.
+    const senders = waiting.filter(({ state }) => state === "chan send");
+    return { kind: "deadlock", message: [senders, locked].map(describeWaits).filter(Boolean).join(", ") };
   }
 }
