@@ -55,15 +55,15 @@ for (const { name, files, go } of LAYOUTS) {
   });
 }
 
-test("a protocol that saves nothing fails, and the report has its roles and readable messages", () => {
+test("a protocol that saves nothing fails, and the report has its roles", () => {
   expect(buildChanged("forgetful", "rf.persister.Save(state.Bytes(), rf.contents.Snapshot)", ""), 0, /Built/);
-  expect(run("test forgetful.wasm --nemesis kill"), 1, /failed.*Copy Term=1 Base=\d+.*n0 +running +role="leader" term=1/s);
+  expect(run("test forgetful.wasm --nemesis kill"), 1, /`logs-agree` failed.*n0 +running +role="leader" term=1/s);
 });
 
-test("servers that apply different commands fail", () => {
+test("servers that apply different commands fail, and the report has readable messages", () => {
   const swap = "rf.contents = *args\nif n := len(args.Log); n > 1 { args.Log[n-1] = args.Log[n-2] }";
   expect(buildChanged("diverging", "rf.contents = *args", swap), 0, /Built/);
-  expect(run("test diverging.wasm"), 1, /`logs-agree` failed/);
+  expect(run("test diverging.wasm"), 1, /`logs-agree` failed.*Copy Term=1 Base=\d+/s);
 });
 
 test("a skipped index halts its server", () => {
