@@ -39,6 +39,8 @@ export class ProgramFiles {
   #fuel: WebAssembly.Module | null = null;
   /** Counts the files, so that a slow one cannot replace a later one. */
   #loads = 0;
+  /** The reading of the reader's latest file, which a served one must not overtake. */
+  #offered: Promise<LoadedFile | null> | null = null;
 
   private constructor(private readonly app: App) {}
 
@@ -85,7 +87,8 @@ export class ProgramFiles {
 
   /** Takes a file that then waits for *Run*. Returns false if it is refused. */
   async offer(name: string, content: Blob) {
-    const file = await this.#load(name, content);
+    this.#offered = this.#load(name, content);
+    const file = await this.#offered;
     if (!file) return false;
     this.chosen = file;
     this.isServed = false;
@@ -97,6 +100,7 @@ export class ProgramFiles {
 
   /** Takes a build of the served file, unless the reader has chosen another file. */
   async takeServed(name: string, content: Blob) {
+    await this.#offered;
     if (this.chosen && !this.isServed) return;
     const file = await this.#load(name, content);
     // A trap ends the consent.

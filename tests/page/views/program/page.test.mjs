@@ -123,6 +123,18 @@ async function serveProgram(t, file) {
   return url;
 }
 
+test("a dropped file is not overtaken by the served one", async (t) => {
+  const file = join(temporaryFolder(t), "served.wasm");
+  writeFileSync(file, program());
+  const url = await serveProgram(t, file);
+  const { page } = await lab.visit(t, { path: `${url}#raft/leader-crash`, sites: [url.origin], calm: true });
+  // The dropped file waits for the fuel module until the served one has arrived.
+  const served = page.waitForResponse(`${url}program`).then((response) => response.finished());
+  await page.route("**/netsplit_fuel.wasm*", (route) => served.then(() => route.continue()));
+  await drop(page, "dropped.wasm", program());
+  await page.locator("netsplit-program h2", { hasText: "dropped.wasm" }).waitFor();
+});
+
 test("a served file needs one Run, and each later build replays the same actions as far as they were played", async (t) => {
   const { hash, property, at_us } = await splitBrain();
   const file = join(temporaryFolder(t), EXAMPLE);
