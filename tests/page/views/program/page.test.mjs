@@ -7,6 +7,7 @@ import { get } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { pack } from "../../../../npm/packed-site.js";
 import { search } from "../../support/explorer.mjs";
 import { pageWith } from "../../support/figures.mjs";
 import { closeVisitsTo, DIST, laboratory, ROOT, serve, sizes } from "../../support/harness.mjs";
@@ -108,10 +109,11 @@ test("the catalog leads to the playground, where a harmful file halts one server
 /** Starts `netsplit-page serve --program` from the package's sources, with the site under test. Resolves to its address. */
 async function serveProgram(t, file) {
   const folder = temporaryFolder(t);
-  for (const name of ["page.js", "served-program.js", "some-systems.js", "written.js"])
+  for (const name of ["page.js", "packed-site.js", "served-program.js", "some-systems.js", "written.js"])
     cpSync(join(ROOT, "npm", name), join(folder, name));
   writeFileSync(join(folder, "package.json"), '{"type": "module"}');
   symlinkSync(DIST, join(folder, "page"));
+  writeFileSync(join(folder, "page.br"), pack(new Map([["netsplit.html", Buffer.from("")]])));
   const server = spawn(process.execPath, [join(folder, "page.js"), "serve", "--port", "0", "--program", file]);
   let url;
   t.after(async () => {
