@@ -23,13 +23,19 @@ pub(crate) fn of_variant(json: &str) -> Option<String> {
     }
     let (name, content) = until(b'"', json.strip_prefix(r#"{""#)?.strip_suffix('}')?)?;
     let content = content.strip_prefix(':')?;
-    if name == "type" || serde_json::from_str::<IgnoredAny>(content).is_err() {
+    if name == "type" || !is_one_value(content) {
         return None;
     }
     match content.strip_prefix('{') {
         Some(fields) if fields != "}" && !fields.starts_with(UNNAMED) => Some([TYPE, name, "\",", fields].concat()),
         _ => Some([TYPE, name, "\",", UNNAMED, content, "}"].concat()),
     }
+}
+
+/// Whether no other member follows the first value in a part of serde's JSON. Most contents are objects, which need no parser for that.
+fn is_one_value(content: &str) -> bool {
+    let is_lone_object = content.starts_with('{') && !content.contains(r#"},""#);
+    is_lone_object || serde_json::from_str::<IgnoredAny>(content).is_ok()
 }
 
 /// The JSON from which [`of_variant`] has made this body.
@@ -51,6 +57,7 @@ mod tests {
         let pairs = [
             (r#""Ping""#, r#"{"type":"Ping"}"#),
             (r#"{"Vote":{"term":1,"type":"x"}}"#, r#"{"type":"Vote","term":1,"type":"x"}"#),
+            (r#"{"Two":{"a":{},"b":{}}}"#, r#"{"type":"Two","a":{},"b":{}}"#),
             (r#"{"Ack":7}"#, r#"{"type":"Ack","0":7}"#),
             (r#"{"Pair":[1,{"a":2}]}"#, r#"{"type":"Pair","0":[1,{"a":2}]}"#),
             (r#"{"Empty":{}}"#, r#"{"type":"Empty","0":{}}"#),

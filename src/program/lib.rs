@@ -12,6 +12,7 @@ mod given;
 mod ids;
 #[doc(hidden)]
 pub mod runner;
+mod short_text;
 mod workloads;
 
 pub use context::Context;
