@@ -111,20 +111,24 @@ impl RaftState {
             kept += 1;
             texts = rest;
         }
-        let mut log = self.log.clone();
-        log.end_at(kept);
-        for text in texts {
-            if needs_terms {
-                check_term(text, log.last_index())?;
+        if needs_terms {
+            for (place, text) in (kept..).zip(texts) {
+                check_term(text, place)?;
             }
-            log.push(ShownEntry::new(text));
         }
         let last = self.log.last_index();
-        if kept < last && log.prefix_hash(last) != self.log.prefix_hash(last) {
-            self.before_deletion = self.log.clone();
+        // A clone makes the next entry copy a block, so a log that only grows gets none.
+        let before = (kept < last).then(|| self.log.clone());
+        self.log.end_at(kept);
+        for text in texts {
+            self.log.push(ShownEntry::new(text));
+        }
+        if let Some(before) = before
+            && before.prefix_hash(last) != self.log.prefix_hash(last)
+        {
+            self.before_deletion = before;
         }
         self.unchanged = kept;
-        self.log = log;
         Ok(())
     }
 }

@@ -10,7 +10,7 @@ use crate::core::shown_log::{ShownEntry, ShownLog};
 use crate::core::workload::{Op, Response};
 use netsplit_base::{Chunked, NodeId, Note, encode_fields};
 use netsplit_raft::checks::server_change::first_difference;
-use std::rc::Rc;
+use std::cell::OnceCell;
 
 #[derive(Clone, Default)]
 pub(super) struct Commits {
@@ -26,8 +26,8 @@ encode_fields!(Commits { all; skip initial });
 #[derive(Clone)]
 pub(super) struct Commit {
     pub(super) entry: ShownEntry,
-    /// The keys and values that the entry is known to store.
-    pub(super) updates: Rc<[(u32, i64)]>,
+    /// Most runs never ask for these.
+    updates: OnceCell<Vec<(u32, i64)>>,
     /// The term of the server that committed it.
     pub(super) term: u64,
     pub(super) moment: Moment,
@@ -45,6 +45,13 @@ struct Electable<'a> {
     commit: &'a Commit,
 }
 
+impl Commit {
+    /// The keys and values that the entry is known to store.
+    pub(super) fn updates(&self) -> &[(u32, i64)] {
+        self.updates.get_or_init(|| self.entry.updates())
+    }
+}
+
 impl Commits {
     pub(super) fn get(&self, index: u64) -> Option<&Commit> {
         self.all.get((index as usize).checked_sub(1)?)
@@ -60,7 +67,7 @@ impl Commits {
         for index in 1..=index {
             log.push(ShownEntry::new("{}"));
             let Some(entry) = log.get(index) else { break };
-            self.all.push(Commit { entry: entry.clone(), updates: Rc::default(), term: 0, moment });
+            self.all.push(Commit { entry: entry.clone(), updates: OnceCell::new(), term: 0, moment });
         }
         self.initial = index;
     }
@@ -85,7 +92,7 @@ impl Commits {
         }
         for index in self.last_index() + 1..=change.after.commit_index {
             let Some(entry) = log.get(index) else { break };
-            self.all.push(Commit { entry: entry.clone(), updates: entry.updates().into(), term: change.after.term, moment });
+            self.all.push(Commit { entry: entry.clone(), updates: OnceCell::new(), term: change.after.term, moment });
         }
     }
 

@@ -57,7 +57,8 @@ pub(super) struct Change {
     pub(super) before: Option<Digest>,
     pub(super) after: Digest,
     pub(super) old_log: ShownLog,
-    old_appended: LongList<Moment>,
+    /// `None` if the log has only grown, because a clone would make each new entry copy a block.
+    old_appended: Option<LongList<Moment>>,
     /// The length of the prefix that the old log and the new one share.
     pub(super) kept: u64,
 }
@@ -90,7 +91,8 @@ impl Observed {
             return None;
         }
         let old_log = std::mem::replace(&mut self.log, log.clone());
-        let change = Change { moment, before, after, old_log, old_appended: self.appended.clone(), kept };
+        let old_appended = (kept < old_log.last_index()).then(|| self.appended.clone());
+        let change = Change { moment, before, after, old_log, old_appended, kept };
         self.appended.truncate(kept as usize);
         for _ in kept..after.last_index {
             self.appended.push(moment);
@@ -139,9 +141,9 @@ impl Change {
         self.after.leads && !self.before.is_some_and(|before| before.leads && before.term == self.after.term)
     }
 
-    /// The step that had added the old log's entry at an index.
+    /// The step that had added the old log's entry at an index after `kept`.
     pub(super) fn old_appended(&self, index: u64) -> Option<Moment> {
-        self.old_appended.get((index as usize).checked_sub(1)?).copied()
+        self.old_appended.as_ref()?.get((index as usize).checked_sub(1)?).copied()
     }
 }
 

@@ -102,7 +102,7 @@ impl Progress {
 
     /// The server that leads the majority's highest term, with that term.
     fn leader(&self, servers: &[Observed]) -> Option<(NodeId, u64)> {
-        let states = self.majority.iter().filter_map(|node| Some((*node, servers[node.index()].state?)));
+        let states = self.majority.iter().filter_map(|node| Some((*node, servers[node.index()].state.as_ref()?)));
         let (node, state) = states.max_by_key(|(_, state)| (state.term, state.leads))?;
         state.leads.then_some((node, state.term))
     }

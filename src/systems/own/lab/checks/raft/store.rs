@@ -212,7 +212,7 @@ fn written(operation: &Operation) -> Option<(u32, i64)> {
 }
 
 fn is_entry_of(commit: &Commit, update: &Operation) -> bool {
-    commit.moment.at_us >= update.invoked.0 && written(update).is_some_and(|written| commit.updates.contains(&written))
+    commit.moment.at_us >= update.invoked.0 && written(update).is_some_and(|written| commit.updates().contains(&written))
 }
 
 /// The commit is right, so only the reply has a line.
