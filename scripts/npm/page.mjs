@@ -5,8 +5,8 @@ import { dirname, join } from "node:path";
 import { pack } from "../../npm/packed-site.js";
 import { withServiceWorker } from "../site/service-worker.mjs";
 
-/** These stay plain files in `page/`, so that the manual opens from the disk. All others go into `page.br`. */
-const PLAIN = /^(docs|styles)\/|^(index\.html|embed\.html|files\.json)$/;
+/** These stay plain files in `page/`, so that the manual opens from the disk and `slides` reads its words. All others go into `page.br`. */
+const PLAIN = /^(docs|styles|data\/words)\/|^(index\.html|embed\.html|files\.json)$/;
 
 /**
  * @param {string} root the repository

@@ -68,7 +68,7 @@ test("a later stage has the earlier stages' rules, and its manual does not lead 
   const waysToLab = page.locator('a[href]:not([href^="#"], [href*="links=0"])');
   await page.locator("code", { hasText: "own/blank" }).first().waitFor();
   assert.equal(await waysToLab.count(), 0);
-  await page.getByRole("link", { name: "The guide", exact: true }).click();
+  await page.getByRole("link", { name: "Run your own code", exact: true }).first().click();
   await page.locator("code", { hasText: "own/raft-persistence" }).first().waitFor();
   assert.equal(await waysToLab.count(), 0);
 });
