@@ -97,7 +97,7 @@ test("Esc leaves menu, mode, panel and selection, in turn", async (t) => {
   await page.locator("[data-key=cut]").focus();
   await page.keyboard.press("Enter");
   await page.locator("netsplit-cut-bar").waitFor();
-  await page.locator("[role=listbox]").focus();
+  await page.locator("netsplit-stage [role=listbox]").focus();
   await page.keyboard.press("Enter");
   await page.getByRole("menu").waitFor();
 

@@ -74,7 +74,7 @@ test("what cannot be used of the address is said together, while it plays, too, 
   for (const what of [
     /not recognize foo and bar in the URL/,
     /view leases, but the options are: cluster, log/,
-    /tab ghosts, but the options are: inspect/,
+    /tab ghosts, but the options are: algorithm, inspect/,
     /seed x\?c is not a whole number/,
   ])
     assert.match(said, what);

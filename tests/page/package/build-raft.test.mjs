@@ -56,8 +56,8 @@ for (const { name, files, go } of LAYOUTS) {
 }
 
 test("a protocol that saves nothing fails, and the report has its roles", () => {
-  expect(buildChanged("forgetful", "rf.persister.Save(state.Bytes(), rf.contents.Snapshot)", ""), 0, /Built/);
-  expect(run("test forgetful.wasm --nemesis kill"), 1, /`logs-agree` failed.*n0 +running +role="leader" term=1/s);
+  expect(buildChanged("unsaved", "rf.persister.Save(state.Bytes(), rf.contents.Snapshot)", ""), 0, /Built/);
+  expect(run("test unsaved.wasm --nemesis kill"), 1, /`logs-agree` failed.*n0 +running +role="leader" term=1/s);
 });
 
 test("servers that apply different commands fail, and the report has readable messages", () => {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { laboratory, sizes } from "../support/harness.mjs";
-import { placeOf, pressAction, twin, until } from "../support/reading.mjs";
+import { chooseView, placeOf, pressAction, twin, until } from "../support/reading.mjs";
 
 const lab = laboratory();
 const freePlay = { calm: true, path: "#region" };
@@ -45,12 +45,12 @@ test("a region that is cut off from the toolbar sells a seat again, and healing 
   await pressAction(page, "Repair everything");
   await seek(page, 10);
   await stageSays(page, /^Seat 14A: Ann.*Sold twice/);
-  await page.getByRole("tab", { name: "Map" }).click();
+  await chooseView(page, "Map");
   await stageSays(page, /^Ireland$/);
   await page.locator("netsplit-time .curve").waitFor();
   await page.getByRole("listbox", { name: /^Map\. / }).waitFor();
   await page.locator("netsplit-views .chip", { hasText: "Data lost, but no check fails" }).waitFor();
-  await page.getByRole("tab", { name: "Replicas" }).click();
+  await chooseView(page, "Replicas");
   await stageSays(page, /^Ireland: x = 1 .*14A = Ann .*Bob \(lost/);
 });
 

@@ -30,7 +30,7 @@ pub struct ShownEntry {
     pub term: u64,
     /// `null` in a hole.
     pub json: Rc<str>,
-    /// The hash of the entry without its [`EPOCH_KEYS`].
+    /// The hash of the entry without its term, ballot or view.
     pub command_hash: u64,
     /// The hash of the whole entry.
     hash: u64,
