@@ -151,7 +151,7 @@ test("a recording offers nothing that would change it, and the next run does aga
   const { page } = await openRecording(t);
   await button(page, "Show evidence").click();
   await page.locator(".verdicts").waitFor();
-  assert.deepEqual(await page.locator("netsplit-panel [role=tab]").allInnerTexts(), ["Inspect", "Events", "Checks"]);
+  assert.deepEqual(await page.locator("netsplit-panel [role=tab]").allInnerTexts(), ["Cause", "Inspect", "Events", "Checks"]);
   assert.deepEqual(await page.getByRole("button", { name: /Crash|Heal|Undo|Search|Shortest|Side by/ }).allInnerTexts(), []);
   await page.keyboard.press("f");
   await settled(page);
