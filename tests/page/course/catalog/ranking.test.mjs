@@ -257,7 +257,7 @@ test("a term's definition, lesson and guide come before the reference", () => {
 });
 
 test("the reference and the pages for contributors come after the course and the guide", () => {
-  for (const query of ["heartbeat", "seed", "exit status"]) {
+  for (const query of ["heartbeat", "topology", "exit status"]) {
     const isOutsideGuide = ({ file }) => /^docs.(reference|development|architecture|contributing|changelog)/.test(file);
     const found = english.find(query).filter(({ kind }) => kind !== "row");
     const first = found.findIndex(isOutsideGuide);
