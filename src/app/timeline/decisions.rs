@@ -1,6 +1,6 @@
 //! Replays events to learn what their cores decided.
 //!
-//! The trace keeps no [decisions](netsplit_node::Effects::decision). So they cost nothing until somebody looks at them, and no seek
+//! The trace keeps no decisions (`Effects::decision`). So they cost nothing until somebody looks at them, and no seek
 //! or undo can leave stale ones behind.
 
 use crate::player::{Player, Stepped};

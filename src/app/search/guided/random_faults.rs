@@ -1,7 +1,7 @@
 //! The random faults of a headless test. They are drawn while the test's run is played, so that they can follow its events.
 //!
 //! The time is divided into rounds. Each has its own tactics and a few faults, so that a report stays readable. A user's own node
-//! mostly gets [`aimed`] faults instead.
+//! mostly gets `aimed` faults instead.
 
 mod aimed;
 mod cues;
