@@ -1,8 +1,7 @@
 //! The answer to one input. A wasm file writes it as JSON, and a test reads its fields instead.
 
 use crate::context::json;
-use crate::short_text::ShortText;
-use std::fmt::{self, Write};
+use std::fmt::{self, Display, Write};
 
 /// The effects of one input. The node's own values are JSON, because the node only lends them, and may not be able to clone them.
 #[derive(Default, PartialEq)]
@@ -85,7 +84,7 @@ impl Answer {
             object.member("show")?.write_str(shown)?;
         }
         if let Some(wake_us) = self.wake_us {
-            object.member("wake_us")?.write_str(ShortText::of(wake_us).as_str())?;
+            write!(object.member("wake_us")?, "{wake_us}")?;
         }
         object.out.write_str(if object.is_empty { "{}" } else { "}" })
     }
@@ -93,13 +92,7 @@ impl Answer {
 
 impl Sent {
     fn write(&self, out: &mut impl Write) -> fmt::Result {
-        let (start, number) = match self.to {
-            Receiver::Server(number) => (r#"{"dest":"n"#, number),
-            Receiver::Client(number) => (r#"{"dest":"c"#, number),
-        };
-        out.write_str(start)?;
-        out.write_str(ShortText::of(number.into()).as_str())?;
-        out.write_str(r#"","body":"#)?;
+        write!(out, r#"{{"dest":"{}","body":"#, self.to)?;
         out.write_str(&self.body)?;
         if let Some(label) = &self.label {
             write!(out, r#","label":{}"#, json(label, "A label"))?;
@@ -113,6 +106,17 @@ impl Written {
         out.write_str(r#"{"record":"#)?;
         out.write_str(&self.record)?;
         out.write_str(if self.supersedes { r#","supersedes":true}"# } else { "}" })
+    }
+}
+
+impl Display for Receiver {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (letter, number) = match self {
+            Receiver::Server(number) => ("n", number),
+            Receiver::Client(number) => ("c", number),
+        };
+        f.write_str(letter)?;
+        number.fmt(f)
     }
 }
 

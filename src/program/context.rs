@@ -1,7 +1,6 @@
 //! What a node knows and does while it handles an input.
 
 use crate::answer::{Answer, Receiver, Sent, Written};
-use crate::short_text::ShortText;
 use crate::{Node, NodeId, Op, Workload, WriteId, body, from_test};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -251,7 +250,7 @@ impl<N: Node> Context<N> {
 
     fn post_reply(&mut self, op: Op, body: &str, write: Option<WriteId>) {
         let members = body.strip_suffix('}').expect("a reply is an object");
-        let body = [members, r#","in_reply_to":"#, ShortText::of(op.number).as_str(), "}"].concat();
+        let body = [members, r#","in_reply_to":"#, &op.number.to_string(), "}"].concat();
         self.post(Sent { to: Receiver::Client(op.client), body, label: None }, write);
     }
 

@@ -1,6 +1,5 @@
 //! The names of servers, operations and writes. The first two are short texts in JSON, so they can be the keys of maps.
 
-use crate::short_text::ShortText;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
@@ -26,12 +25,6 @@ impl NodeId {
     pub(crate) fn parse(text: &str) -> Option<NodeId> {
         Some(NodeId(text.strip_prefix('n')?.parse().ok()?))
     }
-
-    fn name(self) -> ShortText {
-        let mut name = ShortText::of(self.0.into());
-        name.prepend(b'n');
-        name
-    }
 }
 
 impl Op {
@@ -39,25 +32,23 @@ impl Op {
         let (client, number) = text.strip_prefix('c')?.split_once('-')?;
         Some(Op { client: client.parse().ok()?, number: number.parse().ok()? })
     }
+}
 
-    fn name(self) -> ShortText {
-        let mut name = ShortText::of(self.number);
-        name.prepend(b'-');
-        name.prepend_number(self.client.into());
-        name.prepend(b'c');
-        name
+impl fmt::Display for NodeId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "n{}", self.0)
     }
 }
 
-/// Lets a type with `name` and `parse` be that text in JSON, `Display` and `Debug`.
+impl fmt::Display for Op {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "c{}-{}", self.client, self.number)
+    }
+}
+
+/// Lets a type with `Display` and `parse` be that text in JSON and in `Debug`.
 macro_rules! as_text {
     ($type:ident, $example:literal) => {
-        impl fmt::Display for $type {
-            fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str(self.name().as_str())
-            }
-        }
-
         impl fmt::Debug for $type {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 fmt::Display::fmt(self, f)
@@ -66,7 +57,7 @@ macro_rules! as_text {
 
         impl Serialize for $type {
             fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-                serializer.serialize_str(self.name().as_str())
+                serializer.collect_str(self)
             }
         }
 
@@ -81,16 +72,3 @@ macro_rules! as_text {
 
 as_text!(NodeId, "n0");
 as_text!(Op, "c2-5");
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn names_have_all_their_digits() {
-        for (client, number) in [(0, 0), (9, 10), (100, 99), (u16::MAX, u64::MAX)] {
-            assert_eq!(NodeId(client).to_string(), format!("n{client}"));
-            assert_eq!(Op { client, number }.to_string(), format!("c{client}-{number}"));
-        }
-    }
-}

@@ -12,7 +12,6 @@ mod given;
 mod ids;
 #[doc(hidden)]
 pub mod runner;
-mod short_text;
 mod workloads;
 
 pub use context::Context;
