@@ -5,6 +5,7 @@
 //! after it accepted another in the same term.
 
 use super::super::{Operation, Own};
+use super::votes::request_id;
 use crate::core::answer::Role;
 use crate::core::client::{REDIRECT, op_number};
 use crate::core::message::Message;
@@ -145,12 +146,9 @@ fn place_of(world: &World<Own>, op: OpId) -> Option<usize> {
     (0..operations.len()).rfind(|place| operations[*place].op == op)
 }
 
-/// The operation whose request a server has just handled. A client writes the `msg_id` last.
+/// The operation whose request a server has just handled.
 fn place_of_request(event: &Event, world: &World<Own>) -> Option<usize> {
-    let input = &world.core(event.node()?).server()?.last_step()?.input;
-    let text = input.strip_suffix("}}}")?;
-    let start = text.bytes().rposition(|byte| byte == b':')? + 1;
-    let msg_id = text[start..].parse().ok()?;
+    let msg_id = request_id(world.core(event.node()?).server()?)?.parse().ok()?;
     place_of(world, OpId { client: event.peer, n: op_number(msg_id)? })
 }
 

@@ -128,7 +128,7 @@ fn hard(state: Digest) -> HardState {
 }
 
 /// The `msg_id` of the message that a server has just handled.
-fn request_id(server: &Server) -> Option<Rc<str>> {
+pub(super) fn request_id(server: &Server) -> Option<Rc<str>> {
     ["message", "body", "msg_id"]
         .iter()
         .try_fold(&*server.last_step()?.input, |json, key| Members::of(json)?.get(key))
