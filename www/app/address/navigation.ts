@@ -317,7 +317,8 @@ export class Navigation {
     if (told) this.caption.say(told);
     // The link of a failed test names its branch after the failure (src/app/lab/testing/report.rs).
     const name = currentBranchOf(lab)?.name ?? "";
-    const isShownAsCheck = lab.verdicts().some(({ property, status }) => property === "invariants" && status === "violated");
-    if (/^Test failed: /.test(name) && !isShownAsCheck) this.address.report([{ name: "", value: name }]);
+    // The page tells of a failed check itself. The name decides, because a run that waits for its file has no verdicts yet.
+    if (/^Test failed: (?!The check `\S+` failed|The invariant ".*" is false)/.test(name))
+      this.address.report([{ name: "", value: name.replace(/`([^`]*)`/g, "“$1”") }]);
   }
 }
