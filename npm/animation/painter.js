@@ -47,13 +47,25 @@ export class Painter {
   /** @param {string} svg @returns {Uint8Array} */
   paint(svg) {
     for (const character of svg.match(/[^\s -~]/gu) ?? []) if (!CHARACTERS.includes(character)) this.missing.add(character);
-    const tree = new this.#Resvg(svg, this.#options);
+    const tree = new this.#Resvg(withoutLayers(svg), this.#options);
     const image = tree.render();
     const { pixels } = image;
     image.free();
     tree.free();
     return pixels;
   }
+}
+
+/**
+ * The rasterizer paints each shape with an `opacity` on a layer of its own, which takes up to half of a frame's time. A shape
+ * with only a fill or only a stroke looks the same if that paint is translucent instead.
+ * @param {string} svg
+ */
+function withoutLayers(svg) {
+  return svg.replace(/<(?!g )[^<>]* opacity="[^<>]*>/g, (tag) => {
+    if (!tag.includes(' stroke="')) return tag.replace(' opacity="', ' fill-opacity="');
+    return tag.includes(' fill="none"') ? tag.replace(' opacity="', ' stroke-opacity="') : tag;
+  });
 }
 
 /** The rasterizer may be installed beside this package, or in the user's project. */
