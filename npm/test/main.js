@@ -15,6 +15,9 @@ const SERVERS_MAX = 9;
 /** A seed with more requests takes many seconds. */
 const REQUESTS_MANY = 5_000;
 
+/** The first sentence of a summary that counts seeds. */
+const PASSED = /^.* passed in .*?\.(?=\s|$)/;
+
 /** The words of a report about options, and what they mean for this command. */
 const WORDING = [
   [/set NETSPLIT_SEED=(\d+)/, "add --seed $1"],
@@ -61,7 +64,8 @@ async function run(flags) {
   // `simulate` prints a fresh first seed and its summary there. Standard output may be for JSON, and this command has its own verdict.
   console.info = (/** @type {string} */ text) => {
     if (seeds.length === 0) console.error(reworded(text));
-    else summary = reworded(text).replace(/^.* passed in .*?\.(?=\s|$)/, "");
+    else if (PASSED.test(text)) summary = reworded(text).replace(PASSED, "");
+    else summary = `\n${text}`;
   };
   try {
     await simulate(scenario, { ...(isPlayground && { file: name }), ...optionsOf(flags) }, async (cluster) => {

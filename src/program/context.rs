@@ -161,9 +161,9 @@ impl<N: Node> Context<N> {
     /// Replaces the shown log from the index `from` on, which counts from 1. The log is empty after each start. If `from` lies beyond
     /// its end, the log now begins there.
     ///
-    /// If [`Node::show`] has a field `commit`, the check `logs-agree` demands that all servers show the same entry at each index up
-    /// to it. Only an entry's fields `term`, `ballot` and `view` may differ. Show `None` for a hole, or for an entry below `commit` whose
-    /// chosen value this server does not know. Include the client's request, so that the picture can show its value.
+    /// If [`Node::show`] has a field `commit` or `commit_index`, the check `logs-agree` demands that all servers show the same entry at
+    /// each index up to it. Only an entry's fields `term`, `ballot` and `view` may differ. Show `None` for a hole, or for a
+    /// committed entry whose chosen value this server does not know. Include the client's request, so that the picture can show its value.
     #[track_caller]
     pub fn show_log<E: Serialize>(&mut self, from: u64, entries: impl IntoIterator<Item = E>) {
         assert!(from > 0, "The first entry of a shown log has the index 1");

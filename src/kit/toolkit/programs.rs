@@ -46,6 +46,9 @@ pub trait ProgramFacts {
     /// The states that a server's code has marked as reached, each with its number of times.
     fn marks(&self, node: NodeId) -> &[(Rc<str>, u64)];
 
+    /// Whether a server has shown a commit index, without which no entry is compared; `None` if none has shown an entry.
+    fn shows_commit_index(&self) -> Option<bool>;
+
     /// Whether the end of an open-ended run has begun, and may still decide a check.
     fn is_finishing(&self) -> bool;
 

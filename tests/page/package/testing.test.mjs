@@ -253,6 +253,18 @@ test("a file whose servers commit different entries fails with both of them", as
   );
 });
 
+test("a commit index may have another name, and a test without one says so", async (t) => {
+  const info = t.mock.method(console, "info", () => {});
+  const entries = { from: 1, list: [{ value: 7 }] };
+  const play = () => simulate("own/play", { file: "node.wasm", allow: ["requests-succeed"] }, (cluster) => cluster.run("1 s"));
+  await loadProgram("node.wasm", dissenting({ show: { commitIndex: 1 }, entries }));
+  await assert.rejects(play(), /The check `logs-agree` failed/);
+  await loadProgram("node.wasm", dissenting({ show: { done: 1 }, entries }));
+  await play();
+  assert.equal(info.mock.callCount(), 1);
+  assert.match(info.mock.calls[0].arguments[0], /^The node shows a log but no commit index.* the field `commit`\.$/);
+});
+
 test("`lab.act` reads every action of the manual as a scenario file does", async () => {
   const [table] = /### `do`.*?###/s.exec(await read("docs/reference/action-keys.md"));
   const forms = [...table.matchAll(/^\| `(.*?)` \|/gm)].map(([, toml]) => toml);

@@ -1,16 +1,20 @@
 //! The check `logs-agree`, and Raft's checks across snapshots. The servers follow a script, so each test states what they show.
 
 use super::{PLAY, assert_has, failure};
+use netsplit_lab::testing::{Case, Conditions, Driver, Environment};
 use netsplit_program::{Context, Input, Node, Workload, echo, kv};
+use netsplit_scenario::schema::Action;
 use netsplit_testing::{Cluster, Options, simulate};
 use serde::Serialize;
 use serde_json::{Value, json};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::marker::PhantomData;
 use std::time::Duration;
 
 thread_local! {
     static SCRIPT: RefCell<Value> = const { RefCell::new(Value::Null) };
+    /// The name under which the servers show their commit index.
+    static COMMIT_FIELD: Cell<&'static str> = const { Cell::new("commit") };
 }
 
 /// A script is a list of steps, one every 100 ms from a server's start. The server `on` takes a step in its `life`, which counts
@@ -46,7 +50,7 @@ impl<W: Workload + 'static, const IS_RAFT: bool> Node for Scripted<W, IS_RAFT> {
     }
 
     fn show(&self) -> impl Serialize {
-        json!({"role": "follower", "term": 2, "commit": self.commit})
+        json!({"role": "follower", "term": 2, COMMIT_FIELD.get(): self.commit})
     }
 }
 
@@ -222,10 +226,47 @@ fn an_installed_snapshot_may_replace_stale_entries() {
     }
 }
 
+/// Two servers differ in their second entry.
+fn dissent(commit: u64) -> Value {
+    json!([{"on": "n0", "log": [1, ["a", "b"]], "commit": commit}, {"on": "n1", "log": [1, ["a", "x"]], "commit": commit}])
+}
+
+/// What a test prints after its only seed has passed. All servers restart before its end.
+fn summary(options: Options) -> Option<String> {
+    let case = Case::new(PLAY, options, &Environment { variable: &|_| None, random: 0 }).unwrap();
+    let playback = &mut case.open(1);
+    let mut driver = Driver { case: &case, playback, conditions: &mut Conditions::default() };
+    driver.start().unwrap();
+    driver.run(1_000_000).unwrap();
+    for server in ["n0", "n1", "n2"] {
+        driver.act_on(server, Action::Crash).unwrap();
+        driver.act_on(server, Action::Restart).unwrap();
+    }
+    driver.finish().unwrap();
+    case.summary(0)
+}
+
 #[test]
-fn a_log_without_a_commit_index_is_not_judged() {
-    let script = json!([{"on": "n0", "log": [1, ["a"]]}, {"on": "n1", "log": [1, ["x"]]}]);
-    simulate(PLAY, options::<Plain>(script), play);
+fn the_commit_index_may_have_any_of_its_usual_names() {
+    for name in ["commit_index", "commitIndex", "CommitIndex", "commit_idx", "committed_index", "commit-number", "commitLength"] {
+        COMMIT_FIELD.set(name);
+        fails::<Plain>(dissent(2), &["n1 and n0 disagree on the committed entry 2"]);
+        assert_eq!(summary(options::<Plain>(dissent(1))), None, "{name}");
+    }
+    fails::<Raft>(json!([{"on": "all", "log": [1, entries(1, "a")]}]), &["shows no valid commit index"]);
+}
+
+#[test]
+fn a_log_without_a_commit_index_passes_with_a_line_that_says_so() {
+    for name in ["committed", "commits", "last_commit", "next_commit_index"] {
+        COMMIT_FIELD.set(name);
+        let line = summary(options::<Plain>(dissent(2))).unwrap();
+        assert_has(&line, "shows a log but no commit index");
+        assert_eq!(line.lines().count(), 1);
+    }
+    assert!(summary(options::<Plain>(json!([{"on": "all", "log": [1, ["a", "b"]], "snapshot": [1, "a"]}]))).is_some());
+    assert_eq!(summary(options::<Plain>(dissent(2)).allow("logs-agree")), None);
+    assert_eq!(summary(options::<Plain>(json!([{"on": "all", "log": [1, []]}]))), None);
 }
 
 /// Two servers commit five entries and compact some. The third is left with stale ones.

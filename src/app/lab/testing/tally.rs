@@ -11,6 +11,9 @@ use netsplit_words::{Lang, render};
 /// The number of names from which a thread counts no new ones, unless the test requires them. A name may have a number in it.
 const MARKS_MAX: usize = 200;
 
+const UNCHECKED_LOG: &str = "The node shows a log but no commit index, so `logs-agree` has compared no entries. \
+    Show the index of the last committed entry in the field `commit`.";
+
 /// The result of one thread's seeds, which another thread can add to its own.
 #[derive(Debug)]
 pub struct Tally {
@@ -24,6 +27,8 @@ pub(super) struct Passed {
     seeds: u64,
     /// Sorted by name.
     marks: Vec<Mark>,
+    /// Whether any seed with a shown log has had a commit index; `None` if none has had a log.
+    shows_commit_index: Option<bool>,
 }
 
 /// A state that a node has marked as reached.
@@ -49,6 +54,7 @@ impl Passed {
 
     fn add(&mut self, other: Passed) {
         self.seeds += other.seeds;
+        self.shows_commit_index = self.shows_commit_index.max(other.shows_commit_index);
         for Mark { name, seeds, times } in other.marks {
             let sum = self.mark(&name);
             sum.seeds += seeds;
@@ -60,10 +66,11 @@ impl Passed {
 impl Driver<'_> {
     /// Counts this seed as passed, with its marks.
     pub(super) fn count_seed(&self) {
-        let mut passed = Passed { seeds: 1, marks: Vec::new() };
+        let mut passed = Passed { seeds: 1, ..Passed::default() };
         for &which in self.runs() {
             let run = self.playback.run.session().part(which);
             let Some(facts) = program_facts(run) else { continue };
+            passed.shows_commit_index = passed.shows_commit_index.max(facts.shows_commit_index());
             for server in 0..run.cluster().servers {
                 for (name, times) in facts.marks(NodeId(server)) {
                     let mark = passed.mark(name);
@@ -97,9 +104,21 @@ impl Case {
         self.sweep.is_fresh.then(|| format!("Fresh seeds of {} begin at {first}.", self.source.name()))
     }
 
-    /// The lines to print after the last seed. A test that has chosen its seeds and has no marks prints nothing.
+    /// The lines to print after the last seed.
     pub fn summary(&self, elapsed_us: u64) -> Option<String> {
-        let Passed { seeds, marks } = &*self.passed.borrow();
+        let counts = self.counts(elapsed_us);
+        if self.passed.borrow().shows_commit_index != Some(false) || self.allows("logs-agree") {
+            return counts;
+        }
+        Some(match counts {
+            Some(counts) => format!("{counts}\n  {UNCHECKED_LOG}"),
+            None => UNCHECKED_LOG.to_owned(),
+        })
+    }
+
+    /// The numbers of seeds and marks. A test that has chosen its seeds and has no marks gets none.
+    fn counts(&self, elapsed_us: u64) -> Option<String> {
+        let Passed { seeds, marks, .. } = &*self.passed.borrow();
         let has_own_seeds = !self.sweep.is_fresh && self.sweep.budget_us.is_none();
         if has_own_seeds && (marks.is_empty() || *seeds == 1) {
             return None;

@@ -1,8 +1,13 @@
 //! The commit index and the log that a server shows. Its role, term and vote are in [`Shown`].
 
 use super::answer::{Shown, StepResult, VOTE_FIELDS};
+use super::design::{Design, Workload};
 use super::raw::{Members, parts};
 use super::shown_log::{ShownEntry, ShownLog};
+
+/// The other names of the field `commit`, in lower case and without separators. A name such as `committed` or `last_commit` is
+/// missing on purpose: it may mean a number of requests, a value or a time, and a correct node would then fail.
+const COMMIT_FIELDS: [&str; 5] = ["commitindex", "commitidx", "committedindex", "commitnumber", "commitlength"];
 
 #[derive(Clone, Debug, Default)]
 pub struct RaftState {
@@ -17,6 +22,10 @@ pub struct RaftState {
     pub keeps_log: bool,
     /// True once the code has shown changes of a log with a commit index, or the state of a snapshot, also before a restart.
     pub is_comparable: bool,
+    /// True once the code has shown an entry by a change, also before a restart.
+    pub has_shown_entries: bool,
+    /// True once the code has shown a commit index beside such changes, also before a restart.
+    pub has_shown_commit: bool,
     /// The index up to which the last change of the entries has left them as they were.
     pub unchanged: u64,
     /// The outcome of the last change, if the code shows its log by changes instead of in a field.
@@ -45,14 +54,16 @@ pub enum Malformed {
 impl RaftState {
     /// The state at a restart.
     pub fn restarted(&self) -> RaftState {
-        RaftState { keeps_log: self.keeps_log, is_comparable: self.is_comparable, ..RaftState::default() }
+        let RaftState { keeps_log, is_comparable, has_shown_entries, has_shown_commit, .. } = *self;
+        RaftState { keeps_log, is_comparable, has_shown_entries, has_shown_commit, ..RaftState::default() }
     }
 
     /// A store may have its log in a field, and must have one under Raft's checks. Other workloads can only show it by changes.
-    pub fn read_shown(&mut self, shown: &Shown, is_store: bool) {
+    pub fn read_shown(&mut self, shown: &Shown, design: &Design) {
         let Some(members) = Members::of(&shown.json) else { return };
+        let is_store = design.workload == Workload::LinKv;
         let has_log = is_store || self.last_change.is_some();
-        let of_log = if has_log { self.read_log_and_commit(&members).err().filter(|_| is_store) } else { None };
+        let of_log = if has_log { self.read_log_and_commit(&members, design).err().filter(|_| is_store) } else { None };
         let flaws = [
             (members.text("role").is_none(), Malformed::Role),
             (shown.term.is_none(), Malformed::Term),
@@ -66,6 +77,7 @@ impl RaftState {
         let snapshot_index = answer.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
         let mut outcome = self.last_change.unwrap_or(Ok(()));
         if let Some(entries) = &answer.entries {
+            self.has_shown_entries |= entries.list.len() > "[]".len();
             let kept = entries.from - 1;
             let skips = is_raft && kept > self.log.last_index().max(snapshot_index);
             outcome = if skips && kept > shown.and_then(commit_of).unwrap_or(0) {
@@ -87,9 +99,14 @@ impl RaftState {
         }
     }
 
-    fn read_log_and_commit(&mut self, members: &Members<'_>) -> Result<(), Malformed> {
+    fn read_log_and_commit(&mut self, members: &Members<'_>, design: &Design) -> Result<(), Malformed> {
         self.commit = members.number("commit");
-        self.is_comparable |= self.commit.is_some() && self.last_change.is_some();
+        // Raft's checks fail a server that lacks `commit`, and stored runs rely on that.
+        if self.commit.is_none() && !design.is_raft {
+            self.commit = members.keys().find(|key| is_commit_field(key)).and_then(|key| members.number(key));
+        }
+        self.has_shown_commit |= self.commit.is_some() && self.last_change.is_some();
+        self.is_comparable |= self.has_shown_commit;
         self.last_change.unwrap_or_else(|| self.read_log(members))?;
         self.is_log_shown = true;
         if self.commit.ok_or(Malformed::Commit)? > self.log.last_index() { Err(Malformed::CommitBeyondLog) } else { Ok(()) }
@@ -131,6 +148,11 @@ impl RaftState {
         self.unchanged = kept;
         Ok(())
     }
+}
+
+fn is_commit_field(key: &str) -> bool {
+    let letters = key.bytes().filter(|byte| !matches!(byte, b'_' | b'-')).map(|byte| byte.to_ascii_lowercase());
+    COMMIT_FIELDS.iter().any(|field| letters.clone().eq(field.bytes()))
 }
 
 fn commit_of(shown: &Shown) -> Option<u64> {

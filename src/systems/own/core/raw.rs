@@ -56,6 +56,11 @@ impl<'a> Members<'a> {
         if pair[1] == "null" { None } else { Some(pair[1]) }
     }
 
+    /// The keys, without their quotes.
+    pub fn keys(&self) -> impl Iterator<Item = &'a str> {
+        self.0.iter().copied().step_by(2).filter_map(unquoted)
+    }
+
     /// The first key that is none of these, with its quotes.
     pub fn key_outside(&self, known: &[&str]) -> Option<&'a str> {
         let mut keys = self.0.iter().copied().step_by(2);

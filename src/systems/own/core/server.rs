@@ -267,7 +267,7 @@ impl Server {
         let commit = self.raft.commit;
         let is_store = self.design.workload == Workload::LinKv;
         if self.design.is_raft || is_store || self.raft.last_change.is_some() {
-            self.raft.read_shown(shown, is_store);
+            self.raft.read_shown(shown, &self.design);
         }
         if let Some(index) = self.raft.commit.filter(|index| *index > commit.unwrap_or(0))
             && self.design.is_raft

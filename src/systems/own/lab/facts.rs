@@ -94,6 +94,16 @@ impl ProgramFacts for Facts {
         server(self.world(), node).map_or(&[], Server::marks)
     }
 
+    fn shows_commit_index(&self) -> Option<bool> {
+        let mut has_entries = false;
+        let mut has_commit = false;
+        for server in self.world().hosts().iter().filter_map(|host| host.core.server()) {
+            has_entries |= server.raft().has_shown_entries;
+            has_commit |= server.raft().has_shown_commit;
+        }
+        has_entries.then_some(has_commit)
+    }
+
     fn is_finishing(&self) -> bool {
         let (world, now_us) = (self.world(), self.world().kernel().now_us());
         let Own { ending: Some(ending), timing, .. } = world.deployment() else { return false };
