@@ -159,6 +159,10 @@ export interface Cluster {
   order(a: number, b: number): "before" | "after" | "concurrent" | "same";
   /** The address that opens this moment in the lab. */
   link(): string;
-  /** The whole lab, for logs, messages and pictures. Its calls return their errors, so pass each result to `unwrap`. */
+  /**
+   * The whole lab, for logs, messages and pictures. Its calls return their errors, so pass each result to `unwrap`.
+   *
+   * The run of a program file records nothing until you read this, call `link` or the test fails. It is then played again.
+   */
   readonly lab: Lab;
 }

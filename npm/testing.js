@@ -70,6 +70,7 @@ class Run {
   #simulation;
   #lab;
   #hasEnded = false;
+  #isRecorded = false;
   /** @type {WeakSet<Error>} the errors that have their report already */
   #reported = new WeakSet();
   /** @type {Outcome[]} those that fail the test unless it awaits them */
@@ -104,13 +105,13 @@ class Run {
   /** @returns {import("./testing.js").Cluster} */
   #cluster() {
     const cluster = {
-      lab: this.#lab,
       seed: Number(this.#lab.seed()),
       nemesis: (...args) => this.#promise(() => this.#nemesis(args)),
       command: (...args) => this.#promise(() => this.#command(args)),
       act: (...args) => void this.#member("act", args, [typeof args[0] === "string" ? "reset-channels" : { crash: "S1" }]),
       partition: (...nodes) => this.#partition(nodes),
     };
+    Object.defineProperty(cluster, "lab", { get: () => this.#recordedLab(), enumerable: true });
     for (const name of Object.keys(EXAMPLES)) cluster[name] = (...args) => this.#member(name, args);
     for (const name of ["run", "within", "throughout"])
       cluster[name] = (...args) => this.#promise(() => this.#member(name, args));
@@ -120,6 +121,13 @@ class Run {
     cluster.ask = (request, asker = {}, ...rest) =>
       this.#promise(() => withLatency(this.#member("ask", [request, asker, ...rest])));
     return cluster;
+  }
+
+  /** The run of a program file records nothing until it is needed, and is then played again. */
+  #recordedLab() {
+    if (!this.#isRecorded && !this.#hasEnded) this.#call("record");
+    this.#isRecorded = true;
+    return this.#lab;
   }
 
   /** @param {unknown[]} args a time, and perhaps a list of kinds */

@@ -237,7 +237,6 @@ impl OpenLab {
     ) -> Fallible<OpenLab> {
         let scenario = scenario.map(|scenario| scenario.for_run(&plan, &origin));
         let lesson = scenario.clone().map(|scenario| scenario.lesson_of(&plan));
-        let seed = plan.seed.to_string();
         let session =
             Session::open(plan, timeline::Config::default(), toolkit::open).map_err(|error| Problem::of_plan(lang, error))?;
         let mut playback = playback::open(session, lang, scenario, origin);
@@ -245,12 +244,17 @@ impl OpenLab {
             playback.seek_time(start_us);
             playback.start_job();
         }
+        Ok(OpenLab::new(playback, lesson, own))
+    }
+
+    pub(super) fn new(playback: Playback, lesson: Option<Lesson>, own: Option<Rc<OwnLesson>>) -> OpenLab {
+        let seed = playback.run().session().plan().seed.to_string();
         let scenario = lesson.as_ref().map(|lesson| lesson.id.clone()).unwrap_or_default();
         let opened =
             OpenLab { playback, lesson, own, panic_context: Rc::new(PanicContext { scenario, seed, ..PanicContext::default() }) };
         opened.remember_plan();
         opened.remember_moment();
-        Ok(opened)
+        opened
     }
 
     /// The handle of a run whose link or file names this engine and origin.

@@ -86,6 +86,8 @@ enum Call {
     Service,
     Order(u64, u64),
     Link,
+    /// It comes before the test's own look at the lab.
+    Record,
     Finish,
     /// It takes the failure's message.
     Report(String),
@@ -132,6 +134,10 @@ impl Simulation {
         let plan = self.case.plan(seed);
         let scenario = self.case.scenario();
         let origin = self.case.origin(&plan);
+        if self.case.begins_lean() {
+            let lesson = scenario.map(|scenario| scenario.for_run(&plan, &origin).lesson_of(&plan));
+            return answer(Ok(Lab::from(OpenLab::new(self.case.open(seed), lesson, self.own.clone())).into()));
+        }
         let opened = OpenLab::open_at(Lang::En, plan, scenario, self.own.clone(), origin, 0);
         answer(opened.map(|opened| Lab::from(opened).into()))
     }
@@ -232,11 +238,21 @@ fn perform(mut driver: Driver<'_>, call: Call) -> Tested<JsValue> {
         Call::Field(node, field) => row(&reading::field(driver.playback, driver.conditions, &node, &field, seconds)?),
         Call::Service => row(&reading::service(driver.playback)?),
         Call::Order(a, b) => row(driver.order(a, b)?),
-        Call::Link => row(&driver.case.link(driver.playback)?),
+        Call::Link => {
+            driver.record()?;
+            row(&driver.case.link(driver.playback)?)
+        }
+        Call::Record => row(&driver.record()?),
         Call::Finish => row(&driver.finish()?),
-        Call::Report(message) => row(&driver.case.report(driver.playback, &message)),
+        Call::Report(message) => row(&report(&mut driver, &message)),
         Call::Page(text) => row(&failure_file(&driver, &text)),
     })
+}
+
+/// A failure's report. It begins with a warning if the replay of a lean run differs.
+fn report(driver: &mut Driver<'_>, message: &str) -> String {
+    let warning = driver.record().err().map(|differs| differs.message + "\n\n").unwrap_or_default();
+    warning + &driver.case.report(driver.playback, message)
 }
 
 /// The folder, the name and the content of a failure's file. The list is empty if the test has no folder.

@@ -72,7 +72,7 @@ pub struct ProgramInfo<'a> {
     pub workloads: &'static [&'static str],
     /// Whether no engine accepted the code, or the file was missing, when the run was opened.
     pub waits: bool,
-    /// Whether the run is [lean](super::program_file::ProgramFile::is_lean).
+    /// Whether the run is [lean](super::program_file::set_lean).
     pub is_lean: bool,
     /// The number of servers that run the code. They are the first nodes.
     pub servers: u16,

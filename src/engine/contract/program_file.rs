@@ -4,7 +4,7 @@ use super::program::{Program, design_of};
 use netsplit_json::Value;
 use netsplit_sim::plan::Plan;
 use std::any::Any;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 /// The key of the file's name in a design.
@@ -23,12 +23,8 @@ pub trait ProgramFile {
     /// A new instance, before its first input. `docs/reference/program-files.md` has the inputs and answers.
     fn start(&self) -> Box<dyn Program>;
 
-    /// Whether a run that opens now is lean. It then keeps no steps and no journal, so only one copy of it can execute events.
-    fn is_lean(&self) -> bool {
-        false
-    }
-
     /// A new instance for a lean run, with typed answers. It is a `Box<dyn Answers>` of `netsplit-program`, which this layer cannot name.
+    /// A wasm file has none, and answers in JSON as in any run.
     fn start_lean(&self) -> Box<dyn Any> {
         Box::new(())
     }
@@ -59,6 +55,18 @@ type NamedFile = (String, Rc<dyn ProgramFile>);
 
 thread_local! {
     static FILES: RefCell<Vec<NamedFile>> = const { RefCell::new(Vec::new()) };
+    static OPENS_LEAN: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Sets whether the runs of files that this thread opens from now on are lean. Such a run keeps no steps and no journal, so only
+/// one copy of it can execute events.
+pub fn set_lean(is_lean: bool) {
+    OPENS_LEAN.set(is_lean);
+}
+
+/// See [`set_lean`].
+pub fn opens_lean() -> bool {
+    OPENS_LEAN.get()
 }
 
 /// Sets or removes the file with this name, for the runs that this thread opens from now on. An open run keeps its file.

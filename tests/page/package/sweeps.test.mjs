@@ -64,12 +64,12 @@ test("the report of an endless loop in a program file names the seed, the server
 });
 
 test("a failure is a file, which the error names", async () => {
-  const failureFolder = join(project, "failures");
+  const failureFolder = join(project, "kept");
   const fail = () => assert.fail("<b>bold</b>");
   const { message } = await simulate("raft/play", { failureFolder }, fail).catch((error) => error);
   const [name] = await readdir(failureFolder);
   assert.match(name, /^raft-play-seed-1-\w{8}\.html$/);
-  assert.ok(message.trimEnd().endsWith(join("failures", name)), message);
+  assert.ok(message.trimEnd().endsWith(join("kept", name)), message);
   assert.match(
     await readFile(join(failureFolder, name), "utf8"),
     /<h1>&lt;b&gt;bold.*<a href="http.*Seed 1 of raft\/play.*<svg/s,

@@ -116,10 +116,6 @@ impl Case {
         }
     }
 
-    pub(super) fn linked_file(&self) -> Option<&LinkedFile> {
-        Some(&self.supplied.as_ref()?.file)
-    }
-
     /// Lets the servers of the first, second, fourth seed and so on run twice.
     pub(super) fn begin_seed(&self, seed: u64) {
         if let Some(Supplied { file, .. }) = &self.supplied {

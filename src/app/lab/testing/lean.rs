@@ -1,14 +1,16 @@
-//! A seed of a linked node begins *lean*: it records no steps, message bodies or states of the service, and so cannot go back.
+//! A seed of a linked node or a program file begins *lean*: it records no steps, message bodies or states of the service, and so cannot go back.
 //!
 //! A failure, a link and the test's own look at the lab need those records. A replay of the same actions then takes the run's place.
 //! It exchanges JSON with the node, as the page does, so each report also proves that both ways give one run.
 
 use super::replay::quietly;
+use super::source::Source;
 use super::twins::ADVICE;
 use super::{Case, Driver, Failure, Tested};
 use crate::playback::Playback;
 use netsplit_base::NodeId;
 use netsplit_contract::inspect::NodeStatus;
+use netsplit_contract::program_file::{name_in, set_lean};
 use netsplit_timeline::{Config, Session};
 use netsplit_toolkit as toolkit;
 use netsplit_words::Lang;
@@ -17,15 +19,20 @@ use netsplit_words::Lang;
 const CACHE_BYTES: usize = 8 << 20;
 
 impl Case {
-    /// The playback of a seed, before its first event. It is lean if the test has a linked node, and makes all actions itself.
+    /// Whether the servers run a linked node or a file, and the test makes all actions itself.
+    pub fn begins_lean(&self) -> bool {
+        let Source { plan, link, .. } = &self.source;
+        link.is_none() && plan.interventions.is_empty() && name_in(plan).is_some()
+    }
+
+    /// The playback of a seed, before its first event.
     pub fn open(&self, seed: u64) -> Playback {
-        let Some(file) = self.linked_file().filter(|_| self.source.link.is_none() && self.source.plan.interventions.is_empty())
-        else {
+        if !self.begins_lean() {
             return self.open_recorded(seed);
-        };
-        file.is_lean.set(true);
+        }
+        set_lean(true);
         let mut playback = self.open_recorded(seed);
-        file.is_lean.set(false);
+        set_lean(false);
         playback.run.session_mut().record_service(false);
         playback
     }

@@ -29,8 +29,6 @@ pub(super) struct LinkedFile {
     start: fn() -> Box<dyn Answers>,
     /// Whether each server that starts from now on runs as [`Twins`].
     pub(super) runs_twice: Cell<bool>,
-    /// Whether a run that opens now is lean.
-    pub(super) is_lean: Cell<bool>,
     /// The first fault of the test itself that was noticed: a node that is not deterministic, or fields that cannot be read.
     pub(super) mistake: Rc<OnceCell<String>>,
 }
@@ -74,7 +72,7 @@ fn folders_of_test() -> Option<(PathBuf, String)> {
 
 impl LinkedFile {
     pub(super) fn new(node: &LinkedNode) -> LinkedFile {
-        LinkedFile { start: node.start, runs_twice: Cell::new(false), is_lean: Cell::new(false), mistake: Rc::default() }
+        LinkedFile { start: node.start, runs_twice: Cell::new(false), mistake: Rc::default() }
     }
 
     fn instance(&self) -> Box<dyn Answers> {
@@ -92,10 +90,6 @@ impl ProgramFile for LinkedFile {
 
     fn start_lean(&self) -> Box<dyn Any> {
         Box::new(self.instance())
-    }
-
-    fn is_lean(&self) -> bool {
-        self.is_lean.get()
     }
 }
 

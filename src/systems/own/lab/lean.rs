@@ -1,4 +1,5 @@
-//! The steps of a lean run, which only goes forward. It keeps each server's program instead of a tree, and takes its answers typed.
+//! The steps of a lean run, which only goes forward. It keeps each server's program instead of a tree, and takes a linked
+//! node's answers typed.
 
 use super::core::answer::{Entries, Failure, INDEX_MAX, LENGTH_MAX, LogLine, Snapshot, StepResult, read_shown};
 use super::core::design::Design;
@@ -7,6 +8,7 @@ use super::core::server_notes as notes;
 use super::core::step::{Step, Steps};
 use super::tree::thrown;
 use netsplit_base::{Fingerprint, NodeId};
+use netsplit_contract::program::Program;
 use netsplit_contract::program_file::ProgramFile;
 use netsplit_program::answer::{Answer, Receiver, Sent, Written};
 use netsplit_program::runner::Answers;
@@ -26,7 +28,12 @@ pub(super) struct LeanSteps {
 
 struct Running {
     last_step: Fingerprint,
-    program: Box<dyn Answers>,
+    program: Instance,
+}
+
+enum Instance {
+    Linked(Box<dyn Answers>),
+    Wasm(Box<dyn Program>),
 }
 
 impl LeanSteps {
@@ -35,8 +42,11 @@ impl LeanSteps {
         LeanSteps { file, design, count: Cell::new(0), programs }
     }
 
-    fn start(&self) -> Box<dyn Answers> {
-        *self.file.start_lean().downcast().expect("a lean file has typed answers")
+    fn start(&self) -> Instance {
+        match self.file.start_lean().downcast() {
+            Ok(node) => Instance::Linked(*node),
+            Err(_) => Instance::Wasm(self.file.start()),
+        }
     }
 }
 
@@ -50,7 +60,10 @@ impl Steps for LeanSteps {
         let mut answer = StepResult::default();
         let answered = panics::catch(&mut || {
             let mut program = program.take().unwrap_or_else(|| self.start());
-            answer = read(program.step(&input), &self.design);
+            answer = match &mut program {
+                Instance::Linked(node) => read(node.step(&input), &self.design),
+                Instance::Wasm(file) => StepResult::read(&file.answer(&input), &self.design),
+            };
             *running = Some(Running { last_step: id, program });
         });
         if let Err(message) = answered {

@@ -144,7 +144,7 @@ pub struct Own {
     invariants: Option<KnownInvariants>,
     /// `None` if no engine accepted the code, or if the file is missing.
     steps: Option<Rc<dyn Steps>>,
-    /// See [`ProgramFile::is_lean`].
+    /// See [`program_file::set_lean`].
     is_lean: bool,
     /// Replaces the code if the servers are external programs.
     recording: Option<Rc<Recording>>,
@@ -341,7 +341,7 @@ impl System for Own {
         }
         own.file = own.file_name.as_deref().and_then(program_file::file).map(File);
         own.invariants = setup::invariants(plan)?;
-        if let Some(File(file)) = own.file.as_ref().filter(|file| file.0.is_lean()) {
+        if let Some(File(file)) = own.file.as_ref().filter(|_| program_file::opens_lean()) {
             own.is_lean = true;
             own.steps = Some(Rc::new(LeanSteps::new(file.clone(), own.design.clone())));
         } else if let Some(start) = own.starter() {
