@@ -5,9 +5,13 @@ import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { before, test } from "node:test";
 import { buildGo, FORGETFUL, QUIRKS, RETRYING } from "../support/go.mjs";
+import { laboratory } from "../support/harness.mjs";
 import { installedPackage } from "../support/package.mjs";
 import { EXAMPLE, example } from "../support/program-files.mjs";
+import { choose, pressRun } from "../support/program-page.mjs";
+import { boxOf } from "../support/reading.mjs";
 
+const lab = laboratory();
 let project;
 
 before(async () => {
@@ -51,6 +55,17 @@ test("a broadcast without retries passes until a partition is asked for, and its
   const { result, link } = JSON.parse(run(`${flags} --seed ${seed} --json`).stdout);
   assert.equal(result, "violated");
   assert.ok(stdout.includes(link));
+});
+
+test("the page of a failed check does not repeat the report, and its chip fits the header of a turned phone", async (t) => {
+  const { link } = JSON.parse(run("forgetful.wasm --nemesis partition --time-limit 5 --json").stdout);
+  const { page } = await lab.visit(t, { path: new URL(link).hash, size: { width: 740, height: 360 }, calm: true });
+  await choose(page, "forgetful.wasm", await buildGo(FORGETFUL));
+  await pressRun(page);
+  const words = page.locator(".chip-words", { hasText: "Violated: Every value everywhere" });
+  await words.waitFor();
+  assert.doesNotMatch(await page.locator("body").innerText(), /Test failed/);
+  assert.ok((await boxOf(words)).height < 30, "it has at most two lines");
 });
 
 test("with retries it passes all of Maelstrom's faults, which spare the clients, but no kill", () => {
