@@ -248,8 +248,12 @@ impl Card<'_> {
     fn draw(&self, sheet: &mut Sheet, frame: &Frame<'_>, area: Area, Form { width, rows, .. }: Form) {
         let (head, rest) = area.split_top(self.title.height());
         let (body, foot) = rest.split_top(self.box_height(rows));
+        let fault = self.fault_label(area.width);
+        let fault_at = foot.middle().by(0.0, 1.0);
+        cover_rift(sheet, self.title.area(head.middle(), Anchor::Middle));
+        cover_rift(sheet, fault.area(fault_at, Anchor::Middle));
         sheet.write(&self.title, head.middle(), Anchor::Middle);
-        sheet.scene().shapes.extend(self.fault_label(area.width).shapes(foot.middle().by(0.0, 1.0), Anchor::Middle));
+        sheet.scene().shapes.extend(fault.shapes(fault_at, Anchor::Middle));
         let body = Area::around(body.middle(), width / 2.0, body.height / 2.0);
         if body.height > 0.0 {
             sheet.panel(body, Fill::Hollow(if self.fault.is_empty() { Role::Line } else { Role::Violated }));
@@ -262,6 +266,14 @@ impl Card<'_> {
         if frame.options.naming == Naming::Ids {
             sheet.describe(area, || Selectable::Node(self.node.id).id(), String::new);
         }
+    }
+}
+
+/// A card may lie on a rift. Its title and its fault stand outside its box, so there they need a ground of their own.
+fn cover_rift(sheet: &mut Sheet, text: Area) {
+    let ground = Area { left: text.left - 3.0, width: text.width + 6.0, ..text };
+    if text.width > 0.0 && sheet.room.cracks.iter().any(|crack| crack.overlaps(ground.inset(-PADDING))) {
+        sheet.panel(ground, Fill::Solid(Role::Paper));
     }
 }
 
