@@ -2,13 +2,15 @@
 
 use crate::own::kit::{engine, plan, reply};
 use crate::support::generated::assert_current;
-use crate::support::lab::{seek, session_of};
+use crate::support::lab::{seek, session_at, session_of, stored};
 use crate::support::legibility::{Fault, text_faults_except};
 use crate::support::runs::at;
-use crate::support::scenes::texts;
+use crate::support::scenes::{text_of, texts};
 use netsplit_base::NodeId;
+use netsplit_drawing::geometry::Area;
 use netsplit_drawing::layout::ViewOptions;
 use netsplit_drawing::palette::Theme;
+use netsplit_drawing::scene::{Form, Role, Shape};
 use netsplit_drawing::svg;
 use netsplit_json::{Value, json};
 use netsplit_lab::inspect::time_bar::TimeBar;
@@ -23,7 +25,12 @@ const END_MS: u64 = 12_000;
 
 /// Servers that pass each value on once, in line 6. Value 7 comes at 1.4 s, while n2 and n3 are cut off.
 fn broadcast(servers: u16) -> Plan {
-    engine(|start| {
+    broadcast_showing(servers, |seen| json!({"seen": seen.to_vec()}))
+}
+
+/// The same with other fields, which `show` makes from a server's values.
+fn broadcast_showing(servers: u16, show: fn(&[u64]) -> Value) -> Plan {
+    engine(move |start| {
         let (start, mut seen) = (start.clone(), Vec::new());
         move |input: &Value| {
             let body = &input["message"]["body"];
@@ -37,7 +44,7 @@ fn broadcast(servers: u16) -> Plan {
                 (answer["log"], answer["save"]) =
                     (json!([{"text": format!("got {}", body["message"]), "line": 4}]), json!([seen]));
             }
-            answer["show"] = json!({"seen": seen});
+            answer["show"] = show(&seen);
             answer
         }
     });
@@ -95,6 +102,38 @@ pub(crate) fn assert_view_legible(view: &str, sizes: &[(f64, f64)], name: &str, 
 #[test]
 fn a_missing_value_is_shown_with_its_lost_message() {
     assert_legible("missing", &broadcast(5), END_MS, &["Value 7", "7 is missing", "6 _ 8", "6 7 8", "gossip", "lost at 1.4"]);
+}
+
+#[test]
+fn a_missing_value_stays_legible_on_a_rift() {
+    let mut texts_on_rift = 0;
+    for members in 1..16_u16 {
+        let mut session = session_at(broadcast_showing(5, |_| json!({})), END_MS * 1_000);
+        let (side, rest) = (0..7).map(NodeId).partition(|node| members & (1 << node.0) != 0);
+        session.edit().act(Action::Cut(Cut::Islands(vec![side, rest]))).unwrap();
+        let lab = stored(session, Lang::En, 1_000.0);
+        for (width, height) in SIZES {
+            let scene = lab.scene("cluster", &ViewOptions::sized(width, height)).unwrap();
+            for (layer, text) in scene.shapes.iter().enumerate() {
+                if !text_of(text).is_some_and(|text| ["7 is missing", "no 7"].contains(&text.content.as_str())) {
+                    continue;
+                }
+                let Some(crack) = scene.shapes[..layer].iter().rposition(|shape| is_crack_within(shape, text.area())) else {
+                    continue;
+                };
+                texts_on_rift += 1;
+                let is_ground =
+                    |shape: &Shape| matches!(shape.form, Form::Rect { .. }) && shape.area().contains(text.area().inset(2.0));
+                assert!(scene.shapes[crack..layer].iter().any(is_ground), "{members:b}, {width} x {height}");
+            }
+        }
+    }
+    assert!(texts_on_rift > 0);
+}
+
+fn is_crack_within(shape: &Shape, area: Area) -> bool {
+    let Form::Polygon { points } = &shape.form else { return false };
+    shape.fill == Some(Role::Ink) && points.iter().any(|point| area.nearest(*point) == *point)
 }
 
 #[test]
