@@ -1,7 +1,9 @@
 //! The answer to one input. A wasm file writes it as JSON, and a test reads its fields instead.
 
 use crate::context::json;
-use std::fmt::{self, Display, Write};
+use crate::given::Address;
+use crate::text::{Length, Out};
+use std::fmt;
 
 /// The effects of one input. The node's own values are JSON, because the node only lends them, and may not be able to clone them.
 #[derive(Default, PartialEq)]
@@ -24,16 +26,9 @@ pub struct Answer {
 /// A message or a reply.
 #[derive(PartialEq)]
 pub struct Sent {
-    pub to: Receiver,
+    pub to: Address,
     pub body: String,
     pub label: Option<String>,
-}
-
-/// A node by the number in its address. The client 0 is the test.
-#[derive(Clone, Copy, PartialEq)]
-pub enum Receiver {
-    Server(u16),
-    Client(u16),
 }
 
 /// A record for the disk.
@@ -51,14 +46,24 @@ impl Answer {
         json
     }
 
+    /// Removes all effects, and keeps the room of the lists.
+    pub(crate) fn clear(&mut self) {
+        let Answer { sends, writes, shown, wake_us, notes, reached, entries, snapshot, length } = self;
+        sends.clear();
+        writes.clear();
+        notes.clear();
+        reached.clear();
+        (*shown, *wake_us, *entries, *snapshot, *length) = (None, None, None, None, 0);
+    }
+
     /// Sets the length of a complete answer.
     pub(crate) fn measure(&mut self) {
-        let mut length = Length(0);
+        let mut length = Length::default();
         _ = self.write(&mut length);
         self.length = length.0;
     }
 
-    fn write(&self, out: &mut impl Write) -> fmt::Result {
+    fn write(&self, out: &mut impl Out) -> fmt::Result {
         let object = &mut Object { out, is_empty: true };
         if !self.sends.is_empty() {
             write_list(object.member("send")?, &self.sends, Sent::write)?;
@@ -73,7 +78,9 @@ impl Answer {
             write_list(object.member("reached")?, &self.reached, |name, out| out.write_str(&json(name, "A name")))?;
         }
         if let Some((from, list)) = &self.entries {
-            write!(object.member("entries")?, r#"{{"from":{from},"list":"#)?;
+            object.member("entries")?.write_str(r#"{"from":"#)?;
+            object.out.write_number(*from)?;
+            object.out.write_str(r#","list":"#)?;
             write_list(object.out, list, |entry, out| out.write_str(entry))?;
             object.out.write_str("}")?;
         }
@@ -84,15 +91,17 @@ impl Answer {
             object.member("show")?.write_str(shown)?;
         }
         if let Some(wake_us) = self.wake_us {
-            write!(object.member("wake_us")?, "{wake_us}")?;
+            object.member("wake_us")?.write_number(wake_us)?;
         }
         object.out.write_str(if object.is_empty { "{}" } else { "}" })
     }
 }
 
 impl Sent {
-    fn write(&self, out: &mut impl Write) -> fmt::Result {
-        write!(out, r#"{{"dest":"{}","body":"#, self.to)?;
+    fn write(&self, out: &mut impl Out) -> fmt::Result {
+        out.write_str(r#"{"dest":""#)?;
+        self.to.write(out)?;
+        out.write_str(r#"","body":"#)?;
         out.write_str(&self.body)?;
         if let Some(label) = &self.label {
             write!(out, r#","label":{}"#, json(label, "A label"))?;
@@ -102,21 +111,10 @@ impl Sent {
 }
 
 impl Written {
-    fn write(&self, out: &mut impl Write) -> fmt::Result {
+    fn write(&self, out: &mut impl Out) -> fmt::Result {
         out.write_str(r#"{"record":"#)?;
         out.write_str(&self.record)?;
         out.write_str(if self.supersedes { r#","supersedes":true}"# } else { "}" })
-    }
-}
-
-impl Display for Receiver {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (letter, number) = match self {
-            Receiver::Server(number) => ("n", number),
-            Receiver::Client(number) => ("c", number),
-        };
-        f.write_str(letter)?;
-        number.fmt(f)
     }
 }
 
@@ -126,7 +124,7 @@ struct Object<'a, W> {
     is_empty: bool,
 }
 
-impl<W: Write> Object<'_, W> {
+impl<W: Out> Object<'_, W> {
     /// Writes a key, after which the caller writes its value.
     fn member(&mut self, key: &str) -> Result<&mut W, fmt::Error> {
         self.out.write_str(if self.is_empty { "{\"" } else { ",\"" })?;
@@ -137,7 +135,7 @@ impl<W: Write> Object<'_, W> {
     }
 }
 
-fn write_list<T, W: Write>(out: &mut W, items: &[T], write_item: impl Fn(&T, &mut W) -> fmt::Result) -> fmt::Result {
+fn write_list<T, W: Out>(out: &mut W, items: &[T], write_item: impl Fn(&T, &mut W) -> fmt::Result) -> fmt::Result {
     out.write_str("[")?;
     for (n, item) in items.iter().enumerate() {
         if n > 0 {
@@ -146,14 +144,4 @@ fn write_list<T, W: Write>(out: &mut W, items: &[T], write_item: impl Fn(&T, &mu
         write_item(item, out)?;
     }
     out.write_str("]")
-}
-
-/// Counts bytes instead of keeping them.
-struct Length(usize);
-
-impl Write for Length {
-    fn write_str(&mut self, text: &str) -> fmt::Result {
-        self.0 += text.len();
-        Ok(())
-    }
 }

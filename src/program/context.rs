@@ -1,6 +1,7 @@
 //! What a node knows and does while it handles an input.
 
-use crate::answer::{Answer, Receiver, Sent, Written};
+use crate::answer::{Answer, Sent, Written};
+use crate::given::Address;
 use crate::{Node, NodeId, Op, Workload, WriteId, body, from_test};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -100,7 +101,7 @@ impl<N: Node> Context<N> {
         let Some(body) = body::of_variant(&json(message, "A message")) else {
             panic!("`Node::Message` must be an enum without `#[serde(tag)]` or `#[serde(untagged)]`");
         };
-        self.post(Sent { to: Receiver::Server(to.0), body, label: N::label(message) }, write.into());
+        self.post(Sent { to: Address::Server(to.0), body, label: N::label(message) }, write.into());
     }
 
     /// Appends a record to the disk. That takes time, and a crash before [`Input::Persisted`](crate::Input::Persisted) may lose it.
@@ -251,7 +252,7 @@ impl<N: Node> Context<N> {
     fn post_reply(&mut self, op: Op, body: &str, write: Option<WriteId>) {
         let members = body.strip_suffix('}').expect("a reply is an object");
         let body = [members, r#","in_reply_to":"#, &op.number.to_string(), "}"].concat();
-        self.post(Sent { to: Receiver::Client(op.client), body, label: None }, write);
+        self.post(Sent { to: Address::Client(op.client), body, label: None }, write);
     }
 
     fn post(&mut self, send: Sent, write: Option<WriteId>) {

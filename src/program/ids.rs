@@ -4,6 +4,9 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 
+/// The shown fields often name a server, and are written after every input.
+const SERVER_NAMES: [&str; 9] = ["n0", "n1", "n2", "n3", "n4", "n5", "n6", "n7", "n8"];
+
 /// A server, by its number from 0. Pictures, tests and JSON write it as `n0`.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(pub u16);
@@ -22,7 +25,7 @@ pub struct Op {
 pub struct WriteId(pub(crate) u64);
 
 impl NodeId {
-    pub(crate) fn parse(text: &str) -> Option<NodeId> {
+    fn parse(text: &str) -> Option<NodeId> {
         Some(NodeId(text.strip_prefix('n')?.parse().ok()?))
     }
 }
@@ -36,7 +39,10 @@ impl Op {
 
 impl fmt::Display for NodeId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "n{}", self.0)
+        match SERVER_NAMES.get(usize::from(self.0)) {
+            Some(name) => f.write_str(name),
+            None => write!(f, "n{}", self.0),
+        }
     }
 }
 

@@ -8,10 +8,12 @@ mod context;
 #[doc(hidden)]
 pub mod exports;
 mod from_test;
-mod given;
+#[doc(hidden)]
+pub mod given;
 mod ids;
 #[doc(hidden)]
 pub mod runner;
+mod text;
 mod workloads;
 
 pub use context::Context;

@@ -3,44 +3,42 @@
 //! So a user's node has one run in a test and in the page. A test's invariants only judge, and change no event and no link.
 
 use crate::answer::Answer;
-use crate::context::{Context, json};
+use crate::context::Context;
 use crate::from_test::{config_in, read};
-use crate::given::Given;
+use crate::given::{Address, Given};
 use crate::{Command, Input, Node, NodeId, Op, Workload, body};
 use serde::Deserialize;
-use serde::de::IgnoredAny;
+use serde::de::{DeserializeOwned, IgnoredAny};
 
 /// The version of the inputs and answers.
 const VERSION: u32 = 1;
-/// The sender of a test's commands.
-const TEST: &str = "c0";
 /// The beginning of the input that asks for a description.
 const DESCRIBE: &str = r#"{"describe""#;
 
 /// A [`Runner`] of any node.
 pub trait Answers {
-    /// Handles one input of a run, which is JSON.
-    fn step(&mut self, input: &str) -> Answer;
+    /// Handles one input of a run. The caller may take parts out of the answer.
+    fn step(&mut self, given: &Given<'_>) -> &mut Answer;
 
     /// The answer to the input `describe`.
     fn description(&self) -> String;
 
     /// Handles any input. Both texts are JSON.
     fn answer(&mut self, input: &str) -> String {
-        if input.starts_with(DESCRIBE) { self.description() } else { self.step(input).json() }
+        if input.starts_with(DESCRIBE) {
+            return self.description();
+        }
+        self.step(&Given::read(input).expect("an input has the clocks, and comes from a server or a client")).json()
     }
 }
 
 /// One server, from a start to a crash.
 pub struct Runner<N: Node> {
     started: Option<(N, Context<N>)>,
-    /// The fields that the lab has.
-    shown: String,
-}
-
-#[derive(Deserialize)]
-struct First<Record> {
-    start: Start<Record>,
+    /// The JSON of the fields that the lab has.
+    shown: Vec<u8>,
+    /// Room for the JSON of the present fields, which most inputs leave as they are.
+    fields: Vec<u8>,
 }
 
 #[derive(Deserialize)]
@@ -60,17 +58,16 @@ struct Numbered {
 
 impl<N: Node> Default for Runner<N> {
     fn default() -> Self {
-        Runner { started: None, shown: json(&(), "Nothing") }
+        Runner { started: None, shown: b"null".to_vec(), fields: Vec::new() }
     }
 }
 
 impl<N: Node> Answers for Runner<N> {
-    fn step(&mut self, input: &str) -> Answer {
-        let given = Given::read(input).expect("an input begins with the clocks");
+    fn step(&mut self, given: &Given<'_>) -> &mut Answer {
         if self.started.is_none() {
-            self.start(&given, input)
+            self.start(given)
         } else {
-            self.handle(&given)
+            self.handle(given)
         }
         self.effects()
     }
@@ -81,9 +78,10 @@ impl<N: Node> Answers for Runner<N> {
 }
 
 impl<N: Node> Runner<N> {
-    fn start(&mut self, given: &Given<'_>, text: &str) {
-        let start = match serde_json::from_str::<First<N::Record>>(text) {
-            Ok(first) => first.start,
+    fn start(&mut self, given: &Given<'_>) {
+        let text = given.text.strip_prefix(r#""start":"#).expect("the first input is a start");
+        let start = match serde_json::from_str::<Start<N::Record>>(text) {
+            Ok(start) => start,
             Err(why) => panic!("A record cannot be read back from its JSON: {why}"),
         };
         let mut cx = Context::new(start.id, start.ids.len() as u16, start.neighbors, start.seed);
@@ -98,17 +96,17 @@ impl<N: Node> Runner<N> {
     fn handle(&mut self, given: &Given<'_>) {
         let (node, cx) = self.started.as_mut().expect("the first input is a start");
         (cx.now_us, cx.wall_us) = (given.now_us, given.wall_us);
-        let input = match given.member {
-            r#""wake":true"# => cx.take_timer().map(Input::Timer),
-            r#""persisted":true"# => Some(Input::Persisted(cx.end_write(true))),
-            r#""persisted":false"# => Some(Input::WriteFailed(cx.end_write(false))),
-            _ => {
-                let (src, body) = given.message().expect("any other input is a message");
-                if src == TEST {
-                    return node.command(op_of(0, body), Command::in_body(body), cx);
-                }
-                Some(message(src, body))
+        cx.effects.clear();
+        let input = match (given.ends, given.text) {
+            (Some((Address::Server(from), _)), body) => Some(Input::Message { from: NodeId(from), message: message_in(body) }),
+            (Some((Address::Client(0), _)), body) => return node.command(op_of(0, body), Command::in_body(body), cx),
+            (Some((Address::Client(client), _)), body) => {
+                Some(Input::Request { op: op_of(client, body), request: read(body, "The message") })
             }
+            (None, r#""wake":true"#) => cx.take_timer().map(Input::Timer),
+            (None, r#""persisted":true"#) => Some(Input::Persisted(cx.end_write(true))),
+            (None, r#""persisted":false"#) => Some(Input::WriteFailed(cx.end_write(false))),
+            (None, member) => panic!("The lab has given an unknown input: {member}"),
         };
         if let Some(input) = input {
             node.handle(input, cx);
@@ -116,29 +114,27 @@ impl<N: Node> Runner<N> {
     }
 
     /// The answer to the input that was just handled.
-    fn effects(&mut self) -> Answer {
+    fn effects(&mut self) -> &mut Answer {
         let (node, cx) = self.started.as_mut().expect("the first input is a start");
-        let mut answer = std::mem::take(&mut cx.effects);
-        let shown = json(&node.show(), "The result of `show`");
-        if shown != self.shown {
-            assert!(shown.starts_with('{'), "`show` must return a struct or a map, and not {shown}");
-            self.shown.clone_from(&shown);
-            answer.shown = Some(shown);
+        self.fields.clear();
+        if let Err(why) = serde_json::to_writer(&mut self.fields, &node.show()) {
+            panic!("The result of `show` cannot be written as JSON: {why}");
         }
-        answer.wake_us = cx.wake_us();
-        answer.measure();
-        answer
+        if self.fields != self.shown {
+            let shown = String::from_utf8(self.fields.clone()).expect("JSON is UTF-8");
+            assert!(shown.starts_with('{'), "`show` must return a struct or a map, and not {shown}");
+            std::mem::swap(&mut self.shown, &mut self.fields);
+            cx.effects.shown = Some(shown);
+        }
+        cx.effects.wake_us = cx.wake_us();
+        cx.effects.measure();
+        &mut cx.effects
     }
 }
 
-/// The input for a message of a server or a client.
-fn message<N: Node>(src: &str, body: &str) -> Input<N> {
-    if let Some(from) = NodeId::parse(src) {
-        let variant = body::to_variant(body).expect("a node has made this body");
-        return Input::Message { from, message: read(&variant, "The message") };
-    }
-    let client = src.strip_prefix('c').and_then(|number| number.parse().ok()).expect("only servers and clients send to a node");
-    Input::Request { op: op_of(client, body), request: read(body, "The message") }
+/// The message of a server.
+fn message_in<Message: DeserializeOwned>(body: &str) -> Message {
+    read(&body::to_variant(body).expect("a node has made this body"), "The message")
 }
 
 fn op_of(client: u16, body: &str) -> Op {

@@ -3,7 +3,7 @@
 //! A step is one input of a node, or one call of an invariant or a checker. The time between steps is not watched, so a long run
 //! or a slow shrink raises no alarm.
 
-use netsplit_lab::testing::Case;
+use netsplit_lab::testing::{Case, Given};
 use netsplit_scenario::schema::Time;
 use std::sync::atomic::Ordering::Relaxed;
 use std::sync::atomic::{AtomicU32, AtomicU64};
@@ -30,8 +30,10 @@ pub(crate) struct Steps {
 struct Input {
     step: u32,
     server: String,
+    /// The input without its text.
+    head: Given<'static>,
+    /// The beginning of that text.
     text: String,
-    is_cut: bool,
 }
 
 /// The steps of this thread.
@@ -59,15 +61,19 @@ pub(crate) fn as_step<T>(work: impl FnOnce() -> T) -> T {
 }
 
 /// Begins a new step, because the lab may replay many inputs of a server at once.
-pub(crate) fn note_input(server: &str, text: &str) {
+pub(crate) fn note_input(server: &str, given: &Given<'_>) {
     STEPS.with(|steps| {
-        let kept = &text[..text.floor_char_boundary(INPUT_BYTES_MAX)];
+        let Given { now_us, wall_us, ends, text } = *given;
         let mut input = steps.input.lock().unwrap_or_else(PoisonError::into_inner);
         input.step = steps.advance(steps.current().is_some());
         server.clone_into(&mut input.server);
-        kept.clone_into(&mut input.text);
-        input.is_cut = kept.len() < text.len();
+        input.head = Given { now_us, wall_us, ends, text: "" };
+        beginning(text).clone_into(&mut input.text);
     });
+}
+
+fn beginning(text: &str) -> &str {
+    &text[..text.floor_char_boundary(INPUT_BYTES_MAX)]
 }
 
 impl Steps {
@@ -86,8 +92,13 @@ impl Steps {
         let (seed, timeout) = (self.seed(), Time { us: *timeout_us });
         let input = self.input.lock().unwrap_or_else(PoisonError::into_inner);
         let finding = if self.current() == Some(input.step) {
-            let rest = if input.is_cut { "…" } else { "" };
-            format!("{} has spent {timeout} on one input, perhaps in an endless loop.\nInput: {}{rest}", input.server, input.text)
+            let json = Given { text: &input.text, ..input.head }.to_string();
+            let rest = if json.len() > INPUT_BYTES_MAX { "…" } else { "" };
+            format!(
+                "{} has spent {timeout} on one input, perhaps in an endless loop.\nInput: {}{rest}",
+                input.server,
+                beginning(&json)
+            )
         } else {
             format!(
                 "An invariant, or a node or checker of your system, has spent {timeout} on one event, perhaps in an endless loop."

@@ -31,14 +31,19 @@ impl Case {
             return self.open_recorded(seed);
         }
         set_lean(true);
-        let mut playback = self.open_recorded(seed);
+        // Only one copy of a lean run can execute events, so a checkpoint would be of no use.
+        let mut playback = self.open_with_gap(seed, u64::MAX);
         set_lean(false);
         playback.run.session_mut().record_service(false);
         playback
     }
 
     fn open_recorded(&self, seed: u64) -> Playback {
-        let config = Config { checkpoint_bytes: CACHE_BYTES, trace_bytes: CACHE_BYTES, ..Config::default() };
+        self.open_with_gap(seed, Config::default().checkpoint_gap)
+    }
+
+    fn open_with_gap(&self, seed: u64, checkpoint_gap: u64) -> Playback {
+        let config = Config { checkpoint_gap, checkpoint_bytes: CACHE_BYTES, trace_bytes: CACHE_BYTES, ..Config::default() };
         let session = Session::open(self.plan(seed), config, toolkit::open).expect("the case has opened this plan");
         self.playback_of(session, Lang::En)
     }

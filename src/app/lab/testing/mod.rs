@@ -44,6 +44,7 @@ pub use driver::{Driver, duration_us};
 pub use invariants::InvariantResult;
 pub use lean::is_lean;
 pub use nemesis::Faults;
+pub use netsplit_program::given::Given;
 pub use options::Options;
 pub use replay::is_replaying;
 pub use sweep::{Environment, FRESH, Sweep};

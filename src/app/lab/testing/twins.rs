@@ -1,6 +1,8 @@
 //! Runs a server twice, to find out whether its answers depend on more than its inputs.
 
+use super::watched::server_of;
 use netsplit_program::answer::Answer;
+use netsplit_program::given::Given;
 use netsplit_program::runner::Answers;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -23,28 +25,22 @@ impl Twins {
     pub(super) fn new(instances: [Box<dyn Answers>; 2], difference: Rc<OnceCell<String>>) -> Twins {
         Twins { instances, name: String::new(), inputs: 0, difference }
     }
-
-    fn report(&self, input: &str, first: &str, second: &str) -> String {
-        let Twins { name, inputs, .. } = self;
-        let same = first.chars().zip(second.chars()).take_while(|(one, other)| one == other).count();
-        let [first, second] = [first, second].map(|answer| excerpt(answer, same.saturating_sub(QUOTED.0)));
-        let headline = format!("The node is not deterministic. Two instances of {name} differ at their input {inputs}.");
-        format!("{headline}\n  Input:  {}\n  First:  {first}\n  Second: {second}\n{ADVICE}", excerpt(input, 0))
-    }
 }
 
 impl Answers for Twins {
-    fn step(&mut self, input: &str) -> Answer {
+    fn step(&mut self, given: &Given<'_>) -> &mut Answer {
         if self.inputs == 0 {
-            let start = netsplit_json::parse(input).unwrap_or_default();
-            self.name = start["start"]["id"].as_str().unwrap_or_default().to_owned();
+            self.name = server_of(given.text).to_owned();
         }
         self.inputs += 1;
-        let first = self.instances[0].step(input);
+        let [first, second] = &mut self.instances;
+        let first = first.step(given);
         if self.difference.get().is_none() {
-            let second = self.instances[1].step(input);
+            let second = second.step(given);
             if first != second {
-                _ = self.difference.set(self.report(input, &first.json(), &second.json()));
+                let (name, inputs) = (&self.name, self.inputs);
+                let headline = format!("The node is not deterministic. Two instances of {name} differ at their input {inputs}.");
+                _ = self.difference.set(format!("{headline}\n{}\n{ADVICE}", comparison(given, first, second)));
             }
         }
         first
@@ -53,6 +49,14 @@ impl Answers for Twins {
     fn description(&self) -> String {
         self.instances[0].description()
     }
+}
+
+/// Quotes an input, and two answers around their first difference.
+fn comparison(given: &Given<'_>, first: &Answer, second: &Answer) -> String {
+    let [first, second] = [first, second].map(Answer::json);
+    let same = first.chars().zip(second.chars()).take_while(|(one, other)| one == other).count();
+    let [first, second] = [first, second].map(|answer| excerpt(&answer, same.saturating_sub(QUOTED.0)));
+    format!("  Input:  {}\n  First:  {first}\n  Second: {second}", excerpt(&given.to_string(), 0))
 }
 
 fn excerpt(text: &str, from: usize) -> String {

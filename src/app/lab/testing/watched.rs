@@ -1,11 +1,12 @@
 //! Tells a test's watchdog which server is about to handle which input. A linked node has no fuel that could end its loop.
 
 use netsplit_program::answer::Answer;
+use netsplit_program::given::Given;
 use netsplit_program::runner::Answers;
 use std::cell::Cell;
 
 /// Gets the name of a server and its next input.
-type Watcher = fn(&str, &str);
+type Watcher = fn(&str, &Given<'_>);
 
 thread_local! {
     static WATCHER: Cell<Watcher> = const { Cell::new(|_, _| {}) };
@@ -25,10 +26,10 @@ pub(super) struct Watched<A> {
 }
 
 impl<A: Answers> Answers for Watched<A> {
-    fn step(&mut self, input: &str) -> Answer {
-        let name = self.name.get_or_insert_with(|| server_of(input).to_owned());
-        WATCHER.get()(name, input);
-        self.node.step(input)
+    fn step(&mut self, given: &Given<'_>) -> &mut Answer {
+        let name = self.name.get_or_insert_with(|| server_of(given.text).to_owned());
+        WATCHER.get()(name, given);
+        self.node.step(given)
     }
 
     fn description(&self) -> String {
@@ -37,7 +38,7 @@ impl<A: Answers> Answers for Watched<A> {
 }
 
 /// A start has the server's id before its disk, which can be large.
-fn server_of(start: &str) -> &str {
+pub(super) fn server_of(start: &str) -> &str {
     let (_, rest) = start.split_once(r#""id":""#).unwrap_or_default();
     rest.split('"').next().unwrap_or_default()
 }

@@ -26,7 +26,11 @@ const ANSWER_KEYS: [&str; 11] =
     ["send", "wake_us", "show", "persist", "entries", "snapshot", "log", "reached", "error", "save", "line"];
 
 /// The names under which a server may show its vote.
-pub const VOTE_FIELDS: [&str; 2] = ["vote", "votedFor"];
+const VOTE_FIELDS: [&str; 2] = ["vote", "votedFor"];
+
+/// The other names of the field `commit`, in lower case and without separators. A name such as `committed` or `last_commit` is
+/// missing on purpose: it may mean a number of requests, a value or a time, and a correct node would then fail.
+const COMMIT_FIELDS: [&str; 5] = ["commitindex", "commitidx", "committedindex", "commitnumber", "commitlength"];
 
 /// The effects of one input.
 #[derive(Debug, Default)]
@@ -84,6 +88,11 @@ pub struct Shown {
     pub role: Role,
     pub term: Option<u64>,
     pub vote: Option<NodeId>,
+    pub commit: Option<u64>,
+    /// Whether the field `role` is a text.
+    pub has_role: bool,
+    /// Whether a field of the vote has a value, which may name no server.
+    pub has_vote: bool,
     /// The line of the handler, call or timer that changed the fields.
     pub line: Option<u32>,
 }
@@ -231,13 +240,31 @@ fn read_log_line(members: &Members<'_>) -> Result<LogLine, Failure> {
 
 pub fn read_shown(json: &str, line: Option<u32>, design: &Design) -> Result<Shown, Failure> {
     let members = Members::of(json).ok_or_else(|| wrong_value("`show`", "an object", json))?;
-    let role = match members.text("role") {
+    let role = members.text("role");
+    let has_role = role.is_some();
+    let role = match role {
         Some(role) if role.eq_ignore_ascii_case("leader") => Role::Leader,
         Some(role) if role.eq_ignore_ascii_case("candidate") => Role::Candidate,
         _ => Role::Other,
     };
     let vote = VOTE_FIELDS.iter().find_map(|field| design.node(&members.text(field)?)).filter(|node| node.0 < design.servers);
-    Ok(Shown { json: json.into(), role, term: members.number("term"), vote, line })
+    let has_vote = vote.is_some() || VOTE_FIELDS.iter().any(|field| members.get(field).is_some());
+    let (term, commit) = (members.number("term"), read_commit(&members, design));
+    Ok(Shown { json: json.into(), role, term, vote, commit, has_role, has_vote, line })
+}
+
+fn read_commit(members: &Members<'_>, design: &Design) -> Option<u64> {
+    let commit = members.number("commit");
+    // Raft's checks fail a server that lacks `commit`, and stored runs rely on that.
+    if commit.is_some() || design.is_raft {
+        return commit;
+    }
+    members.number(members.keys().find(|key| is_commit_field(key))?)
+}
+
+fn is_commit_field(key: &str) -> bool {
+    let letters = key.bytes().filter(|byte| !matches!(byte, b'_' | b'-')).map(|byte| byte.to_ascii_lowercase());
+    COMMIT_FIELDS.iter().any(|field| letters.clone().eq(field.bytes()))
 }
 
 fn read_entries(members: &Members<'_>) -> Result<Entries, Failure> {

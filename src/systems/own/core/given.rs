@@ -1,4 +1,4 @@
-//! Writes a program's input. `netsplit-program` relies on the order of its members.
+//! A program's input. `netsplit-program` relies on the order of the members in its JSON.
 
 use super::command::{Command, TEST};
 use super::design::Design;
@@ -10,8 +10,17 @@ use std::borrow::Cow;
 /// Room for the clocks and the addresses.
 const HEAD_BYTES: usize = 120;
 
+/// The input of one step.
+pub struct StepInput {
+    pub server: NodeId,
+    /// The program's monotonic clock.
+    pub now_us: u64,
+    pub wall_us: i64,
+    pub given: Given,
+}
+
 /// What an input has beside the clocks.
-pub(super) enum Given {
+pub enum Given {
     /// A key with its value.
     Member(Cow<'static, str>),
     /// A message with its sender.
@@ -19,9 +28,10 @@ pub(super) enum Given {
     Command(Command),
 }
 
-impl Given {
-    pub(super) fn json(&self, server: NodeId, now_us: u64, wall_us: i64, design: &Design) -> String {
-        let (content, end) = match self {
+impl StepInput {
+    pub fn json(&self, design: &Design) -> String {
+        let StepInput { server, now_us, wall_us, ref given } = *self;
+        let (content, end) = match given {
             Given::Member(member) => (&**member, "}"),
             Given::Message(_, message) => (message.text(), "}}"),
             Given::Command(command) => (command.body(), "}}"),
@@ -32,9 +42,9 @@ impl Given {
         json.push_str(if wall_us < 0 { r#","wall_us":-"# } else { r#","wall_us":"# });
         push_number(&mut json, wall_us.unsigned_abs());
         json.push(',');
-        if !matches!(self, Given::Member(_)) {
+        if !matches!(given, Given::Member(_)) {
             json.push_str(r#""message":{"src":""#);
-            match self {
+            match given {
                 Given::Message(from, _) => design.push_address(*from, &mut json),
                 _ => json.push_str(TEST),
             }

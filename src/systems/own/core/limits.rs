@@ -59,7 +59,7 @@ impl Usage {
             *self = self.counting_from(now_us);
         }
         let answer = &step.answer;
-        self.bytes += step.bytes;
+        self.bytes += step.bytes();
         self.large_bytes += large_bytes(step);
         self.written_us = self.written_us.max(now_us).saturating_add(answer.length as u64 / BYTES_PER_US);
         self.outputs += answer.sends.len() + answer.saves.len();
@@ -89,7 +89,7 @@ impl Usage {
 /// The unusual part of an answer. A record that supersedes the others takes their room, and a start may show again what it has read.
 fn large_bytes(step: &Step) -> u64 {
     let answer = &step.answer;
-    let mut excused = if step.is_start { step.input.len() } else { 0 };
+    let mut excused = if step.is_start { step.input_length } else { 0 };
     for record in &answer.saves {
         if record.supersedes {
             excused += record.json.len();

@@ -6,18 +6,29 @@ use netsplit_json::Value;
 use netsplit_node::{self as node, Class, messages, timers};
 use std::rc::Rc;
 
+/// The beginning of a body whose type comes first.
+const TYPE: &str = r#"{"type":""#;
+
 /// The body of a message. The network knows its sender and receiver.
 #[derive(Clone, Debug)]
 pub struct Message(Rc<Content>);
 
 #[derive(Debug)]
 struct Content {
-    text: Box<str>,
-    type_name: String,
+    text: String,
+    type_name: TypeName,
     label: Option<String>,
     class: Class,
     line: Option<u32>,
     src: Option<NodeId>,
+}
+
+/// The `type` of a body.
+#[derive(Debug)]
+enum TypeName {
+    /// It follows [`TYPE`] in the text, and has this length.
+    Leading(usize),
+    Copied(String),
 }
 
 impl Message {
@@ -41,6 +52,12 @@ impl Message {
         Message::read(text, None, None, Some(src))
     }
 
+    /// A message whose class the caller knows. If its type comes first, the text is neither split nor copied.
+    pub fn of_class(text: String, class: Class) -> Message {
+        let Some(length) = leading_type_length(&text) else { return Message::from_json(&text, None) };
+        Message(Rc::new(Content { text, type_name: TypeName::Leading(length), label: None, class, line: None, src: None }))
+    }
+
     fn read(text: &str, line: Option<u32>, label: Option<String>, src: Option<NodeId>) -> Message {
         let body = Members::of(text);
         let class = match &body {
@@ -48,7 +65,7 @@ impl Message {
             Some(body) if body.get("msg_id").is_some() => Class::Request,
             _ => Class::OneWay,
         };
-        let type_name = body.and_then(|body| body.text("type")).unwrap_or_default();
+        let type_name = TypeName::Copied(body.and_then(|body| body.text("type")).unwrap_or_default());
         Message(Rc::new(Content { text: text.into(), type_name, label, class, line, src }))
     }
 
@@ -64,7 +81,10 @@ impl Message {
 
     /// The body's `type`; empty if it has none.
     pub fn type_name(&self) -> &str {
-        &self.0.type_name
+        match &self.0.type_name {
+            TypeName::Leading(length) => &self.text()[TYPE.len()..TYPE.len() + length],
+            TypeName::Copied(name) => name,
+        }
     }
 
     /// The line with which the program describes it.
@@ -81,6 +101,12 @@ impl Message {
     pub fn line(&self) -> Option<u32> {
         self.0.line
     }
+}
+
+/// `None` unless the type comes first and has no escapes.
+fn leading_type_length(text: &str) -> Option<usize> {
+    let rest = text.strip_prefix(TYPE)?.as_bytes();
+    rest.iter().position(|byte| matches!(byte, b'"' | b'\\')).filter(|end| rest[*end] == b'"')
 }
 
 /// The line and the label are left out, so that a new comment or label changes no fingerprint.

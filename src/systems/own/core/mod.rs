@@ -5,7 +5,7 @@ pub mod client;
 pub mod command;
 pub mod design;
 pub mod final_polls;
-mod given;
+pub mod given;
 pub mod kafka;
 pub mod limits;
 pub mod long_list;

@@ -1,13 +1,8 @@
 //! The commit index and the log that a server shows. Its role, term and vote are in [`Shown`].
 
-use super::answer::{Shown, StepResult, VOTE_FIELDS};
-use super::design::{Design, Workload};
+use super::answer::{Shown, StepResult};
 use super::raw::{Members, parts};
 use super::shown_log::{ShownEntry, ShownLog};
-
-/// The other names of the field `commit`, in lower case and without separators. A name such as `committed` or `last_commit` is
-/// missing on purpose: it may mean a number of requests, a value or a time, and a correct node would then fail.
-const COMMIT_FIELDS: [&str; 5] = ["commitindex", "commitidx", "committedindex", "commitnumber", "commitlength"];
 
 #[derive(Clone, Debug, Default)]
 pub struct RaftState {
@@ -59,15 +54,13 @@ impl RaftState {
     }
 
     /// A store may have its log in a field, and must have one under Raft's checks. Other workloads can only show it by changes.
-    pub fn read_shown(&mut self, shown: &Shown, design: &Design) {
-        let Some(members) = Members::of(&shown.json) else { return };
-        let is_store = design.workload == Workload::LinKv;
+    pub fn read_shown(&mut self, shown: &Shown, is_store: bool) {
         let has_log = is_store || self.last_change.is_some();
-        let of_log = if has_log { self.read_log_and_commit(&members, design).err().filter(|_| is_store) } else { None };
+        let of_log = if has_log { self.read_log_and_commit(shown).err().filter(|_| is_store) } else { None };
         let flaws = [
-            (members.text("role").is_none(), Malformed::Role),
+            (!shown.has_role, Malformed::Role),
             (shown.term.is_none(), Malformed::Term),
-            (shown.vote.is_none() && VOTE_FIELDS.iter().any(|field| members.get(field).is_some()), Malformed::Vote),
+            (shown.vote.is_none() && shown.has_vote, Malformed::Vote),
         ];
         self.malformed = flaws.into_iter().find_map(|(is_there, flaw)| is_there.then_some(flaw)).or(of_log);
     }
@@ -80,7 +73,7 @@ impl RaftState {
             self.has_shown_entries |= entries.list.len() > "[]".len();
             let kept = entries.from - 1;
             let skips = is_raft && kept > self.log.last_index().max(snapshot_index);
-            outcome = if skips && kept > shown.and_then(commit_of).unwrap_or(0) {
+            outcome = if skips && kept > shown.and_then(|shown| shown.commit).unwrap_or(0) {
                 Err(Malformed::Gap)
             } else {
                 self.replace_log(kept, &parts(&entries.list), is_raft)
@@ -99,15 +92,14 @@ impl RaftState {
         }
     }
 
-    fn read_log_and_commit(&mut self, members: &Members<'_>, design: &Design) -> Result<(), Malformed> {
-        self.commit = members.number("commit");
-        // Raft's checks fail a server that lacks `commit`, and stored runs rely on that.
-        if self.commit.is_none() && !design.is_raft {
-            self.commit = members.keys().find(|key| is_commit_field(key)).and_then(|key| members.number(key));
-        }
+    fn read_log_and_commit(&mut self, shown: &Shown) -> Result<(), Malformed> {
+        self.commit = shown.commit;
         self.has_shown_commit |= self.commit.is_some() && self.last_change.is_some();
         self.is_comparable |= self.has_shown_commit;
-        self.last_change.unwrap_or_else(|| self.read_log(members))?;
+        match self.last_change {
+            Some(outcome) => outcome?,
+            None => self.read_log(&Members::of(&shown.json).ok_or(Malformed::Log)?)?,
+        }
         self.is_log_shown = true;
         if self.commit.ok_or(Malformed::Commit)? > self.log.last_index() { Err(Malformed::CommitBeyondLog) } else { Ok(()) }
     }
@@ -148,15 +140,6 @@ impl RaftState {
         self.unchanged = kept;
         Ok(())
     }
-}
-
-fn is_commit_field(key: &str) -> bool {
-    let letters = key.bytes().filter(|byte| !matches!(byte, b'_' | b'-')).map(|byte| byte.to_ascii_lowercase());
-    COMMIT_FIELDS.iter().any(|field| letters.clone().eq(field.bytes()))
-}
-
-fn commit_of(shown: &Shown) -> Option<u64> {
-    Members::of(&shown.json)?.number("commit")
 }
 
 /// An entry of Raft has a term from 1. `place` counts from 0.

@@ -3,7 +3,7 @@
 
 use super::answer::{Failure, LogLine, Role, Shown, StepResult};
 use super::design::{Design, Workload};
-use super::given::Given;
+use super::given::{Given, StepInput};
 use super::limits::Usage;
 use super::marks::Marks;
 use super::message::{Message, Record, Timer};
@@ -170,8 +170,7 @@ impl Server {
         let Some(steps) = self.steps.clone() else { return };
         let Some(given) = self.accept(now, input, out) else { return };
         let now_us = now.monotonic_us.saturating_add(self.skipped_us);
-        let input = given.json(self.id, now_us, now.wall_us, &self.design);
-        let step = Rc::new(steps.next(self.id, self.last.as_deref(), input));
+        let step = steps.next(self.last.take(), StepInput { server: self.id, now_us, wall_us: now.wall_us, given });
         if let Some(shown) = &step.answer.shown {
             self.show(shown, out);
         }
@@ -267,7 +266,7 @@ impl Server {
         let commit = self.raft.commit;
         let is_store = self.design.workload == Workload::LinKv;
         if self.design.is_raft || is_store || self.raft.last_change.is_some() {
-            self.raft.read_shown(shown, &self.design);
+            self.raft.read_shown(shown, is_store);
         }
         if let Some(index) = self.raft.commit.filter(|index| *index > commit.unwrap_or(0))
             && self.design.is_raft

@@ -1,9 +1,11 @@
 //! A server's state is the list of its inputs since its start. The lists of all branches of a run form a tree of steps.
 
 use super::answer::StepResult;
-use netsplit_base::{Fingerprint, NodeId};
+use super::given::StepInput;
+use netsplit_base::Fingerprint;
 use std::any::Any;
 use std::fmt;
+use std::rc::Rc;
 
 /// The size at which a step is counted beside its texts.
 const STEP_BYTES: usize = 200;
@@ -18,23 +20,24 @@ pub struct Step {
     pub place: Box<dyn Any>,
     /// Whether it is a server's first after a start.
     pub is_start: bool,
-    pub input: String,
+    pub input: StepInput,
+    /// The length of the input's JSON.
+    pub input_length: usize,
     pub answer: StepResult,
-    /// The size that counts toward the server's limit. It is the same on all platforms.
-    pub bytes: u64,
 }
 
 /// The source of a run's steps. Equal arguments give equal steps.
 pub trait Steps: fmt::Debug {
     /// The step that follows `parent` with this input.
-    fn next(&self, node: NodeId, parent: Option<&Step>, input: String) -> Step;
+    fn next(&self, parent: Option<Rc<Step>>, input: StepInput) -> Rc<Step>;
 }
 
 impl Step {
-    pub fn new(id: Fingerprint, place: Box<dyn Any>, parent: Option<&Step>, input: String, answer: StepResult) -> Step {
+    /// The size that counts toward the server's limit. It is the same on all platforms.
+    pub fn bytes(&self) -> u64 {
+        let answer = &self.answer;
         let outputs = answer.sends.len() + answer.saves.len() + answer.log.len();
-        let bytes = (STEP_BYTES + outputs * OUTPUT_BYTES + input.len() + answer.length) as u64;
-        Step { id, place, is_start: parent.is_none(), input, answer, bytes }
+        (STEP_BYTES + outputs * OUTPUT_BYTES + self.input_length + answer.length) as u64
     }
 }
 

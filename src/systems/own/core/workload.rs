@@ -9,9 +9,12 @@ use super::txn::{self, TxnStep};
 use netsplit_base::{Encode, Encoder, NodeId, encode_fields, key_names, sorted};
 use netsplit_json::SAFE_INTEGER_MAX;
 use netsplit_json::{Value, json};
-use netsplit_node::Outcome;
+use netsplit_node::{Class, Outcome};
 use std::rc::Rc;
 use std::sync::Arc;
+
+/// Room for the body of a usual request.
+const REQUEST_BYTES: usize = 64;
 
 /// The error codes that promise that a request had no effect.
 pub(crate) mod code {
@@ -214,7 +217,8 @@ impl Op {
     }
 
     pub(super) fn message(&self, msg_id: u64) -> Message {
-        let mut body = [r#"{"type":""#, self.type_name(), "\""].concat();
+        let mut body = String::with_capacity(REQUEST_BYTES);
+        body.extend([r#"{"type":""#, self.type_name(), "\""]);
         for (key, value) in self.fields().into_iter().chain([("msg_id", msg_id.into())]) {
             body.extend([",\"", key, "\":"]);
             match value.as_u64() {
@@ -223,7 +227,7 @@ impl Op {
             }
         }
         body.push('}');
-        Message::from_json(&body, None)
+        Message::of_class(body, Class::Request)
     }
 
     /// The outcome that the body of a reply reports. Go leaves out the error code 0.

@@ -116,7 +116,7 @@ impl Journal {
             self.name_missing_commit(at_us, node, server.raft());
             if let Some(failure) = server.failure() {
                 let (kind, key) = (failure.kind(), failure.reason.key);
-                let input = server.last_step().map(|step| step.input.clone()).unwrap_or_default();
+                let input = server.last_step().map(|step| step.input.json(&world.deployment().design)).unwrap_or_default();
                 self.halts.push(Rc::new(Halt {
                     at_us,
                     node,

@@ -10,6 +10,7 @@ use self::known::Known;
 use self::segment::Place;
 use super::core::answer::StepResult;
 use super::core::design::Design;
+use super::core::given::StepInput;
 use super::core::step::{Step, Steps};
 use netsplit_base::{Encoder, Fingerprint, NodeId};
 use netsplit_contract::program::Program;
@@ -88,24 +89,26 @@ impl Tree {
 }
 
 impl Steps for Tree {
-    fn next(&self, node: NodeId, parent: Option<&Step>, input: String) -> Step {
+    fn next(&self, parent: Option<Rc<Step>>, input: StepInput) -> Rc<Step> {
+        let parent = parent.as_deref();
+        let text = input.json(&self.design);
         let mut path = Encoder::new();
         path.put(&parent.map(|parent| parent.id.0));
-        path.text(&input);
+        path.text(&text);
         let id = path.fingerprint();
         let before = parent.and_then(place_of);
-        let found = self.known.borrow_mut().find(id, before, &input);
+        let found = self.known.borrow_mut().find(id, before, &text);
         let (place, answer) = match found {
             Some(place) => {
                 let answer = StepResult::read(&place.segment.step(place.index).1, &self.design);
                 (place, answer)
             }
             None => {
-                let (json, answer) = self.compute(id, node, parent, &input);
-                (self.known.borrow_mut().add(id, before, &input, &json), answer)
+                let (json, answer) = self.compute(id, input.server, parent, &text);
+                (self.known.borrow_mut().add(id, before, &text, &json), answer)
             }
         };
-        Step::new(id, Box::new(place), parent, input, answer)
+        Rc::new(Step { id, place: Box::new(place), is_start: parent.is_none(), input, input_length: text.len(), answer })
     }
 }
 

@@ -8,6 +8,7 @@
 use super::failure::{Failure, Moment, Phrase};
 use super::observed::{Change, Observed};
 use super::{Inspection, PropertyId, notes, rule};
+use crate::core::given::Given;
 use crate::core::message::Message;
 use crate::core::raw::Members;
 use crate::core::server::Server;
@@ -105,7 +106,7 @@ pub(super) fn check(inspection: &mut Inspection<'_, '_>, servers: &mut [Observed
             votes.cast.push(Vote { hard: after, moment, shown_us: moment.at_us });
             let saves = server.last_step().is_some_and(|step| !step.answer.saves.is_empty());
             let write = inspection.step.world.hosts()[moment.node.index()].disk.next_write().saturating_sub(saves.into());
-            let request = request_id(server).filter(|_| moment.sender() == after.voted_for);
+            let request = request_id(server).filter(|_| moment.sender() == after.voted_for).map(Rc::from);
             let is_granted = change.before.is_some() && after.voted_for != Some(moment.node) && !is_after_election;
             votes.unsent = is_granted.then_some(Unsent { request, write });
         }
@@ -128,11 +129,9 @@ fn hard(state: Digest) -> HardState {
 }
 
 /// The `msg_id` of the message that a server has just handled.
-pub(super) fn request_id(server: &Server) -> Option<Rc<str>> {
-    ["message", "body", "msg_id"]
-        .iter()
-        .try_fold(&*server.last_step()?.input, |json, key| Members::of(json)?.get(key))
-        .map(Rc::from)
+pub(super) fn request_id(server: &Server) -> Option<&str> {
+    let Given::Message(_, message) = &server.last_step()?.input.given else { return None };
+    Members::of(message.text())?.get("msg_id")
 }
 
 fn check_monotonic(inspection: &mut Inspection<'_, '_>, votes: &Votes, change: &Change) {
