@@ -27,6 +27,8 @@ pub struct RaftState {
     pub last_change: Option<Result<(), Malformed>>,
     /// The first flaw of the last shown state.
     pub malformed: Option<Malformed>,
+    /// The number of steps that have changed the shown fields or the log, across restarts.
+    pub revision: u64,
 }
 
 /// The part of a shown state that Raft's checks cannot read.
@@ -49,12 +51,13 @@ pub enum Malformed {
 impl RaftState {
     /// The state at a restart.
     pub fn restarted(&self) -> RaftState {
-        let RaftState { keeps_log, is_comparable, has_shown_entries, has_shown_commit, .. } = *self;
-        RaftState { keeps_log, is_comparable, has_shown_entries, has_shown_commit, ..RaftState::default() }
+        let RaftState { keeps_log, is_comparable, has_shown_entries, has_shown_commit, revision, .. } = *self;
+        RaftState { keeps_log, is_comparable, has_shown_entries, has_shown_commit, revision, ..RaftState::default() }
     }
 
     /// A store may have its log in a field, and must have one under Raft's checks. Other workloads can only show it by changes.
     pub fn read_shown(&mut self, shown: &Shown, is_store: bool) {
+        self.revision += 1;
         let has_log = is_store || self.last_change.is_some();
         let of_log = if has_log { self.read_log_and_commit(shown).err().filter(|_| is_store) } else { None };
         let flaws = [

@@ -122,19 +122,22 @@ impl RaftChecks {
             let mut commit_rule = (is_beyond && server.role() != Role::Leader).then_some(rule::FOLLOWER_COMMITS);
             // A commit index beyond the log is often the result of a deletion, which the other checks explain better.
             if server.shown().is_some() && matches!(server.raft().malformed, None | Some(Malformed::CommitBeyondLog)) {
-                let Some(log) = whole_log::of(&server.raft().log, &self.servers, &mut self.commits, moment) else {
-                    self.stopped = Some(stop(inspection, &self.servers[node.index()], server, node));
-                    return self.copies.step(event, world);
-                };
-                if let Some(change) = self.servers[node.index()].follow(event, server, &log, moment) {
-                    votes::check(inspection, &mut self.servers, &change, server);
-                    self.commits.check_kept(inspection, &self.servers, &change);
-                    self.commits.follow(&self.servers, &change);
-                    self.figure3.step(inspection, &self.servers, &self.commits, &change);
-                    self.commits.check_electable(inspection, &self.servers, &change);
-                    breaches::check(inspection, &self.servers, &self.commits, &change);
-                    self.servers[node.index()].receipt.follow_log(&change);
-                    commit_rule = Some(rule_of_commit(&change));
+                // The snapshot with which a cluster is founded also begins the logs of servers that show nothing new.
+                if !self.servers[node.index()].is_current(server) || self.commits.initial > 0 {
+                    let Some(log) = whole_log::of(&server.raft().log, &self.servers, &mut self.commits, moment) else {
+                        self.stopped = Some(stop(inspection, &self.servers[node.index()], server, node));
+                        return self.copies.step(event, world);
+                    };
+                    if let Some(change) = self.servers[node.index()].follow(event, server, &log, moment) {
+                        votes::check(inspection, &mut self.servers, &change, server);
+                        self.commits.check_kept(inspection, &self.servers, &change);
+                        self.commits.follow(&self.servers, &change);
+                        self.figure3.step(inspection, &self.servers, &self.commits, &change);
+                        self.commits.check_electable(inspection, &self.servers, &change);
+                        breaches::check(inspection, &self.servers, &self.commits, &change);
+                        self.servers[node.index()].receipt.follow_log(&change);
+                        commit_rule = Some(rule_of_commit(&change));
+                    }
                 }
                 self.servers[node.index()].votes.follow_sends(event, server);
                 if world.kernel().node(node).is_some_and(|state| state.clock.rate_ppm() < 0) {

@@ -15,6 +15,8 @@ use netsplit_sim::trace::{Event, EventKind};
 pub(super) struct Observed {
     /// `None` from a start until the first shown state.
     pub(super) state: Option<Digest>,
+    /// The revision of the server's state at the last look.
+    revision: u64,
     /// Its [whole log](super::whole_log).
     pub(super) log: ShownLog,
     /// The step that added each entry.
@@ -35,7 +37,7 @@ pub(super) struct Observed {
 }
 
 encode_fields!(Observed {
-    log => log.prefix_hash(log.last_index()), commit_max, led_term, ignored, terms, votes, receipt; skip state, appended, elected, is_candidate
+    log => log.prefix_hash(log.last_index()), commit_max, led_term, ignored, terms, votes, receipt; skip state, revision, appended, elected, is_candidate
 });
 
 /// The step in which a server first showed a term.
@@ -70,8 +72,14 @@ impl Observed {
         self.receipt.is_given &= !has_lost_disk;
     }
 
+    /// Whether a server has shown nothing since the last look.
+    pub(super) fn is_current(&self, server: &Server) -> bool {
+        self.revision == server.raft().revision
+    }
+
     /// Takes a server's state and its whole log. `None` if it is the same as before.
     pub(super) fn follow(&mut self, event: &Event, server: &Server, log: &ShownLog, moment: Moment) -> Option<Change> {
+        self.revision = server.raft().revision;
         let before = self.state;
         let commit = server.raft().commit.unwrap_or(0).clamp(server.raft().log.snapshot_index(), log.last_index());
         let kept = shared_prefix(&self.log, log);
