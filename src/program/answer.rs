@@ -3,6 +3,7 @@
 use crate::context::json;
 use crate::given::Address;
 use crate::text::{Length, Out};
+use std::any::Any;
 use std::fmt;
 
 /// The effects of one input. The node's own values are JSON, because the node only lends them, and may not be able to clone them.
@@ -24,11 +25,12 @@ pub struct Answer {
 }
 
 /// A message or a reply.
-#[derive(PartialEq)]
 pub struct Sent {
     pub to: Address,
     pub body: String,
     pub label: Option<String>,
+    /// A clone of the node's message, in a lean run. It is no part of the answer's JSON.
+    pub value: Option<Box<dyn Any>>,
 }
 
 /// A record for the disk.
@@ -110,6 +112,12 @@ impl Sent {
     }
 }
 
+impl PartialEq for Sent {
+    fn eq(&self, other: &Sent) -> bool {
+        (self.to, &self.body, &self.label) == (other.to, &other.body, &other.label)
+    }
+}
+
 impl Written {
     fn write(&self, out: &mut impl Out) -> fmt::Result {
         out.write_str(r#"{"record":"#)?;
@@ -144,4 +152,20 @@ fn write_list<T, W: Out>(out: &mut W, items: &[T], write_item: impl Fn(&T, &mut 
         write_item(item, out)?;
     }
     out.write_str("]")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_measured_length_is_that_of_the_json() {
+        for number in [0, 9, 10, u16::MAX] {
+            let sent = Sent { to: Address::Client(number), body: "{}".to_owned(), label: Some("\"".to_owned()), value: None };
+            let entries = Some((number.into(), vec!["1".to_owned()]));
+            let mut answer = Answer { sends: vec![sent], entries, wake_us: Some(number.into()), ..Answer::default() };
+            answer.measure();
+            assert_eq!(answer.length, answer.json().len());
+        }
+    }
 }

@@ -5,6 +5,7 @@ use crate::given::Address;
 use crate::{Node, NodeId, Op, Workload, WriteId, body, from_test};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use std::any::Any;
 use std::fmt::Display;
 use std::ops::RangeInclusive;
 use std::time::Duration;
@@ -29,6 +30,8 @@ pub struct Context<N: Node> {
     failed_writes: Vec<WriteId>,
     /// The messages that wait for a write.
     held: Vec<(WriteId, Sent)>,
+    /// Whether a receiver can get a clone of a message.
+    pub(crate) is_lean: bool,
     pub(crate) effects: Answer,
 }
 
@@ -101,7 +104,8 @@ impl<N: Node> Context<N> {
         let Some(body) = body::of_variant(&json(message, "A message")) else {
             panic!("`Node::Message` must be an enum without `#[serde(tag)]` or `#[serde(untagged)]`");
         };
-        self.post(Sent { to: Address::Server(to.0), body, label: N::label(message) }, write.into());
+        let value = N::CLONE_MESSAGE.filter(|_| self.is_lean).map(|clone| Box::new(clone(message)) as Box<dyn Any>);
+        self.post(Sent { to: Address::Server(to.0), body, label: N::label(message), value }, write.into());
     }
 
     /// Appends a record to the disk. That takes time, and a crash before [`Input::Persisted`](crate::Input::Persisted) may lose it.
@@ -220,6 +224,7 @@ impl<N: Node> Context<N> {
             writes_ended: 0,
             failed_writes: Vec::new(),
             held: Vec::new(),
+            is_lean: false,
             effects: Answer::default(),
         }
     }
@@ -252,7 +257,7 @@ impl<N: Node> Context<N> {
     fn post_reply(&mut self, op: Op, body: &str, write: Option<WriteId>) {
         let members = body.strip_suffix('}').expect("a reply is an object");
         let body = [members, r#","in_reply_to":"#, &op.number.to_string(), "}"].concat();
-        self.post(Sent { to: Address::Client(op.client), body, label: None }, write);
+        self.post(Sent { to: Address::Client(op.client), body, label: None, value: None }, write);
     }
 
     fn post(&mut self, send: Sent, write: Option<WriteId>) {

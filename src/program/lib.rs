@@ -48,6 +48,13 @@ pub trait Node: Sized + 'static {
     /// of [`show`](Node::show), the entries of [`Context::show_log`], which need a `term` from 1, and [`Context::show_snapshot`].
     const IS_RAFT: bool = false;
 
+    /// `Some(Clone::clone)` makes tests faster: a server then gets a clone of each message, and need not read its JSON.
+    ///
+    /// The page always reads the JSON, so that must hold the whole message, without a field that has `#[serde(skip)]`. In the seeds
+    /// whose servers run twice, one instance reads the JSON, and the test fails if the other one answers differently.
+    #[allow(clippy::type_complexity, reason = "a node copies this line, and an alias would need an import")]
+    const CLONE_MESSAGE: Option<fn(&Self::Message) -> Self::Message> = None;
+
     /// Starts the server, for the first time or after a crash. `disk` has its intact records, oldest first.
     fn start(disk: Vec<Self::Record>, cx: &mut Context<Self>) -> Self;
 

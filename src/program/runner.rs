@@ -9,6 +9,7 @@ use crate::given::{Address, Given};
 use crate::{Command, Input, Node, NodeId, Op, Workload, body};
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
+use std::any::Any;
 
 /// The version of the inputs and answers.
 const VERSION: u32 = 1;
@@ -17,8 +18,8 @@ const DESCRIBE: &str = r#"{"describe""#;
 
 /// A [`Runner`] of any node.
 pub trait Answers {
-    /// Handles one input of a run. The caller may take parts out of the answer.
-    fn step(&mut self, given: &Given<'_>) -> &mut Answer;
+    /// Handles one input of a run. `value` may be the sender's clone of a message. The caller may take parts out of the answer.
+    fn step(&mut self, given: &Given<'_>, value: Option<Box<dyn Any>>) -> &mut Answer;
 
     /// The answer to the input `describe`.
     fn description(&self) -> String;
@@ -28,13 +29,14 @@ pub trait Answers {
         if input.starts_with(DESCRIBE) {
             return self.description();
         }
-        self.step(&Given::read(input).expect("an input has the clocks, and comes from a server or a client")).json()
+        self.step(&Given::read(input).expect("an input has the clocks, and comes from a server or a client"), None).json()
     }
 }
 
 /// One server, from a start to a crash.
 pub struct Runner<N: Node> {
     started: Option<(N, Context<N>)>,
+    is_lean: bool,
     /// The JSON of the fields that the lab has.
     shown: Vec<u8>,
     /// Room for the JSON of the present fields, which most inputs leave as they are.
@@ -58,16 +60,16 @@ struct Numbered {
 
 impl<N: Node> Default for Runner<N> {
     fn default() -> Self {
-        Runner { started: None, shown: b"null".to_vec(), fields: Vec::new() }
+        Runner { started: None, is_lean: false, shown: b"null".to_vec(), fields: Vec::new() }
     }
 }
 
 impl<N: Node> Answers for Runner<N> {
-    fn step(&mut self, given: &Given<'_>) -> &mut Answer {
+    fn step(&mut self, given: &Given<'_>, value: Option<Box<dyn Any>>) -> &mut Answer {
         if self.started.is_none() {
             self.start(given)
         } else {
-            self.handle(given)
+            self.handle(given, value)
         }
         self.effects()
     }
@@ -78,6 +80,11 @@ impl<N: Node> Answers for Runner<N> {
 }
 
 impl<N: Node> Runner<N> {
+    /// A server of a lean run, which sends clones of its messages along if the node can make them.
+    pub fn lean() -> Runner<N> {
+        Runner { is_lean: true, ..Runner::default() }
+    }
+
     fn start(&mut self, given: &Given<'_>) {
         let text = given.text.strip_prefix(r#""start":"#).expect("the first input is a start");
         let start = match serde_json::from_str::<Start<N::Record>>(text) {
@@ -85,6 +92,7 @@ impl<N: Node> Runner<N> {
             Err(why) => panic!("A record cannot be read back from its JSON: {why}"),
         };
         let mut cx = Context::new(start.id, start.ids.len() as u16, start.neighbors, start.seed);
+        cx.is_lean = self.is_lean;
         cx.config = start.config.and_then(|_| config_in(text));
         (cx.now_us, cx.wall_us) = (given.now_us, given.wall_us);
         if N::IS_RAFT {
@@ -93,12 +101,14 @@ impl<N: Node> Runner<N> {
         self.started = Some((N::start(start.disk, &mut cx), cx));
     }
 
-    fn handle(&mut self, given: &Given<'_>) {
+    fn handle(&mut self, given: &Given<'_>, value: Option<Box<dyn Any>>) {
         let (node, cx) = self.started.as_mut().expect("the first input is a start");
         (cx.now_us, cx.wall_us) = (given.now_us, given.wall_us);
         cx.effects.clear();
         let input = match (given.ends, given.text) {
-            (Some((Address::Server(from), _)), body) => Some(Input::Message { from: NodeId(from), message: message_in(body) }),
+            (Some((Address::Server(from), _)), body) => {
+                Some(Input::Message { from: NodeId(from), message: message_in(body, value) })
+            }
             (Some((Address::Client(0), _)), body) => return node.command(op_of(0, body), Command::in_body(body), cx),
             (Some((Address::Client(client), _)), body) => {
                 Some(Input::Request { op: op_of(client, body), request: read(body, "The message") })
@@ -133,8 +143,11 @@ impl<N: Node> Runner<N> {
 }
 
 /// The message of a server.
-fn message_in<Message: DeserializeOwned>(body: &str) -> Message {
-    read(&body::to_variant(body).expect("a node has made this body"), "The message")
+fn message_in<Message: DeserializeOwned + 'static>(body: &str, value: Option<Box<dyn Any>>) -> Message {
+    match value {
+        Some(value) => *value.downcast().expect("all servers run one node"),
+        None => read(&body::to_variant(body).expect("a node has made this body"), "The message"),
+    }
 }
 
 fn op_of(client: u16, body: &str) -> Op {

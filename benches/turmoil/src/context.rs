@@ -14,6 +14,8 @@ pub trait Node: Sized {
     type Timer;
     type Request;
     const IS_RAFT: bool;
+    #[allow(clippy::type_complexity, reason = "it is the type that the adapter writes")]
+    const CLONE_MESSAGE: Option<fn(&Self::Message) -> Self::Message>;
 
     fn start(disk: Vec<Self::Record>, cx: &mut Context<Self>) -> Self;
     fn handle(&mut self, input: Input<Self>, cx: &mut Context<Self>);

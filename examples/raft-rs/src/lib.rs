@@ -55,6 +55,7 @@ impl Node for Server {
     type Timer = ();
     type Request = Request;
     const IS_RAFT: bool = true;
+    const CLONE_MESSAGE: Option<fn(&Message) -> Message> = Some(Clone::clone);
 
     fn start(disk: Vec<Record>, cx: &mut Context<Self>) -> Self {
         let mut log = Log::default();

@@ -5,7 +5,7 @@ use raft::eraftpb::{self, MessageType};
 use serde::{Deserialize, Serialize};
 
 /// The variants name the messages in the picture.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub enum Message {
     PreVote(Fields),
     PreVoteReply(Fields),
@@ -19,7 +19,7 @@ pub enum Message {
 }
 
 /// All fields of a message but its type and its two ends. Those with their default value stay out of the picture.
-#[derive(Default, Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Fields {
     term: u64,
@@ -59,14 +59,14 @@ pub struct Snapshot {
 }
 
 /// A new leader's first entry has no command.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct Entry {
     pub term: u64,
     pub index: u64,
     pub command: Option<Command>,
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct Command {
     pub op: Op,
     pub request: kv::Request,

@@ -116,6 +116,10 @@ impl Case {
         }
     }
 
+    pub(super) fn clones_messages(&self) -> bool {
+        self.supplied.as_ref().is_some_and(|supplied| supplied.file.clones_messages)
+    }
+
     /// Lets the servers of the first, second, fourth seed and so on run twice.
     pub(super) fn begin_seed(&self, seed: u64) {
         if let Some(Supplied { file, .. }) = &self.supplied {

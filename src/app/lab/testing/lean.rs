@@ -5,7 +5,7 @@
 
 use super::replay::quietly;
 use super::source::Source;
-use super::twins::ADVICE;
+use super::twins::advice;
 use super::{Case, Driver, Failure, Tested};
 use crate::playback::Playback;
 use netsplit_base::NodeId;
@@ -80,6 +80,7 @@ impl Driver<'_> {
         if first.run_fingerprint() == second.run_fingerprint() && first.violation_count() == second.violation_count() {
             return Ok(());
         }
-        Err(Failure::mistake("The node is not deterministic: this seed's replay differs, and the report describes that", ADVICE))
+        let advice = advice(self.case.clones_messages());
+        Err(Failure::mistake("The node is not deterministic: this seed's replay differs, and the report describes that", &advice))
     }
 }

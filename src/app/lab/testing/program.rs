@@ -13,6 +13,8 @@ use std::rc::Rc;
 
 const WASM: &str = "wasm32-unknown-unknown";
 
+type Start = fn() -> Box<dyn Answers>;
+
 /// The node that `Options::program` names.
 #[derive(Clone, Debug)]
 pub(super) struct LinkedNode {
@@ -20,13 +22,18 @@ pub(super) struct LinkedNode {
     pub(super) file_name: String,
     /// The commands that build that file and offer it to the page.
     pub(super) commands: [String; 2],
-    start: fn() -> Box<dyn Answers>,
+    start: Start,
+    start_lean: Start,
+    clones_messages: bool,
 }
 
 /// The node of a test.
 #[derive(Debug)]
 pub(super) struct LinkedFile {
-    start: fn() -> Box<dyn Answers>,
+    start: Start,
+    start_lean: Start,
+    /// Whether the node has [`Node::CLONE_MESSAGE`].
+    pub(super) clones_messages: bool,
     /// Whether each server that starts from now on runs as [`Twins`].
     pub(super) runs_twice: Cell<bool>,
     /// The first fault of the test itself that was noticed: a node that is not deterministic, or fields that cannot be read.
@@ -39,7 +46,13 @@ impl LinkedNode {
     pub(super) fn of<N: Node>() -> LinkedNode {
         let crate_name = std::any::type_name::<N>().split("::").next().unwrap_or_default();
         let file_name = format!("{crate_name}.wasm");
-        LinkedNode { commands: commands(&file_name), file_name, start: || Box::new(Watched::<Runner<N>>::default()) }
+        LinkedNode {
+            commands: commands(&file_name),
+            file_name,
+            start: || Box::new(Watched::new(Runner::<N>::default())),
+            start_lean: || Box::new(Watched::new(Runner::<N>::lean())),
+            clones_messages: N::CLONE_MESSAGE.is_some(),
+        }
     }
 }
 
@@ -72,24 +85,30 @@ fn folders_of_test() -> Option<(PathBuf, String)> {
 
 impl LinkedFile {
     pub(super) fn new(node: &LinkedNode) -> LinkedFile {
-        LinkedFile { start: node.start, runs_twice: Cell::new(false), mistake: Rc::default() }
+        LinkedFile {
+            start: node.start,
+            start_lean: node.start_lean,
+            clones_messages: node.clones_messages,
+            runs_twice: Cell::new(false),
+            mistake: Rc::default(),
+        }
     }
 
-    fn instance(&self) -> Box<dyn Answers> {
+    fn instance(&self, start: Start) -> Box<dyn Answers> {
         if self.runs_twice.get() {
-            return Box::new(Twins::new([(self.start)(), (self.start)()], self.mistake.clone()));
+            return Box::new(Twins::new([start(), (self.start)()], self.mistake.clone(), self.clones_messages));
         }
-        (self.start)()
+        start()
     }
 }
 
 impl ProgramFile for LinkedFile {
     fn start(&self) -> Box<dyn Program> {
-        Box::new(Instance(self.instance()))
+        Box::new(Instance(self.instance(self.start)))
     }
 
     fn start_lean(&self) -> Box<dyn Any> {
-        Box::new(self.instance())
+        Box::new(self.instance(self.start_lean))
     }
 }
 

@@ -3,6 +3,7 @@
 use netsplit_program::answer::Answer;
 use netsplit_program::given::Given;
 use netsplit_program::runner::Answers;
+use std::any::Any;
 use std::cell::Cell;
 
 /// Gets the name of a server and its next input.
@@ -18,18 +19,23 @@ pub fn watch_inputs(watcher: Watcher) {
 }
 
 /// A node whose inputs the watcher sees.
-#[derive(Default)]
 pub(super) struct Watched<A> {
     node: A,
     /// From its first input.
     name: Option<String>,
 }
 
+impl<A> Watched<A> {
+    pub(super) fn new(node: A) -> Watched<A> {
+        Watched { node, name: None }
+    }
+}
+
 impl<A: Answers> Answers for Watched<A> {
-    fn step(&mut self, given: &Given<'_>) -> &mut Answer {
+    fn step(&mut self, given: &Given<'_>, value: Option<Box<dyn Any>>) -> &mut Answer {
         let name = self.name.get_or_insert_with(|| server_of(given.text).to_owned());
         WATCHER.get()(name, given);
-        self.node.step(given)
+        self.node.step(given, value)
     }
 
     fn description(&self) -> String {

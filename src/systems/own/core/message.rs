@@ -4,6 +4,8 @@ use super::raw::Members;
 use netsplit_base::{Encode, Encoder, NodeId, digest};
 use netsplit_json::Value;
 use netsplit_node::{self as node, Class, messages, timers};
+use std::any::Any;
+use std::cell::RefCell;
 use std::rc::Rc;
 
 /// The beginning of a body whose type comes first.
@@ -21,6 +23,8 @@ struct Content {
     class: Class,
     line: Option<u32>,
     src: Option<NodeId>,
+    /// The sender's clone of the message, in a lean run.
+    value: RefCell<Option<Box<dyn Any>>>,
 }
 
 /// The `type` of a body.
@@ -55,7 +59,15 @@ impl Message {
     /// A message whose class the caller knows. If its type comes first, the text is neither split nor copied.
     pub fn of_class(text: String, class: Class) -> Message {
         let Some(length) = leading_type_length(&text) else { return Message::from_json(&text, None) };
-        Message(Rc::new(Content { text, type_name: TypeName::Leading(length), label: None, class, line: None, src: None }))
+        Message(Rc::new(Content {
+            text,
+            type_name: TypeName::Leading(length),
+            label: None,
+            class,
+            line: None,
+            src: None,
+            value: RefCell::default(),
+        }))
     }
 
     fn read(text: &str, line: Option<u32>, label: Option<String>, src: Option<NodeId>) -> Message {
@@ -66,7 +78,17 @@ impl Message {
             _ => Class::OneWay,
         };
         let type_name = TypeName::Copied(body.and_then(|body| body.text("type")).unwrap_or_default());
-        Message(Rc::new(Content { text: text.into(), type_name, label, class, line, src }))
+        Message(Rc::new(Content { text: text.into(), type_name, label, class, line, src, value: RefCell::default() }))
+    }
+
+    /// Sends the node's own value along.
+    pub fn attach(&self, value: Option<Box<dyn Any>>) {
+        self.0.value.replace(value);
+    }
+
+    /// Only the first copy that arrives has the value, so a duplicate is read from its JSON.
+    pub fn take_value(&self) -> Option<Box<dyn Any>> {
+        self.0.value.take()
     }
 
     /// The body as JSON.

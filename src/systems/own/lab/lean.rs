@@ -68,7 +68,8 @@ impl Steps for LeanSteps {
                 Instance::Linked(node) => {
                     let given = parts_of(input, &self.design);
                     *input_length = given.length();
-                    answer.failure = fill(answer, node.step(&given), &self.design).err();
+                    let value = if let Given::Message(_, message) = &input.given { message.take_value() } else { None };
+                    answer.failure = fill(answer, node.step(&given, value), &self.design).err();
                 }
                 Instance::Wasm(file) => {
                     let json = input.json(&self.design);
@@ -162,6 +163,7 @@ fn add_send(result: &mut StepResult, sent: Sent, design: &Design) -> Result<(), 
         Address::Server(_) if may_have_id(&sent.body) => Message::from_json(&sent.body, None),
         Address::Server(_) => Message::of_class(sent.body, Class::OneWay),
     };
+    message.attach(sent.value);
     let to = match sent.to {
         Address::Server(number) if number < design.servers => NodeId(number),
         Address::Client(0) => {
