@@ -237,7 +237,7 @@ ${table(cores)}
 \`benches/turmoil/\` runs \`examples/raft-rs/\` in \`simulate\`, and the same source under turmoil 0.7, with 3 servers and 15 requests a second
 for 20 seeds of 30 s. Both write messages and records as JSON, and their servers get the same number of inputs, within 1%. Only Netsplit
 checks and traces the run, runs the servers of 5 seeds twice, and then tests recovery. That adds 4% more inputs, and counts as CPU time
-but not as simulated time.
+but not as simulated time. With \`CLONE_MESSAGE\`, Netsplit reads the JSON of a server's message back only in those 5 seeds.
 A longer tick makes turmoil faster and its times coarser.
 
 ${table(adapter)}

@@ -14,6 +14,7 @@ pub trait Node: Sized {
     type Timer;
     type Request;
     const IS_RAFT: bool;
+    /// A datagram holds bytes, so nothing uses this.
     #[allow(clippy::type_complexity, reason = "it is the type that the adapter writes")]
     const CLONE_MESSAGE: Option<fn(&Self::Message) -> Self::Message>;
 
